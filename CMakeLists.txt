@@ -8,6 +8,7 @@ set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 
 include(cmake/options.cmake)
 include(cmake/packages.cmake)
+include(cmake/precompiled.cmake)
 include(cmake/rooms.cmake)
 include(cmake/embed_web.cmake)
 
@@ -60,6 +61,9 @@ chepiao_corner(api agency SEES agency signing offices bureau host sheets reports
 chepiao_room(app        SHOWS api audit engine letters upstream HIDES agent boost_json CLI11::CLI11 OpenSSL::Crypto spdlog::spdlog
                         SQLite::SQLite3)
 
+# Their files make the same templates of JSON and replies again and again.
+set_target_properties(api api_agency PROPERTIES UNITY_BUILD_BATCH_SIZE 18)
+
 # Counting free seats is counting bits; every x86-64 server since 2009 has the instruction.
 if(CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
   target_compile_options(inventory PRIVATE -march=x86-64-v2)
@@ -68,8 +72,11 @@ endif()
 # gcc 12 takes what a variant swaps through the stack for something to be deleted.
 target_compile_options(pipeline PRIVATE -Wno-free-nonheap-object)
 # And, at -O2, a view that was cut short for one of any length.
+target_compile_options(base PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-stringop-overread>)
 target_compile_options(payment PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-stringop-overread>)
 target_compile_options(upstream PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-stringop-overread>)
+# And a refusal that is moved for the value that it stands in place of.
+target_compile_options(api PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
 # And a growing vector of bytes for an empty one.
 target_compile_options(channels PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-stringop-overflow>)
 target_compile_options(bureau PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-stringop-overflow>)

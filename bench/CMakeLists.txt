@@ -4,7 +4,7 @@ add_executable(chepiao_bench EXCLUDE_FROM_ALL
   replay.cc seats.cc people.cc sale_start.cc)
 target_link_libraries(chepiao_bench PRIVATE app yield strict CLI11::CLI11)
 target_include_directories(chepiao_bench PRIVATE "${PROJECT_SOURCE_DIR}")
-set_target_properties(chepiao_bench PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}" UNITY_BUILD OFF)
+set_target_properties(chepiao_bench PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")
 
 # The HTTP load generator knows the API and nothing of the house.
 add_library(load STATIC EXCLUDE_FROM_ALL

@@ -16,7 +16,7 @@
 namespace chepiao::bench {
 namespace {
 
-constexpr auto kInFlight = 32;  // fewer than may wait to be hashed
+constexpr auto kSignUpsInFlight = 32;  // fewer than may wait to be hashed
 constexpr auto kPassword = "drill-password-1";
 
 identity_options quick() {
@@ -30,12 +30,12 @@ identity_options quick() {
 // Runs `begin` for each number, some at a time, and waits for the last.
 template <typename Begin>
 void for_all(std::uint32_t count, Begin begin) {
-  auto room = std::counting_semaphore<kInFlight>{kInFlight};
+  auto room = std::counting_semaphore<kSignUpsInFlight>{kSignUpsInFlight};
   for (auto i = std::uint32_t{0}; i < count; ++i) {
     room.acquire();
     begin(i, [&room] { room.release(); });
   }
-  for (auto i = 0; i < kInFlight; ++i) {
+  for (auto i = 0; i < kSignUpsInFlight; ++i) {
     room.acquire();
   }
 }

@@ -7,7 +7,7 @@ add_executable(chepiao_sim EXCLUDE_FROM_ALL
   "${PROJECT_SOURCE_DIR}/test/journal/memory_vfs.cc")
 target_link_libraries(chepiao_sim PRIVATE pipeline engine audit strict CLI11::CLI11 SQLite::SQLite3)
 target_include_directories(chepiao_sim PRIVATE "${PROJECT_SOURCE_DIR}")
-set_target_properties(chepiao_sim PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}" UNITY_BUILD OFF)
+set_target_properties(chepiao_sim PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")
 
 # Tasks of agencies, by the million, with terminals that die: ./dev sim-agency
 add_executable(chepiao_agency_sim EXCLUDE_FROM_ALL
@@ -15,4 +15,4 @@ add_executable(chepiao_agency_sim EXCLUDE_FROM_ALL
   agency/witness.cc)
 target_link_libraries(chepiao_agency_sim PRIVATE agency journal strict CLI11::CLI11)
 target_include_directories(chepiao_agency_sim PRIVATE "${PROJECT_SOURCE_DIR}")
-set_target_properties(chepiao_agency_sim PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}" UNITY_BUILD OFF)
+set_target_properties(chepiao_agency_sim PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")

@@ -14,7 +14,7 @@
 namespace chepiao::sim {
 namespace {
 
-constexpr auto kSecondsMax = 30;
+constexpr auto kSecondsApartMax = 30;
 
 std::filesystem::path& scratch() {
   static auto path = std::filesystem::path{};
@@ -42,7 +42,7 @@ std::string last_line(std::string text) {
 }
 
 [[noreturn]] void play_and_leave(playing const& play, int out) {
-  end_after_processor_seconds(kSecondsMax);
+  end_after_processor_seconds(kSecondsApartMax);
   ::dup2(out, STDERR_FILENO);
   settle_in_scratch();
   auto said = std::string{};

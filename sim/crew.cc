@@ -18,10 +18,6 @@
 namespace chepiao::sim {
 namespace {
 
-double seconds_now() {
-  return std::chrono::duration<double>(std::chrono::steady_clock::now().time_since_epoch()).count();
-}
-
 class crew {
  public:
   crew(railway const& line, job const& j, std::function<void(failed_seed const&)> const& tell)

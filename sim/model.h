@@ -296,4 +296,12 @@ class model {
   till cash_;
 };
 
+inline bool is_in(std::uint64_t mask, std::size_t i) {
+  return (mask >> i & 1U) != 0;
+}
+
+inline bool is_live(order_view const& o) {
+  return o.status == order_status::reserved || o.status == order_status::ticketed;
+}
+
 }  // namespace chepiao::sim

@@ -9,13 +9,6 @@
 // What the model says of refunds and changes: who may, what it costs, what becomes of the tickets.
 
 namespace chepiao::sim {
-namespace {
-
-bool is_in(std::uint64_t mask, std::size_t i) {
-  return (mask >> i & 1U) != 0;
-}
-
-}  // namespace
 
 plain_ticket model::plain(held_ticket const& t, instant sold) const {
   return {.price = count(t.price),

@@ -14,10 +14,6 @@ namespace {
 constexpr auto kForgettingSlack = seconds{60};
 constexpr auto kLeavingSlack = seconds{60};
 
-bool is_live(order_view const& o) {
-  return o.status == order_status::reserved || o.status == order_status::ticketed;
-}
-
 bool is_timers(event const& e) {
   return std::holds_alternative<order_expired>(e) || std::holds_alternative<keys_forgotten>(e) ||
          std::holds_alternative<departure_closed>(e) || std::holds_alternative<order_granted>(e) ||

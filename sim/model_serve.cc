@@ -11,14 +11,6 @@
 namespace chepiao::sim {
 namespace {
 
-bool is_in(std::uint64_t mask, std::size_t i) {
-  return (mask >> i & 1U) != 0;
-}
-
-bool is_live(order_view const& o) {
-  return o.status == order_status::reserved || o.status == order_status::ticketed;
-}
-
 // No child travels on without the last grown-up of its leg.
 std::uint64_t children_left(order_view const& o, std::uint64_t behind) {
   auto left = std::uint64_t{0};

@@ -8,7 +8,7 @@ namespace chepiao::sim {
 namespace {
 
 // Later statuses have higher numbers; those of one number exclude each other.
-int stage(order_status s) {
+int progress_of(order_status s) {
   switch (s) {
     case order_status::init:
     case order_status::reserved:
@@ -32,7 +32,7 @@ bool may_follow(order_view const& before, order_view const& after) {
   }
   auto const ended =
       before.status == order_status::cancelled || before.status == order_status::expired;
-  return !ended && stage(before.status) < stage(after.status);
+  return !ended && progress_of(before.status) < progress_of(after.status);
 }
 
 bool waits(order_view const& o) {

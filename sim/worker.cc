@@ -18,10 +18,6 @@ constexpr auto kTwiceEvery = std::uint64_t{50};
 constexpr auto kSecondsMax = 60;  // of a seed; one that goes round in circles ends
 constexpr auto kSumEvery = std::uint64_t{100};
 
-double seconds_now() {
-  return std::chrono::duration<double>(std::chrono::steady_clock::now().time_since_epoch()).count();
-}
-
 void say(int out, std::string const& line) {
   [[maybe_unused]] auto const n = ::write(out, line.data(), line.size());
 }

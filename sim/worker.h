@@ -1,5 +1,7 @@
 #pragma once
 
+#include <chrono>
+
 #include "sim/crew.h"
 
 namespace chepiao::sim {
@@ -15,5 +17,10 @@ void play_many(
 
 // Folds a line of figures in. False when it is of another kind.
 bool add_line(tally&, std::string const& line);
+
+// Of the machine's own clock, by which a run is cut off.
+inline double seconds_now() {
+  return std::chrono::duration<double>(std::chrono::steady_clock::now().time_since_epoch()).count();
+}
 
 }  // namespace chepiao::sim

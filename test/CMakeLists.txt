@@ -1,6 +1,9 @@
 find_package(GTest REQUIRED)
 include(GoogleTest)
 
+chepiao_headers(test_headers <gtest/gtest.h> <gmock/gmock.h>)
+target_link_libraries(test_headers PRIVATE GTest::gtest GTest::gmock)
+
 # One test program per room: test/<room>/sources.cmake sets CC and, where the room's own links are not
 # enough, LINKS; PCH names a header that nearly all of its files include and that takes long to read.
 # Programs find the project's folders through these definitions.
@@ -9,7 +12,6 @@ function(chepiao_test room)
     return()
   endif()
   set(LINKS)
-  set(SINGLY)
   set(PCH)
   include("${CMAKE_CURRENT_SOURCE_DIR}/${room}/sources.cmake")
   list(TRANSFORM CC PREPEND "${CMAKE_CURRENT_SOURCE_DIR}/${room}/")
@@ -19,12 +21,7 @@ function(chepiao_test room)
   target_compile_definitions(${room}_test PRIVATE CHEPIAO_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
   # gcc 12 sees members of the other alternatives of a variant that is moved.
   target_compile_options(${room}_test PRIVATE -Wno-maybe-uninitialized)
-  if(PCH)
-    target_precompile_headers(${room}_test PRIVATE ${PCH})
-  endif()
-  if(SINGLY) # its files use the same short names for their own helpers
-    set_target_properties(${room}_test PROPERTIES UNITY_BUILD OFF)
-  endif()
+  chepiao_precompile(${room}_test test_headers ${PCH})
   add_test(NAME ${room} COMMAND ${room}_test)
 endfunction()
 

@@ -15,7 +15,7 @@ fi
 sources=$(git ls-files -- 'src/*.cc' 'src/*.h' 'test/*.cc' 'test/*.h' 'sim/*.cc' 'sim/*.h' 'bench/*.cc')
 if clang-format-19 --dry-run -Werror $sources; then ok format; else bad format; fi
 
-cmake --preset dev -B build/check >/dev/null
+cmake --preset dev -B build/check -DCMAKE_DISABLE_PRECOMPILE_HEADERS=ON >/dev/null
 if cmake --build build/check --target all_verify_interface_header_sets >build/check/headers.log 2>&1; then
   ok "headers stand alone"
 else

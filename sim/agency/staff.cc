@@ -10,7 +10,7 @@ using namespace agency;
 
 namespace {
 
-constexpr auto kLook = seconds{5};
+constexpr auto kStaffLook = seconds{5};
 constexpr auto kStaff = account_id{1'000};
 constexpr auto kOwnRequests = std::uint64_t{1} << 40U;  // nobody else has these numbers
 
@@ -55,7 +55,7 @@ void staff::look() {
   if (world_.is_calm) {
     open_all();
   }
-  world_.future.after(kLook, [this] { look(); });
+  world_.future.after(kStaffLook, [this] { look(); });
 }
 
 void staff::settle(task_id task) {

@@ -5,4 +5,3 @@ set(CC aftermath.cc apply_forgotten.cc apply_funds.cc apply_task.cc apply_termin
 set(H aftermath.h apply.h book.h codec.h command.h decide.h dispatcher.h due_times.h event.h fair_line.h fields.h
       flaw.h held_lease.h ids.h limits.h money.h picker.h placement.h purse.h request_table.h task.h task_row.h task_table.h
       terminal.h terminal_table.h ticketed_bookings.h whereabouts.h)
-set(PCH)

@@ -8,9 +8,9 @@
 namespace chepiao::api {
 namespace {
 
-constexpr auto kNumbers = std::size_t{3};
-constexpr auto kHexDigits = std::size_t{16};  // of one number
-constexpr auto kPromiseSize = kNumbers * kHexDigits;
+constexpr auto kSealNumbers = std::size_t{3};
+constexpr auto kSealDigits = std::size_t{16};  // of one number
+constexpr auto kPromiseSize = kSealNumbers * kSealDigits;
 constexpr auto kTokenSize = kPromiseSize + 2 * sizeof(digest128);
 
 std::span<std::byte const> bytes_of(std::string_view text) {
@@ -24,7 +24,7 @@ std::string signature_of(keyed_hash const& key, account_id account, std::string_
 }
 
 std::uint64_t number_in(std::string_view promise, std::size_t i) {
-  auto const digits = promise.substr(i * kHexDigits, kHexDigits);
+  auto const digits = promise.substr(i * kSealDigits, kSealDigits);
   auto value = std::uint64_t{0};
   std::from_chars(digits.data(), digits.data() + digits.size(), value, 16);
   return value;

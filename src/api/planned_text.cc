@@ -9,7 +9,7 @@
 namespace chepiao::api {
 namespace {
 
-constexpr std::size_t kBytesPerJourney = 3'000;
+constexpr std::size_t kBytesPerPlan = 3'000;
 
 struct writer {
   planned_text const& with;
@@ -107,7 +107,7 @@ std::string planned_text::operator()(std::span<journey_offer const> offers,
                                      service_day date,
                                      bool more) const {
   auto out = std::string{};
-  out.reserve(64 + kBytesPerJourney * offers.size());
+  out.reserve(64 + kBytesPerPlan * offers.size());
   auto offsets = local_offsets{schedule};
   auto write = writer{*this, out, offsets};
   out += "{\"date\":\"";

@@ -7,7 +7,6 @@ set(H agent_command.h backup_folder.h catalogue.h command_line.h commands.h cons
       listen_address.h operations.h progress_bar.h sale.h sale_settings.h serve_command_line.h
       mail_settings.h post_office.h payment_office.h bill_check.h own_certificate.h wire12306.h host_lines.h known_clients.h
       stop_signals.h watch_commands.h watch_log.h watch_channels.h watch_console.h watch_page.h)
-set(PCH)
 
 # The assistant's page travels inside the program, as one string literal.
 foreach(part IN ITEMS page.html page.css words.js page.js)

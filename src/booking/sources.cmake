@@ -5,4 +5,3 @@ set(CC apply.cc apply_departure.cc boarding.cc book.cc change_plan.cc check_acco
 set(H book.h bought_again.h closing.h halls.h money_source.h money_views.h paid_order.h till.h change_plan.h check_account.h check_leg.h check_operation.h check_party.h check_passengers.h check_wish.h chunked.h conduct.h decide.h disruptions.h exchanges.h find_seats.h
       hashes.h hold_queue.h leg_fares.h leg_tickets.h linked_tickets.h opening.h order_row.h order_states.h outlook.h own_order.h packed_row.h printed_seats.h quota_question.h release_watch.h rules.h sale.h
       seat_plans.h slot_index.h slot_pool.h student_trips.h ticket_row.h ticket_runs.h ticket_terms.h waiting_orders.h waiting_seats.h wanted_tickets.h)
-set(PCH)

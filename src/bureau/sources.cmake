@@ -8,4 +8,3 @@ set(H book_fold.h books_gate.h bureau.h callback_desk.h caretakers.h callback_se
       publication.h publisher.h reading_room.h recovery.h replay.h schedule_desk.h schedule_runner.h schema.h shredder.h
       snapshots.h sql.h statistics.h task_desk.h task_lines.h task_papers.h task_row.h terminal_desk.h terminal_lines.h
       terminal_talk.h ticket_payments.h told.h where.h writer.h)
-set(PCH)

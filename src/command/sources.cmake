@@ -1,3 +1,2 @@
 set(CC)
 set(H command.h reply.h sale_limits.h)
-set(PCH)

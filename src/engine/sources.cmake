@@ -1,3 +1,2 @@
 set(CC engine.cc keys.cc)
 set(H engine.h keys.h row_queue.h)
-set(PCH)

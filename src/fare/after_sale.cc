@@ -8,8 +8,8 @@
 namespace chepiao {
 namespace {
 
-constexpr auto kWhole = 100;  // percent
-constexpr auto kDay = milliseconds{std::chrono::days{1}};
+constexpr auto kWholeFare = 100;  // percent
+constexpr auto kOneDay = milliseconds{std::chrono::days{1}};
 
 // Days from the one that `now` lies in to the travel day.
 std::int64_t calendar_days_to(ticket_terms const& t, instant now) {
@@ -21,7 +21,7 @@ bool reaches(lead_time const& wanted, ticket_terms const& t, instant now, day_co
   if (wanted.days != 0 && days_are == day_count::calendar) {
     return calendar_days_to(t, now) >= wanted.days && left >= wanted.time;
   }
-  return left >= wanted.days * kDay + wanted.time;
+  return left >= wanted.days * kOneDay + wanted.time;
 }
 
 bool in_time(last_moment const& until, ticket_terms const& t, instant now) {
@@ -43,7 +43,7 @@ refund_tier const* refund_tier_at(refund_rules const& rules, ticket_terms const&
 }
 
 minor_units fee_of(minor_units base, std::int32_t percent, rounding const& round) {
-  return rounded_share(base, percent, kWhole, round);
+  return rounded_share(base, percent, kWholeFare, round);
 }
 
 // A minimum counts only where there is a fee at all; nobody pays more than is at stake.
@@ -94,7 +94,7 @@ minor_units difference_fee(after_sale_rules const& rules,
   auto percent = rules.change.difference_percent_departed;
   if (now < old.departs) {
     auto const* const tier = refund_tier_at(rules.refund, old, now);
-    percent = tier == nullptr ? kWhole : tier->percent;
+    percent = tier == nullptr ? kWholeFare : tier->percent;
   }
   return bounded_fee(old.price - fresh.price, percent, rules.refund.round,
                      rules.change.difference_minimum);

@@ -5,20 +5,20 @@
 namespace chepiao {
 namespace {
 
-constexpr auto kPercentMax = 100;
-constexpr auto kAmountMax = std::int64_t{1'000'000'000};
+constexpr auto kFeePercentMax = 100;
+constexpr auto kFeeMax = std::int64_t{1'000'000'000};
 constexpr auto kTiersMax = std::size_t{100};
 
 std::int32_t percent(toml_entry const& e, std::string_view key) {
-  return static_cast<std::int32_t>(e.number(key, 0, kPercentMax, 0));
+  return static_cast<std::int32_t>(e.number(key, 0, kFeePercentMax, 0));
 }
 
 std::int32_t required_percent(toml_entry const& e) {
-  return static_cast<std::int32_t>(e.required_number("percent", 0, kPercentMax));
+  return static_cast<std::int32_t>(e.required_number("percent", 0, kFeePercentMax));
 }
 
 minor_units amount(toml_entry const& e, std::string_view key) {
-  return minor_units{e.number(key, 0, kAmountMax, 0)};
+  return minor_units{e.number(key, 0, kFeeMax, 0)};
 }
 
 lead_time required_lead(toml_entry const& e, std::string_view key) {

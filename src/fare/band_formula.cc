@@ -5,7 +5,7 @@
 namespace chepiao {
 namespace {
 
-constexpr auto kRowsMax = std::size_t{10'000};
+constexpr auto kBandRowsMax = std::size_t{10'000};
 
 // Kilometres times their percentage.
 std::int64_t tapered(band_formula const& f, std::int64_t km) {
@@ -47,7 +47,7 @@ std::vector<fare_band> bands_by(band_formula const& f) {
   auto rows = std::vector<fare_band>{};
   auto begin = std::int32_t{0};
   for (auto const& section : f.sections) {
-    while (begin < section.to_km && rows.size() < kRowsMax) {
+    while (begin < section.to_km && rows.size() < kBandRowsMax) {
       auto const end = std::min(begin + section.width_km, section.to_km);
       rows.push_back({.km_from = begin + 1,
                       .km_to = end,

@@ -8,10 +8,6 @@
 namespace chepiao {
 namespace {
 
-auto pair_key(pair_fare const& p) {
-  return std::tie(p.from, p.to, p.place_class, p.kind);
-}
-
 fare_parts whole(minor_units amount) {
   auto parts = fare_parts{};
   parts[fare_part::seat] = amount;

@@ -7,7 +7,7 @@
 namespace chepiao {
 namespace {
 
-constexpr auto kRowsMax = std::uint64_t{500'000};
+constexpr auto kReferencesMax = std::uint64_t{500'000};
 constexpr auto kLevelsMax = 3;  // platform, station, and one between
 
 void read_stops(gtfs_input& input, timetable const& schedule, gtfs_fare_references& made) {
@@ -16,7 +16,7 @@ void read_stops(gtfs_input& input, timetable const& schedule, gtfs_fare_referenc
     std::string zone;
   };
   auto rows = std::map<std::string, row, std::less<>>{};
-  input.read("stops.txt", kRowsMax, [&](gtfs_table& table) {
+  input.read("stops.txt", kReferencesMax, [&](gtfs_table& table) {
     auto const id = table.required("stop_id");
     auto const parent = table.optional("parent_station");
     auto const zone = table.optional("zone_id");
@@ -60,7 +60,7 @@ void read_networks(gtfs_input& input, gtfs_feed const& feed, gtfs_fare_reference
   };
   for (auto const* name : {"routes.txt", "route_networks.txt"}) {
     if (input.has(name)) {
-      input.read(name, kRowsMax, read);
+      input.read(name, kReferencesMax, read);
     }
   }
 }

@@ -5,11 +5,11 @@
 namespace chepiao {
 namespace {
 
-constexpr auto kRowsMax = std::uint64_t{1'000'000};
+constexpr auto kFareRulesMax = std::uint64_t{1'000'000};
 
-class reader {
+class v1_reader {
  public:
-  explicit reader(gtfs_fare_job const& job) : job_{job}, places_{job.made} {}
+  explicit v1_reader(gtfs_fare_job const& job) : job_{job}, places_{job.made} {}
 
   void read() {
     for (auto const& [zone, stations] : job_.known.zones) {
@@ -17,10 +17,11 @@ class reader {
         places_.put_in(zone, station);
       }
     }
-    job_.input.read("fare_attributes.txt", kRowsMax,
+    job_.input.read("fare_attributes.txt", kFareRulesMax,
                     [&](gtfs_table& table) { read_attributes(table); });
     if (job_.input.has("fare_rules.txt")) {
-      job_.input.read("fare_rules.txt", kRowsMax, [&](gtfs_table& table) { read_rules(table); });
+      job_.input.read("fare_rules.txt", kFareRulesMax,
+                      [&](gtfs_table& table) { read_rules(table); });
     }
     // A fare without a rule is for every journey.
     for (auto const& [id, price] : fares_) {
@@ -112,7 +113,7 @@ class reader {
 }  // namespace
 
 void read_fares_v1(gtfs_fare_job const& job) {
-  reader{job}.read();
+  v1_reader{job}.read();
 }
 
 }  // namespace chepiao

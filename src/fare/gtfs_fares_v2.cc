@@ -7,7 +7,7 @@ namespace chepiao {
 namespace {
 
 constexpr auto kRowsMax = std::uint64_t{1'000'000};
-constexpr auto kDay = std::int32_t{86'400};
+constexpr auto kSecondsOfDay = std::int32_t{86'400};
 
 struct product {
   std::optional<passenger_type> passenger;
@@ -15,21 +15,21 @@ struct product {
   minor_units amount{};
 };
 
-class reader {
+class v2_reader {
  public:
-  explicit reader(gtfs_fare_job const& job) : job_{job}, places_{job.made} {}
+  explicit v2_reader(gtfs_fare_job const& job) : job_{job}, places_{job.made} {}
 
   void read() {
-    table("stop_areas.txt", &reader::read_stop_areas);
-    table("timeframes.txt", &reader::read_timeframes);
-    table("rider_categories.txt", &reader::read_riders);
-    table("fare_products.txt", &reader::read_products);
-    table("fare_leg_rules.txt", &reader::read_leg_rules);
-    table("fare_transfer_rules.txt", &reader::read_transfer_rules);
+    table("stop_areas.txt", &v2_reader::read_stop_areas);
+    table("timeframes.txt", &v2_reader::read_timeframes);
+    table("rider_categories.txt", &v2_reader::read_riders);
+    table("fare_products.txt", &v2_reader::read_products);
+    table("fare_leg_rules.txt", &v2_reader::read_leg_rules);
+    table("fare_transfer_rules.txt", &v2_reader::read_transfer_rules);
   }
 
  private:
-  void table(std::string const& name, void (reader::*read_rows)(gtfs_table&)) {
+  void table(std::string const& name, void (v2_reader::*read_rows)(gtfs_table&)) {
     if (job_.input.has(name)) {
       job_.input.read(name, kRowsMax, [&](gtfs_table& t) { (this->*read_rows)(t); });
     }
@@ -58,14 +58,14 @@ class reader {
       auto const begins = parse_gtfs_time(t[from]);
       auto const ends = parse_gtfs_time(t[until]);
       auto const days = job_.known.services.find(t[service]);
-      if (!begins.readable || !ends.readable || ends.seconds > kDay) {
+      if (!begins.readable || !ends.readable || ends.seconds > kSecondsOfDay) {
         t.reject("bad_time", std::string{t[from]} + " " + std::string{t[until]});
       } else if (!days) {
         t.reject("unknown_service", std::string{t[service]});
       } else {
         job_.made.timeframes[timeframe(t[id])].push_back(
             {.from_s = std::max(begins.seconds, 0),
-             .until_s = ends.seconds == kNoTime ? kDay : ends.seconds,
+             .until_s = ends.seconds == kNoTime ? kSecondsOfDay : ends.seconds,
              .days = job_.known.services[*days]});
       }
     }
@@ -246,7 +246,7 @@ class reader {
 }  // namespace
 
 void read_fares_v2(gtfs_fare_job const& job) {
-  reader{job}.read();
+  v2_reader{job}.read();
 }
 
 }  // namespace chepiao

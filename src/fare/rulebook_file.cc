@@ -14,17 +14,17 @@ namespace {
 
 // File: magic, SHA-256 of the rest, then the texts. They are kept as they
 // were written, the built-in one included: another release may bring another.
-constexpr auto kMagic = std::string_view{"chepiao rules 1\n"};
-constexpr auto kFileMax = std::uint64_t{16} << 20U;
+constexpr auto kRulebookMagic = std::string_view{"chepiao rules 1\n"};
+constexpr auto kRulebookMax = std::uint64_t{16} << 20U;
 
-std::filesystem::path file_in(std::filesystem::path const& folder) {
+std::filesystem::path rulebook_in(std::filesystem::path const& folder) {
   return folder / "rules.bin";
 }
 
 std::span<std::byte const> checked_body(std::span<std::byte const> file) {
   auto in = byte_reader{file};
-  auto const magic = in.get_bytes(kMagic.size());
-  if (!std::ranges::equal(magic, std::as_bytes(std::span{kMagic}))) {
+  auto const magic = in.get_bytes(kRulebookMagic.size());
+  if (!std::ranges::equal(magic, std::as_bytes(std::span{kRulebookMagic}))) {
     throw corrupt_bytes{"rules.bin: not a file of rules of this version"};
   }
   auto const checksum = in.get_bytes(digest256{}.size());
@@ -43,14 +43,14 @@ void save_rulebook(io& files, std::filesystem::path const& folder, rulebook cons
     body.put_text(text);
   }
   auto out = byte_writer{};
-  out.put_bytes(std::as_bytes(std::span{kMagic}));
+  out.put_bytes(std::as_bytes(std::span{kRulebookMagic}));
   out.put_bytes(sha256_of(body.bytes()));
   out.put_bytes(body.bytes());
-  files.write_atomic(file_in(folder), out.bytes());
+  files.write_atomic(rulebook_in(folder), out.bytes());
 }
 
 std::optional<rulebook> load_rulebook(io& files, std::filesystem::path const& folder) {
-  auto const bytes = files.read(file_in(folder), kFileMax);
+  auto const bytes = files.read(rulebook_in(folder), kRulebookMax);
   if (!bytes) {
     return std::nullopt;
   }

@@ -49,5 +49,3 @@ set(H after_sale.h
     tariff.h
     toml_entry.h
     whole_text.h)
-set(PCH)
-set(SINGLY ON) # its files use the same short names for their own helpers

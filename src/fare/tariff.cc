@@ -8,10 +8,6 @@
 namespace chepiao {
 namespace {
 
-auto pair_key(pair_fare const& p) {
-  return std::tie(p.from, p.to, p.place_class, p.kind);
-}
-
 // All that says which journeys a fare is for.
 auto area_key(area_fare const& f) {
   return std::tie(f.from, f.to, f.network, f.departs, f.arrives, f.place_class, f.passenger);

@@ -42,6 +42,11 @@ struct pair_fare {
   minor_units amount{};
 };
 
+// What they are sorted and found by.
+inline auto pair_key(pair_fare const& p) {
+  return std::tie(p.from, p.to, p.place_class, p.kind);
+}
+
 // The price from one station to another is that of the pair, else of the areas, else of the band
 // table, else of the rate: the first that there is.
 struct tariff {

@@ -7,14 +7,6 @@
 namespace chepiao {
 namespace {
 
-template <typename Enum>
-Enum checked(std::uint32_t value, Enum last) {
-  if (value > std::to_underlying(last)) {
-    throw corrupt_bytes{"tariff.bin: a value of a later release"};
-  }
-  return static_cast<Enum>(value);
-}
-
 void put(rounding const& from, fare::v1::Rounding& out) {
   out.set_step(from.step);
   out.set_mode(std::to_underlying(from.mode));

@@ -7,14 +7,6 @@
 namespace chepiao {
 namespace {
 
-template <typename Enum>
-Enum checked(std::uint32_t value, Enum last) {
-  if (value > std::to_underlying(last)) {
-    throw corrupt_bytes{"tariff.bin: a value of a later release"};
-  }
-  return static_cast<Enum>(value);
-}
-
 void put_bands(tariff const& t, fare::v1::Tariff& message) {
   for (auto const& table : t.bands) {
     auto& out = *message.add_bands();

@@ -1,5 +1,9 @@
 #pragma once
 
+#include <cstdint>
+#include <utility>
+
+#include "base/bytes.h"
 #include "fare/tariff.h"
 #include "proto/tariff.pb.h"
 
@@ -11,5 +15,13 @@ void put_tables(tariff const&, fare::v1::Tariff&);
 void get_tables(fare::v1::Tariff const&, tariff&);
 void put_rules(tariff const&, fare::v1::Tariff&);
 void get_rules(fare::v1::Tariff const&, tariff&);
+
+template <typename Enum>
+Enum checked(std::uint32_t value, Enum last) {
+  if (value > std::to_underlying(last)) {
+    throw corrupt_bytes{"tariff.bin: a value of a later release"};
+  }
+  return static_cast<Enum>(value);
+}
 
 }  // namespace chepiao

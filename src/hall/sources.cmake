@@ -13,4 +13,3 @@ set(H fact.h
       sale_plan.h
       waiting_hall.h
       waiting_line.h)
-set(PCH)

@@ -52,4 +52,3 @@ set(H class_letters.h
       turn.h
       verbs.h
       words.h)
-set(PCH)

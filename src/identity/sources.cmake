@@ -17,4 +17,3 @@ set(H account_rows.h attempt_limit.h cipher.h document.h form.h hashing_pool.h i
       invoice_book.h invoice_rows.h key_generations.h key_keeper.h notification_book.h notification_rows.h person_rows.h personal_data.h phone_number.h
       sealed_columns.h
       api_clients.h client_rows.h link_rows.h linked_accounts.h)
-set(PCH)

@@ -36,9 +36,9 @@ void add(auto& to, std::string const& key, std::string const& name) {
   if (key.empty()) {
     return;
   }
-  auto& names = to[key];
-  if (std::ranges::find(names, name) == names.end()) {
-    names.push_back(name);
+  auto& known_names = to[key];
+  if (std::ranges::find(known_names, name) == known_names.end()) {
+    known_names.push_back(name);
   }
 }
 
@@ -144,9 +144,9 @@ place_words::found place_words::nearly(std::string_view word) const {
   if (word.size() < kGuessedFrom) {
     return out;
   }
-  for (auto const& [key, names] : names_) {
+  for (auto const& [key, known_names] : names_) {
     if (is_latin(key.front()) && is_nearly(key, word)) {
-      out.names.insert(out.names.end(), names.begin(), names.end());
+      out.names.insert(out.names.end(), known_names.begin(), known_names.end());
     }
   }
   std::ranges::sort(out.names);  // the table has no order of its own

@@ -5,6 +5,7 @@
 #include <system_error>
 #include <utility>
 
+#include <fmt/format.h>
 #include <sqlite3.h>
 
 #include "base/check.h"
@@ -22,8 +23,6 @@ constexpr auto kPageBytes = std::int64_t{8192};
 constexpr auto kWalPagesBusy = (std::int64_t{16} << 20) / kPageBytes;
 constexpr auto kWalPagesIdle = (std::int64_t{256} << 10) / kPageBytes;
 
-constexpr auto kColumns = "book, seq, epoch, kind, records, at, durable_seq, prev, hash, payload";
-
 constexpr auto kSchema = R"(
 CREATE TABLE journal(
   book        INTEGER NOT NULL,
@@ -39,6 +38,14 @@ CREATE TABLE journal(
   PRIMARY KEY(book, seq)
 ) STRICT, WITHOUT ROWID;
 )";
+
+// Rows of book ?1, as row_of reads them.
+std::string select_where(char const* condition) {
+  return fmt::format(
+      "SELECT book, seq, epoch, kind, records, at, durable_seq, prev, hash, payload "
+      "FROM journal WHERE book = ?1 AND {}",
+      condition);
+}
 
 std::string insert_where(char const* condition) {
   return std::string{"INSERT INTO journal SELECT ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10 WHERE "} +
@@ -227,8 +234,7 @@ std::optional<row> sqlite_log::impl::next_of(sqlite::statement& query, std::uint
 }
 
 std::optional<row> sqlite_log::impl::read_row(char const* tail, std::uint64_t seq) {
-  auto query =
-      db.prepare(std::string{"SELECT "} + kColumns + " FROM journal WHERE book = ?1 AND " + tail);
+  auto query = db.prepare(select_where(tail));
   query.bind(1, std::int64_t{book}).bind(2, stored(seq));
   return next_of(query, seq == 0 ? end.seq : seq);
 }
@@ -238,8 +244,7 @@ std::optional<row> sqlite_log::impl::read_row(char const* tail, std::uint64_t se
 std::uint64_t sqlite_log::impl::first_damaged_row() {
   auto links = chain{book};
   try {
-    auto query = db.prepare(std::string{"SELECT "} + kColumns +
-                            " FROM journal WHERE book = ?1 ORDER BY seq");
+    auto query = db.prepare(select_where("TRUE ORDER BY seq"));
     query.bind(1, std::int64_t{book});
     while (auto const r = next_of(query, links.end().seq + 1)) {
       links.accept(*r);
@@ -400,8 +405,7 @@ void sqlite_log::read_after(std::uint64_t seq, std::function<void(row const&)> c
     }
     links = chain{impl_->book, *last};
   }
-  auto query = impl_->db.prepare(std::string{"SELECT "} + kColumns +
-                                 " FROM journal WHERE book = ?1 AND seq > ?2 ORDER BY seq");
+  auto query = impl_->db.prepare(select_where("seq > ?2 ORDER BY seq"));
   query.bind(1, std::int64_t{impl_->book}).bind(2, stored(seq));
   while (auto const r = impl_->next_of(query, links.end().seq + 1)) {
     links.accept(*r);
@@ -452,8 +456,7 @@ void sqlite_log::backup_to(std::filesystem::path const& target) {
 }
 
 std::vector<row> sqlite_log::some_after(std::uint64_t seq, std::size_t bytes) {
-  auto query = impl_->db.prepare(std::string{"SELECT "} + kColumns +
-                                 " FROM journal WHERE book = ?1 AND seq > ?2 ORDER BY seq");
+  auto query = impl_->db.prepare(select_where("seq > ?2 ORDER BY seq"));
   query.bind(1, std::int64_t{impl_->book}).bind(2, stored(seq));
   auto out = std::vector<row>{};
   auto size = std::size_t{0};

@@ -1,3 +1,2 @@
 set(CC ledger.cc)
 set(H ledger.h)
-set(PCH)

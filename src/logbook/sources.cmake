@@ -1,3 +1,2 @@
 set(CC logbook.cc logbook_chain.cc checkpoint.cc)
 set(H logbook.h logbook_chain.h checkpoint.h)
-set(PCH)

@@ -40,18 +40,18 @@ bool may_know_secrets(records const& now, account_id user, editor const& by) {
          });
 }
 
-result<api_config> theirs(records const& now, std::uint64_t number, editor const& by) {
+result<api_config> their_config(records const& now, std::uint64_t number, editor const& by) {
   auto const* const known = now.configs->find(number);
   return known != nullptr && may_see(now, known->user, by) ? result<api_config>{*known}
                                                            : refuse(refusal_code::not_found);
 }
 
-std::string subject_of(std::uint64_t number) {
+std::string config_subject(std::uint64_t number) {
   return "api config " + std::to_string(number);
 }
 
 change new_secret_of(std::uint64_t number, std::string field) {
-  return {.subject = subject_of(number),
+  return {.subject = config_subject(number),
           .fields = {{.name = std::move(field), .before = {}, .after = std::string{kHidden}}}};
 }
 
@@ -86,7 +86,7 @@ result<config_desk::added> config_desk::add(account_id user,
                      .api_key = new_api_key(file_.random()),
                      .secret = new_secret("sk_", file_.random()),
                      .callback_secret = new_callback_secret(file_.random()),
-                     .what = difference(subject_of(number), {}, described(asked))};
+                     .what = difference(config_subject(number), {}, described(asked))};
     keep(db, next,
          {.number = number,
           .user = user,
@@ -106,8 +106,8 @@ result<change> config_desk::update(std::uint64_t number,
                                    editor const& by) {
   TRY(check(asked));
   return file_.write([&](sqlite::connection& db, records& next) -> result<change> {
-    auto made = TRY(theirs(next, number, by));
-    auto out = difference(subject_of(number), described(made.details), described(asked));
+    auto made = TRY(their_config(next, number, by));
+    auto out = difference(config_subject(number), described(made.details), described(asked));
     made.details = std::move(asked);
     keep(db, next, std::move(made));
     return out;
@@ -116,10 +116,10 @@ result<change> config_desk::update(std::uint64_t number,
 
 result<change> config_desk::drop(std::uint64_t number, editor const& by) {
   return file_.write([&](sqlite::connection& db, records& next) -> result<change> {
-    auto const old = TRY(theirs(next, number, by));
+    auto const old = TRY(their_config(next, number, by));
     erase_config(db, number);
     edit(next.configs, [&](config_book& book) { book.drop(number); });
-    return difference(subject_of(number), described(old.details), {});
+    return difference(config_subject(number), described(old.details), {});
   });
 }
 
@@ -127,7 +127,7 @@ result<config_desk::shown> config_desk::renew_secret(std::uint64_t number,
                                                      old_secret before,
                                                      editor const& by) {
   return file_.write([&](sqlite::connection& db, records& next) -> result<shown> {
-    auto made = TRY(theirs(next, number, by));
+    auto made = TRY(their_config(next, number, by));
     if (!may_know_secrets(next, made.user, by)) return refuse(refusal_code::not_allowed, "user");
     auto out =
         shown{.text = new_secret("sk_", file_.random()), .what = new_secret_of(number, "secret")};
@@ -143,7 +143,7 @@ result<config_desk::shown> config_desk::renew_callback_secret(std::uint64_t numb
                                                               old_secret before,
                                                               editor const& by) {
   return file_.write([&](sqlite::connection& db, records& next) -> result<shown> {
-    auto made = TRY(theirs(next, number, by));
+    auto made = TRY(their_config(next, number, by));
     auto out = shown{.text = new_callback_secret(file_.random()),
                      .what = new_secret_of(number, "callback_secret")};
     auto const now = file_.time().now();

@@ -61,7 +61,7 @@ result<void> may_put(price_rule const& asked, records const& now, editor const& 
              : refuse(refusal_code::not_found, "office");
 }
 
-result<price_rule> theirs(records const& now, std::uint64_t number, editor const& by) {
+result<price_rule> their_price(records const& now, std::uint64_t number, editor const& by) {
   auto const* const known = now.prices->find(number);
   if (known == nullptr || !by.over.covers(now.where_is(*known))) {
     return refuse(refusal_code::not_found);
@@ -76,7 +76,7 @@ std::vector<price_rule> without(price_book const& book, std::uint64_t number) {
   return out;
 }
 
-std::string subject_of(std::uint64_t number) {
+std::string price_subject(std::uint64_t number) {
   return "price " + std::to_string(number);
 }
 
@@ -87,7 +87,7 @@ result<price_desk::kept> price_desk::put(price_rule asked, editor const& by) {
   return file_.write([&](sqlite::connection& db, records& next) -> result<kept> {
     auto before = description{};
     if (asked.number != 0) {
-      before = described(TRY(theirs(next, asked.number, by)));
+      before = described(TRY(their_price(next, asked.number, by)));
     } else if (next.prices->rules().size() >= kPriceRulesMax) {
       return refuse(refusal_code::overloaded);
     }
@@ -97,7 +97,7 @@ result<price_desk::kept> price_desk::put(price_rule asked, editor const& by) {
     }
     store(db, asked);
     auto out = kept{.number = asked.number,
-                    .what = difference(subject_of(asked.number), before, described(asked))};
+                    .what = difference(price_subject(asked.number), before, described(asked))};
     auto rules = without(*next.prices, asked.number);
     rules.push_back(std::move(asked));
     next.prices = std::make_shared<price_book const>(std::move(rules));
@@ -107,10 +107,10 @@ result<price_desk::kept> price_desk::put(price_rule asked, editor const& by) {
 
 result<change> price_desk::drop(std::uint64_t number, editor const& by) {
   return file_.write([&](sqlite::connection& db, records& next) -> result<change> {
-    auto const old = TRY(theirs(next, number, by));
+    auto const old = TRY(their_price(next, number, by));
     erase_price(db, number);
     next.prices = std::make_shared<price_book const>(without(*next.prices, number));
-    return difference(subject_of(number), described(old), {});
+    return difference(price_subject(number), described(old), {});
   });
 }
 

@@ -4,5 +4,3 @@ set(CC amount.cc api_config.cc change.cc config_desk.cc member.cc member_desk.cc
 set(H amount.h api_config.h back_office.h change.h config_desk.h limits.h member.h member_desk.h office.h office_desk.h office_rows.h
       price_desk.h price_rows.h price_rule.h reach.h record_file.h records.h secret.h setting.h setting_desk.h sql.h task_names.h terminal.h
       terminal_desk.h terminal_rows.h terminal_watch.h text_rule.h)
-set(PCH)
-set(SINGLY ON) # its files use the same short names for their own helpers

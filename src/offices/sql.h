@@ -19,24 +19,24 @@ namespace chepiao::offices::sql {
 
 template <typename Number>
   requires std::integral<Number> || std::is_enum_v<Number>
-void bind(sqlite::statement& to, int position, Number value) {
+void bind_value(sqlite::statement& to, int position, Number value) {
   to.bind(position, static_cast<std::int64_t>(value));
 }
-inline void bind(sqlite::statement& to, int position, std::string_view value) {
+inline void bind_value(sqlite::statement& to, int position, std::string_view value) {
   to.bind_in_place(position, value);
 }
-inline void bind(sqlite::statement& to, int position, std::string const& value) {
+inline void bind_value(sqlite::statement& to, int position, std::string const& value) {
   to.bind_in_place(position, value);
 }
-inline void bind(sqlite::statement& to, int position, std::span<std::byte const> value) {
+inline void bind_value(sqlite::statement& to, int position, std::span<std::byte const> value) {
   to.bind_blob(position, value);
 }
-inline void bind(sqlite::statement& to, int position, instant value) {
+inline void bind_value(sqlite::statement& to, int position, instant value) {
   to.bind(position, std::int64_t{value.time_since_epoch().count()});
 }
 template <typename Value>
-void bind(sqlite::statement& to, int position, std::optional<Value> const& value) {
-  value ? bind(to, position, *value) : static_cast<void>(to.bind_null(position));
+void bind_value(sqlite::statement& to, int position, std::optional<Value> const& value) {
+  value ? bind_value(to, position, *value) : static_cast<void>(to.bind_null(position));
 }
 
 // Runs one statement with these values in place of its question marks.
@@ -44,7 +44,7 @@ template <typename... Values>
 void run(sqlite::connection& db, std::string_view text, Values const&... values) {
   auto statement = db.prepare(text);
   auto position = 0;
-  (bind(statement, ++position, values), ...);
+  (bind_value(statement, ++position, values), ...);
   statement.run();
 }
 

@@ -100,4 +100,3 @@ set(H boarding_day.h
     zip_gate.h
     zone_currency.h
     zone_time.h)
-set(PCH)

@@ -3,4 +3,3 @@ set(CC assistant.cc assistant_records.cc best_seat.cc cookie_jar.cc host_line.cc
        order_forms.cc transfer_forms.cc transfer_row.cc transfer_search.cc
        job_files.cc liked_places.cc rests.cc)
 set(H assistant.h assistant_records.h job_files.h log_words.h python_config.h seat_kinds.h watch_file.h)
-set(PCH <boost/json.hpp> <fmt/format.h>)

@@ -4,7 +4,7 @@
 
 #include "test/api/shop.h"
 
-namespace chepiao::test {
+namespace chepiao::test::account_tests {
 namespace {
 
 std::string account(std::string const& username, std::string const& password = "correct horse") {
@@ -121,4 +121,4 @@ TEST_F(accounts, are_made_only_so_fast_from_one_place) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::account_tests

@@ -8,7 +8,7 @@
 
 // What staff does over HTTP.
 
-namespace chepiao::test {
+namespace chepiao::test::admin_tests {
 namespace {
 
 struct office {
@@ -229,4 +229,4 @@ TEST(staff, sees_runs_pauses_and_resumes_what_is_done_daily) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::admin_tests

@@ -2,7 +2,7 @@
 
 #include "test/api/shop.h"
 
-namespace chepiao::test {
+namespace chepiao::test::after_sale_tests {
 namespace {
 
 using namespace std::chrono_literals;
@@ -194,4 +194,4 @@ TEST_F(after_sale, wrong_changes_are_refused) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::after_sale_tests

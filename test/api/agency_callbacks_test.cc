@@ -11,7 +11,7 @@
 // Who is called back, signed with what, and whose calls are believed. Checked by the documents
 // alone.
 
-namespace chepiao::test {
+namespace chepiao::test::agency_callbacks_tests {
 namespace {
 
 namespace json = boost::json;
@@ -142,4 +142,4 @@ TEST_F(agency_callbacks, staff_ends_a_secret_that_others_know) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::agency_callbacks_tests

@@ -6,7 +6,7 @@
 
 // What staff decides about tasks of agencies, and what that costs their users.
 
-namespace chepiao::test {
+namespace chepiao::test::agency_decisions_tests {
 namespace {
 
 namespace json = boost::json;
@@ -135,4 +135,4 @@ TEST_F(decisions, spend_no_more_than_the_user_had_agreed_to) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::agency_decisions_tests

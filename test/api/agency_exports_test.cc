@@ -13,7 +13,7 @@
 
 // Files of agencies' tasks and money, as they come over HTTP, read by programs of others.
 
-namespace chepiao::test {
+namespace chepiao::test::agency_exports_tests {
 namespace {
 
 namespace json = boost::json;
@@ -170,4 +170,4 @@ TEST_F(exports, tell_staff_no_more_than_pages_do) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::agency_exports_tests

@@ -12,7 +12,7 @@
 
 // What users and administrators of agencies see and do on their pages.
 
-namespace chepiao::test {
+namespace chepiao::test::agency_pages_tests {
 namespace {
 
 namespace json = boost::json;
@@ -316,4 +316,4 @@ TEST_F(pages, keep_their_shape) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::agency_pages_tests

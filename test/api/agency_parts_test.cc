@@ -20,7 +20,7 @@
 #include "test/support/seeded_rng.h"
 #include "test/support/temporary_folder.h"
 
-namespace chepiao::api::cloud {
+namespace chepiao::api::cloud::agency_parts_tests {
 namespace {
 
 constexpr auto kStart = instant{std::chrono::hours{1}};
@@ -200,4 +200,4 @@ TEST(copied_log, holds_what_was_there_up_to_a_row) {
 }
 
 }  // namespace
-}  // namespace chepiao::api::cloud
+}  // namespace chepiao::api::cloud::agency_parts_tests

@@ -8,7 +8,7 @@
 
 // What is set holds from the next request on, for everybody.
 
-namespace chepiao::test {
+namespace chepiao::test::agency_settings_tests {
 namespace {
 
 namespace json = boost::json;
@@ -121,4 +121,4 @@ TEST_F(agency_settings, end_of_a_grant_is_told_once) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::agency_settings_tests

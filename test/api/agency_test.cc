@@ -11,7 +11,7 @@
 
 // Tasks of agencies, from the signed request to the callback, through real sockets.
 
-namespace chepiao::test {
+namespace chepiao::test::agency_tests {
 namespace {
 
 namespace json = boost::json;
@@ -372,4 +372,4 @@ TEST(terminals, cannot_be_imitated_by_who_listens) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::agency_tests

@@ -6,7 +6,7 @@
 
 // Tasks that somebody says in their own words.
 
-namespace chepiao::test {
+namespace chepiao::test::agency_words_tests {
 namespace {
 
 namespace json = boost::json;
@@ -82,4 +82,4 @@ TEST_F(words, may_mean_nothing) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::agency_words_tests

@@ -8,7 +8,7 @@
 
 // Where tasks are done and what comes of them: terminals, offices that are lent, news and results.
 
-namespace chepiao::test {
+namespace chepiao::test::agency_work_tests {
 namespace {
 
 namespace json = boost::json;
@@ -192,4 +192,4 @@ TEST_F(work, with_keys_of_ones_own_stands_in_the_logbook) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::agency_work_tests

@@ -10,7 +10,7 @@
 #include "test/api/permissions.h"
 #include "test/api/shop.h"
 
-namespace chepiao::test {
+namespace chepiao::test::authz_tests {
 namespace {
 
 void replace(std::string& text, std::string_view what, std::string_view with) {
@@ -149,4 +149,4 @@ TEST(authz_table, says_what_the_contract_says) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::authz_tests

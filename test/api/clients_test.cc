@@ -8,7 +8,7 @@
 
 // Programs that sign in with client credentials.
 
-namespace chepiao::test {
+namespace chepiao::test::clients_tests {
 namespace {
 
 struct agency {
@@ -186,4 +186,4 @@ TEST(api_client, keeps_its_shape) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::clients_tests

@@ -11,7 +11,7 @@
 // What strangers are told must not depend on who has an account. How long it takes: see
 // identity's tests of what is hashed and written for nobody.
 
-namespace chepiao::test {
+namespace chepiao::test::enumeration_tests {
 namespace {
 
 // An answer as text, but for what is drawn by lot each time.
@@ -104,4 +104,4 @@ TEST_F(stranger, learns_no_address_by_signing_up) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::enumeration_tests

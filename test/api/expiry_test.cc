@@ -2,7 +2,7 @@
 
 #include "test/api/shop.h"
 
-namespace chepiao::test {
+namespace chepiao::test::expiry_tests {
 namespace {
 
 TEST(expiry, gives_the_seats_back_at_the_deadline_and_not_before) {
@@ -34,4 +34,4 @@ TEST(expiry, ends_a_session) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::expiry_tests

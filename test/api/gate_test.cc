@@ -9,7 +9,7 @@
 
 // Somebody stands at a gate with a ticket for G1, tomorrow at 08:00.
 
-namespace chepiao::test {
+namespace chepiao::test::gate_tests {
 namespace {
 
 struct station {
@@ -127,4 +127,4 @@ TEST(gate, may_report_what_it_saw_until_long_after_the_run) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::gate_tests

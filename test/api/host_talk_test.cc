@@ -16,7 +16,7 @@
 
 // The host's desk where one goes on talking: over a WebSocket, and line by line.
 
-namespace chepiao::test {
+namespace chepiao::test::host_talk_tests {
 namespace {
 
 using testing::EndsWith;
@@ -218,4 +218,4 @@ TEST_F(line_port, ends_for_who_signed_out) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::host_talk_tests

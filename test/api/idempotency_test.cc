@@ -4,7 +4,7 @@
 
 #include "test/api/shop.h"
 
-namespace chepiao::test {
+namespace chepiao::test::idempotency_tests {
 namespace {
 
 class idempotency : public testing::Test {
@@ -116,4 +116,4 @@ TEST_F(idempotency, a_refusal_does_not_use_up_the_key) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::idempotency_tests

@@ -5,7 +5,7 @@
 // Somebody who travels for a company wants an invoice. Tickets from Aton to Cton are sold at the
 // shop's price; 9 % of it is tax.
 
-namespace chepiao::test {
+namespace chepiao::test::invoice_tests {
 namespace {
 
 http_response invoice_to(http_client& client,
@@ -103,4 +103,4 @@ TEST(invoice, is_for_what_was_paid_and_to_somebody) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::invoice_tests

@@ -6,7 +6,7 @@
 #include "api/json_text.h"
 #include "api/strict_json.h"
 
-namespace chepiao::api {
+namespace chepiao::api::json_body_tests {
 namespace {
 
 bool is_taken(std::string_view text) {
@@ -71,4 +71,4 @@ TEST(written_time, is_the_same_as_elsewhere) {
 }
 
 }  // namespace
-}  // namespace chepiao::api
+}  // namespace chepiao::api::json_body_tests

@@ -4,7 +4,7 @@
 
 #include "test/api/shop.h"
 
-namespace chepiao::test {
+namespace chepiao::test::live_tests {
 namespace {
 
 std::string seats_in(sse_event const& event, std::string_view pointer) {
@@ -73,4 +73,4 @@ TEST(live_counts, of_many_changes_end_with_the_last) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::live_tests

@@ -2,7 +2,7 @@
 
 #include "test/api/shop.h"
 
-namespace chepiao::test {
+namespace chepiao::test::main_job_tests {
 namespace {
 
 TEST(main_job, runs_from_search_to_refund) {
@@ -128,4 +128,4 @@ TEST(main_job, gives_cancelled_seats_back) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::main_job_tests

@@ -6,7 +6,7 @@
 
 // What the money did, for whoever paid it and for whoever keeps the books.
 
-namespace chepiao::test {
+namespace chepiao::test::money_tests {
 namespace {
 
 struct paid_house {
@@ -92,4 +92,4 @@ TEST(books, are_closed_at_the_end_of_a_day_and_sum_up_to_nothing) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::money_tests

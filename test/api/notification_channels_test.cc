@@ -4,7 +4,7 @@
 
 // How people are told, besides by mail.
 
-namespace chepiao::test {
+namespace chepiao::test::notification_channels_tests {
 namespace {
 
 constexpr auto kChannels = "/api/v1/me/notification-channels";
@@ -55,4 +55,4 @@ TEST(notification_channels, name_the_setting_that_is_missing) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::notification_channels_tests

@@ -8,7 +8,7 @@
 #include "test/api/contract.h"
 #include "test/api/shop.h"
 
-namespace chepiao::test {
+namespace chepiao::test::openapi_tests {
 namespace {
 
 namespace json = boost::json;
@@ -244,4 +244,4 @@ TEST_F(promised, accounts_keep_their_shape) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::openapi_tests

@@ -6,7 +6,7 @@
 
 // What an order costs is told before it is made, and then it costs that.
 
-namespace chepiao::test {
+namespace chepiao::test::order_quote_tests {
 namespace {
 
 struct buyer {
@@ -68,4 +68,4 @@ TEST(order_quote, refuses_what_the_order_would_be_refused_for) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::order_quote_tests

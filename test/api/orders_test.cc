@@ -6,7 +6,7 @@
 #include "base/sqlite.h"
 #include "test/api/shop.h"
 
-namespace chepiao::test {
+namespace chepiao::test::orders_tests {
 namespace {
 
 TEST(orders, are_listed_newest_first_in_pages) {
@@ -187,4 +187,4 @@ TEST(orders, ask_to_come_again_when_the_people_cannot_be_read) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::orders_tests

@@ -6,7 +6,7 @@
 
 #include "test/api/shop.h"
 
-namespace chepiao::test {
+namespace chepiao::test::overload_tests {
 namespace {
 
 using namespace std::chrono_literals;
@@ -113,4 +113,4 @@ TEST(overload, is_counted_by_urgency) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::overload_tests

@@ -8,7 +8,7 @@
 
 // What somebody does about the own account, over HTTP; each answer as the contract promises it.
 
-namespace chepiao::test {
+namespace chepiao::test::own_account_tests {
 namespace {
 
 class own_account : public testing::Test {
@@ -178,4 +178,4 @@ TEST_F(own_account, signs_another_device_in) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::own_account_tests

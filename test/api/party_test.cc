@@ -6,7 +6,7 @@
 
 // Who may travel on one order, and on which places.
 
-namespace chepiao::test {
+namespace chepiao::test::party_tests {
 namespace {
 
 sale_limits strict() {
@@ -160,4 +160,4 @@ TEST(places, to_stand_are_not_sold_where_nobody_may_stand) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::party_tests

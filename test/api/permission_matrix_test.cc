@@ -18,7 +18,7 @@
 
 // Every operation asked for by everybody about everything: who they are decides, and nothing else.
 
-namespace chepiao::test {
+namespace chepiao::test::permission_matrix_tests {
 namespace {
 
 enum class answer : std::uint8_t { done, sign_in_first, not_allowed, not_there, broken };
@@ -385,4 +385,4 @@ TEST(permission_matrix, has_no_cell_that_is_wrong) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::permission_matrix_tests

@@ -5,7 +5,7 @@
 
 // People ask what is kept of them, and leave.
 
-namespace chepiao::test {
+namespace chepiao::test::personal_data_tests {
 namespace {
 
 struct customer {
@@ -115,4 +115,4 @@ TEST(staff, sees_names_only_where_it_asks_for_them_and_is_written_down) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::personal_data_tests

@@ -5,7 +5,7 @@
 
 #include "test/api/shop.h"
 
-namespace chepiao::test {
+namespace chepiao::test::planned_journeys_tests {
 namespace {
 
 // From Aton to Cton: K1 direct and slow; G2 and G3 with a change in Bton, where G3 has one seat;
@@ -174,4 +174,4 @@ TEST_F(planned, refuses_bad_wishes) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::planned_journeys_tests

@@ -10,7 +10,7 @@
 
 // Real money over HTTP: what buyers, providers and staff do with it.
 
-namespace chepiao::test {
+namespace chepiao::test::provider_payments_tests {
 namespace {
 
 using payment::brand;
@@ -227,4 +227,4 @@ TEST(cash, is_taken_and_given_back_by_staff) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::provider_payments_tests

@@ -11,7 +11,7 @@
 // Signing in with an OpenID provider, as the browser does it. Whether a provider is believed:
 // test/oidc, against a real one.
 
-namespace chepiao::test {
+namespace chepiao::test::provider_sign_in_tests {
 namespace {
 
 constexpr auto kIssuer = std::string_view{"https://id.example.com"};
@@ -164,4 +164,4 @@ TEST(provider_sign_in, keeps_its_shape) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::provider_sign_in_tests

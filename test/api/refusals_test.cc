@@ -4,7 +4,7 @@
 
 #include "test/api/shop.h"
 
-namespace chepiao::test {
+namespace chepiao::test::refusals_tests {
 namespace {
 
 class refusals : public testing::Test {
@@ -219,4 +219,4 @@ TEST(limits, one_unpaid_order_at_a_time) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::refusals_tests

@@ -6,7 +6,7 @@
 
 #include "test/api/shop.h"
 
-namespace chepiao::test {
+namespace chepiao::test::reimport_tests {
 namespace {
 
 small_world line_of(std::vector<std::string> stops) {
@@ -45,4 +45,4 @@ TEST(journeys, to_a_stop_that_an_import_added_show_the_capacity) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::reimport_tests

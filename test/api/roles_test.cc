@@ -10,7 +10,7 @@
 
 // Who may do what, over HTTP. The rules themselves: test/identity/access_test.cc.
 
-namespace chepiao::test {
+namespace chepiao::test::roles_tests {
 namespace {
 
 struct house {
@@ -137,4 +137,4 @@ TEST(permissions, are_those_of_the_contract) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::roles_tests

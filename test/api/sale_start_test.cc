@@ -6,7 +6,7 @@
 
 // The newest day goes on sale at another time for each station.
 
-namespace chepiao::test {
+namespace chepiao::test::sale_start_tests {
 namespace {
 
 constexpr auto kNewest = "0-20261206";  // 15 days, 2026-11-22 counted
@@ -54,4 +54,4 @@ TEST(sale_start, is_told_by_the_search_until_it_comes) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::sale_start_tests

@@ -12,7 +12,7 @@
 #include "inventory/departure_stock.h"
 #include "test/support/seeded_rng.h"
 
-namespace chepiao::test {
+namespace chepiao::test::search_answers_tests {
 namespace {
 
 using api::search_answer;
@@ -204,4 +204,4 @@ TEST_F(kept_answers, are_never_older_than_what_was_told) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::search_answers_tests

@@ -8,7 +8,7 @@
 
 // A search is answered from an earlier answer only while nothing that it shows has changed.
 
-namespace chepiao::test {
+namespace chepiao::test::search_counts_tests {
 namespace {
 
 // 2026-11-22T08:00:00+08:00: G1 leaves.
@@ -152,4 +152,4 @@ TEST_F(search_counts, of_an_old_timetable_are_forgotten_by_an_import) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::search_counts_tests

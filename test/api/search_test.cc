@@ -4,7 +4,7 @@
 
 #include "test/api/shop.h"
 
-namespace chepiao::test {
+namespace chepiao::test::search_tests {
 namespace {
 
 TEST(stations, are_found_and_kept_by_caches) {
@@ -80,4 +80,4 @@ TEST(settings, tell_what_a_client_needs) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::search_tests

@@ -4,7 +4,7 @@
 
 #include "test/api/shop.h"
 
-namespace chepiao::test {
+namespace chepiao::test::service_tests {
 namespace {
 
 TEST(service, says_that_it_lives_and_is_ready) {
@@ -51,4 +51,4 @@ TEST(service, explains_its_api_without_scripts) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::service_tests

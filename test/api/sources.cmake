@@ -57,7 +57,6 @@ set(CC contract.cc
        host_talk_test.cc
        agency_work_test.cc)
 set(LINKS letters boost_json booking audit emulators upstream sheets OpenSSL::SSL OpenSSL::Crypto)
-set(SINGLY ON)
 set(PCH "${CMAKE_CURRENT_LIST_DIR}/shop.h")
 
 # It looks at parts of src/api/agency, which sees more rooms than the rest of the house.

@@ -7,7 +7,7 @@
 
 // Tickets to keep: what an independent reader finds on them is looked at by ./dev drill tickets.
 
-namespace chepiao::test {
+namespace chepiao::test::ticket_files_tests {
 namespace {
 
 TEST(ticket_files, are_for_tickets_that_can_be_used) {
@@ -56,4 +56,4 @@ TEST(ticket_keys, are_the_same_after_a_restart) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::ticket_files_tests

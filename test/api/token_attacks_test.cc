@@ -15,7 +15,7 @@
 // What somebody without a session tries. The same sessions signed out, over and dismissed: see the
 // permission matrix.
 
-namespace chepiao::test {
+namespace chepiao::test::token_attacks_tests {
 namespace {
 
 struct attack {
@@ -288,4 +288,4 @@ TEST(refresh_token, that_was_stolen_ends_its_session) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::token_attacks_tests

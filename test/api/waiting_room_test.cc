@@ -12,7 +12,7 @@
 
 // A sale with a waiting room, as buyers, bots and staff meet it over HTTP.
 
-namespace chepiao::test {
+namespace chepiao::test::waiting_room_tests {
 namespace {
 
 using std::chrono::hours;
@@ -193,4 +193,4 @@ TEST_F(sale_over_http, goes_on_after_a_restart) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::waiting_room_tests

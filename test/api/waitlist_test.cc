@@ -5,7 +5,7 @@
 #include "test/api/contract.h"
 #include "test/api/shop.h"
 
-namespace chepiao::test {
+namespace chepiao::test::waitlist_tests {
 namespace {
 
 std::string wish(std::string const& departure_id, std::string_view place_class = "first") {
@@ -134,4 +134,4 @@ TEST_F(waitlist_api, refuses_each_wrong_request_with_its_own_code) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::waitlist_tests

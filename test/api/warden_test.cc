@@ -8,7 +8,7 @@
 
 // People buy tickets; so do programs, which show what they are by how they do it.
 
-namespace chepiao::test {
+namespace chepiao::test::warden_tests {
 namespace {
 
 using std::chrono::minutes;
@@ -162,4 +162,4 @@ TEST(warden, names_devices_that_it_knows_again) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::warden_tests

@@ -9,7 +9,7 @@
 
 // Jobs over HTTP; how they find seats: test/assist.
 
-namespace chepiao::test {
+namespace chepiao::test::watch_jobs_tests {
 namespace {
 
 std::string job_body(std::string const& more = "", std::string const& classes = R"(["second"])") {
@@ -187,4 +187,4 @@ TEST_F(watch_api, says_what_is_wrong_with_a_wish) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::watch_jobs_tests

@@ -13,7 +13,7 @@
 // Somebody's own assistant at our wire: both sides of it are ours, and have to understand each
 // other.
 
-namespace chepiao::test {
+namespace chepiao::test::wire12306_assistant_tests {
 namespace {
 
 // Wherever it calls, this server answers.
@@ -145,4 +145,4 @@ TEST_F(assistant_here, orders_no_part_of_it) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::wire12306_assistant_tests

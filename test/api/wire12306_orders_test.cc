@@ -16,7 +16,7 @@
 
 // Somebody's program orders over the 12306 wire, step by step, where programs are watched.
 
-namespace chepiao::test {
+namespace chepiao::test::wire12306_orders_tests {
 namespace {
 
 namespace json = boost::json;
@@ -285,4 +285,4 @@ TEST_F(wire_order_with_change, holds_nothing_when_the_second_train_is_full) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::wire12306_orders_tests

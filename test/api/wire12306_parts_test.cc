@@ -11,7 +11,7 @@
 
 // What clients of the 12306 wire carry about and how it is read.
 
-namespace chepiao::test {
+namespace chepiao::test::wire12306_parts_tests {
 namespace {
 
 using namespace api::wire12306;
@@ -122,4 +122,4 @@ TEST_F(wire12306_parts, a_password_may_come_sealed) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::wire12306_parts_tests

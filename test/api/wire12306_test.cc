@@ -17,7 +17,7 @@
 
 // The 12306 wire as its clients read it. Whole purchases, over TLS: test/drill/wire12306.mjs.
 
-namespace chepiao::test {
+namespace chepiao::test::wire12306_tests {
 namespace {
 
 namespace json = boost::json;
@@ -562,4 +562,4 @@ TEST_F(wire12306, no_form_is_too_strange) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::wire12306_tests

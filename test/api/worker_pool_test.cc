@@ -5,7 +5,7 @@
 
 #include <gtest/gtest.h>
 
-namespace chepiao::api {
+namespace chepiao::api::worker_pool_tests {
 namespace {
 
 // One thread, kept busy until let go.
@@ -63,4 +63,4 @@ TEST(worker_pool, does_the_urgent_first) {
 }
 
 }  // namespace
-}  // namespace chepiao::api
+}  // namespace chepiao::api::worker_pool_tests

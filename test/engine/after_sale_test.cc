@@ -9,7 +9,7 @@
 #include "test/engine/folded.h"
 #include "test/scenarios/after_sale_case.h"
 
-namespace chepiao {
+namespace chepiao::after_sale_tests {
 namespace {
 
 using namespace std::chrono_literals;
@@ -275,4 +275,4 @@ TEST(a_quote, is_kept_or_refused_and_never_something_else) {
 }
 
 }  // namespace
-}  // namespace chepiao
+}  // namespace chepiao::after_sale_tests

@@ -14,7 +14,7 @@
 #include "test/engine/folded.h"
 #include "test/support/temporary_folder.h"
 
-namespace chepiao {
+namespace chepiao::disruption_tests {
 namespace {
 
 using test::desk;
@@ -386,4 +386,4 @@ TEST(cancelled_departure_of_a_thousand_tickets, is_served_the_same_from_a_snapsh
 }
 
 }  // namespace
-}  // namespace chepiao
+}  // namespace chepiao::disruption_tests

@@ -5,7 +5,7 @@
 #include "test/engine/desk.h"
 #include "test/engine/folded.h"
 
-namespace chepiao {
+namespace chepiao::engine_tests {
 namespace {
 
 using test::desk;
@@ -283,4 +283,4 @@ TEST(policy, decides_which_seat_a_single_traveller_gets) {
 }
 
 }  // namespace
-}  // namespace chepiao
+}  // namespace chepiao::engine_tests

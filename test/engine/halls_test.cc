@@ -7,7 +7,7 @@
 
 // Sales with a waiting room: the engine sells to those who were let in.
 
-namespace chepiao {
+namespace chepiao::halls_tests {
 namespace {
 
 using test::desk;
@@ -102,4 +102,4 @@ TEST(sale_with_a_waiting_room, remembers_who_bought_in_a_snapshot) {
 }
 
 }  // namespace
-}  // namespace chepiao
+}  // namespace chepiao::halls_tests

@@ -7,7 +7,7 @@
 #include "test/engine/folded.h"
 #include "test/support/seeded_rng.h"
 
-namespace chepiao {
+namespace chepiao::long_line_tests {
 namespace {
 
 constexpr auto kStops = std::uint16_t{67};
@@ -107,4 +107,4 @@ TEST(long_line, is_sold_on_all_pairs_until_nothing_is_left_and_no_seat_twice) {
 }
 
 }  // namespace
-}  // namespace chepiao
+}  // namespace chepiao::long_line_tests

@@ -12,7 +12,7 @@
 
 // The engine against a model that a child could check: an array of seats by segments.
 
-namespace chepiao {
+namespace chepiao::model_tests {
 namespace {
 
 using test::desk;
@@ -321,4 +321,4 @@ INSTANTIATE_TEST_SUITE_P(seeds,
                          testing::Range(std::uint64_t{1}, std::uint64_t{9}));
 
 }  // namespace
-}  // namespace chepiao
+}  // namespace chepiao::model_tests

@@ -9,7 +9,7 @@
 
 // Money that a payment provider takes, and what it leads to whenever it comes.
 
-namespace chepiao {
+namespace chepiao::payments_tests {
 namespace {
 
 using test::hold_of;
@@ -296,4 +296,4 @@ TEST(payments, are_forgotten_when_nobody_can_ask_any_more) {
 }
 
 }  // namespace
-}  // namespace chepiao
+}  // namespace chepiao::payments_tests

@@ -5,7 +5,7 @@
 
 // Who may have the seats that are free.
 
-namespace chepiao {
+namespace chepiao::quota_tests {
 namespace {
 
 constexpr auto kPlan = R"(
@@ -103,4 +103,4 @@ TEST_F(quota_sale, is_first_come_where_no_plan_fits) {
 }
 
 }  // namespace
-}  // namespace chepiao
+}  // namespace chepiao::quota_tests

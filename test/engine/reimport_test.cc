@@ -14,7 +14,7 @@
 #include "test/engine/folded.h"
 #include "test/support/seeded_rng.h"
 
-namespace chepiao {
+namespace chepiao::reimport_tests {
 namespace {
 
 using test::desk;
@@ -252,4 +252,4 @@ TEST(reimport, at_any_time_keeps_every_printed_seat_to_one_traveller) {
 }
 
 }  // namespace
-}  // namespace chepiao
+}  // namespace chepiao::reimport_tests

@@ -14,7 +14,7 @@
 
 // A departure is run with other coaches than it was sold with.
 
-namespace chepiao {
+namespace chepiao::restock_tests {
 namespace {
 
 using test::desk;
@@ -245,4 +245,4 @@ TEST_F(restocked_departure, tells_each_order_once_and_shows_the_new_seats) {
 }
 
 }  // namespace
-}  // namespace chepiao
+}  // namespace chepiao::restock_tests

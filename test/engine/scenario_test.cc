@@ -8,7 +8,7 @@
 #include "test/engine/folded.h"
 #include "test/engine/story.h"
 
-namespace chepiao {
+namespace chepiao::scenario_tests {
 namespace {
 
 std::filesystem::path folder() {
@@ -57,4 +57,4 @@ TEST(story, says_what_did_not_happen_as_told) {
 }
 
 }  // namespace
-}  // namespace chepiao
+}  // namespace chepiao::scenario_tests

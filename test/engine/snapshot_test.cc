@@ -3,7 +3,7 @@
 #include "test/engine/desk.h"
 #include "test/engine/folded.h"
 
-namespace chepiao {
+namespace chepiao::snapshot_tests {
 namespace {
 
 using test::desk;
@@ -140,4 +140,4 @@ TEST(snapshot, with_a_flipped_bit_is_corrupt_or_another_state) {
 }
 
 }  // namespace
-}  // namespace chepiao
+}  // namespace chepiao::snapshot_tests

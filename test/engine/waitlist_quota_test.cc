@@ -5,7 +5,7 @@
 
 // Waiting for seats of which quotas keep some for others.
 
-namespace chepiao {
+namespace chepiao::waitlist_quota_tests {
 namespace {
 
 using test::desk;
@@ -160,4 +160,4 @@ TEST_F(kept_seats_awaited, are_looked_at_again_when_the_quotas_are_others) {
 }
 
 }  // namespace
-}  // namespace chepiao
+}  // namespace chepiao::waitlist_quota_tests

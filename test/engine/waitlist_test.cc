@@ -3,7 +3,7 @@
 #include "test/engine/desk.h"
 #include "test/engine/folded.h"
 
-namespace chepiao {
+namespace chepiao::waitlist_tests {
 namespace {
 
 using test::desk;
@@ -484,4 +484,4 @@ TEST_F(waitlist, leaves_nothing_behind_when_the_journeys_are_over) {
 }
 
 }  // namespace
-}  // namespace chepiao
+}  // namespace chepiao::waitlist_tests

@@ -5,7 +5,7 @@
 
 // What somebody waits for beyond the trains that run today, and what a berth costs then.
 
-namespace chepiao {
+namespace chepiao::waitlist_wide_tests {
 namespace {
 
 using test::desk;
@@ -183,4 +183,4 @@ TEST(deposit, is_for_the_dearest_berth_and_the_rest_goes_back) {
 }
 
 }  // namespace
-}  // namespace chepiao
+}  // namespace chepiao::waitlist_wide_tests

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-namespace chepiao {
+namespace chepiao::fare_of_tests {
 namespace {
 
 constexpr auto kSecond = place_class_id{0};
@@ -269,4 +269,4 @@ TEST_F(fares, lead_from_area_to_area) {
 }
 
 }  // namespace
-}  // namespace chepiao
+}  // namespace chepiao::fare_of_tests

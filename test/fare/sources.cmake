@@ -7,4 +7,3 @@ set(CC ../scenarios/after_sale_case.cc
     gtfs_shared_fares_test.cc
     rulebook_test.cc
     tariff_test.cc)
-set(SINGLY ON) # its files use the same short names for their own helpers

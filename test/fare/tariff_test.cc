@@ -7,7 +7,7 @@
 #include "base/bytes.h"
 #include "fare/assumed_tariff.h"
 
-namespace chepiao {
+namespace chepiao::tariff_tests {
 namespace {
 
 constexpr auto kSecond = place_class_id{0};
@@ -138,4 +138,4 @@ TEST_F(fare_file, says_so_when_a_byte_is_wrong) {
 }
 
 }  // namespace
-}  // namespace chepiao
+}  // namespace chepiao::tariff_tests

@@ -16,6 +16,7 @@ function(chepiao_fuzz target)
   target_link_libraries(fuzz_${target} PRIVATE fuzz_entry ${ARGN} strict)
   target_include_directories(fuzz_${target} PRIVATE "${PROJECT_SOURCE_DIR}")
   set_target_properties(fuzz_${target} PROPERTIES UNITY_BUILD OFF)
+  chepiao_precompile(fuzz_${target} usual_headers)
   set_property(GLOBAL APPEND PROPERTY chepiao_fuzz_targets fuzz_${target})
 endfunction()
 

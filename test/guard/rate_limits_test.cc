@@ -5,7 +5,7 @@
 #include "test/support/manual_clock.h"
 #include "test/support/seeded_rng.h"
 
-namespace chepiao::test {
+namespace chepiao::test::rate_limits_tests {
 namespace {
 
 constexpr auto kKey = siphash_key{1, 2};
@@ -91,4 +91,4 @@ TEST_F(limited, a_clock_set_back_locks_nobody_out) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::rate_limits_tests

@@ -7,7 +7,7 @@
 #include "guard/device_names.h"
 #include "test/support/seeded_rng.h"
 
-namespace chepiao::test {
+namespace chepiao::test::siphash_tests {
 namespace {
 
 constexpr auto kKey = siphash_key{0x0706050403020100ULL, 0x0F0E0D0C0B0A0908ULL};
@@ -51,4 +51,4 @@ TEST(device_name, is_read_back_and_cannot_be_made_up) {
 }
 
 }  // namespace
-}  // namespace chepiao::test
+}  // namespace chepiao::test::siphash_tests

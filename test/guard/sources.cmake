@@ -8,4 +8,3 @@ set(CC siphash_test.cc
        waiting_bay_test.cc
        people_and_programs_test.cc)
 set(LINKS)
-set(SINGLY ON)

@@ -4,7 +4,7 @@
 
 #include "base/hash.h"
 
-namespace chepiao {
+namespace chepiao::attempt_limit_tests {
 namespace {
 
 constexpr auto kStart = instant{milliseconds{1'795'300'000'000}};
@@ -104,4 +104,4 @@ TEST_F(attempts, are_remembered_for_so_many_pairs_and_no_more) {
 }
 
 }  // namespace
-}  // namespace chepiao
+}  // namespace chepiao::attempt_limit_tests

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-namespace chepiao {
+namespace chepiao::document_tests {
 namespace {
 
 using enum document_type;
@@ -118,4 +118,4 @@ TEST(masked_number, shows_only_its_ends) {
 }
 
 }  // namespace
-}  // namespace chepiao
+}  // namespace chepiao::document_tests

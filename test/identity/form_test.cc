@@ -5,7 +5,7 @@
 #include "identity/text.h"
 #include "test/identity/people.h"
 
-namespace chepiao {
+namespace chepiao::form_tests {
 namespace {
 
 using namespace std::chrono_literals;
@@ -100,4 +100,4 @@ TEST(trimmed_text, loses_blanks_at_both_ends_only) {
 }
 
 }  // namespace
-}  // namespace chepiao
+}  // namespace chepiao::form_tests

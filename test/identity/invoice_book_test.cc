@@ -6,7 +6,7 @@
 
 #include "test/identity/people.h"
 
-namespace chepiao {
+namespace chepiao::invoice_book_tests {
 namespace {
 
 using kept = std::vector<kept_invoice>;
@@ -62,4 +62,4 @@ TEST(invoice_book, keeps_one_when_two_are_made_at_once) {
 }
 
 }  // namespace
-}  // namespace chepiao
+}  // namespace chepiao::invoice_book_tests

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-namespace chepiao {
+namespace chepiao::peer_limit_tests {
 namespace {
 
 constexpr auto kStart = instant{milliseconds{1'795'300'000'000}};
@@ -54,4 +54,4 @@ TEST_F(peers, wait_no_longer_when_the_clock_is_set_back) {
 }
 
 }  // namespace
-}  // namespace chepiao
+}  // namespace chepiao::peer_limit_tests

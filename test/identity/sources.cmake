@@ -3,4 +3,3 @@ set(CC account_test.cc attempt_limit_test.cc at_rest_test.cc cipher_test.cc docu
        refresh_test.cc upgrade_test.cc account_desk_test.cc device_sign_in_test.cc second_factors_test.cc totp_test.cc
        invoice_book_test.cc keys_test.cc personal_data_test.cc spare_core_test.cc)
 set(LINKS)
-set(SINGLY ON)

@@ -10,7 +10,7 @@
 #include "inventory/bid_prices.h"
 #include "inventory/quota_plan.h"
 
-namespace chepiao {
+namespace chepiao::admission_tests {
 namespace {
 
 using std::chrono::hours;
@@ -177,4 +177,4 @@ TEST(bid_prices, sell_to_whoever_pays_the_worth_of_every_segment) {
 }
 
 }  // namespace
-}  // namespace chepiao
+}  // namespace chepiao::admission_tests

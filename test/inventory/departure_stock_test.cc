@@ -5,7 +5,7 @@
 
 #include <gtest/gtest.h>
 
-namespace chepiao {
+namespace chepiao::departure_stock_tests {
 namespace {
 
 constexpr auto kSecond = place_class_id{2};
@@ -206,4 +206,4 @@ TEST(availability, knows_a_departure_only_on_its_own_day) {
 }
 
 }  // namespace
-}  // namespace chepiao
+}  // namespace chepiao::departure_stock_tests

@@ -7,7 +7,7 @@
 
 #include <gtest/gtest.h>
 
-namespace chepiao {
+namespace chepiao::relay_tests {
 namespace {
 
 constexpr auto kClass = place_class_id{1};
@@ -173,4 +173,4 @@ TEST(relay, has_seats_for_everybody_in_every_part) {
 }
 
 }  // namespace
-}  // namespace chepiao
+}  // namespace chepiao::relay_tests

@@ -6,7 +6,7 @@
 
 #include "inventory/departure_stock.h"
 
-namespace chepiao {
+namespace chepiao::standing_tests {
 namespace {
 
 constexpr auto kSeated = place_class_id{1};
@@ -127,4 +127,4 @@ TEST(standing_death, refuses_more_than_there_is_room_for_and_to_give_back_what_n
 }
 
 }  // namespace
-}  // namespace chepiao
+}  // namespace chepiao::standing_tests

@@ -10,7 +10,7 @@
 // in an honest request, the first `from` becomes `to`; it comes so much later; and this is what
 // becomes of it.
 
-namespace chepiao::signing::test {
+namespace chepiao::signing::test::attacks_tests {
 namespace {
 
 constexpr auto kMd5 = std::string_view{
@@ -222,4 +222,4 @@ TEST(attack, with_an_empty_secret_is_refused) {
 }
 
 }  // namespace
-}  // namespace chepiao::signing::test
+}  // namespace chepiao::signing::test::attacks_tests

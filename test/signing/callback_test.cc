@@ -8,7 +8,7 @@
 #include "signing/text.h"
 #include "test/signing/request_text.h"
 
-namespace chepiao::signing::test {
+namespace chepiao::signing::test::callback_tests {
 namespace {
 
 constexpr auto kBody = std::string_view{
@@ -121,4 +121,4 @@ TEST(callback, that_cannot_be_signed_is_refused) {
 }
 
 }  // namespace
-}  // namespace chepiao::signing::test
+}  // namespace chepiao::signing::test::callback_tests

@@ -8,7 +8,7 @@
 #include "signing/text.h"
 #include "test/signing/request_text.h"
 
-namespace chepiao::signing::test {
+namespace chepiao::signing::test::debugger_tests {
 namespace {
 
 constexpr auto kHmac = std::string_view{
@@ -84,4 +84,4 @@ TEST(debugger, tells_nothing_of_a_key_that_nobody_has) {
 }
 
 }  // namespace
-}  // namespace chepiao::signing::test
+}  // namespace chepiao::signing::test::debugger_tests

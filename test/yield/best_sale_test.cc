@@ -6,7 +6,7 @@
 
 #include <gtest/gtest.h>
 
-namespace chepiao {
+namespace chepiao::best_sale_tests {
 namespace {
 
 stretch way(int from, int to) {
@@ -119,4 +119,4 @@ TEST(best_sale, is_the_best_of_all_ways_and_its_worths_prove_it) {
 }
 
 }  // namespace
-}  // namespace chepiao
+}  // namespace chepiao::best_sale_tests

@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-namespace chepiao {
+namespace chepiao::bid_price_solver_tests {
 namespace {
 
 stretch way(int from, int to) {
@@ -50,4 +50,4 @@ TEST(bid_price_solver, says_the_same_for_the_same) {
 }
 
 }  // namespace
-}  // namespace chepiao
+}  // namespace chepiao::bid_price_solver_tests

@@ -44,7 +44,7 @@ struct new_balance {
   minor_units was{};
 };
 
-result<new_balance> read(identity const& people, http::request const& request) {
+result<new_balance> read_balance(identity const& people, http::request const& request) {
   auto const staff = TRY(account_of(people, request));
   auto memory = json_memory{};
   auto const body = TRY(parse_body(request, memory));
@@ -82,7 +82,7 @@ void get_any_balance::operator()(http::request const& request, reply_to reply) c
 }
 
 void set_balance::operator()(http::request const& request, reply_to reply) const {
-  auto const wanted = read(people, request);
+  auto const wanted = read_balance(people, request);
   if (!wanted) {
     return reply->respond(refused(wanted.error()));
   }

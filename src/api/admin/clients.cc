@@ -24,7 +24,7 @@ void append_client(std::string& out, timetable const& schedule, api_client const
   out += '}';
 }
 
-result<api_clients::wish> read(identity const& people, http::request const& request) {
+result<api_clients::wish> read_client(identity const& people, http::request const& request) {
   auto const who = TRY(account_of(people, request));
   auto memory = json_memory{};
   auto const body = TRY(parse_body(request, memory));
@@ -58,7 +58,7 @@ void list_clients::operator()(http::request const&, reply_to reply) const {
 }
 
 void put_client::operator()(http::request const& request, reply_to reply) const {
-  auto asked = read(people, request);
+  auto asked = read_client(people, request);
   if (!asked) {
     return reply->respond(refused(asked.error()));
   }

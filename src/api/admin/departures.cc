@@ -27,7 +27,7 @@ std::string_view status_of(known_departure const& known, departure_view const& d
   return whole ? "runs" : "shortened";
 }
 
-std::string text_of(get_run const& with, known_departure const& known, departure_view const& d) {
+std::string run_text(get_run const& with, known_departure const& known, departure_view const& d) {
   auto const station = [&](stop_index at) {
     return with.names.station(known.run->calls[std::to_underlying(at)].at);
   };
@@ -57,7 +57,7 @@ std::string text_of(get_run const& with, known_departure const& known, departure
 void tell(get_run const& with, known_departure known, reply_to reply) {
   with.sales.find_departure(
       known.id, [with, known, reply = std::move(reply)](result<departure_view> found) mutable {
-        reply->respond(found ? private_json(200, text_of(with, known, *found))
+        reply->respond(found ? private_json(200, run_text(with, known, *found))
                              : refused(found.error()));
       });
 }

@@ -18,10 +18,10 @@ namespace {
 
 constexpr auto kNameBytesMax = std::size_t{64};
 constexpr auto kScopeBytesMax = std::size_t{160};
-constexpr auto kTimeBytesMax = std::size_t{40};
+constexpr auto kUntilBytesMax = std::size_t{40};
 
 // Reads the database.
-std::string text_of(timetable const& schedule, identity const& people, grant const& g) {
+std::string grant_text(timetable const& schedule, identity const& people, grant const& g) {
   auto out = std::string{"{\"username\":"};
   append_quoted(out, people.username_of(g.holder).value_or(""));
   out += ',';
@@ -29,7 +29,7 @@ std::string text_of(timetable const& schedule, identity const& people, grant con
   return out + '}';
 }
 
-result<give_role> read(http::request const& request) {
+result<give_role> read_grant(http::request const& request) {
   auto memory = json_memory{};
   auto const body = TRY(parse_body(request, memory));
   auto const fields = json_fields{body, ""};
@@ -43,7 +43,7 @@ result<give_role> read(http::request const& request) {
     asked.where = *where;
   }
   if (fields.has("until")) {
-    asked.until = parse_rfc3339(TRY(fields.text("until", kTimeBytesMax)));
+    asked.until = parse_rfc3339(TRY(fields.text("until", kUntilBytesMax)));
     if (!asked.until) return refuse(refusal_code::invalid_field, "until");
   }
   return asked;
@@ -64,15 +64,15 @@ std::string seen_grant(timetable const& schedule,
   auto const book = people.access().book();
   if (!request.captures.empty()) {
     auto const* const found = book->find(number_in(request).value_or(0));
-    return found == nullptr ? "" : text_of(schedule, people, *found);
+    return found == nullptr ? "" : grant_text(schedule, people, *found);
   }
-  auto const asked = read(request);
+  auto const asked = read_grant(request);
   auto const is_meant = [&](grant const& g) {
     return asked && g.role == asked->role && g.where == asked->where &&
            people.username_of(g.holder) == normal_username(asked->username);
   };
   auto const found = std::ranges::find_if(book->grants(), is_meant);
-  return found == book->grants().end() ? "" : text_of(schedule, people, *found);
+  return found == book->grants().end() ? "" : grant_text(schedule, people, *found);
 }
 
 void list_grants::operator()(http::request const& request, reply_to reply) const {
@@ -87,7 +87,7 @@ void list_grants::operator()(http::request const& request, reply_to reply) const
     for (auto const& each : book->grants()) {
       if (access.may(who, permission_of("listGrants"), each.where)) {
         out += out.back() == '[' ? "" : ",";
-        out += text_of(with.schedule, with.people, each);
+        out += grant_text(with.schedule, with.people, each);
       }
     }
     return private_json(200, out + "]}");
@@ -96,7 +96,7 @@ void list_grants::operator()(http::request const& request, reply_to reply) const
 
 void grant_role::operator()(http::request const& request, reply_to reply) const {
   auto const who = account_of(people, request);
-  auto asked = read(request);
+  auto asked = read_grant(request);
   if (!who || !asked) {
     return reply->respond(refused(who ? asked.error() : who.error()));
   }
@@ -110,7 +110,7 @@ void grant_role::operator()(http::request const& request, reply_to reply) const 
           auto const* const given = book->find(number);
           return given == nullptr  // somebody has taken it back since
                      ? refused(refusal_code::not_found)
-                     : private_json(200, text_of(with.schedule, with.people, *given));
+                     : private_json(200, grant_text(with.schedule, with.people, *given));
         });
       });
 }

@@ -9,7 +9,7 @@
 namespace chepiao::api::admin {
 namespace {
 
-std::string_view text_of(job_outcome outcome) {
+std::string_view word_for(job_outcome outcome) {
   switch (outcome) {
     case job_outcome::never_ran:
       return "never_ran";
@@ -47,7 +47,7 @@ void append_job(std::string& out, timetable const& schedule, job_view const& j) 
   when(",\"started_at\":", j.history.started_at != instant{}, j.history.started_at);
   when(",\"ended_at\":", j.history.ended_at != instant{}, j.history.ended_at);
   out += ",\"outcome\":\"";
-  out += text_of(j.history.outcome);
+  out += word_for(j.history.outcome);
   out += "\",\"said\":";
   append_quoted(out, j.history.said);
   out += '}';

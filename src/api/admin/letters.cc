@@ -23,11 +23,11 @@ constexpr auto kStates =
                                                               {"waiting", letter_state::waiting},
                                                               {"sent", letter_state::sent}});
 
-std::string_view text_of(letter_state state) {
+std::string_view word_for(letter_state state) {
   return std::ranges::find(kStates, state, [](auto const& s) { return s.second; })->first;
 }
 
-std::string_view text_of(letter_kind kind) {
+std::string_view word_for(letter_kind kind) {
   switch (kind) {
     case letter_kind::confirm_email:
       return "confirm_email";
@@ -61,13 +61,13 @@ std::string_view text_of(letter_kind kind) {
   std::unreachable();
 }
 
-struct page_wish {
+struct letters_page {
   letter_state state{};
   std::uint64_t before = 0;
   std::size_t limit = 0;
 };
 
-result<page_wish> read(http::request const& request) {
+result<letters_page> read_letters_page(http::request const& request) {
   constexpr auto kNewest = static_cast<std::size_t>(std::numeric_limits<std::int64_t>::max());
   auto const named = request.query_value("status").value_or(kStates.front().first);
   auto const* const state =
@@ -77,16 +77,16 @@ result<page_wish> read(http::request const& request) {
       TRY(query_number(request, "cursor", {.least = 1, .most = kNewest, .otherwise = kNewest}));
   auto const limit =
       TRY(query_number(request, "limit", {.least = 1, .most = 200, .otherwise = 50}));
-  return page_wish{.state = state->second, .before = before, .limit = limit};
+  return letters_page{.state = state->second, .before = before, .limit = limit};
 }
 
 void append_letter(std::string& out, timetable const& schedule, outbound::sent_letter const& l) {
   out += "{\"letter_id\":\"";
   append_number(out, l.id);
   out += "\",\"kind\":\"";
-  out += text_of(l.kind);
+  out += word_for(l.kind);
   out += "\",\"status\":\"";
-  out += text_of(l.state);
+  out += word_for(l.state);
   out += "\",\"to\":";
   append_quoted(out, l.to);
   out += ",\"said\":";
@@ -102,7 +102,7 @@ void append_letter(std::string& out, timetable const& schedule, outbound::sent_l
   out += '}';
 }
 
-http::response page(list_letters const& with, page_wish const& wish) {
+http::response page(list_letters const& with, letters_page const& wish) {
   auto const found = with.box != nullptr ? with.box->list(wish.state, wish.before, wish.limit)
                                          : std::vector<outbound::sent_letter>{};
   auto out = std::string{"{\"sending\":"};
@@ -140,7 +140,7 @@ result<std::uint64_t> letter_in(drive_letter const& with, http::request const& r
 }  // namespace
 
 void list_letters::operator()(http::request const& request, reply_to reply) const {
-  auto const wish = read(request);
+  auto const wish = read_letters_page(request);
   if (!wish) {
     return reply->respond(refused(wish.error()));
   }

@@ -12,18 +12,18 @@
 namespace chepiao::api::admin {
 namespace {
 
-struct page_wish {
+struct entries_page {
   std::uint64_t before = 0;
   std::size_t limit = 0;
 };
 
-result<page_wish> read(http::request const& request) {
+result<entries_page> read_entries_page(http::request const& request) {
   constexpr auto kNewest = static_cast<std::size_t>(std::numeric_limits<std::int64_t>::max());
   auto const before =
       TRY(query_number(request, "cursor", {.least = 1, .most = kNewest, .otherwise = kNewest}));
   auto const limit =
       TRY(query_number(request, "limit", {.least = 1, .most = 200, .otherwise = 50}));
-  return page_wish{.before = before, .limit = limit};
+  return entries_page{.before = before, .limit = limit};
 }
 
 void append_entry(std::string& out, get_logbook const& with, logbook_entry const& e) {
@@ -49,7 +49,7 @@ void append_entry(std::string& out, get_logbook const& with, logbook_entry const
 }  // namespace
 
 void get_logbook::operator()(http::request const& request, reply_to reply) const {
-  auto const wish = read(request);
+  auto const wish = read_entries_page(request);
   if (!wish) {
     return reply->respond(refused(wish.error()));
   }

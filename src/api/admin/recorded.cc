@@ -13,11 +13,11 @@
 namespace chepiao::api::admin {
 namespace {
 
-constexpr auto kTextBytesMax = std::size_t{4'000};
+constexpr auto kRecordedBytesMax = std::size_t{4'000};
 
 // What stands in JSON later must be text.
 std::string kept_text(std::string text) {
-  text.resize(std::min(text.size(), kTextBytesMax));
+  text.resize(std::min(text.size(), kRecordedBytesMax));
   return repaired_utf8(text);
 }
 

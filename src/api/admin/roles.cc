@@ -13,7 +13,7 @@
 namespace chepiao::api::admin {
 namespace {
 
-constexpr auto kTitleBytesMax = std::size_t{256};
+constexpr auto kRoleTitleMax = std::size_t{256};
 
 void append_role(std::string& out, role const& r) {
   out += "{\"name\":";
@@ -51,12 +51,12 @@ result<permission_set> read_permissions(json_fields const& fields) {
   return out;
 }
 
-result<put_role> read(http::request const& request) {
+result<put_role> read_role(http::request const& request) {
   auto memory = json_memory{};
   auto const body = TRY(parse_body(request, memory));
   auto const fields = json_fields{body, ""};
   TRY(fields.only({"title", "permissions"}));
-  auto const title = TRY(fields.text("title", kTitleBytesMax));
+  auto const title = TRY(fields.text("title", kRoleTitleMax));
   return put_role{.name = request.captures.at(0),
                   .title = std::string{title},
                   .may = TRY(read_permissions(fields))};
@@ -91,7 +91,7 @@ std::string seen_role(identity const& people, http::request const& request) {
 
 void edit_role::operator()(http::request const& request, reply_to reply) const {
   auto const who = account_of(people, request);
-  auto asked = read(request);
+  auto asked = read_role(request);
   if (!who || !asked) {
     return reply->respond(refused(who ? asked.error() : who.error()));
   }

@@ -17,17 +17,17 @@
 namespace chepiao::api::admin {
 namespace {
 
-constexpr auto kTextBytesMax = std::size_t{64};
+constexpr auto kSaleWordMax = std::size_t{64};
 constexpr auto kNamedMax = std::size_t{200};
 
 result<instant> read_time(json_fields const& fields, std::string_view name) {
-  auto const at = parse_rfc3339(TRY(fields.text(name, kTextBytesMax)));
+  auto const at = parse_rfc3339(TRY(fields.text(name, kSaleWordMax)));
   if (!at) return refuse(refusal_code::invalid_field, fields.path_of(name));
   return *at;
 }
 
 result<service_day> read_day(json_fields const& fields, std::string_view name) {
-  auto const day = parse_service_day(TRY(fields.text(name, kTextBytesMax)));
+  auto const day = parse_service_day(TRY(fields.text(name, kSaleWordMax)));
   if (!day) return refuse(refusal_code::invalid_field, fields.path_of(name));
   return *day;
 }

@@ -20,13 +20,13 @@ namespace {
 namespace json = boost::json;
 
 // In the order of the enum.
-constexpr auto kStates =
+constexpr auto kCallbackStates =
     std::to_array<std::string_view>({"waiting", "delivered", "given_up", "stopped"});
 
 json::object told_of(asking const& a, bureau::callback_row const& row) {
   return {{"task_id", text_of(row.task)},
           {"url", row.url},
-          {"state", kStates.at(std::to_underlying(row.state))},
+          {"state", kCallbackStates.at(std::to_underlying(row.state))},
           {"attempts", row.attempts},
           {"created_at", time_text(a.all, row.created_at)},
           {"next_at", time_text(a.all, row.next_at)}};
@@ -47,9 +47,9 @@ result<told> list_callbacks(asking const& a) {
   auto const whose = TRY(circle_of(a));
   auto wanted = bureau::callback_filter{.users = whose.users};
   if (auto const state = a.request.query_value("state")) {
-    auto const at = std::ranges::find(kStates, *state);
-    if (at == kStates.end()) return refuse(refusal_code::invalid_field, "state");
-    wanted.state = static_cast<bureau::callback_state>(at - kStates.begin());
+    auto const at = std::ranges::find(kCallbackStates, *state);
+    if (at == kCallbackStates.end()) return refuse(refusal_code::invalid_field, "state");
+    wanted.state = static_cast<bureau::callback_state>(at - kCallbackStates.begin());
   }
   auto const place = TRY(place_in(a.request));
   auto const found = a.all.tasks.callbacks().list(wanted, place);

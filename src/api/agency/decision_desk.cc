@@ -21,7 +21,7 @@ namespace chepiao::api::cloud {
 namespace {
 
 constexpr auto kReasonMax = std::size_t{500};
-constexpr auto kWordMax = std::size_t{64};
+constexpr auto kDecisionWordMax = std::size_t{64};
 constexpr auto kAgainMax = 20;
 
 struct decision {
@@ -56,12 +56,12 @@ result<agency::settle_task> read_deeds(json_fields const& fields, bureau::task_r
   constexpr auto kTicketsMax = 99;
   auto out = agency::settle_task{.task = task.id, .says = agency::settle_task::verdict::was_done};
   if (task.type == agency::task_type::issue_ticket || fields.has("fare")) {
-    auto const fare = offices::amount_in(TRY(fields.text("fare", kWordMax)));
+    auto const fare = offices::amount_in(TRY(fields.text("fare", kDecisionWordMax)));
     if (!fare) return refuse(refusal_code::invalid_field, "fare");
     out.fare = *fare;
   }
   if (task.type == agency::task_type::book_pnr || fields.has("pnr")) {
-    out.pnr = agency::locator::parse(TRY(fields.text("pnr", kWordMax)));
+    out.pnr = agency::locator::parse(TRY(fields.text("pnr", kDecisionWordMax)));
     if (!out.pnr) return refuse(refusal_code::invalid_field, "pnr");
   }
   if (fields.has("tickets")) {
@@ -71,7 +71,7 @@ result<agency::settle_task> read_deeds(json_fields const& fields, bureau::task_r
 }
 
 result<agency::settle_task> read_verdict(json_fields const& fields, bureau::task_row const& task) {
-  auto const verdict = TRY(fields.text("verdict", kWordMax));
+  auto const verdict = TRY(fields.text("verdict", kDecisionWordMax));
   if (verdict == "done") {
     return read_deeds(fields, task);
   }
@@ -169,8 +169,8 @@ result<told> move_task(asking const& a) {
   auto const task = TRY(task_in(a));
   auto said = decision{};
   TRY(read(a.request, {"reason", "terminal_id"}, said));
-  auto const id =
-      id_in<agency::terminal_id>(TRY((json_fields{said.body, ""}.text("terminal_id", kWordMax))));
+  auto const id = id_in<agency::terminal_id>(
+      TRY((json_fields{said.body, ""}.text("terminal_id", kDecisionWordMax))));
   auto const where = id ? a.all.back.now()->where_is(*id) : std::nullopt;
   if (!where || !a.over.covers(*where)) return refuse(refusal_code::not_found, "terminal_id");
   return decided(a, agency::move_task{.task = task.id, .to = *id, .staff = a.who},

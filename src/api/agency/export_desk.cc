@@ -27,12 +27,8 @@ namespace {
 
 using reports::wording;
 
-bool is_for_staff(asking const& a) {
-  return a.request.path.starts_with("/api/v1/admin/");
-}
-
 // Whose account it is about: their own, or of the member whom staff names.
-result<account_id> owner_of(asking const& a) {
+result<account_id> exported_user(asking const& a) {
   if (!is_for_staff(a)) {
     return a.who;
   }
@@ -47,12 +43,12 @@ result<reports::days> days_in(http::request const& request) {
 }
 
 result<sheets::table> statement(asking const& a, wording const& w) {
-  auto const owner = TRY(owner_of(a));
+  auto const owner = TRY(exported_user(a));
   return reports::statement(a.all.tasks.money(), owner, TRY(days_in(a.request)), w);
 }
 
 result<sheets::table> reconciliation(asking const& a, wording const& w) {
-  auto const owner = TRY(owner_of(a));
+  auto const owner = TRY(exported_user(a));
   return reports::reconciliation(a.all.tasks.tasks(), a.all.tasks.money(), owner,
                                  TRY(days_in(a.request)), w);
 }

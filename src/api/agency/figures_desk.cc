@@ -91,12 +91,12 @@ result<told> list_notices(asking const& a) {
 }
 
 result<told> read_notices(asking const& a) {
-  constexpr auto kWordMax = std::size_t{32};
+  constexpr auto kNumberBytesMax = std::size_t{32};
   auto memory = json_memory{};
   auto const body = TRY(parse_body(a.request, memory));
   auto const fields = json_fields{body, ""};
   TRY(fields.only({"up_to"}));
-  auto const last = number_in(TRY(fields.text("up_to", kWordMax)));
+  auto const last = number_in(TRY(fields.text("up_to", kNumberBytesMax)));
   if (!last) return refuse(refusal_code::invalid_field, "up_to");
   auto const left = TRY(told_by<std::uint64_t>(
       [&](auto tell) { a.all.tasks.notices().mark_read(a.who, *last, std::move(tell)); }));

@@ -29,7 +29,7 @@ result<host::typed> read(http::request const& request, host::workplace at) {
   return out;
 }
 
-boost::json::object text_of(host::screen const& shown) {
+boost::json::object json_of(host::screen const& shown) {
   return {{"text", shown.text},
           {"page", shown.page},
           {"pages", shown.pages},
@@ -50,7 +50,7 @@ void type_as_terminal::operator()(http::request const& request,
     return call->refuse(typed.error());
   }
   all.host_sessions.type(*std::move(typed), [call](host::screen const& shown) {
-    call->answer({.data = text_of(shown)});
+    call->answer({.data = json_of(shown)});
   });
 }
 
@@ -65,7 +65,7 @@ void type_as_user::operator()(http::request const& request,
     return reply->respond(refused(typed.error()));
   }
   all.host_sessions.type(*std::move(typed), [reply = std::move(reply)](host::screen const& shown) {
-    reply->respond(private_json(200, boost::json::serialize(text_of(shown))));
+    reply->respond(private_json(200, boost::json::serialize(json_of(shown))));
   });
 }
 

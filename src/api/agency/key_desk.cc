@@ -19,12 +19,8 @@ namespace {
 
 namespace json = boost::json;
 
-constexpr auto kWordMax = std::size_t{256};
+constexpr auto kKeyWordMax = std::size_t{256};
 constexpr auto kHeadersMax = std::size_t{64};
-
-bool is_for_staff(asking const& a) {
-  return a.request.path.starts_with("/api/v1/admin/");
-}
 
 // Their own, or of the member whom the path names.
 result<account_id> owner_of(asking const& a) {
@@ -41,7 +37,7 @@ result<std::uint64_t> key_in(asking const& a) {
                                                       : refuse(refusal_code::not_found);
 }
 
-json::object text_of(asking const& a, offices::api_config const& c) {
+json::object json_of(asking const& a, offices::api_config const& c) {
   auto const& d = c.details;
   return {{"key_id", std::to_string(c.number)},
           {"name", d.name},
@@ -56,28 +52,28 @@ json::object text_of(asking const& a, offices::api_config const& c) {
           {"used_at", time_text(a.all, a.all.back.watch.last_use_of(c.number))}};
 }
 
-json::object text_of(asking const& a, std::uint64_t number) {
+json::object json_of(asking const& a, std::uint64_t number) {
   auto const now = a.all.back.now();
   auto const* const known = now->configs->find(number);
-  return known != nullptr ? text_of(a, *known) : json::object{};
+  return known != nullptr ? json_of(a, *known) : json::object{};
 }
 
 // What is not said stays as it is.
-result<offices::api_config_details> read(http::request const& request,
-                                         offices::api_config_details d) {
+result<offices::api_config_details> read_key(http::request const& request,
+                                             offices::api_config_details d) {
   auto memory = json_memory{};
   auto const body = TRY(parse_body(request, memory));
   auto const fields = json_fields{body, ""};
   TRY(fields.only(
       {"name", "tier", "style", "may_omit_time", "addresses", "always_200", "enabled"}));
-  d.name = fields.has("name") ? std::string{TRY(fields.text("name", kWordMax))} : d.name;
+  d.name = fields.has("name") ? std::string{TRY(fields.text("name", kKeyWordMax))} : d.name;
   if (fields.has("tier")) {
-    auto const tier = offices::tier_named(TRY(fields.text("tier", kWordMax)));
+    auto const tier = offices::tier_named(TRY(fields.text("tier", kKeyWordMax)));
     if (!tier) return refuse(refusal_code::invalid_field, "tier");
     d.tier = *tier;
   }
   if (fields.has("style")) {
-    auto const style = offices::style_named(TRY(fields.text("style", kWordMax)));
+    auto const style = offices::style_named(TRY(fields.text("style", kKeyWordMax)));
     if (!style) return refuse(refusal_code::invalid_field, "style");
     d.style = *style;
   }
@@ -89,7 +85,7 @@ result<offices::api_config_details> read(http::request const& request,
   return d;
 }
 
-json::object text_of(asking const& a, logged_call const& c) {
+json::object json_of(asking const& a, logged_call const& c) {
   return {{"at", time_text(a.all, c.at)},
           {"key_id", std::to_string(c.config)},
           {"operation", c.operation},
@@ -137,7 +133,7 @@ result<pasted> read_pasted(http::request const& request) {
   auto const fields = json_fields{given, ""};
   TRY(fields.only({"method", "target", "headers", "body", "text"}));
   auto out = pasted{};
-  out.method = TRY(fields.text("method", kWordMax));
+  out.method = TRY(fields.text("method", kKeyWordMax));
   out.target = TRY(fields.text("target", kBodyBytesMax));
   out.headers = TRY(read_headers(fields));
   out.body = fields.has("body") ? std::string{TRY(fields.text("body", kBodyBytesMax))} : "";
@@ -163,16 +159,16 @@ result<told> list_keys(asking const& a) {
   auto const now = a.all.back.now();
   auto out = json::array{};
   for (auto const* const each : now->configs->of(owner)) {
-    out.push_back(text_of(a, *each));
+    out.push_back(json_of(a, *each));
   }
   return told{.body = json::object{{"keys", out}}};
 }
 
 result<told> add_key(asking const& a) {
   auto const owner = TRY(owner_of(a));
-  auto asked = TRY(read(a.request, {}));
+  auto asked = TRY(read_key(a.request, {}));
   auto const made = TRY(a.all.back.configs.add(owner, std::move(asked), a.by()));
-  auto out = text_of(a, made.number);
+  auto out = json_of(a, made.number);
   out["api_key"] = made.api_key;
   out["secret"] = made.secret;
   out["webhook_secret"] = made.callback_secret;
@@ -184,9 +180,9 @@ result<told> change_key(asking const& a) {
   auto const before = a.all.back.now();
   auto const* const known = before->configs->find(number);
   if (known == nullptr) return refuse(refusal_code::not_found);
-  auto next = TRY(read(a.request, known->details));
+  auto next = TRY(read_key(a.request, known->details));
   auto const made = TRY(a.all.back.configs.update(number, std::move(next), a.by()));
-  return told{.body = text_of(a, number), .changed = made.text()};
+  return told{.body = json_of(a, number), .changed = made.text()};
 }
 
 result<told> drop_key(asking const& a) {
@@ -200,7 +196,7 @@ result<told> renew_secret(asking const& a) {
   auto const body = TRY(parse_body(a.request, memory));
   auto const fields = json_fields{body, ""};
   TRY(fields.only({"which", "old_ends_now"}));
-  auto const which = TRY(fields.text("which", kWordMax));
+  auto const which = TRY(fields.text("which", kKeyWordMax));
   auto const old = fields.has("old_ends_now") && TRY(fields.flag("old_ends_now"))
                        ? offices::old_secret::ends_now
                        : offices::old_secret::lasts_a_while;
@@ -230,7 +226,7 @@ result<told> list_calls(asking const& a) {
   auto const found = a.all.calls.of(numbers, place.before, place.limit);
   auto rows = json::array{};
   for (auto const& each : found) {
-    rows.push_back(text_of(a, each));
+    rows.push_back(json_of(a, each));
   }
   return told{.body = paged("calls", std::move(rows),
                             found.size() == place.limit ? found.back().number : 0)};

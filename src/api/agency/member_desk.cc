@@ -19,10 +19,9 @@ namespace {
 
 namespace json = boost::json;
 
-constexpr auto kWordMax = std::size_t{160};
 constexpr auto kShareMax = 100;
 
-json::object text_of(asking const& a, offices::member const& m) {
+json::object json_of(asking const& a, offices::member const& m) {
   auto const funds = a.all.tasks.money().balance(m.account);
   auto offices = json::array{};
   auto const now = a.all.back.now();
@@ -89,7 +88,7 @@ result<void> tell_limits(asking const& a, offices::member const& m) {
 result<told> get_membership(asking const& a) {
   auto const now = a.all.back.now();
   auto const* const known = now->members->find(a.who);
-  return known != nullptr ? result<told>{told{.body = text_of(a, *known)}}
+  return known != nullptr ? result<told>{told{.body = json_of(a, *known)}}
                           : refuse(refusal_code::not_found);
 }
 
@@ -107,14 +106,14 @@ result<told> join(asking const& a) {
   auto const now = a.all.back.now();
   auto const& made = *now->members->find(a.who);
   TRY(tell_limits(a, made));
-  return told{.body = text_of(a, made), .status = 201};
+  return told{.body = json_of(a, made), .status = 201};
 }
 
 result<told> list_members(asking const& a) {
   auto const now = a.all.back.now();
   auto out = json::array{};
   for (auto const* const each : now->members_within(a.over)) {
-    out.push_back(text_of(a, *each));
+    out.push_back(json_of(a, *each));
   }
   return told{.body = json::object{{"members", out}}};
 }
@@ -135,7 +134,7 @@ result<told> put_member(asking const& a) {
     return std::unexpected{heard.error()};
   }
   auto const now = a.all.back.now();
-  return told{.body = text_of(a, *now->members->find(*account)), .changed = made.text()};
+  return told{.body = json_of(a, *now->members->find(*account)), .changed = made.text()};
 }
 
 }  // namespace chepiao::api::cloud

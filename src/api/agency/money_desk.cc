@@ -25,26 +25,19 @@ namespace {
 namespace json = boost::json;
 using reason = agency::change_funds::reason;
 
-constexpr auto kWordMax = std::size_t{160};
 constexpr auto kRemarkMax = std::size_t{500};
 
 // In the order of their enums.
-constexpr auto kReasons =
+constexpr auto kFundsReasons =
     std::to_array<std::string_view>({"recharge", "deduction", "refund", "correction"});
 constexpr auto kFundNames =
     std::to_array<std::string_view>({"cash", "held", "paid_in", "revenue", "fares", "adjusted"});
 static_assert(kFundNames.size() == agency::kFunds);
 
 std::optional<reason> reason_named(std::string_view name) {
-  auto const at = std::ranges::find(kReasons, name);
-  return at == kReasons.end() ? std::nullopt
-                              : std::optional{static_cast<reason>(at - kReasons.begin())};
-}
-
-std::string username_of(asking const& a, account_id who) {
-  auto const now = a.all.back.now();
-  auto const* const known = now->members->find(who);
-  return known != nullptr ? known->username : std::string{};
+  auto const at = std::ranges::find(kFundsReasons, name);
+  return at == kFundsReasons.end() ? std::nullopt
+                                   : std::optional{static_cast<reason>(at - kFundsReasons.begin())};
 }
 
 json::value task_text(std::optional<agency::task_id> id) {
@@ -54,8 +47,8 @@ json::value task_text(std::optional<agency::task_id> id) {
 json::object told_of(asking const& a, bureau::funds_row const& row) {
   return {{"id", std::to_string(row.id)},
           {"at", time_text(a.all, row.at)},
-          {"user", username_of(a, row.user)},
-          {"kind", kReasons.at(std::to_underlying(row.why))},
+          {"user", username_of(*a.all.back.now(), row.user)},
+          {"kind", kFundsReasons.at(std::to_underlying(row.why))},
           {"amount", offices::to_text(row.amount)},
           {"staff", a.all.with.people.username_of(row.staff).value_or("")},
           {"task_id", task_text(row.task)},
@@ -72,7 +65,7 @@ json::object told_of(asking const& a, bureau::entry_row const& row) {
 }
 
 // Their own, or of the member whom the path names.
-result<account_id> owner_of(asking const& a) {
+result<account_id> payer_of(asking const& a) {
   return a.request.captures.empty() ? result<account_id>{a.who} : member_named(a, a.capture());
 }
 
@@ -108,10 +101,10 @@ result<told> change_funds(asking const& a) {
     a.all.tasks.money().change(wanted, std::string{key}, std::move(remark), std::move(tell));
   }));
   auto const funds = a.all.tasks.money().balance(user);
-  return told{.body = json::object{{"user", username_of(a, user)},
+  return told{.body = json::object{{"user", username_of(*a.all.back.now(), user)},
                                    {"balance", offices::to_text(funds.cash)},
                                    {"held", offices::to_text(funds.held)}},
-              .changed = std::string{kReasons.at(std::to_underlying(wanted.why))} + " " +
+              .changed = std::string{kFundsReasons.at(std::to_underlying(wanted.why))} + " " +
                          offices::to_text(wanted.amount)};
 }
 
@@ -138,7 +131,7 @@ result<told> list_funds(asking const& a) {
 }
 
 result<told> list_entries(asking const& a) {
-  auto const user = TRY(owner_of(a));
+  auto const user = TRY(payer_of(a));
   auto const found = a.all.tasks.money().entries(user, TRY(place_in(a.request)));
   auto rows = json::array{};
   for (auto const& each : found.rows) {
@@ -148,7 +141,7 @@ result<told> list_entries(asking const& a) {
 }
 
 result<told> list_days(asking const& a) {
-  auto const user = TRY(owner_of(a));
+  auto const user = TRY(payer_of(a));
   auto const first = TRY(query_day(a.request, "from"));
   auto const last = TRY(query_day(a.request, "until"));
   auto out = json::array{};

@@ -8,7 +8,6 @@
 
 #include "api/agency/cloud.h"
 #include "api/agency/numbers.h"
-#include "api/agency/signed_request.h"
 #include "api/answers.h"
 #include "api/caller.h"
 #include "api/json_body.h"
@@ -36,7 +35,7 @@ struct errand {
   void note(int status, std::string outcome) const {
     all.with.book.write({.at = all.with.time.now(),
                          .who = who,
-                         .peer = peer_of(all, request),
+                         .peer = request.peer,
                          .what = request.method + " " + request.path,
                          .asked = {},
                          .status = status,
@@ -103,6 +102,15 @@ http::route route_of(agency_cloud& all, native_operation const& what) {
           .pattern = std::string{what.pattern},
           .handle = handle,
           .body_max = has_body ? kBodyBytesMax : 0};
+}
+
+bool is_for_staff(asking const& a) {
+  return a.request.path.starts_with("/api/v1/admin/");
+}
+
+std::string username_of(offices::records const& now, account_id who) {
+  auto const* const known = now.members->find(who);
+  return known != nullptr ? known->username : std::string{};
 }
 
 result<bureau::page_place> place_in(http::request const& request) {

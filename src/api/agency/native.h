@@ -13,6 +13,7 @@
 #include "bureau/page.h"
 #include "http/server.h"
 #include "offices/reach.h"
+#include "offices/records.h"
 
 namespace chepiao::api {
 struct agency_cloud;
@@ -57,6 +58,10 @@ struct native_operation {
 http::route route_of(agency_cloud&, native_operation const&);
 
 // For endpoints.
+constexpr auto kWordMax = std::size_t{160};  // bytes of a name or a code in a body
+constexpr auto kTextBytesMax = std::size_t{2'000};
+bool is_for_staff(asking const&);
+std::string username_of(offices::records const&, account_id);  // empty: no member
 result<bureau::page_place> place_in(http::request const&);
 result<std::optional<instant>> time_in_query(http::request const&, std::string_view name);
 // {"<name>": [...], "next": "..." or null}

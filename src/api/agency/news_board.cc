@@ -12,7 +12,7 @@
 namespace chepiao::api::cloud {
 namespace {
 
-std::string_view name_of(bureau::news::subject about) {
+std::string_view word_for(bureau::news::subject about) {
   switch (about) {
     case bureau::news::subject::task:
       return "task";
@@ -26,7 +26,7 @@ std::string_view name_of(bureau::news::subject about) {
   return "inbox";
 }
 
-std::string text_of(bureau::news const& one) {
+std::string news_text(bureau::news const& one) {
   switch (one.about) {
     case bureau::news::subject::task:
       return fmt::format(R"({{"task_id":"{}","state":"{}"}})", cloud::text_of(one.task),
@@ -59,7 +59,7 @@ void news_board::on_news(std::span<bureau::news const> all) {
   for (auto const& one : all) {
     std::erase_if(readers_, [&](reader const& each) {
       return each.in(one) &&
-             !each.to->send(name_of(one.about), text_of(one), std::to_string(one.seq));
+             !each.to->send(word_for(one.about), news_text(one), std::to_string(one.seq));
     });
   }
 }

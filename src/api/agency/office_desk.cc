@@ -15,15 +15,7 @@ namespace {
 
 namespace json = boost::json;
 
-constexpr auto kWordMax = std::size_t{160};
-constexpr auto kTextBytesMax = std::size_t{2'000};
-
-std::string username_of(offices::records const& now, account_id who) {
-  auto const* const known = now.members->find(who);
-  return known != nullptr ? known->username : std::string{};
-}
-
-json::object text_of(asking const& a, offices::records const& now, offices::office const& o) {
+json::object json_of(asking const& a, offices::records const& now, offices::office const& o) {
   return {{"office", o.number.text()},
           {"name", o.name},
           {"scope", o.where.text()},
@@ -35,7 +27,7 @@ json::object text_of(asking const& a, offices::records const& now, offices::offi
           {"users", now.offices->grants_for(o.number).size()}};
 }
 
-json::object text_of(asking const& a, offices::records const& now, offices::office_grant const& g) {
+json::object json_of(asking const& a, offices::records const& now, offices::office_grant const& g) {
   return {{"user", username_of(now, g.user)},
           {"office", g.office.text()},
           {"until", time_text(a.all, g.until)},
@@ -104,7 +96,7 @@ result<told> list_offices(asking const& a) {
   auto const now = a.all.back.now();
   auto out = json::array{};
   for (auto const* const each : now->offices_within(a.over)) {
-    out.push_back(text_of(a, *now, *each));
+    out.push_back(json_of(a, *now, *each));
   }
   return told{.body = json::object{{"offices", out}}};
 }
@@ -118,7 +110,7 @@ result<told> put_office(asking const& a) {
   auto next = TRY(read(a, known != nullptr && a.over.covers(known->where) ? *known : fresh));
   auto const made = TRY(a.all.back.offices.put(std::move(next), a.by()));
   auto const now = a.all.back.now();
-  return told{.body = text_of(a, *now, *now->offices->find(number)), .changed = made.text()};
+  return told{.body = json_of(a, *now, *now->offices->find(number)), .changed = made.text()};
 }
 
 result<told> list_office_grants(asking const& a) {
@@ -126,7 +118,7 @@ result<told> list_office_grants(asking const& a) {
   auto const now = a.all.back.now();
   auto out = json::array{};
   for (auto const& each : now->offices->grants_for(number)) {
-    out.push_back(text_of(a, *now, each));
+    out.push_back(json_of(a, *now, each));
   }
   return told{.body = json::object{{"grants", out}}};
 }
@@ -137,7 +129,7 @@ result<told> grant_office(asking const& a) {
   auto next = TRY(read(a, offices::office_grant{.user = user, .office = number}));
   auto const made = TRY(a.all.back.offices.grant(std::move(next), a.by()));
   auto const now = a.all.back.now();
-  return told{.body = text_of(a, *now, *now->offices->find(user, number)), .changed = made.text()};
+  return told{.body = json_of(a, *now, *now->offices->find(user, number)), .changed = made.text()};
 }
 
 result<told> take_office(asking const& a) {

@@ -20,14 +20,7 @@ namespace {
 
 namespace json = boost::json;
 
-constexpr auto kWordMax = std::size_t{160};
-
-std::string username_of(offices::records const& now, account_id who) {
-  auto const* const known = now.members->find(who);
-  return known != nullptr ? known->username : std::string{};
-}
-
-json::object text_of(asking const& a, offices::records const& now, offices::price_rule const& r) {
+json::object json_of(asking const& a, offices::records const& now, offices::price_rule const& r) {
   auto tiers = json::array{};
   for (auto const& each : r.tiers) {
     tiers.push_back(json::object{{"from", each.from}, {"fee", offices::to_text(each.fee)}});
@@ -79,7 +72,7 @@ result<void> read_reach(asking const& a, json_fields const& fields, offices::pri
   return {};
 }
 
-result<offices::price_rule> read(asking const& a, std::uint64_t number) {
+result<offices::price_rule> read_price(asking const& a, std::uint64_t number) {
   auto memory = json_memory{};
   auto const body = TRY(parse_body(a.request, memory));
   auto const fields = json_fields{body, ""};
@@ -99,13 +92,13 @@ result<offices::price_rule> read(asking const& a, std::uint64_t number) {
   return out;
 }
 
-result<told> kept(asking const& a, std::uint64_t number, int status) {
-  auto rule = TRY(read(a, number));
+result<told> keep_price(asking const& a, std::uint64_t number, int status) {
+  auto rule = TRY(read_price(a, number));
   auto const made = TRY(a.all.back.prices.put(std::move(rule), a.by()));
   auto const now = a.all.back.now();
   auto const* const known = now->prices->find(made.number);
   if (known == nullptr) return refuse(refusal_code::not_found);
-  return told{.body = text_of(a, *now, *known), .status = status, .changed = made.what.text()};
+  return told{.body = json_of(a, *now, *known), .status = status, .changed = made.what.text()};
 }
 
 result<scope> scope_in(asking const& a) {
@@ -113,7 +106,7 @@ result<scope> scope_in(asking const& a) {
   return where ? result<scope>{*where} : refuse(refusal_code::invalid_field, "scope");
 }
 
-json::object text_of(asking const& a, offices::setting_row const& row, scope const& where) {
+json::object json_of(asking const& a, offices::setting_row const& row, scope const& where) {
   auto const now = a.all.back.now();
   auto const holds = now->settings->find(row.what, where);
   auto const bound = [&](std::int64_t value) {
@@ -146,20 +139,20 @@ result<told> list_prices(asking const& a) {
   auto const now = a.all.back.now();
   auto out = json::array{};
   for (auto const* const each : now->prices_within(a.over)) {
-    out.push_back(text_of(a, *now, *each));
+    out.push_back(json_of(a, *now, *each));
   }
   return told{.body = json::object{{"prices", out}}};
 }
 
 result<told> add_price(asking const& a) {
-  return kept(a, 0, 201);
+  return keep_price(a, 0, 201);
 }
 
 result<told> change_price(asking const& a) {
   auto const number = number_in(a.capture());
   auto const now = a.all.back.now();
   auto const* const known = number ? now->prices->find(*number) : nullptr;
-  return known != nullptr && a.over.covers(now->where_is(*known)) ? kept(a, *number, 200)
+  return known != nullptr && a.over.covers(now->where_is(*known)) ? keep_price(a, *number, 200)
                                                                   : refuse(refusal_code::not_found);
 }
 
@@ -175,7 +168,7 @@ result<told> list_settings(asking const& a) {
   if (!a.over.covers(where)) return refuse(refusal_code::invalid_field, "scope");
   auto out = json::array{};
   for (auto const& row : offices::setting_table()) {
-    out.push_back(text_of(a, row, where));
+    out.push_back(json_of(a, row, where));
   }
   return told{.body = json::object{{"settings", out}}};
 }
@@ -191,7 +184,7 @@ result<told> set_setting(asking const& a) {
   auto const value = TRY(fields.text("value", kWordMax));
   auto const made = TRY(a.all.back.settings.set(*what, where, value, a.by()));
   TRY(put_in_force(a.all, *what));
-  return told{.body = text_of(a, offices::row_of(*what), where), .changed = made.text()};
+  return told{.body = json_of(a, offices::row_of(*what), where), .changed = made.text()};
 }
 
 result<told> clear_setting(asking const& a) {

@@ -21,8 +21,6 @@ namespace {
 
 namespace json = boost::json;
 
-constexpr auto kWordMax = std::size_t{160};
-
 // In the order of the enum.
 constexpr auto kMisfires = std::to_array<std::string_view>({"skip", "run_once", "run_all"});
 
@@ -43,7 +41,7 @@ json::object told_of(asking const& a, bureau::schedule_row const& row) {
       {"last_refusal", row.last_refusal}};
 }
 
-result<bureau::schedule> read(asking const& a, std::uint64_t id) {
+result<bureau::schedule> read_schedule(asking const& a, std::uint64_t id) {
   auto memory = json_memory{};
   auto const body = TRY(parse_body(a.request, memory));
   auto const fields = json_fields{body, ""};
@@ -76,8 +74,8 @@ result<bureau::schedule_row> schedule_in(asking const& a, std::optional<std::uin
   return refuse(refusal_code::not_found);
 }
 
-result<told> kept(asking const& a, std::uint64_t id, int status) {
-  auto asked = TRY(read(a, id));
+result<told> keep_schedule(asking const& a, std::uint64_t id, int status) {
+  auto asked = TRY(read_schedule(a, id));
   auto const made = TRY(told_by<std::uint64_t>(
       [&](auto tell) { a.all.tasks.schedules().put(std::move(asked), std::move(tell)); }));
   return told{.body = told_of(a, TRY(schedule_in(a, made))), .status = status};
@@ -94,12 +92,12 @@ result<told> list_schedules(asking const& a) {
 }
 
 result<told> add_schedule(asking const& a) {
-  return kept(a, 0, 201);
+  return keep_schedule(a, 0, 201);
 }
 
 result<told> change_schedule(asking const& a) {
   auto const known = TRY(schedule_in(a, number_in(a.capture())));
-  return kept(a, known.what.id, 200);
+  return keep_schedule(a, known.what.id, 200);
 }
 
 result<told> drop_schedule(asking const& a) {

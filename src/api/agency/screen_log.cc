@@ -14,14 +14,14 @@
 namespace chepiao::api::cloud {
 namespace {
 
-constexpr auto kKept = std::chrono::days{30};
+constexpr auto kScreensKept = std::chrono::days{30};
 
-cell place_of(std::uint64_t number) {
+cell place_of_screen(std::uint64_t number) {
   return {.column = "screens", .row = number};
 }
 
 void drop_old(sqlite::connection& db, instant now) {
-  bureau::run_once(db, "DELETE FROM screens WHERE at < ?", now - kKept);
+  bureau::run_once(db, "DELETE FROM screens WHERE at < ?", now - kScreensKept);
 }
 
 }  // namespace
@@ -38,7 +38,7 @@ screen_log::screen_log(trace_file& file, offices::terminal_watch& watch, instant
       auto sealed = std::vector<std::byte>{};
       bureau::read_row(query, last_, terminal, screen.at, screen.kind, sealed);
       try {
-        screen.body = file_.seal().open(sealed, place_of(last_));
+        screen.body = file_.seal().open(sealed, place_of_screen(last_));
         static_cast<void>(watch.show(terminal, std::move(screen)));
       } catch (corrupt_bytes const&) {  // there is one less to see
       }
@@ -100,7 +100,7 @@ void screen_log::insert(sqlite::connection& db,
                         offices::terminal_screen const& screen) {
   auto const number = ++last_;
   bureau::run_once(db, "INSERT INTO screens VALUES (?, ?, ?, ?, ?)", number, id, screen.at,
-                   screen.kind, file_.seal().seal(screen.body, place_of(number)));
+                   screen.kind, file_.seal().seal(screen.body, place_of_screen(number)));
 }
 
 }  // namespace chepiao::api::cloud

@@ -15,7 +15,7 @@
 namespace chepiao::api::cloud {
 namespace {
 
-std::string text_of(bureau::callback_note const& note) {
+std::string callback_text(bureau::callback_note const& note) {
   auto const& task = note.task;
   // Part of a long one says nothing: whoever wants it asks for all of it.
   auto const result = note.is_whole ? result_in(note.result) : boost::json::value{};
@@ -61,7 +61,7 @@ result<outbound::call> signed_callbacks::sign(bureau::callback_note const& note,
   if (!secrets || config == nullptr) {
     return refuse(refusal_code::not_found);
   }
-  auto const body = text_of(note);
+  auto const body = callback_text(note);
   auto made =
       TRY(signing::sign_callback({.id = note.id, .url = note.url, .body = body},
                                  {.by = std::max(asked.by.value_or(secrets->by), secrets->by),

@@ -22,10 +22,6 @@
 namespace chepiao::api::cloud {
 namespace {
 
-bool is_for_staff(asking const& a) {
-  return a.request.path.starts_with("/api/v1/admin/");
-}
-
 // Who administers the office where it is done may see it, too: an office is lent to users of other
 // parts.
 bool may_see(asking const& a, bureau::task_row const& task) {

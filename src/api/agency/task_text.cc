@@ -67,7 +67,7 @@ bool has_terminal(agency_cloud const& all, bureau::task_row const& task) {
       });
 }
 
-json::object told(agency_cloud const& all, bureau::task_event_row const& row) {
+json::object json_of(agency_cloud const& all, bureau::task_event_row const& row) {
   auto out = json::object{{"at", time_text(all, row.at)}, {"what", name_of(row.what)}};
   if (row.state) out["state"] = code_of(*row.state);
   if (row.terminal != agency::terminal_id{}) out["terminal_id"] = text_of(row.terminal);
@@ -84,7 +84,7 @@ json::object told(agency_cloud const& all, bureau::task_event_row const& row) {
   return out;
 }
 
-json::object told(agency_cloud const& all, bureau::attempt_row const& row) {
+json::object json_of(agency_cloud const& all, bureau::attempt_row const& row) {
   auto out = json::object{{"lease_id", text_of(row.lease)},
                           {"terminal_id", text_of(row.terminal)},
                           {"mode", row.mode == agency::task_mode::verify ? "verify" : "execute"},
@@ -95,7 +95,7 @@ json::object told(agency_cloud const& all, bureau::attempt_row const& row) {
   return out;
 }
 
-json::object told(agency_cloud const& all, bureau::task_remark const& row) {
+json::object json_of(agency_cloud const& all, bureau::task_remark const& row) {
   return {{"at", time_text(all, row.at)},
           {"staff", all.with.people.username_of(row.staff).value_or("")},
           {"text", row.text}};
@@ -105,7 +105,7 @@ template <typename Rows>
 json::array all_of(agency_cloud const& all, Rows const& rows) {
   auto out = json::array{};
   for (auto const& row : rows) {
-    out.push_back(told(all, row));
+    out.push_back(json_of(all, row));
   }
   return out;
 }

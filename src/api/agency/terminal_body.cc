@@ -19,13 +19,13 @@ namespace {
 
 namespace json = boost::json;
 
-constexpr auto kWordMax = std::size_t{64};
+constexpr auto kReportWordMax = std::size_t{64};
 constexpr auto kLeasesMax = std::size_t{16};
 constexpr auto kPercentMax = 100;
 
 // Some say it in the body, too: then it is the one that signs.
 result<void> is_own(json_fields const& fields, agency::terminal_id id) {
-  if (fields.has("terminal_id") && TRY(fields.text("terminal_id", kWordMax)) != text_of(id)) {
+  if (fields.has("terminal_id") && TRY(fields.text("terminal_id", kReportWordMax)) != text_of(id)) {
     return refuse(refusal_code::invalid_field, "terminal_id");
   }
   return {};
@@ -79,7 +79,7 @@ result<bureau::long_result> read_upload(json::object const& body) {
   auto const upload = TRY(json_fields::of(body.at("upload"), "upload"));
   TRY(upload.only({"bytes", "sha256"}));
   auto const bytes = TRY(upload.number("bytes", 1, bureau::kResultMax));
-  auto const sum = TRY(upload.text("sha256", kWordMax));
+  auto const sum = TRY(upload.text("sha256", kReportWordMax));
   return bureau::long_result{.bytes = static_cast<std::uint64_t>(bytes),
                              .sum = TRY(digest_in(sum, "upload.sha256"))};
 }
@@ -87,7 +87,7 @@ result<bureau::long_result> read_upload(json::object const& body) {
 // What was made, issued and paid at the host.
 result<void> read_deeds(json_fields const& fields, agency::report_task& into) {
   if (fields.has("pnr")) {
-    into.pnr = agency::locator::parse(TRY(fields.text("pnr", kWordMax)));
+    into.pnr = agency::locator::parse(TRY(fields.text("pnr", kReportWordMax)));
     if (!into.pnr) return refuse(refusal_code::invalid_field, "pnr");
   }
   if (fields.has("tickets")) {
@@ -95,7 +95,7 @@ result<void> read_deeds(json_fields const& fields, agency::report_task& into) {
     into.tickets = static_cast<std::uint8_t>(TRY(fields.number("tickets", 0, kTicketsMax)));
   }
   if (fields.has("fare")) {
-    auto const fare = offices::amount_in(TRY(fields.text("fare", kWordMax)));
+    auto const fare = offices::amount_in(TRY(fields.text("fare", kReportWordMax)));
     if (!fare || *fare < agency::fine_units{}) return refuse(refusal_code::invalid_field, "fare");
     into.fare = *fare;
   }
@@ -132,7 +132,7 @@ result<void> count_commands(json_fields const& fields, offices::terminal_facts& 
 result<void> note_screen(agency_cloud& all, agency::terminal_id id, json::value const& given) {
   auto const fields = TRY(json_fields::of(given, "screen"));
   TRY(fields.only({"kind", "body"}));
-  auto const kind = TRY(fields.text("kind", kWordMax));
+  auto const kind = TRY(fields.text("kind", kReportWordMax));
   if (kind != "text" && kind != "svg") return refuse(refusal_code::invalid_field, "screen.kind");
   auto const* const body = given.as_object().if_contains("body");
   if (body == nullptr || !body->is_string()) {
@@ -175,15 +175,15 @@ result<bureau::task_report> read_report(http::request const& request, agency::te
                    "error_message", "pnr", "tickets", "fare"}));
   TRY(is_own(fields, id));
   auto out = bureau::task_report{};
-  auto const task = id_in<agency::task_id>(TRY(fields.text("task_id", kWordMax)));
+  auto const task = id_in<agency::task_id>(TRY(fields.text("task_id", kReportWordMax)));
   if (!task) return refuse(refusal_code::unknown_job);
   out.what.terminal = id;
   out.what.task = *task;
   if (fields.has("leaseId")) {
-    out.what.lease = id_in<agency::lease_id>(TRY(fields.text("leaseId", kWordMax)));
+    out.what.lease = id_in<agency::lease_id>(TRY(fields.text("leaseId", kReportWordMax)));
     if (!out.what.lease) return refuse(refusal_code::invalid_field, "leaseId");
   }
-  auto const status = TRY(fields.text("status", kWordMax));
+  auto const status = TRY(fields.text("status", kReportWordMax));
   out.what.says = TRY(outcome_named(status));
   TRY(read_deeds(fields, out.what));
   if (fields.has("upload")) {
@@ -242,8 +242,8 @@ result<void> note_program(agency_cloud& all, agency::terminal_id id, http::reque
   auto const fields = json_fields{body, ""};
   TRY(fields.only({"version", "system", "commands"}));
   auto facts = all.back.watch.last_of(id).value_or(offices::terminal_watch::sighting{}).facts;
-  facts.version = TRY(fields.text("version", kWordMax));
-  facts.system = TRY(fields.text("system", 4 * kWordMax));
+  facts.version = TRY(fields.text("version", kReportWordMax));
+  facts.system = TRY(fields.text("system", 4 * kReportWordMax));
   TRY(count_commands(fields, facts));
   return all.back.watch.report(id, std::move(facts), all.with.time.now());
 }

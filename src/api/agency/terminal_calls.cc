@@ -9,7 +9,6 @@
 #include "api/agency/outcome.h"
 #include "api/agency/read_types.h"
 #include "api/agency/settings_in_force.h"
-#include "api/agency/signed_request.h"
 #include "api/agency/terminal_body.h"
 #include "api/agency/terminal_call.h"
 #include "api/json_body.h"
@@ -23,7 +22,7 @@ namespace json = boost::json;
 
 constexpr auto kCodeMax = std::size_t{256};
 
-json::object text_of(bureau::terminal_signals const& s) {
+json::object json_of(bureau::terminal_signals const& s) {
   auto cancel = json::array{};
   for (auto const id : s.cancel) {
     cancel.push_back(json::value(cloud::text_of(id)));
@@ -53,7 +52,7 @@ milliseconds left_of(agency::lease_id lease, bureau::terminal_signals const& s) 
   return known == s.leases.end() ? milliseconds{0} : known->lasts;
 }
 
-json::object text_of(bureau::handed_task const& task, milliseconds left) {
+json::object json_of(bureau::handed_task const& task, milliseconds left) {
   return {{"taskId", cloud::text_of(task.lease.task)},
           {"type", offices::name_of(task.type)},
           {"params", parameters_of(task)},
@@ -67,7 +66,7 @@ json::object text_of(bureau::handed_task const& task, milliseconds left) {
 wire_answer answer_of(bureau::poll_answer const& got, bool wants_list) {
   auto tasks = json::array{};
   for (auto const& each : got.tasks) {
-    tasks.push_back(text_of(each, left_of(each.lease.lease, got.signals)));
+    tasks.push_back(json_of(each, left_of(each.lease.lease, got.signals)));
   }
   auto out = wire_answer{};
   if (wants_list) {
@@ -75,11 +74,11 @@ wire_answer answer_of(bureau::poll_answer const& got, bool wants_list) {
   } else if (!tasks.empty()) {
     out.data = tasks.front();
   }
-  out.beside = {{"nextPollMs", got.next_poll.count()}, {"signals", text_of(got.signals)}};
+  out.beside = {{"nextPollMs", got.next_poll.count()}, {"signals", json_of(got.signals)}};
   return out;
 }
 
-std::string_view name_of(agency::report_standing standing) {
+std::string_view word_for(agency::report_standing standing) {
   switch (standing) {
     case agency::report_standing::counted:
       return "counted";
@@ -113,7 +112,7 @@ result<json::object> enrolled(agency_cloud& all, http::request const& request) {
   auto const code = TRY(fields.text("code", kCodeMax));
   auto const made = TRY(all.back.terminals.enrol(code));
   all.with.book.write({.at = all.with.time.now(),
-                       .peer = peer_of(all, request),
+                       .peer = request.peer,
                        .what = "POST /api/v1/agent/enrol",
                        .asked = {},
                        .status = 200,
@@ -182,7 +181,8 @@ void take_report::operator()(http::request const& request, reply_to reply) const
   }
   terminal_call::later(call, [&all = all, call, said = *std::move(said)]() mutable {
     all.tasks.terminals().report(std::move(said), [call](result<agency::report_standing> const& r) {
-      r ? call->answer({.data = json::object{{"standing", name_of(*r)}}}) : call->refuse(r.error());
+      r ? call->answer({.data = json::object{{"standing", word_for(*r)}}})
+        : call->refuse(r.error());
     });
   });
 }
@@ -212,7 +212,7 @@ void take_heartbeat::operator()(http::request const& request, reply_to reply) co
   }
   all.tasks.terminals().heartbeat(
       call->id(), *std::move(leases), [call](result<bureau::terminal_signals> const& got) {
-        got ? call->answer({.beside = {{"signals", text_of(*got)}}}) : call->refuse(got.error());
+        got ? call->answer({.beside = {{"signals", json_of(*got)}}}) : call->refuse(got.error());
       });
 }
 

@@ -21,8 +21,7 @@ namespace json = boost::json;
 
 constexpr auto kHundred = 100;
 constexpr auto kSlotsMax = 16;
-constexpr auto kWordMax = std::size_t{64};
-constexpr auto kTextBytesMax = std::size_t{2'000};
+constexpr auto kTerminalWordMax = std::size_t{64};
 constexpr auto kPnrsShown = std::size_t{50};
 
 result<offices::terminal> terminal_in(asking const& a) {
@@ -125,7 +124,7 @@ result<offices::terminal_details> read(http::request const& request, offices::te
   TRY(fields.only({"office", "pid", "name", "kind", "remark", "group", "types", "slots", "queue",
                    "weight", "mode", "addresses"}));
   if (fields.has("office")) {
-    auto const office = agency::office_no::parse(TRY(fields.text("office", kWordMax)));
+    auto const office = agency::office_no::parse(TRY(fields.text("office", kTerminalWordMax)));
     if (!office) return refuse(refusal_code::invalid_field, "office");
     d.terms.office = *office;
   }
@@ -141,7 +140,7 @@ result<offices::terminal_details> read(http::request const& request, offices::te
     d.terms.types = TRY(read_types(fields, "types"));
   }
   if (fields.has("mode")) {
-    auto const mode = offices::terminal_mode_named(TRY(fields.text("mode", kWordMax)));
+    auto const mode = offices::terminal_mode_named(TRY(fields.text("mode", kTerminalWordMax)));
     if (!mode) return refuse(refusal_code::invalid_field, "mode");
     d.terms.mode = *mode;
   }

@@ -10,7 +10,7 @@ namespace {
 
 constexpr auto kFile = "traces.db";
 
-constexpr auto kTables = R"sql(
+constexpr auto kTraceTables = R"sql(
 CREATE TABLE calls (
   number     INTEGER PRIMARY KEY,
   config     INTEGER NOT NULL,
@@ -38,7 +38,7 @@ CREATE INDEX screens_by_time ON screens (at);
 
 sqlite::connection opened(std::filesystem::path const& file) {
   auto const open = [&] {
-    return open_writer(file, durability::in_order, {.version = 1, .tables = kTables});
+    return open_writer(file, durability::in_order, {.version = 1, .tables = kTraceTables});
   };
   auto db = [&] {
     try {

@@ -7,7 +7,7 @@
 namespace chepiao::api::cloud {
 namespace {
 
-int code_of(refusal const& why) {
+int wire_code_of(refusal const& why) {
   switch (why.code) {
     case refusal_code::unauthenticated:
       return 40101;
@@ -39,7 +39,7 @@ int code_of(refusal const& why) {
 
 wire_no wire_no_of(refusal const& why) {
   auto msg = std::string{row_of(why.code).text_zh};
-  return {.code = code_of(why), .msg = why.field.empty() ? msg : msg + ": " + why.field};
+  return {.code = wire_code_of(why), .msg = why.field.empty() ? msg : msg + ": " + why.field};
 }
 
 http::response written(wire_answer const& what, instant now, bool is_always_200) {

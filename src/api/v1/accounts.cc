@@ -7,24 +7,23 @@
 #include "api/caller.h"
 #include "api/json_body.h"
 #include "api/json_text.h"
+#include "api/v1/credential_sizes.h"
 #include "api/v1/endpoints.h"
 #include "identity/account_desk.h"
 
 namespace chepiao::api::v1 {
 namespace {
 
-constexpr std::size_t kUsernameBytesMax = 64;
-constexpr std::size_t kPasswordBytesMax = 1024;  // identity says what is too long
 constexpr std::size_t kEmailBytesMax = 254;
 
-struct wish {
+struct account_wish {
   std::string key;
   std::string meaning;
   std::string peer;
   new_account account;
 };
 
-result<wish> read(http::request& request) {
+result<account_wish> read_account(http::request& request) {
   auto const key = TRY(idempotency_key(request));
   auto memory = json_memory{};
   auto const body = TRY(parse_body(request, memory));
@@ -37,7 +36,7 @@ result<wish> read(http::request& request) {
   if (speaks != "zh" && speaks != "en") {
     return refuse(refusal_code::invalid_field, "language");
   }
-  return wish{
+  return account_wish{
       .key = std::string{key},
       .meaning = canonical_text(body),
       .peer = std::move(request.peer),
@@ -63,7 +62,9 @@ http::response told_again(account_id account, std::string_view username) {
 
 // The name is taken. If the password is that account's, too, then this is the request of before a
 // restart said again, and the answer is the same.
-void recognise(create_account const& with, std::shared_ptr<wish> const& asked, reply_to reply) {
+void recognise(create_account const& with,
+               std::shared_ptr<account_wish> const& asked,
+               reply_to reply) {
   with.people.sign_in(asked->account.username, asked->account.password, asked->peer,
                       [with, asked, reply = std::move(reply)](result<session> known) {
                         if (!known) {
@@ -79,7 +80,7 @@ void recognise(create_account const& with, std::shared_ptr<wish> const& asked, r
 }  // namespace
 
 void create_account::operator()(http::request request, reply_to reply) const {
-  auto wanted = read(request);
+  auto wanted = read_account(request);
   if (!wanted) {
     return reply->respond(refused(wanted.error()));
   }
@@ -90,7 +91,7 @@ void create_account::operator()(http::request request, reply_to reply) const {
   if (*before) {
     return reply->respond(told_again(**before, wanted->account.username));
   }
-  auto const asked = std::make_shared<wish>(std::move(*wanted));
+  auto const asked = std::make_shared<account_wish>(std::move(*wanted));
   people.create_account(
       asked->account, asked->peer,
       [with = *this, asked, reply = std::move(reply)](result<account_id> made) mutable {

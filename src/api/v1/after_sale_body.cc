@@ -15,7 +15,7 @@ namespace {
 namespace json = boost::json;
 
 constexpr std::size_t kTicketsMax = 64;
-constexpr std::size_t kTokenBytesMax = 256;
+constexpr std::size_t kQuoteTokenMax = 256;
 
 result<order_id> order_in(http::request const& request) {
   auto const order = parse_order_id(request.captures.at(0));
@@ -40,7 +40,7 @@ result<std::optional<quoted_cost>> read_quote(identity const& people,
   if (!fields.has("quote")) {
     return std::nullopt;
   }
-  auto const token = TRY(fields.text("quote", kTokenBytesMax));
+  auto const token = TRY(fields.text("quote", kQuoteTokenMax));
   auto const cost = cost_in(people.signature(), subject, token);
   if (!cost) return refuse(refusal_code::quote_invalid, "quote");
   return cost;

@@ -52,7 +52,7 @@ result<std::string> field(std::vector<std::pair<std::string, std::string>> const
   return std::ranges::find_if(form, is_meant)->second;
 }
 
-result<credentials> read(http::request const& request) {
+result<credentials> read_credentials(http::request const& request) {
   if (!request.header("content-type").value_or("").starts_with(kFormType)) {
     return refuse(refusal_code::unsupported_media_type);
   }
@@ -71,7 +71,7 @@ result<credentials> read(http::request const& request) {
 }  // namespace
 
 outcome issue_client_token::operator()(http::request const& request) const {
-  auto const who = TRY(read(request));
+  auto const who = TRY(read_credentials(request));
   auto const token = TRY(people.clients().token_for(who.name, who.secret));
   auto out = std::string{"{\"access_token\":"};
   append_quoted(out, token.text);

@@ -19,8 +19,8 @@
 namespace chepiao::api::v1 {
 namespace {
 
-constexpr int kSide = 240;
-constexpr std::size_t kSecretBytesMax = 64;
+constexpr int kSignInCodeSide = 240;
+constexpr std::size_t kDeviceSecretMax = 64;
 constexpr std::size_t kHostBytesMax = 255;
 
 // Where the device that asks found this service, so that the other one finds it, too. It may only
@@ -46,7 +46,7 @@ http::response told(http::request const& request, device_sign_ins::asked const& 
   out += ",\"link\":";
   append_quoted(out, link);
   out += ",\"qr_svg\":";
-  append_quoted(out, qr_svg(link, kSide));
+  append_quoted(out, qr_svg(link, kSignInCodeSide));
   out += '}';
   return private_json(201, std::move(out));
 }
@@ -77,7 +77,7 @@ result<std::string> secret_in(http::request const& request) {
   auto const body = TRY(parse_body(request, memory));
   auto const fields = json_fields{body, ""};
   TRY(fields.only({"secret"}));
-  return std::string{TRY(fields.text("secret", kSecretBytesMax))};
+  return std::string{TRY(fields.text("secret", kDeviceSecretMax))};
 }
 
 // Nothing: the answer is no.

@@ -15,7 +15,7 @@ bool is_set(std::uint64_t bits, std::size_t index) {
 }
 
 // "G1 北京南 - 上海虹桥, 2026-11-23, 05 12F"
-std::string text_of(timetable const& schedule, held_ticket const& t) {
+std::string invoice_line_text(timetable const& schedule, held_ticket const& t) {
   auto const* const run = run_of(schedule, t);
   auto const day = to_text(t.departure.day);
   if (run == nullptr) {
@@ -46,7 +46,7 @@ std::vector<invoice_line> lines_of(timetable const& schedule, order_view const& 
   for (auto i = std::size_t{0}; i < o.tickets.size(); ++i) {
     auto const& t = o.tickets[i];
     if (!is_set(o.refunded, i)) {
-      out.push_back({.text = text_of(schedule, t), .gross = t.price});
+      out.push_back({.text = invoice_line_text(schedule, t), .gross = t.price});
     } else if (!is_set(o.changed, i)) {
       given_back += t.price;
     }

@@ -19,7 +19,7 @@
 namespace chepiao::api::v1 {
 namespace {
 
-constexpr auto kNameBytesMax = std::size_t{200};
+constexpr auto kBuyerNameMax = std::size_t{200};
 constexpr auto kTaxNumberBytesMax = std::size_t{32};
 constexpr auto kCountrySize = std::size_t{2};
 
@@ -39,7 +39,7 @@ result<invoice_party> read_buyer(http::request const& request) {
   auto const body = TRY(parse_body(request, memory));
   auto const fields = json_fields{body, ""};
   TRY(fields.only({"name", "tax_number", "address", "country"}));
-  auto out = invoice_party{.name = TRY(line(fields, "name", kNameBytesMax))};
+  auto out = invoice_party{.name = TRY(line(fields, "name", kBuyerNameMax))};
   if (fields.has("tax_number")) {
     out.tax_number = TRY(line(fields, "tax_number", kTaxNumberBytesMax));
     auto const fits = std::ranges::all_of(
@@ -47,7 +47,7 @@ result<invoice_party> read_buyer(http::request const& request) {
     if (!fits) return refuse(refusal_code::invalid_field, "tax_number");
   }
   if (fields.has("address")) {
-    out.address = TRY(line(fields, "address", kNameBytesMax));
+    out.address = TRY(line(fields, "address", kBuyerNameMax));
   }
   if (fields.has("country")) {
     out.country = TRY(line(fields, "country", kCountrySize));

@@ -11,7 +11,7 @@
 namespace chepiao::api::v1 {
 namespace {
 
-constexpr std::size_t kPlaceBytesMax = 256;
+constexpr std::size_t kSearchedBytesMax = 256;
 
 constexpr auto kOrders = std::to_array<std::pair<std::string_view, journey_order>>({
     {"departure", journey_order::departure},
@@ -29,7 +29,7 @@ result<std::vector<station_id>> stations_at(timetable const& schedule,
                                             std::string_view name) {
   auto const text = TRY(query_text(request, name));
   auto found = std::vector<station_id>{};
-  if (text.size() <= kPlaceBytesMax) {
+  if (text.size() <= kSearchedBytesMax) {
     found = resolve_place(schedule, text);
   }
   if (found.empty()) {

@@ -6,6 +6,7 @@
 #include "api/json_body.h"
 #include "api/json_text.h"
 #include "api/v1/account_endpoints.h"
+#include "api/v1/credential_sizes.h"
 #include "identity/account_desk.h"
 #include "identity/session_book.h"
 
@@ -14,10 +15,8 @@
 namespace chepiao::api::v1 {
 namespace {
 
-constexpr std::size_t kNameBytesMax = 254;  // of an address
-constexpr std::size_t kPasswordBytesMax = 1024;
-constexpr std::size_t kTokenBytesMax = 64;
-constexpr std::size_t kCodeBytesMax = 16;
+constexpr std::size_t kAddressBytesMax = 254;  // of an address
+constexpr std::size_t kLetterTokenMax = 64;
 
 http::response told(result<letter_receipt> const& receipt) {
   if (!receipt) {
@@ -35,10 +34,10 @@ http::response told(result<letter_receipt> const& receipt) {
 result<letter_proof> proof_in(json_fields const& fields) {
   if (fields.has("token")) {
     return letter_proof{
-        .token = std::string{TRY(fields.text("token", kTokenBytesMax))}, .id = {}, .code = {}};
+        .token = std::string{TRY(fields.text("token", kLetterTokenMax))}, .id = {}, .code = {}};
   }
   return letter_proof{.token = {},
-                      .id = std::string{TRY(fields.text("receipt", kTokenBytesMax))},
+                      .id = std::string{TRY(fields.text("receipt", kLetterTokenMax))},
                       .code = std::string{TRY(fields.text("code", kCodeBytesMax))}};
 }
 
@@ -70,7 +69,7 @@ result<std::string> forgetful_in(http::request const& request) {
   auto const body = TRY(parse_body(request, memory));
   auto const fields = json_fields{body, ""};
   TRY(fields.only({"account"}));
-  return std::string{TRY(fields.text("account", kNameBytesMax))};
+  return std::string{TRY(fields.text("account", kAddressBytesMax))};
 }
 
 // Both empty: a letter to the address that is known.
@@ -87,7 +86,7 @@ result<address_wish> address_in(http::request const& request) {
   if (!fields.has("email")) {
     return address_wish{};
   }
-  return address_wish{.email = std::string{TRY(fields.text("email", kNameBytesMax))},
+  return address_wish{.email = std::string{TRY(fields.text("email", kAddressBytesMax))},
                       .password = std::string{TRY(fields.text("password", kPasswordBytesMax))}};
 }
 

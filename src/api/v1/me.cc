@@ -8,6 +8,7 @@
 #include "api/json_body.h"
 #include "api/json_text.h"
 #include "api/v1/account_endpoints.h"
+#include "api/v1/credential_sizes.h"
 #include "identity/account_desk.h"
 #include "identity/second_factors.h"
 #include "identity/session_book.h"
@@ -15,7 +16,6 @@
 namespace chepiao::api::v1 {
 namespace {
 
-constexpr std::size_t kPasswordBytesMax = 1024;
 constexpr auto kLanguages = std::array<std::string_view, 2>{"zh", "en"};
 
 http::response told(identity const& people, account_id account) {

@@ -10,7 +10,7 @@
 namespace chepiao::api::v1 {
 namespace {
 
-struct page_wish {
+struct notices_page {
   account_id account{};
   std::int64_t before = 0;
   std::size_t limit = 0;
@@ -19,16 +19,17 @@ struct page_wish {
 // A cursor is the number of the last notice that was seen.
 constexpr auto kBeforeMax = static_cast<std::size_t>(std::numeric_limits<std::int32_t>::max());
 
-result<page_wish> read_page(identity const& people, http::request const& request) {
+result<notices_page> read_notices_page(identity const& people, http::request const& request) {
   auto const account = TRY(account_of(people, request));
   auto const before = TRY(
       query_number(request, "cursor", {.least = 1, .most = kBeforeMax, .otherwise = kBeforeMax}));
   auto const limit =
       TRY(query_number(request, "limit", {.least = 1, .most = 100, .otherwise = 20}));
-  return page_wish{.account = account, .before = static_cast<std::int64_t>(before), .limit = limit};
+  return notices_page{
+      .account = account, .before = static_cast<std::int64_t>(before), .limit = limit};
 }
 
-std::string_view text_of(notice_kind kind) {
+std::string_view word_for(notice_kind kind) {
   switch (kind) {
     case notice_kind::moved:
       return "moved";
@@ -54,7 +55,7 @@ void append_notice(std::string& out, notice const& n) {
   out += ",\"at\":";
   append_time(out, n.at, seconds{0});
   out += ",\"kind\":\"";
-  out += text_of(n.kind);
+  out += word_for(n.kind);
   out += "\",\"order_id\":\"";
   append_text(out, n.order);
   out += "\",\"new_order_id\":";
@@ -70,7 +71,7 @@ void append_notice(std::string& out, notice const& n) {
   out += '}';
 }
 
-outcome page(past_orders const& past, page_wish const& wish) {
+outcome page(past_orders const& past, notices_page const& wish) {
   if (!past.catch_up()) {
     return refuse(refusal_code::overloaded);
   }
@@ -93,7 +94,7 @@ outcome page(past_orders const& past, page_wish const& wish) {
 }  // namespace
 
 void list_notices::operator()(http::request request, reply_to reply) const {
-  auto const wish = read_page(people, request);
+  auto const wish = read_notices_page(people, request);
   if (!wish) {
     return reply->respond(refused(wish.error()));
   }

@@ -17,7 +17,7 @@
 namespace chepiao::api::v1 {
 namespace {
 
-constexpr std::size_t kWordBytesMax = 64;
+constexpr std::size_t kPaymentWordMax = 64;
 
 struct payment_wish {
   command asked;
@@ -29,7 +29,7 @@ struct payment_wish {
 
 result<payment::buyer::device> read_device(json_fields const& fields) {
   if (!fields.has("device")) return payment::buyer::device::computer;
-  auto const text = TRY(fields.text("device", kWordBytesMax));
+  auto const text = TRY(fields.text("device", kPaymentWordMax));
   if (text == "phone") return payment::buyer::device::phone;
   if (text == "computer") return payment::buyer::device::computer;
   return refuse(refusal_code::invalid_field, "device");
@@ -38,7 +38,7 @@ result<payment::buyer::device> read_device(json_fields const& fields) {
 result<payment_method> read_method(json_fields const& fields,
                                    payment_counter const& counter,
                                    currency money) {
-  auto const method = method_named(TRY(fields.text("method", kWordBytesMax)));
+  auto const method = method_named(TRY(fields.text("method", kPaymentWordMax)));
   if (!method || !counter.takes(*method, money)) {
     return refuse(refusal_code::unsupported_payment_method, "method");
   }

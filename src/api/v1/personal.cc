@@ -8,6 +8,7 @@
 #include "api/caller.h"
 #include "api/json_body.h"
 #include "api/json_text.h"
+#include "api/v1/credential_sizes.h"
 #include "api/v1/endpoints.h"
 #include "api/v1/own_travellers.h"
 #include "api/v1/watch_text.h"
@@ -26,8 +27,6 @@ namespace {
 constexpr auto kOrdersPerPage = std::size_t{100};
 constexpr auto kPagesMax = 100;  // of orders in one file
 constexpr auto kPhoneBytesMax = std::size_t{40};
-constexpr auto kUsernameBytesMax = std::size_t{64};
-constexpr auto kPasswordBytesMax = std::size_t{1024};
 
 http::response nothing() {
   auto gone = private_json(204, {});

@@ -14,15 +14,15 @@ namespace chepiao::api::v1 {
 namespace {
 
 constexpr auto kStateBytesMax = std::size_t{64};
-constexpr auto kCodeBytesMax = std::size_t{2048};
+constexpr auto kProviderCodeMax = std::size_t{2048};
 
-result<oidc::sign_on::return_ticket> read(http::request const& request) {
+result<oidc::sign_on::return_ticket> read_return(http::request const& request) {
   auto memory = json_memory{};
   auto const body = TRY(parse_body(request, memory));
   auto const fields = json_fields{body, ""};
   TRY(fields.only({"state", "code", "secret"}));
   auto const state = TRY(fields.text("state", kStateBytesMax));
-  auto const code = TRY(fields.text("code", kCodeBytesMax));
+  auto const code = TRY(fields.text("code", kProviderCodeMax));
   auto const secret = TRY(fields.text("secret", kStateBytesMax));
   return oidc::sign_on::return_ticket{
       .state = std::string{state}, .code = std::string{code}, .secret = std::string{secret}};
@@ -71,7 +71,7 @@ void finish_provider_sign_in::operator()(http::request const& request, reply_to 
   if (provider == nullptr) {
     return reply->respond(refused(refusal_code::unknown_sign_in));
   }
-  auto back = read(request);
+  auto back = read_return(request);
   if (!back) {
     return reply->respond(refused(back.error()));
   }

@@ -33,11 +33,11 @@ void append_ticket(std::string& out,
   out += '}';
 }
 
-std::string text_of(quote_order const& with,
-                    quote_view const& cost,
-                    std::vector<known_traveller> const& known,
-                    std::string_view token,
-                    instant valid_until) {
+std::string order_quote_text(quote_order const& with,
+                             quote_view const& cost,
+                             std::vector<known_traveller> const& known,
+                             std::string_view token,
+                             instant valid_until) {
   auto out = std::string{"{\"quote\":\""};
   out += token;
   out += "\",\"valid_until\":";
@@ -80,7 +80,8 @@ void quote_order::operator()(http::request request, reply_to reply) const {
                                      .fee = {},
                                      .valid_until = cost->asked_at + with.limits.quote_lifetime};
     auto const token = token_of(with.people.signature(), subject, promise);
-    reply->respond(private_json(200, text_of(with, *cost, known, token, promise.valid_until)));
+    reply->respond(
+        private_json(200, order_quote_text(with, *cost, known, token, promise.valid_until)));
   });
 }
 

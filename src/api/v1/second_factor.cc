@@ -7,6 +7,7 @@
 #include "api/json_body.h"
 #include "api/json_text.h"
 #include "api/v1/account_endpoints.h"
+#include "api/v1/credential_sizes.h"
 #include "identity/account_desk.h"
 #include "identity/second_factors.h"
 #include "papers/qr_code.h"
@@ -14,10 +15,8 @@
 namespace chepiao::api::v1 {
 namespace {
 
-constexpr int kSide = 240;
-constexpr std::size_t kPasswordBytesMax = 1024;
+constexpr int kFactorCodeSide = 240;
 constexpr std::size_t kSecretBytesMax = 64;
-constexpr std::size_t kCodeBytesMax = 16;
 
 struct enrolment_wish {
   std::string password;
@@ -78,7 +77,7 @@ http::response drawn(identity const& people, std::string_view issuer, account_id
   out += ",\"uri\":";
   append_quoted(out, uri);
   out += ",\"qr_svg\":";
-  append_quoted(out, qr_svg(uri, kSide));
+  append_quoted(out, qr_svg(uri, kFactorCodeSide));
   out += '}';
   return private_json(200, std::move(out));
 }

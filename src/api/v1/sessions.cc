@@ -8,6 +8,7 @@
 #include "api/caller.h"
 #include "api/json_body.h"
 #include "api/json_text.h"
+#include "api/v1/credential_sizes.h"
 #include "api/v1/endpoints.h"
 #include "api/v1/session_text.h"
 #include "identity/session_book.h"
@@ -15,17 +16,14 @@
 namespace chepiao::api::v1 {
 namespace {
 
-constexpr std::size_t kUsernameBytesMax = 64;
-constexpr std::size_t kPasswordBytesMax = 1024;
-constexpr std::size_t kCodeBytesMax = 16;
 constexpr std::size_t kTokenBytesMax = 256;
 
-struct wish {
+struct session_wish {
   credentials shown;
   bool renewed = false;
 };
 
-result<wish> read(http::request const& request) {
+result<session_wish> read_session(http::request const& request) {
   auto memory = json_memory{};
   auto const body = TRY(parse_body(request, memory));
   auto const fields = json_fields{body, ""};
@@ -35,10 +33,10 @@ result<wish> read(http::request const& request) {
   auto const code =
       fields.has("code") ? TRY(fields.text("code", kCodeBytesMax)) : std::string_view{};
   auto const renewed = fields.has("renewable") && TRY(fields.flag("renewable"));
-  return wish{.shown = {.username = std::string{username},
-                        .password = std::string{password},
-                        .code = std::string{code}},
-              .renewed = renewed};
+  return session_wish{.shown = {.username = std::string{username},
+                                .password = std::string{password},
+                                .code = std::string{code}},
+                      .renewed = renewed};
 }
 
 result<std::string> refresh_token_in(http::request const& request) {
@@ -91,7 +89,7 @@ result<session_id> session_named_in(http::request const& request) {
 }  // namespace
 
 void sign_in::operator()(http::request request, reply_to reply) const {
-  auto asked = read(request);
+  auto asked = read_session(request);
   if (!asked) {
     return reply->respond(refused(asked.error()));
   }

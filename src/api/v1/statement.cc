@@ -48,7 +48,7 @@ result<month_wish> read_wish(identity const& people,
   return month_wish{.account = account, .first = first, .next = month_after(first)};
 }
 
-std::string_view text_of(money_move what) {
+std::string_view word_for(money_move what) {
   switch (what) {
     case money_move::paid:
       return "paid";
@@ -66,7 +66,7 @@ void append_line(std::string& out, timetable const& schedule, money_line const& 
   out += ",\"order_id\":\"";
   append_text(out, line.order);
   out += "\",\"what\":\"";
-  out += text_of(line.what);
+  out += word_for(line.what);
   out += "\",\"method\":";
   if (line.what == money_move::paid) {
     out += '"';

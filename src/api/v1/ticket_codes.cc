@@ -14,7 +14,7 @@ namespace chepiao::api::v1 {
 namespace {
 
 constexpr int kSide = 240;
-constexpr int kTicketsMax = 64;
+constexpr int kTicketNumberMax = 64;
 
 struct wanted_ticket {
   account_id account{};
@@ -22,13 +22,13 @@ struct wanted_ticket {
   barcode_form format{};
 };
 
-result<wanted_ticket> read(identity const& people, http::request const& request) {
+result<wanted_ticket> read_wanted_ticket(identity const& people, http::request const& request) {
   auto const of = TRY(order_named_in(people, request));
   auto const& text = request.captures.at(1);
   auto number = 0;
   auto const [end, failed] = std::from_chars(text.data(), text.data() + text.size(), number);
   if (failed != std::errc{} || end != text.data() + text.size() || number < 1 ||
-      number > kTicketsMax) {
+      number > kTicketNumberMax) {
     return refuse(refusal_code::unknown_ticket);
   }
   return wanted_ticket{
@@ -59,7 +59,7 @@ outcome code_of(get_ticket_code const& with,
 }  // namespace
 
 void get_ticket_code::operator()(http::request request, reply_to reply) const {
-  auto const wanted = read(people, request);
+  auto const wanted = read_wanted_ticket(people, request);
   if (!wanted) {
     return reply->respond(refused(wanted.error()));
   }

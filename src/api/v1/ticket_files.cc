@@ -18,7 +18,7 @@ struct wanted_file {
   barcode_form format{};
 };
 
-result<wanted_file> read(identity const& people, http::request const& request) {
+result<wanted_file> read_wanted_file(identity const& people, http::request const& request) {
   auto const of = TRY(order_named_in(people, request));
   auto const language = request.query_value("lang").value_or("zh");
   if (language != "zh" && language != "en") {
@@ -49,7 +49,7 @@ outcome file_of(get_order_file const& with, order_view const& order, wanted_file
 }  // namespace
 
 void get_order_file::operator()(http::request const& request, reply_to reply) const {
-  auto const wanted = read(people, request);
+  auto const wanted = read_wanted_file(people, request);
   if (!wanted) {
     return reply->respond(refused(wanted.error()));
   }

@@ -14,7 +14,7 @@
 namespace chepiao::api::v1 {
 namespace {
 
-constexpr auto kTextBytesMax = std::size_t{256};
+constexpr auto kWatchTextMax = std::size_t{256};
 constexpr auto kDaysMax = std::size_t{60};
 constexpr auto kWaysMax = std::size_t{10};
 constexpr auto kClassesMax = std::size_t{16};
@@ -36,7 +36,7 @@ result<std::vector<std::string>> texts(json_fields const& fields,
   for (auto i = std::size_t{0}; i < list->size(); ++i) {
     auto const& each = (*list)[i];
     auto const is_text =
-        each.is_string() && !each.get_string().empty() && each.get_string().size() <= kTextBytesMax;
+        each.is_string() && !each.get_string().empty() && each.get_string().size() <= kWatchTextMax;
     if (!is_text) {
       return refuse(refusal_code::invalid_field, path_in(fields.path_of(name), i));
     }
@@ -93,7 +93,7 @@ result<std::string> read_seats(json_fields const& fields) {
   if (!fields.has("seats")) {
     return std::string{};
   }
-  auto const text = TRY(fields.text("seats", kTextBytesMax));
+  auto const text = TRY(fields.text("seats", kWatchTextMax));
   return parse_seat_wish(text) ? result<std::string>{std::string{text}}
                                : refuse(refusal_code::invalid_field, fields.path_of("seats"));
 }
@@ -102,7 +102,7 @@ result<instant> read_begin(json_fields const& fields) {
   if (!fields.has("begins_at")) {
     return instant{};
   }
-  auto const at = parse_rfc3339(TRY(fields.text("begins_at", kTextBytesMax)));
+  auto const at = parse_rfc3339(TRY(fields.text("begins_at", kWatchTextMax)));
   return at ? result<instant>{*at}
             : refuse(refusal_code::invalid_field, fields.path_of("begins_at"));
 }
@@ -127,12 +127,12 @@ result<std::vector<watched_way>> read_ways(timetable const& schedule, json_field
     auto const way = TRY(json_fields::of((*list)[i], path_in("ways", i)));
     TRY(way.only({"from", "to"}));
     for (auto const* end : {"from", "to"}) {
-      if (resolve_place(schedule, TRY(way.text(end, kTextBytesMax))).empty()) {
+      if (resolve_place(schedule, TRY(way.text(end, kWatchTextMax))).empty()) {
         return refuse(refusal_code::unknown_station, way.path_of(end));
       }
     }
-    out.push_back({.from = std::string{TRY(way.text("from", kTextBytesMax))},
-                   .to = std::string{TRY(way.text("to", kTextBytesMax))}});
+    out.push_back({.from = std::string{TRY(way.text("from", kWatchTextMax))},
+                   .to = std::string{TRY(way.text("to", kWatchTextMax))}});
   }
   return out;
 }

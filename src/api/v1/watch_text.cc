@@ -9,7 +9,7 @@
 namespace chepiao::api::v1 {
 namespace {
 
-std::string_view text_of(watch_state state) {
+std::string_view word_for(watch_state state) {
   switch (state) {
     case watch_state::watching:
       return "WATCHING";
@@ -25,7 +25,7 @@ std::string_view text_of(watch_state state) {
   std::unreachable();
 }
 
-std::string_view text_of(watch_news::step what) {
+std::string_view word_for(watch_news::step what) {
   switch (what) {
     case watch_news::step::begun:
       return "begun";
@@ -73,7 +73,7 @@ void append_texts(std::string& out, std::vector<std::string> const& all) {
 }
 
 // A station may be named by its code only.
-std::string_view name_of(timetable const& schedule, std::string const& place) {
+std::string_view name_of_place(timetable const& schedule, std::string const& place) {
   auto const at = schedule.station_by_code(place);
   return at ? std::string_view{schedule.find(*at)->name} : place;
 }
@@ -88,9 +88,9 @@ void append_way(std::string& out, timetable const& schedule, watched_way const& 
   out += ",\"to\":";
   append_quoted(out, way.to);
   out += ",\"from_name\":";
-  append_quoted(out, name_of(schedule, way.from));
+  append_quoted(out, name_of_place(schedule, way.from));
   out += ",\"to_name\":";
-  append_quoted(out, name_of(schedule, way.to));
+  append_quoted(out, name_of_place(schedule, way.to));
   out += '}';
 }
 
@@ -177,7 +177,7 @@ void append_news(std::string& out, timetable const& schedule, watch_news const& 
   out += "{\"at\":";
   append_time(out, each.at, schedule.utc_offset(station_id{}, each.at));
   out += ",\"what\":\"";
-  out += text_of(each.what);
+  out += word_for(each.what);
   out += "\",\"why\":";
   append_refusal(out, each.why);
   auto const* const run = each.departure ? schedule.find(each.departure->service) : nullptr;
@@ -194,7 +194,7 @@ void append_news(std::string& out, timetable const& schedule, watch_news const& 
 
 void append_watch_job(std::string& out, timetable const& schedule, watch_job const& job) {
   out += "{\"watch_id\":\"" + to_text(job.id) + "\",\"status\":\"";
-  out += text_of(job.state);
+  out += word_for(job.state);
   out += "\",\"created_at\":";
   append_time(out, job.created_at, schedule.utc_offset(station_id{}, job.created_at));
   out += ",\"order_id\":";

@@ -23,7 +23,7 @@ namespace {
 
 namespace json = boost::json;
 
-std::string_view name_of(passenger_type type) {
+std::string_view word_for(passenger_type type) {
   switch (type) {
     case passenger_type::adult:
       return "成人";
@@ -37,7 +37,7 @@ std::string_view name_of(passenger_type type) {
   std::unreachable();
 }
 
-std::string_view name_of(document_type type) {
+std::string_view word_for(document_type type) {
   switch (type) {
     case document_type::resident_id:
       return "中国居民身份证";
@@ -84,11 +84,11 @@ json::object passenger_of(std::string token, traveller const& who, std::size_t n
           {"born_date", card.born},
           {"country_code", "CN"},
           {"passenger_id_type_code", letter_of(who.document)},
-          {"passenger_id_type_name", name_of(who.document)},
+          {"passenger_id_type_name", word_for(who.document)},
           {"passenger_id_no", masked(who).masked_number},
           {"passenger_type", digit_of(who.type)},
           {"passenger_flag", "0"},
-          {"passenger_type_name", name_of(who.type)},
+          {"passenger_type_name", word_for(who.type)},
           {"mobile_no", ""},
           {"phone_no", ""},
           {"email", ""},

@@ -109,7 +109,7 @@ struct waiting_form {
   std::vector<party_member> party;
 };
 
-std::expected<waiting_form, std::string> read_form(desk const& d, asked const& a) {
+std::expected<waiting_form, std::string> read_waiting_form(desk const& d, asked const& a) {
   auto const account = account_of(d.c.people, a.request());
   if (!account) {
     return std::unexpected{message_of(account.error().code)};
@@ -224,7 +224,7 @@ void waiting_times(desk const& d, asked const& a, reply_to reply) {
 }
 
 void confirm_waiting(desk const& d, asked const& a, reply_to reply) {
-  auto form = read_form(d, a);
+  auto form = read_waiting_form(d, a);
   if (!form) {
     return reply->respond(not_waiting(form.error()));
   }
