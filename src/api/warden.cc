@@ -101,15 +101,7 @@ digest256 warden::new_secret() const {
 }
 
 asker warden::asker_of(http::request const& request) const {
-  auto forwarded = std::vector<std::string_view>{};
-  if (!settings_.proxies.empty()) {
-    for (auto const& [name, value] : request.headers) {
-      if (name == "x-forwarded-for") {
-        forwarded.emplace_back(value);
-      }
-    }
-  }
-  auto const address = parse_net_address(settings_.proxies.client_of(request.peer, forwarded));
+  auto const address = parse_net_address(request.peer);
   auto const account = request.header("authorization") ? account_of(parts_.people, request)
                                                        : refuse(refusal_code::unauthenticated);
   return {.account = account ? std::optional{*account} : std::nullopt,

@@ -21,7 +21,6 @@ namespace chepiao::api {
 
 struct warden_settings {
   guard_rules rules = {};
-  trusted_proxies proxies = {};
   milliseconds delay{3'000};  // of an order that looks a little like a program's
 };
 

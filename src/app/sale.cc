@@ -127,7 +127,7 @@ void sale::open_to_people(serve_arguments const& arguments, change_rules changes
   if (arguments.payments) {
     money_ = std::make_unique<payment_office>(*arguments.payments, *sales_, files_, time_, chance_);
   }
-  open_agencies(arguments);
+  open_agencies();
   start_jobs(arguments);
   begin_hall();
   endpoints_ = std::unique_ptr<api::context>{
@@ -159,23 +159,21 @@ void sale::open_to_people(serve_arguments const& arguments, change_rules changes
                        .agencies = &agencies_->rooms()}};
 }
 
-void sale::open_agencies(serve_arguments const& arguments) {
-  agencies_ = std::make_unique<api::agencies>(
-      api::agency_parts{.data_folder = folder_,
-                        .schedule = *catalogue_.schedule,
-                        .prices = *catalogue_.prices,
-                        .limits = sale_limits_,
-                        .sales = *sales_,
-                        .projected = *projected_,
-                        .orders = *orders_,
-                        .people = *people_,
-                        .time = time_,
-                        .files = files_,
-                        .chance = chance_,
-                        .book = *book_,
-                        .way_out = *way_to_strangers_,
-                        .quotas = quotas_.get(),
-                        .proxies = trusted_proxies{arguments.proxies}});
+void sale::open_agencies() {
+  agencies_ = std::make_unique<api::agencies>(api::agency_parts{.data_folder = folder_,
+                                                                .schedule = *catalogue_.schedule,
+                                                                .prices = *catalogue_.prices,
+                                                                .limits = sale_limits_,
+                                                                .sales = *sales_,
+                                                                .projected = *projected_,
+                                                                .orders = *orders_,
+                                                                .people = *people_,
+                                                                .time = time_,
+                                                                .files = files_,
+                                                                .chance = chance_,
+                                                                .book = *book_,
+                                                                .way_out = *way_to_strangers_,
+                                                                .quotas = quotas_.get()});
   agencies_->start();
   agencies_runner_.start([this] {
     agencies_->write_down();
@@ -190,8 +188,7 @@ void sale::post_guard(serve_arguments const& arguments) {
                          .time = time_,
                          .chance = chance_,
                          .is_quiet = [this] { return sales_->figures().queue_depth == 0; }},
-      api::warden_settings{.rules = arguments.guarded ? guard_rules{} : no_rules(),
-                           .proxies = trusted_proxies{arguments.proxies}});
+      api::warden_settings{.rules = arguments.guarded ? guard_rules{} : no_rules()});
   sales_->add_listener(*guard_, log_->end().seq);
 }
 

@@ -72,7 +72,7 @@ class sale {
   void open_to_people(serve_arguments const&, change_rules);
   void begin_watching();
   void begin_hall();
-  void open_agencies(serve_arguments const&);
+  void open_agencies();
   milliseconds until(std::optional<instant> due) const;
 
   std::filesystem::path folder_;

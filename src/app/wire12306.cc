@@ -1,6 +1,7 @@
 #include "app/wire12306.h"
 
 #include "api/wire12306/routes.h"
+#include "app/known_clients.h"
 #include "app/listen_address.h"
 #include "app/own_certificate.h"
 
@@ -42,7 +43,10 @@ std::unique_ptr<http::server> open_wire12306(serve_arguments const& arguments,
                                       .private_key = arguments.wire12306_key};
   auto const with = settings_of(arguments, site);
   auto server = std::make_unique<http::server>(
-      options, api::wire12306::routes(endpoints, api, with), api::wire12306::elsewhere(with));
+      options,
+      with_known_clients(api::wire12306::routes(endpoints, api, with),
+                         trusted_proxies{arguments.proxies}),
+      api::wire12306::elsewhere(with));
   server->start();
   return server;
 }

@@ -11,7 +11,6 @@
 #include "base/rng.h"
 #include "command/sale_limits.h"
 #include "fare/tariff.h"
-#include "guard/net_address.h"
 #include "identity/identity.h"
 #include "logbook/logbook.h"
 #include "outbound/caller.h"
@@ -43,7 +42,6 @@ struct agency_parts {
   logbook& book;
   outbound::caller& way_out;  // to addresses that strangers gave
   quota_policies const* quotas = nullptr;
-  trusted_proxies proxies = {};
 };
 
 // Opens with it what is kept in the data folder: agency.db, host.db and agency/. What it is given

@@ -18,7 +18,7 @@ std::shared_ptr<terminal_call> terminal_call::begin(agency_cloud& all,
 }
 
 std::optional<wire_no> terminal_call::check(http::request const& request) {
-  auto const said = claim_of(all_, request);
+  auto const said = claim_of(request);
   if (!said) {
     return wire_no_of(said.error());
   }

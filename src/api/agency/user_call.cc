@@ -83,7 +83,7 @@ wire_no user_call::refused(signing::fault why) {
 
 // In the order of signing/verifier.h.
 std::optional<wire_no> user_call::check(http::request const& request, signing::call_kind kind) {
-  auto claimed = claim_of(all_, request);
+  auto claimed = claim_of(request);
   if (!claimed) {
     return wire_no_of(claimed.error());
   }

@@ -48,8 +48,8 @@ class inner_responder final : public http::responder {
 };
 
 // Of the one who asks, and not of what was asked.
-constexpr auto kKept = std::to_array<std::string_view>(
-    {"authorization", "user-agent", "x-forwarded-for", "device-id"});
+constexpr auto kKept =
+    std::to_array<std::string_view>({"authorization", "user-agent", "device-id"});
 
 http::request request_of(http::request const& from, inner_call call) {
   auto const blank = call.operation.find(' ');
