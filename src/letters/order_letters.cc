@@ -46,7 +46,8 @@ letter letter_about(timetable const& schedule,
                     {"until", deadline_of(schedule, order)},
                     {"total", words_of(order.total, order.money)},
                     {"amount", words_of(amount, order.money)},
-                    {"fee", words_of(news.fee, order.money)}}};
+                    {"fee", words_of(news.fee, order.money)}},
+          .deadline = order.expires_at};
 }
 
 }  // namespace

@@ -5,6 +5,7 @@
 #include <map>
 #include <string>
 
+#include "base/instant.h"
 #include "base/result.h"
 
 // E-mail that the program writes.
@@ -36,6 +37,7 @@ struct letter {
   language in = language::zh;
   letter_kind kind{};
   std::map<std::string, std::string> facts = {};
+  instant deadline = {};  // of what it asks them to do, if it is known; looked at when it is posted
 };
 
 // Any thread.

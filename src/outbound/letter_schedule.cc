@@ -37,7 +37,7 @@ milliseconds pause_after(std::uint32_t attempts) {
 
 instant worth_until(letter const& about, instant now) {
   if (is_of_watch_job(about.kind)) {
-    return now + kSeatsLast;
+    return std::max(about.deadline, instant{now + kSeatsLast});
   }
   auto const at = about.facts.find("minutes");
   auto minutes = 0;

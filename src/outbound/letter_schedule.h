@@ -14,7 +14,7 @@ bool is_urgent(letter_kind);
 milliseconds pause_after(std::uint32_t attempts);
 
 // Until when it is worth sending: as long as its code is good, half an hour for what a watch job
-// has found, or three days.
+// has found or as long as that is held, or three days.
 instant worth_until(letter const&, instant now);
 
 }  // namespace chepiao::outbound

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "assist/watch_order.h"
+#include "base/sqlite.h"
 #include "outbound/letter_bytes.h"
 #include "test/letters/a_journey.h"
 #include "test/outbound/letters.h"
@@ -169,6 +170,20 @@ TEST_F(letters_about_orders, say_until_when_to_pay_for_what_a_watch_job_has_orde
   ordered.order = order_id_for(watch_id{78}, test::kMorning);
   ordered.expires_at = time_.now() + seconds{600};
   EXPECT_TRUE(told_of({ordered}).empty()) << "there is no such job: it only looks like one's";
+}
+
+TEST_F(letters_about_orders, are_not_given_up_while_the_seats_are_held) {
+  auto const job = watch_id{77};
+  jobs_.add({.id = job, .account = kAlice, .wish = {}, .created_at = test::kMorning});
+  auto const until = time_.now() + seconds{3600};
+  told_of({order_reserved{.order = order_id_for(job, test::kMorning),
+                          .account = kAlice,
+                          .money = {},
+                          .expires_at = until,
+                          .tickets = {test::ticket_from_to(0, 0, 1)}}});
+  auto kept = sqlite::connection{folder_.path() / "outbox.db", sqlite::connection::mode::read_only};
+  EXPECT_EQ(kept.query_text("SELECT give_up_at FROM letters"),
+            std::to_string(until.time_since_epoch().count()));
 }
 
 TEST_F(letters_about_orders, say_that_a_watch_job_waits_once_the_deposit_is_paid) {

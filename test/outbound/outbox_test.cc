@@ -128,6 +128,21 @@ TEST_F(letters_that_wait, end_with_their_code) {
   EXPECT_FALSE(failed[0].can_retry);
 }
 
+TEST_F(letters_that_wait, are_tried_for_as_long_as_the_seats_are_held) {
+  auto held = some_letter(letter_kind::seats_held);
+  held.deadline = time.now() + 2h;
+  ASSERT_TRUE(post(*box, held));
+  for (auto const pause : std::initializer_list<milliseconds>{15s, 1min, 4min, 16min, 64min}) {
+    way.next(kLater);
+    settle(*box);
+    ASSERT_TRUE(list(letter_state::failed).empty());
+    pass(pause);
+  }
+  way.next(kLater);
+  settle(*box);
+  EXPECT_EQ(list(letter_state::failed).size(), 1U);
+}
+
 TEST_F(letters_that_wait, survive_a_restart) {
   ASSERT_TRUE(post(*box, some_letter(letter_kind::order_refunded)));
   way.next(kLater);
