@@ -35,7 +35,10 @@ counted() { # NAME COMMAND...
     failed=$((failed + 1)) # it died, or counted nothing
   fi
   count "$name" "$passed" "$failed"
-  ((failed == 0)) || tail -n 60 "$log"
+  if ((failed)); then
+    grep -aE -m 20 'FAIL' "$log" || true # what failed may be far from the end
+    tail -n 60 "$log"
+  fi
 }
 
 # GoogleTest programs, as many at a time as there are cores, counted in order. One that dies without its closing lines counts
@@ -45,7 +48,8 @@ gtests() { # PRESET ROOM...
   shift
   # What fontconfig, Pango and Cairo keep until the end is not ours to free.
   export LSAN_OPTIONS=suppressions=test/leaks.txt:print_suppressions=0
-  printf '%s\n' "$@" | xargs -P "$(jobs)" -I ROOM bash -c \
+  # The upper rooms first: they take longest.
+  printf '%s\n' "$@" | tac | xargs -P "$(jobs)" -I ROOM bash -c \
     "build/$preset/test/ROOM_test --gtest_color=no >build/log/$preset-ROOM.log 2>&1; echo \$? >build/log/$preset-ROOM.status"
   for room in "$@"; do count_gtest "$preset" "$room"; done
 }

@@ -1,7 +1,7 @@
 // Hundreds of terminals that ask for work, hundreds of tasks a second, and the same server sells seats meanwhile.
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { open } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -102,6 +102,8 @@ export async function drill(check, { short }) {
   row('one flush of the disk by itself', flushes)
 
   const tasks = size.rate * (size.seconds + warmUp)
+  const written = Number(/^write_bytes: (\d+)/m.exec(readFileSync(`/proc/${server.process.pid}/io`, 'utf8'))[1])
+  console.log(`    written to the disk, sales included: ${(written / 1024 / tasks).toFixed(0)} KB a task`)
   check(`all ${tasks} tasks are published and done`, seen.published === tasks && seen.done === tasks && seen.refused + seen.lost === 0, JSON.stringify(seen))
   // The short form runs beside other tests, where times say nothing.
   if (!short) {

@@ -184,7 +184,7 @@ async function noRoom(check, sale) {
   const third = () => client.hold(sale.tokens[1], order(sale.departure, 'S0', 'S4', 3), 'third')
   const isFull = async () => /^chepiao_storage_full 1/m.test((await client.call('GET', '/metrics')).text)
   const tries = async (wanted) => {
-    for (let i = 0; i < 2_000; ++i) if ((await isFull()) === wanted) return true
+    for (const end = performance.now() + 60_000; performance.now() < end;) if ((await isFull()) === wanted) return true
     return false
   }
   check('a full disk shows in /metrics', await tries(true))

@@ -29,7 +29,7 @@ const names = process.argv.slice(2).filter((a) => !a.startsWith('--'))
 const short = process.argv.includes('--short')
 
 let passed = 0
-let failed = 0
+const failures = []
 for (const name of names.length ? names : Object.keys(drills)) {
   if (!drills[name]) {
     console.error(`no drill ${name}; there are ${Object.keys(drills).join(', ')}`)
@@ -37,15 +37,20 @@ for (const name of names.length ? names : Object.keys(drills)) {
   }
   console.log(drills[name].title)
   const check = (what, holds, otherwise = '') => {
+    const text = `${what}${holds || !otherwise ? '' : `\n         ${otherwise}`}`
     if (holds) ++passed
-    else ++failed
-    console.log(`  ${holds ? 'ok    ' : 'FAILED'} ${what}${holds || !otherwise ? '' : `\n         ${otherwise}`}`)
+    else failures.push(`${name}: ${text}`)
+    console.log(`  ${holds ? 'ok    ' : 'FAILED'} ${text}`)
   }
+  const began = performance.now()
   try {
     await drills[name].drill(check, { short })
   } catch (error) {
     check(`${name} ran to its end`, false, error.stack)
   }
+  console.log(`    ${name} took ${((performance.now() - began) / 1000).toFixed(0)} s`)
 }
-console.log(`${passed} passed, ${failed} failed`)
-process.exit(failed === 0 ? 0 : 1)
+// Once more, for who sees only the end.
+for (const each of failures) console.log(`FAILED ${each.split('\n').slice(0, 10).join('\n')}`)
+console.log(`${passed} passed, ${failures.length} failed`)
+process.exit(failures.length === 0 ? 0 : 1)

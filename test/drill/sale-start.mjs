@@ -70,7 +70,7 @@ export async function drill(check, { short }) {
   const fair = size.people / (size.people + dealers)
   const share = seen.seats_of_people / sold / fair
   check('every seat is sold, and none twice', sold === size.seats && (await departureOn(client, 'S0', 'S4', day(1))).available === 0, `${sold} sold`)
-  const less = short ? 10 : 5 // of a hundred seats chance takes some
+  const less = short ? 15 : 5 // the lots give programs some 5 of a hundred seats, and now and then 12
   check(`people get their fair share, less ${less} % at most`, share >= 1 - less / 100, `${(share * 100).toFixed(1)} % of it`)
   check('at most 1 % of the people are slowed', seen.people_slowed <= size.people / 100, `${seen.people_slowed}`)
   check('no order gets past the waiting room', seen.tricks > 0 && seen.tricks_that_worked === 0, `${seen.tricks_that_worked} of ${seen.tricks}`)

@@ -14,12 +14,14 @@ export async function drill(check, { short }) {
   const server = new Server(`${folder}/data`)
   await server.start()
   console.log(`    ready after ${Math.round(server.readyAfter)} ms`)
-  check('ready in under two seconds with a snapshot', server.readyAfter < 2_000, `${server.readyAfter} ms`)
+  // The short form runs on machines that do other things.
+  if (!short) check('ready in under two seconds with a snapshot', server.readyAfter < 2_000, `${server.readyAfter} ms`)
   await server.kill()
   const again = new Server(`${folder}/data`)
   await again.start()
-  check('and again after kill -9', again.readyAfter < 2_000, `${again.readyAfter} ms`)
+  if (!short) check('and again after kill -9', again.readyAfter < 2_000, `${again.readyAfter} ms`)
   await again.stop()
+  check('both began with a snapshot', [server, again].every((each) => /recovered from snapshot [1-9]/.test(each.output)), server.output + again.output)
   check('the journal verifies', again.verify().clean)
   removeFolder(folder)
 }

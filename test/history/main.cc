@@ -18,6 +18,7 @@ namespace chepiao::history {
 namespace {
 
 constexpr auto kShown = std::size_t{5};
+constexpr auto kDrawsInVainMax = 100;
 
 struct found_by {
   std::vector<finding> log;
@@ -80,7 +81,8 @@ int harm_all(recorded const& good, int times) {
     auto by_log = 0;
     auto by_search = 0;
     auto done = 0;
-    for (auto seed = 1; seed <= times; ++seed) {
+    // A draw may find no place for it: after the last seat that was sold, nobody held another.
+    for (auto seed = 1; done < times && seed <= times + kDrawsInVainMax; ++seed) {
       auto chance = std::mt19937_64{static_cast<std::uint64_t>(seed)};
       auto harmed = good;
       if (!each.inflict(harmed, chance)) {
