@@ -51,7 +51,8 @@ journal::position book_fold::position() const {
   return out;
 }
 
-void book_fold::enter(journal::position const& row, std::span<agency::record const> records) {
+std::span<news const> book_fold::enter(journal::position const& row,
+                                       std::span<agency::record const> records) {
   now_ = moment{row.seq, row.at};
   is_new_ = row.seq > drawn_;
   news_.clear();
@@ -62,6 +63,7 @@ void book_fold::enter(journal::position const& row, std::span<agency::record con
     }
   }
   remember(row);
+  return news_;
 }
 
 void book_fold::remember(journal::position const& row) {
@@ -71,11 +73,10 @@ void book_fold::remember(journal::position const& row) {
   }
 }
 
-void book_fold::tell_news() {
-  if (listener_ != nullptr && !news_.empty()) {
-    listener_->on_news(news_);
+void book_fold::tell(std::span<news const> all) {
+  if (listener_ != nullptr && !all.empty()) {
+    listener_->on_news(all);
   }
-  news_.clear();
 }
 
 void book_fold::note(news one) {

@@ -29,9 +29,9 @@ class book_fold {
 
   // The last row that was entered; seq 0: none. Only seq and hash are set.
   journal::position position() const;
-  void enter(journal::position const& row, std::span<agency::record const>);
-  // Tells the listener what the last call brought.
-  void tell_news();
+  // Returns its news, valid until the next call; the listener is told when they can be read.
+  std::span<news const> enter(journal::position const& row, std::span<agency::record const>);
+  void tell(std::span<news const>);
 
  private:
   void on(agency::task_accepted const&);

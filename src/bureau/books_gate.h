@@ -1,42 +1,37 @@
 #pragma once
 
-#include <atomic>
+#include <condition_variable>
 #include <cstdint>
+#include <functional>
+#include <mutex>
 #include <thread>
 
 namespace chepiao::bureau {
 
-// Terminals are given their tasks as soon as the journal holds it, and the books are written after
-// that. Whoever reads the books waits here meanwhile, so that nobody finds less than was told.
+// People are answered as soon as the journal holds it, and the books are written after that.
+// Whoever reads the books calls for them here and waits, so that nobody finds less than was told.
 class books_gate {
  public:
-  // The writer's thread, which itself may always pass.
-  void close() {
-    if (!is_closed()) {
-      ++turns_;
-    }
-  }
-  void open() {
-    if (is_closed()) {
-      ++turns_;
-      turns_.notify_all();
-    }
-  }
-  void belongs_to(std::thread::id writer) { writer_ = writer; }
+  // The writer's thread, which itself may always pass. `call` wakes it, from any thread.
+  void belongs_to(std::thread::id writer, std::function<void()> call);
+  void telling(std::uint64_t seq);  // somebody hears of that row before the books do
+  void entered();                   // all that was told
+  void set_stuck(bool);             // nothing can be written: nobody waits
+  bool is_called_for() const;
 
-  // Any thread.
-  void pass() const {
-    auto const seen = turns_.load();
-    if (seen % 2 == 1 && std::this_thread::get_id() != writer_.load()) {
-      turns_.wait(seen);
-    }
-  }
+  // Any thread. Throws std::runtime_error when they lack something that was told, and are stuck:
+  // who hears "unknown" of a task that was accepted publishes another.
+  void pass() const;
 
  private:
-  bool is_closed() const { return turns_ % 2 == 1; }
-
-  std::atomic<std::uint64_t> turns_ = 0;  // odd: closed
-  std::atomic<std::thread::id> writer_;
+  mutable std::mutex mutex_;
+  mutable std::condition_variable moved_;
+  mutable std::uint64_t called_for_ = 0;
+  std::uint64_t told_ = 0;
+  std::uint64_t entered_ = 0;
+  bool is_stuck_ = false;
+  std::thread::id writer_;
+  std::function<void()> call_;
 };
 
 }  // namespace chepiao::bureau

@@ -98,6 +98,7 @@ task_bureau::impl::impl(parts p, bureau_options const& o)
                .shelf = shelf},
               {.queue_max = o.queue_max,
                .batch_max = o.batch_max,
+               .books_lag = o.books_lag,
                .snapshot_every = o.snapshot_every,
                .snapshot_every_bytes = o.snapshot_every_bytes}},
       room{given.folder / kFile, o.readers, gate},

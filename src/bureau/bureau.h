@@ -23,8 +23,8 @@
 #include "bureau/told.h"
 
 // Runs the agencies' dispatcher on a journal of its own. One thread decides a batch of requests,
-// makes it durable, enters it in the books and only then answers. How a task lives:
-// docs/agency-tasks.md.
+// makes it durable and only then answers; the books follow before anybody reads them. How a task
+// lives: docs/agency-tasks.md.
 
 namespace chepiao {
 class cipher;
@@ -43,6 +43,7 @@ struct bureau_options {
   agency::dispatch_rules rules{};
   std::size_t queue_max = 8192;  // requests waiting; beyond: overloaded
   std::size_t batch_max = 512;   // requests between two flushes
+  milliseconds books_lag{100};   // of callbacks and live news in a rush; readers never see it
   seconds snapshot_every{600};
   std::uint64_t snapshot_every_bytes = std::uint64_t{64} << 20;  // of the journal
   seconds utc_offset{8 * 3600};       // of the day that accounts are closed by

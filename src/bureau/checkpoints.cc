@@ -18,10 +18,7 @@ int checkpoints::note_pages(void* own, sqlite3* /*db*/, char const* /*schema*/, 
   return SQLITE_OK;
 }
 
-void checkpoints::make_when_due() {
-  if (pages_ < due_at_) {
-    return;
-  }
+void checkpoints::make() {
   auto const code =
       sqlite3_wal_checkpoint_v2(db_.raw(), "main", SQLITE_CHECKPOINT_PASSIVE, nullptr, nullptr);
   auto const is_put_off = (code & 0xFF) == SQLITE_BUSY || (code & 0xFF) == SQLITE_FULL;

@@ -15,8 +15,9 @@ class checkpoints {
   checkpoints(checkpoints const&) = delete;
   checkpoints& operator=(checkpoints const&) = delete;
 
+  bool is_due() const { return pages_ >= due_at_; }
   // Throws sqlite::error. A full disk is none: it is tried again when the log has grown.
-  void make_when_due();
+  void make();
 
  private:
   static int note_pages(void* own, sqlite3*, char const* schema, int count);

@@ -74,9 +74,10 @@ poll_answer handing::open(agency::terminal_id terminal,
 }
 
 void handing::decide(poll_board& board, waiting_poll p) {
-  writer_.enqueue([this, &board, p = std::move(p)](auto no) mutable {
+  auto work = [this, &board, p = std::move(p)](auto no) mutable {
     no ? p.tell(refuse(*no)) : look(board, std::move(p));
-  });
+  };
+  writer_.enqueue(std::move(work), writer::books::may_lag);
 }
 
 void handing::look(poll_board& board, waiting_poll p) {

@@ -22,8 +22,8 @@ struct news {
   agency::terminal_id terminal{};
 };
 
-// Hears of all that is durable and can be read, in order, before it is told to whoever asked for
-// it. Runs on the writer's thread: must not block or throw.
+// Hears of all that is durable and can be read, in order. Runs on the writer's thread: must not
+// block or throw.
 class news_listener {
  public:
   virtual ~news_listener() = default;

@@ -126,7 +126,7 @@ void poll_board::heard(agency::terminal_id id,
     decide_({.asked = {.terminal = id, .most = 0}, .tell = [](auto const&) {}});
   }
   // A turn of the writer begins with those who were heard: what is said of a lease then holds.
-  writer_.ask(std::move(tell), [this, id] { return signals_for(id); });
+  writer_.ask(std::move(tell), [this, id] { return signals_for(id); }, writer::books::may_lag);
 }
 
 void poll_board::ask_for_screenshot(agency::terminal_id id) {

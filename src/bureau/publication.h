@@ -34,6 +34,12 @@ struct publication {
   bool tells_when_done = false;  // in the user's inbox; of a failure it always hears
 };
 
+// With how a new one stands at that moment; of one that is repeated only the books can tell.
+struct published_task : agency::accepted_task {
+  agency::task_state state{};
+  agency::fine_units fee{};
+};
+
 // What the journal knows a request by.
 digest128 request_digest(account_id, std::string_view request_id);
 

@@ -18,7 +18,8 @@ class reading_room {
       : pool_{size, [&] { return std::make_unique<sqlite::connection>(open_reader(file)); }},
         gate_{gate} {}
 
-  // The result of `use(connection)`, which finds all that anybody was told before.
+  // The result of `use(connection)`, which finds all that anybody was told before. Throws as
+  // books_gate::pass does.
   template <typename Use>
   auto with(Use use) {
     gate_.pass();

@@ -83,13 +83,23 @@ void erase_person(sqlite::connection& db, account_id user) {
 task_desk::task_desk(writer& w, publisher& p, reading_room& room, cipher const& seal)
     : writer_{w}, publisher_{p}, room_{room}, seal_{seal} {}
 
-void task_desk::publish(publication p, told<agency::accepted_task> tell) {
+void task_desk::publish(publication p, told<published_task> tell) {
   if (auto const fine = publisher_.complete(p); !fine) {
     tell(std::unexpected{fine.error()});
     return;
   }
-  writer_.ask(std::move(tell),
-              [this, p = std::move(p)]() mutable { return publisher_.publish(std::move(p)); });
+  // A page shows its line in the books at once.
+  auto const books = p.source == task_source::api ? writer::books::may_lag : writer::books::needed;
+  auto decide = [this, p = std::move(p)]() mutable -> result<published_task> {
+    auto out = published_task{TRY(publisher_.publish(std::move(p)))};
+    if (!out.is_repeated) {
+      auto const task = writer_.state().find(out.task).value();
+      out.state = task.state;
+      out.fee = task.what.wish.fee;
+    }
+    return out;
+  };
+  writer_.ask(std::move(tell), std::move(decide), books);
 }
 
 void task_desk::cancel(agency::task_id task, told<void> tell) {

@@ -45,7 +45,7 @@ class task_desk {
 
   // Refusals: invalid_field, insufficient_balance, idempotency_key_reused. The same request is the
   // same task for ever.
-  void publish(publication, told<agency::accepted_task>);
+  void publish(publication, told<published_task>);
   // Refusal: unknown_job.
   void cancel(agency::task_id, told<void>);
   // What staff decides, and why (at most 500 bytes). Refusals: unknown_job, job_running,

@@ -61,10 +61,14 @@ bool tells_of_tickets(agency::dispatcher const& state, agency::report_task const
 result<agency::report_standing> hear(writer& w, task_report& said) {
   auto const has_tickets = tells_of_tickets(w.state(), said.what);
   if (has_tickets) {
+    w.need_books();
     said.what.paid_before = tickets_paid_at(w.db(), said.what.task, w.now());
   }
   auto const standing = std::get<agency::report_standing>(TRY(w.carry_out(said.what)));
   w.state().heard_from(said.what.terminal, {}, w.now());
+  if (standing == agency::report_standing::late) {
+    w.need_books();  // only they know whose lease it was
+  }
   if (has_tickets && standing == agency::report_standing::counted &&
       w.state().find(said.what.task)->state == agency::task_state::failed) {
     said.result = kTicketedAlready;
@@ -86,10 +90,10 @@ void keep_report(sqlite::connection& db,
                  task_report const& said,
                  agency::report_standing standing) {
   auto all = papers{db, seal};
-  auto const lease = own_lease(db, said.what);
+  auto const is_late = standing == agency::report_standing::late;
+  auto const lease = is_late ? own_lease(db, said.what) : said.what.lease.value();
   auto const text = paper_name{said.what.task, paper_kind::result, lease};
   auto const error = paper_name{said.what.task, paper_kind::error, lease};
-  auto const is_late = standing == agency::report_standing::late;
   if (!said.uploaded && !(is_late && all.has(text))) {
     all.put(text, said.result);
   }
@@ -168,16 +172,16 @@ void terminal_desk::report(task_report said, told<agency::report_standing> tell)
       return;
     }
   }
-  writer_.ask(std::move(tell),
-              [this, said = std::move(said)]() mutable -> result<agency::report_standing> {
-                auto const standing = TRY(hear(writer_, said));
-                if (standing != agency::report_standing::repeated) {
-                  writer_.write([this, said = std::move(said), standing] {
-                    keep_report(writer_.db(), seal_, said, standing);
-                  });
-                }
-                return standing;
-              });
+  auto decide = [this, said = std::move(said)]() mutable -> result<agency::report_standing> {
+    auto const standing = TRY(hear(writer_, said));
+    if (standing != agency::report_standing::repeated) {
+      writer_.write([this, said = std::move(said), standing] {
+        keep_report(writer_.db(), seal_, said, standing);
+      });
+    }
+    return standing;
+  };
+  writer_.ask(std::move(tell), std::move(decide), writer::books::may_lag);
 }
 
 void terminal_desk::put(agency::put_terminal what, told<void> tell) {

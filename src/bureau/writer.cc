@@ -12,7 +12,6 @@
 #include "agency/codec.h"
 #include "base/bytes.h"
 #include "base/check.h"
-#include "bureau/book_fold.h"
 #include "bureau/replay.h"
 #include "store/transaction.h"
 
@@ -42,6 +41,7 @@ writer::writer(parts given, limits most)
     : given_{given},
       limits_{most},
       on_fatal_{end_process},
+      backlog_{given.db, given.books, given.gate, most.books_lag},
       checkpoints_{given.db, kLogPages},
       end_{given.log.end()} {
   now_ = std::max(end_.at, given_.time.now());
@@ -91,7 +91,15 @@ void writer::ring() {
   bell_.notify_all();
 }
 
-void writer::enqueue(request asked) {
+void writer::enqueue(request asked, books are) {
+  if (are == books::needed) {
+    asked = [this, then = std::move(asked)](std::optional<refusal_code> refused) mutable {
+      if (!refused) {
+        need_books();
+      }
+      then(refused);
+    };
+  }
   auto const no = [&]() -> std::optional<refusal_code> {
     auto const lock = std::lock_guard{mutex_};
     if (is_stopping_) {
@@ -135,7 +143,7 @@ writer::figures writer::count() const {
 }
 
 void writer::run() {
-  given_.gate.belongs_to(std::this_thread::get_id());
+  given_.gate.belongs_to(std::this_thread::get_id(), [this] { ring(); });
   auto lock = std::unique_lock{mutex_};
   while (rest(lock)) {
     auto taken = take_requests();
@@ -178,7 +186,7 @@ milliseconds writer::nap() const {
   if (is_dead_) {
     return kSleepMax;
   }
-  auto pause = kSleepMax;
+  auto pause = std::min(kSleepMax, backlog_.patience().value_or(kSleepMax));
   auto const clock = std::max(now_, given_.time.now());
   auto const wait_for = [&](std::optional<instant> due) {
     if (due) {
@@ -206,6 +214,9 @@ void writer::turn(std::vector<request>& asked) {
   now_ = std::max(now_, given_.time.now());
   if (!is_dead_) {
     resume_after_pause();
+    if (given_.gate.is_called_for()) {  // a reader is not kept waiting for this turn's flushes
+      enter_backlog();
+    }
   }
   if (!is_dead_) {
     for (auto* one : chores_) {
@@ -228,6 +239,7 @@ void writer::pass_time() {
     if (!due || *due > now_) {
       return;
     }
+    need_books();  // they must know a request before the engine forgets it
     auto const before = open_.size();
     auto const passed = carry_out(agency::pass_time{});
     // A timer that is due and changes nothing would be due for ever.
@@ -266,11 +278,23 @@ void writer::touch(agency::event const& happened) {
       happened);
 }
 
+void writer::need_books() {
+  are_books_needed_ = true;
+  enter_backlog();
+}
+
+void writer::enter_backlog() {
+  if (!is_dead_) {
+    make([this] { backlog_.enter(); });
+  }
+}
+
 void writer::write(step one) {
   papers_.push_back(std::move(one));
 }
 
 void writer::write_after(step one) {
+  are_books_needed_ = true;
   afterwards_.push_back(std::move(one));
 }
 
@@ -287,15 +311,16 @@ void writer::when_journaled(request tell) {
 // the journal held it.
 void writer::flush() {
   auto const begin = std::chrono::steady_clock::now();
-  auto const wrote = !open_.empty();
+  auto const records = open_.size();
+  auto const wrote = records > 0;
   auto const is_journaled =
       !is_dead_ && make([this] { write_papers(); }) && make([this] { write_journal(); });
-  if (!first_answers_.empty()) {
-    given_.gate.close();
-    tell(first_answers_, is_journaled);
+  auto const may_lag = !std::exchange(are_books_needed_, false) && !backlog_.is_due();
+  if (may_lag || !first_answers_.empty()) {
+    backlog_.about_to_tell();
   }
-  auto const is_kept = is_journaled && make([this] { write_books(); });
-  given_.gate.open();
+  tell(first_answers_, is_journaled);
+  auto const is_kept = is_journaled && (may_lag || make([this] { backlog_.enter(afterwards_); }));
   auto const took = std::chrono::steady_clock::now() - begin;
   if (is_kept && (std::exchange(was_full_, false) || took > kDeafAfter)) {
     // Terminals spoke and nobody listened: as after a restart they have their full time again.
@@ -306,7 +331,7 @@ void writer::flush() {
     auto const lock = std::lock_guard{mutex_};
     figures_.tasks = tasks;
     ++figures_.batches;
-    figures_.records += open_.size();
+    figures_.records += records;
     figures_.durable_seq = end_.seq;
     figures_.flush_microseconds += static_cast<std::uint64_t>(
         std::chrono::duration_cast<std::chrono::microseconds>(took).count());
@@ -353,6 +378,7 @@ void writer::write_journal() {
   auto payload = agency::encode(open_);
   end_ = given_.log.append(now_, static_cast<std::uint32_t>(open_.size()), payload);
   remember(std::move(payload));
+  backlog_.add(end_, std::exchange(open_, {}));
 }
 
 // For the next snapshot.
@@ -366,29 +392,14 @@ void writer::remember(std::vector<std::byte> payload) {
   }
 }
 
-// What a power cut takes of this is made again from the journal.
-void writer::write_books() {
-  if (open_.empty() && afterwards_.empty()) {
-    return;
-  }
-  given_.db.execute("PRAGMA synchronous = NORMAL");
-  auto all = transaction{given_.db};
-  if (!open_.empty()) {
-    given_.books.enter(end_, open_);
-  }
-  for (auto& one : afterwards_) {
-    one();
-  }
-  all.commit();
-  given_.books.tell_news();
-}
-
 // Tries until there is room on the disk; false: the bureau ends before.
 bool writer::make(std::function<void()> const& write) {
   for (;;) {
     try {
       write();
-      is_full_ = false;
+      if (is_full_.exchange(false)) {
+        given_.gate.set_stuck(false);
+      }
       return true;
     } catch (journal::storage_full const&) {
     } catch (sqlite::error const& e) {
@@ -408,9 +419,13 @@ bool writer::make(std::function<void()> const& write) {
 
 // Who comes meanwhile is refused: nothing can be decided on top of what may never be written.
 bool writer::wait_for_room() {
+  try {
+    backlog_.enter();               // the log of bureau.db may have room still
+  } catch (sqlite::error const&) {  // it is met again when they are due
+  }
   auto lock = std::unique_lock{mutex_};
   is_full_ = was_full_ = true;
-  given_.gate.open();  // that may take long: lists are shown as they are
+  given_.gate.set_stuck(true);  // that may take long: no reader waits for it
   auto refused = std::exchange(queued_, {});
   lock.unlock();
   for (auto& one : refused) {
@@ -424,7 +439,7 @@ bool writer::wait_for_room() {
 
 void writer::fail(std::string const& why) {
   is_dead_ = true;
-  given_.gate.open();
+  given_.gate.set_stuck(true);
   on_fatal_(why);
 }
 
@@ -445,6 +460,7 @@ void writer::take_snapshot_when_due() {
 
 // At once; meanwhile nobody is answered.
 void writer::take_snapshot() {
+  enter_backlog();
   given_.shelf.write_later(snapshot_of(given_.state, end_));
   tail_ = journal_tail{};
   last_snapshot_ = now_;
@@ -458,7 +474,10 @@ void writer::keep_house(std::chrono::steady_clock::time_point now, bool wrote) {
   }
   try {
     given_.log.keep_house(wrote ? journal::lull::short_gap : journal::lull::idle);
-    checkpoints_.make_when_due();
+    if (checkpoints_.is_due()) {
+      enter_backlog();  // so that no reader waits meanwhile
+      checkpoints_.make();
+    }
     is_house_kept_ = is_idle;
     last_wrote_ = wrote ? now : last_wrote_;
   } catch (std::exception const& e) {
@@ -467,6 +486,7 @@ void writer::keep_house(std::chrono::steady_clock::time_point now, bool wrote) {
 }
 
 void writer::end() {
+  enter_backlog();
   for (auto* one : chores_) {
     one->stop();
   }

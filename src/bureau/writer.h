@@ -20,6 +20,7 @@
 #include "agency/dispatcher.h"
 #include "base/clock.h"
 #include "base/sqlite.h"
+#include "bureau/backlog.h"
 #include "bureau/books_gate.h"
 #include "bureau/checkpoints.h"
 #include "bureau/snapshots.h"
@@ -41,7 +42,7 @@ class chore {
 
 // The one thread that decides and writes. In each turn it takes the requests that gathered during
 // the last one, decides them, writes papers (durable) and the journal (durable), answers terminals,
-// writes the books (in order), and answers everybody else.
+// writes the books if they are needed or due, and answers everybody else.
 class writer {
  public:
   struct parts {
@@ -56,6 +57,7 @@ class writer {
   struct limits {
     std::size_t queue_max;
     std::size_t batch_max;
+    milliseconds books_lag;
     seconds snapshot_every;
     std::uint64_t snapshot_every_bytes;
   };
@@ -72,19 +74,23 @@ class writer {
 
   // Any thread: a piece of work for the writer's thread, or the reason why it will not be done.
   using request = std::move_only_function<void(std::optional<refusal_code>)>;
-  void enqueue(request);
-  // The same for what cannot be refused for want of room, of which there is little.
+  // What comes hundreds of times a second does without the books, or calls need_books() itself.
+  enum class books : bool { needed, may_lag };
+  void enqueue(request, books = books::needed);
+  // The same for what cannot be refused for want of room, of which there is little. The books may
+  // lag.
   void insist(request);
   // Tells what `decide()`, a result<What>, said on the writer's thread.
   template <typename What, typename Decide>
-  void ask(told<What> tell, Decide decide) {
-    enqueue([this, tell = std::move(tell), decide = std::move(decide)](auto no) mutable {
+  void ask(told<What> tell, Decide decide, books are = books::needed) {
+    auto work = [this, tell = std::move(tell), decide = std::move(decide)](auto no) mutable {
       if (no) {
         tell(std::unexpected{refusal{*no}});
       } else {
         answer(std::move(tell), result<What>{decide()});
       }
-    });
+    };
+    enqueue(std::move(work), are);
   }
   // Tells what was found while writing: `decide()` says a result<writing<What>>.
   template <typename What>
@@ -111,6 +117,8 @@ class writer {
   instant now() const { return now_; }
   agency::dispatcher& state() { return given_.state; }
   sqlite::connection& db() { return given_.db; }
+  // The books have all earlier turns when it returns, and this one at its end. Not within a step.
+  void need_books();
 
   // Decides and applies; durable at the end of the turn.
   result<agency::reply> carry_out(agency::command const&);
@@ -158,7 +166,7 @@ class writer {
   bool wait_for_room();
   void write_papers();
   void write_journal();
-  void write_books();
+  void enter_backlog();
   void remember(std::vector<std::byte> payload);
   void take_snapshot_when_due();
   void take_snapshot();
@@ -196,6 +204,8 @@ class writer {
   std::vector<step> afterwards_;
   std::vector<request> first_answers_;
   std::vector<request> answers_;
+  bool are_books_needed_ = false;  // at the end of this turn
+  backlog backlog_;
   checkpoints checkpoints_;
   journal::position end_;
   instant last_snapshot_;

@@ -281,10 +281,23 @@ TEST_F(pages, can_be_copied_while_everything_goes_on) {
   }
   auto const end = journal::verify_copy(target / "agency");
   auto copy = sqlite::connection{target / "agency" / "bureau.db"};
-  EXPECT_EQ(copy.query_text("SELECT value FROM marks WHERE name = 'books'"),
-            std::to_string(end.seq));
+  EXPECT_LE(std::stoull(copy.query_text("SELECT value FROM marks WHERE name = 'books'")), end.seq);
   EXPECT_EQ(copy.query_text("SELECT count(*) FROM tasks WHERE id NOT IN (SELECT task FROM papers)"),
             "0");
+}
+
+TEST_F(pages, are_copied_with_what_was_accepted_a_moment_before) {
+  auto const target = h.world.folder() / "copy";
+  std::filesystem::create_directories(target);
+  for (auto i = 0; i < 3; ++i) {
+    ASSERT_EQ(h.post(h.program, "/api/query_av", kQuery).status, 200);
+  }
+  h.world.agencies().backup_to(target);
+  ASSERT_EQ(h.told("GET", "/api/v1/tasks", "", h.wei).at("tasks").as_array().size(), 3U);
+  auto books = sqlite::connection{h.world.folder() / "agency" / "bureau.db",
+                                  sqlite::connection::mode::read_only};
+  EXPECT_EQ(books.query_text("SELECT value FROM marks WHERE name = 'books'"),
+            std::to_string(journal::verify_copy(target / "agency").seq));
 }
 
 TEST_F(pages, keep_their_shape) {

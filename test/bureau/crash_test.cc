@@ -67,6 +67,7 @@ class death : public ::testing::TestWithParam<point> {
 TEST_P(death, while_a_task_is_accepted) {
   die_next();
   home_.publish(home_.wish(kAlice, "r-1"));
+  home_.wait_for_books();
   ASSERT_TRUE(left_);
   auto const next = live_again();
   auto const found = (*next)->tasks().find(kAlice, "r-1");
@@ -94,6 +95,7 @@ TEST_P(death, while_a_result_is_reported) {
   auto const taken = home_.take_one(1).lease;
   die_next();
   EXPECT_TRUE(home_.report(1, taken, outcome::done, "the result"));
+  home_.wait_for_books();
   ASSERT_TRUE(left_);
   auto const next = live_again();
   EXPECT_EQ(next->state_of(task), is_journaled() ? task_state::done : task_state::running);

@@ -79,6 +79,7 @@ house::~house() {
 }
 
 task_bureau& house::open() {
+  options.books_lag = books_lag;
   log = std::make_unique<watched_log>(disk);
   bureau_ = std::make_unique<task_bureau>(task_bureau::parts{.log = *log,
                                                              .folder = folder.path(),
@@ -165,8 +166,12 @@ result<poll_answer> house::take(std::uint32_t terminal, milliseconds wait) {
     bureau_->terminals().take({.terminal = agency::terminal_id{terminal}, .wait = wait},
                               std::move(tell));
   });
-  std::ignore = bureau_->tasks().find(agency::task_id{});  // when the books are written, too
+  wait_for_books();
   return out;
+}
+
+void house::wait_for_books() {
+  std::ignore = bureau_->tasks().find(agency::task_id{});
 }
 
 handed_task house::take_one(std::uint32_t terminal) {

@@ -146,6 +146,7 @@ class house {
   // Time passes, and all that follows from it is done.
   void wait(milliseconds);
   void settle();
+  void wait_for_books();
 
   void add_terminal(std::uint32_t id, agency::terminal_terms = {});
   void recharge(account_id, std::int64_t amount, std::string const& request = "first");
@@ -164,6 +165,7 @@ class house {
   agency::task_state state_of(agency::task_id);
 
   bureau_options options;
+  milliseconds books_lag = std::chrono::hours{1};  // always as in a rush, however slow the machine
   manual_clock time;
   std::shared_ptr<journal::memory_disk> disk = std::make_shared<journal::memory_disk>();
   temporary_folder folder;

@@ -146,6 +146,7 @@ TEST(news, is_told_after_it_can_be_read) {
     }
   };
   auto const task = home.publish(home.wish(kAlice, "r-1"));
+  home.wait_for_books();
   EXPECT_EQ(seen, agency::task_state::pending);
   EXPECT_EQ(home.news.heard.back().task, task);
   EXPECT_EQ(home.news.heard.back().user, kAlice);

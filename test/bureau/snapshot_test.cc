@@ -111,7 +111,9 @@ TEST(checkpoints, keep_the_log_short_unless_somebody_reads_it) {
   auto const fill = [&] {
     for (auto i = 0; i < 40; ++i) {
       db.execute("INSERT INTO blobs VALUES (zeroblob(100000))");  // 25 pages
-      due.make_when_due();
+      if (due.is_due()) {
+        due.make();
+      }
     }
     return std::filesystem::file_size(file.string() + "-wal") / 4'096;
   };

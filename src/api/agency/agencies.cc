@@ -1,5 +1,6 @@
 #include "api/agency/agencies.h"
 
+#include <algorithm>
 #include <string>
 #include <utility>
 
@@ -82,10 +83,12 @@ void agencies::backup_to(std::filesystem::path const& folder) {
   rooms_->host_sessions.backup_to(folder);
   auto const own = folder / "agency";
   std::filesystem::create_directories(own);
-  // The journal must not know of tasks that have no papers in the copy.
-  auto const last =
+  // The journal must not know of tasks that have no papers in the copy: they are written
+  // before their row. The books may lag, and catch up after a restore.
+  auto const journaled = rooms_->log.end().seq;
+  auto const entered =
       bureau::copy_bureau(rooms_->with.data_folder / "agency" / "bureau.db", own / "bureau.db");
-  rooms_->log.copy_to(own, last);
+  rooms_->log.copy_to(own, std::max(journaled, entered));
   rooms_->traces.backup_to(own);
 }
 

@@ -143,7 +143,7 @@ result<told> published_again(asking const& a, bureau::task_row const& old) {
   auto const has_failed = agency::is_over(latest.state) && latest.state != agency::task_state::done;
   if (has_failed) {
     auto wanted = TRY(once_more(a.all, latest));
-    auto const accepted = TRY(told_by<agency::accepted_task>(
+    auto const accepted = TRY(told_by<bureau::published_task>(
         [&](auto tell) { a.all.tasks.tasks().publish(std::move(wanted), std::move(tell)); }));
     id = accepted.task;
   }

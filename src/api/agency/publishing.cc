@@ -187,13 +187,13 @@ void publish(agency_cloud& all,
              account_id user,
              task_order const& order,
              publishing_terms how,
-             bureau::told<agency::accepted_task> tell) {
-  auto const is_known = all.tasks.tasks().find(user, how.request_id).has_value();
-  auto made = is_known ? result<bureau::publication>{bureau::publication{
-                             .wish = {.user = user, .type = order.type},
-                             .parameters = order.parameters,
-                             .choices = choices_of(order)}}
-                       : draw_up(all, user, order);
+             bureau::told<bureau::published_task> tell) {
+  auto made = draw_up(all, user, order);
+  if (!made && all.tasks.tasks().find(user, how.request_id)) {  // it was allowed the first time
+    made = bureau::publication{.wish = {.user = user, .type = order.type},
+                               .parameters = order.parameters,
+                               .choices = choices_of(order)};
+  }
   if (!made) {
     return tell(std::unexpected{made.error()});
   }

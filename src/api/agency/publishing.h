@@ -38,6 +38,6 @@ void publish(agency_cloud&,
              account_id user,
              task_order const&,
              publishing_terms,
-             bureau::told<agency::accepted_task>);
+             bureau::told<bureau::published_task>);
 
 }  // namespace chepiao::api::cloud

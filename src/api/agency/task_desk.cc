@@ -82,7 +82,7 @@ result<told> publish_task(asking const& a) {
   auto memory = json_memory{};
   auto const body = TRY(parse_body(a.request, memory));
   auto const order = TRY(read_order(body));
-  auto const accepted = TRY(told_by<agency::accepted_task>([&](auto tell) {
+  auto const accepted = TRY(told_by<bureau::published_task>([&](auto tell) {
     publish(a.all, a.who, order,
             {.source = bureau::task_source::page, .request_id = std::string{key}}, std::move(tell));
   }));

@@ -41,16 +41,10 @@ result<std::string> callback_in(signing::parameters const& given) {
                 : refuse(refusal_code::invalid_field, "callbackUrl");
 }
 
-// How it stands; of one that came before also how it ended, if it has.
-boost::json::value standing_of(agency_cloud& all, agency::accepted_task const& accepted) {
-  auto const task = all.tasks.tasks().find(accepted.task);
-  if (!task) {
-    return nullptr;
-  }
-  return accepted.is_repeated ? wire_text_of(all, *task)
-                              : boost::json::object{{"status", status_of(task->state)},
-                                                    {"statusCode", code_of(task->state)},
-                                                    {"price", offices::to_text(task->fee)}};
+boost::json::value standing_of(bureau::published_task const& task) {
+  return boost::json::object{{"status", status_of(task.state)},
+                             {"statusCode", code_of(task.state)},
+                             {"price", offices::to_text(task.fee)}};
 }
 
 void tell_accepted(call_ptr const& call,
@@ -64,12 +58,15 @@ void tell_accepted(call_ptr const& call,
   call->answer(std::move(out), text_of(accepted.task));
 }
 
-// It is accepted, whatever becomes of the look at it: "ask later" might be taken for "ask anew".
+// One that came before is told with how it ended, if it has. It is accepted, whatever becomes of
+// the look at it: "ask later" might be taken for "ask anew".
 void look_and_tell(agency_cloud& all, call_ptr const& call, agency::accepted_task const& accepted) {
   auto const taken = all.desk.run(urgency::money, [&all, call, accepted] {
     auto standing = boost::json::value{};
     try {
-      standing = standing_of(all, accepted);
+      if (auto const task = all.tasks.tasks().find(accepted.task)) {
+        standing = wire_text_of(all, *task);
+      }
     } catch (std::exception const&) {  // a database that cannot be read now
     }
     tell_accepted(call, accepted, std::move(standing));
@@ -90,8 +87,14 @@ void accept(agency_cloud& all, agency::task_type type, call_ptr const& call) {
            .request_id = call->request_id(),
            .callback_url = *std::move(url),
            .credential = call->callback_credential()},
-          [&all, call](result<agency::accepted_task> const& accepted) {
-            accepted ? look_and_tell(all, call, *accepted) : call->refuse(accepted.error());
+          [&all, call](result<bureau::published_task> const& accepted) {
+            if (!accepted) {
+              call->refuse(accepted.error());
+            } else if (accepted->is_repeated) {
+              look_and_tell(all, call, *accepted);
+            } else {
+              tell_accepted(call, *accepted, standing_of(*accepted));
+            }
           });
 }
 
