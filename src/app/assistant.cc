@@ -78,12 +78,14 @@ class console_server {
     if (server_) {
       server_->stop();
       server_.reset();
+      desk_.reset();
     }
   }
 
  private:
   void open(listen_address const& address) {
     auto console = console_of(of_, time_, chance_);
+    desk_ = std::move(console.desk);
     server_ = std::make_unique<http::server>(
         http::server_options{.host = address.host, .port = address.port, .io_threads = 1},
         std::move(console.routes), std::move(console.page));
@@ -95,6 +97,7 @@ class console_server {
   clock const& time_;
   rng& chance_;
   std::string listens_;
+  std::shared_ptr<console_desk> desk_;
   std::unique_ptr<http::server> server_;
 };
 

@@ -30,8 +30,7 @@ watch_console console_of(upstream::assistant& whose, clock const& time, rng& cha
   auto const desk = std::make_shared<console_desk>(whose, time, chance);
   auto const route = [&](char const* method, char const* path, console_answer make,
                          std::size_t body_max = 0) {
-    auto handle = [desk, make](http::request asked, std::unique_ptr<http::responder> reply) {
-      auto& at = *desk;
+    auto handle = [&at = *desk, make](http::request asked, std::unique_ptr<http::responder> reply) {
       api::respond_from(at.hands, urgency::browse, std::move(reply),
                         [&at, make, asked = std::move(asked)] { return make(at, asked); });
     };
@@ -39,6 +38,7 @@ watch_console console_of(upstream::assistant& whose, clock const& time, rng& cha
         .method = method, .pattern = path, .handle = std::move(handle), .body_max = body_max};
   };
   return {
+      .desk = desk,
       .routes = {route("POST", "/login", sign_in_at_console, kConsoleBodyMax),
                  route("GET", "/user/info", for_owner<console_owner>),
                  route("GET", "/users", for_owner<console_users>),

@@ -190,6 +190,14 @@ TEST(watch_console, pages_the_log) {
   EXPECT_EQ(last.at("text"), "E1");
 }
 
+TEST(watch_console, ends_its_threads_though_a_last_answer_keeps_its_routes) {
+  auto at = console_world{};
+  auto other = console_of(at.assistant, at.time, at.chance);
+  auto const desk = std::weak_ptr{other.desk};
+  other.desk.reset();
+  EXPECT_TRUE(desk.expired());
+}
+
 TEST(watch_console, stops_a_job) {
   auto at = console_world{};
   at.sign_in();
