@@ -65,7 +65,7 @@ count_gtest() { # PRESET ROOM
   fi
   count "$1 $2" "$passed" "$failed" "$skipped"
   if ((failed)); then
-    grep -aE 'Failure|FAILED|CHECK failed|ERROR: |SUMMARY: ' "$log" | head -n 40
+    grep -aE 'Failure|FAILED|CHECK failed|ERROR: |SUMMARY: ' "$log" | head -n 40 || true # it may say none of these
     tail -n 25 "$log"
   fi
 }
