@@ -94,7 +94,7 @@ quota_rule draw_rule(dice& d, std::uint32_t line, std::uint8_t known_channels) {
     left = static_cast<std::uint16_t>(d.below(left + std::uint64_t{1}));
     r.releases.push_back({.hours = hours, .left_percent = d.percent(40) ? std::uint16_t{0} : left});
     left = r.releases.back().left_percent;
-    hours = static_cast<std::uint32_t>(d.below(hours));
+    hours = static_cast<std::uint32_t>(d.below(std::max(hours, 1U)));  // the last may be 0
   }
   return r;
 }
