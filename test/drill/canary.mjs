@@ -1,6 +1,6 @@
 // People go through everything that the service does, and then nobody finds them: not in the data folder, not in a backup,
 // not in what the server says.
-import { readdirSync, readFileSync, statSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Client, day, departureOn } from './client.mjs'
 import { importLine, newFolder, removeFolder, run, Server } from './server.mjs'
@@ -13,8 +13,12 @@ const username = (n) => `singer-${n}`
 const account = (n) => ({ username: username(n), password: `${marks.passwords}-${n}`, email: `${marks.addresses}${n}.example.org` })
 const person = (n) => ({ name: `${marks.names} ${n}`, document_type: 'passport', document_number: `${marks.documents}${1_000_000 + n}`, type: 'adult' })
 
+// By hand: with `recursive`, Node 18 takes the server's socket for a folder.
 const files = (folder) =>
-  readdirSync(folder, { recursive: true }).map((name) => join(folder, name)).filter((file) => statSync(file).isFile())
+  readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
+    const path = join(folder, entry.name)
+    return entry.isDirectory() ? files(path) : entry.isFile() ? [path] : []
+  })
 
 function must(what, answer, status = 200) {
   if (answer.status !== status) throw new Error(`${what}: ${answer.status} ${answer.text}`)
