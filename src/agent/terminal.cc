@@ -22,6 +22,7 @@ using standing = outcome::standing;
 
 constexpr auto kRestMin = milliseconds{1'000};
 constexpr auto kRestMax = milliseconds{60'000};
+constexpr auto kRestInOutageMax = milliseconds{4'000};
 constexpr auto kAskEvery = milliseconds{3'000};  // and up to two seconds more
 
 std::string system_name() {
@@ -83,7 +84,9 @@ struct terminal::impl {
   bool is_quiet = false;
 };
 
-// Longer each time, so that a server that comes back is not run down by all terminals at once.
+// Longer each time, so that a server that comes back is not run down by all terminals at once. One
+// that is away or busy is asked as often as it is polled, which it is made for: longer rests would
+// spare it little, and leave its tasks undone when it is back.
 void terminal::impl::rest(server_no const& why) {
   constexpr auto kWords = std::to_array<std::string_view>(
       {"is busy", "does not answer", "does not know this terminal, or has disabled it",
@@ -92,6 +95,9 @@ void terminal::impl::rest(server_no const& why) {
     return;
   }
   auto const is_stranger = why.why == server_no::kind::stranger;
+  if (why.why == server_no::kind::unsent || why.why == server_no::kind::silent) {
+    next_rest = std::min(next_rest, kRestInOutageMax);
+  }
   auto const some = milliseconds{with.chance.next_u64() % kRestMin.count()};
   auto const time = (is_stranger ? kRestMax : next_rest) + some;
   next_rest = std::min(next_rest * 2, kRestMax);

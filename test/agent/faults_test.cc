@@ -200,6 +200,19 @@ TEST_F(faults, who_wants_to_see_the_screen_is_shown_it) {
   EXPECT_EQ((std::vector<std::string>{"counted"}), story.server.standings);
 }
 
+// A server that has started refuses terminals for ten seconds: it has forgotten their nonces.
+TEST_F(faults, work_goes_on_seconds_after_the_server_is_back_however_long_it_was_away) {
+  for (auto away = seconds{0}; away < seconds{300}; away += seconds{13}) {
+    auto const back = story.desk.time.now() + away;
+    story.server.busy_until = back + seconds{10};
+    story.server.decide = [&](auto const&, auto const&) {
+      return fate{.arrives = story.desk.time.now() >= back};
+    };
+    story.booked(fmt::format("E{}", 10'000'000 + away.count()));
+    EXPECT_LE((story.desk.time.now() - back) / seconds{1}, 20) << away.count() << " s away";
+  }
+}
+
 TEST_F(faults, log_names_nobody) {
   book();
   story.run();

@@ -63,6 +63,7 @@ class small_agency final : public outbound::caller {
   std::vector<std::string> uploaded;                                          // long results
   boost::json::object offered = {{"terminalId", "17"}, {"secret", kSecret}};  // to who enrols
   milliseconds ahead{0};                                                      // its clock
+  instant busy_until{};                                                       // as after a start
   bool wants_screen = false;
   bool knows_keys = false;  // the host: else terminals have to do without
 
@@ -171,6 +172,9 @@ class small_agency final : public outbound::caller {
   boost::json::object answer_own(outbound::call const& what,
                                  std::string const& target,
                                  std::string const& path) {
+    if (now() < busy_until) {
+      return {{"code", 42901}, {"msg", "later"}};
+    }
     if (what.method == "PUT") {
       return take_part(what, target);
     }

@@ -235,7 +235,9 @@ export async function drill(check, { short }) {
     await server.start()
   }
   until.isOver = true
+  const back = Date.now()
   await Promise.all(work)
+  console.log(`    the last task ended ${Math.round((Date.now() - back) / 1000)} s after the last start of the server`)
   const tasks = desks.flatMap((d) => d.done)
   check(`and ${tasks.length - steps - desks.length} tasks more, while the server was killed ${kills} times`, true)
 
