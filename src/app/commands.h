@@ -63,7 +63,7 @@ struct serve_arguments {
   std::string wire12306_dialect = "auto";  // or "0", "N": what submitOrderRequest says
   std::string wire12306_letter;            // of the only query that is answered; empty: any
   std::string wire12306_check = "none";    // asked beside the password: "message", "slider"
-  std::string host_lines;  // HOST:PORT for host commands line by line; empty: none
+  std::string host_lines;                  // HOST:PORT for host commands line by line; empty: none
   std::string log_level = "info";
   bool guarded = true;                         // programs are held back
   std::vector<std::string> proxies;            // addresses and ranges that say for whom they ask

@@ -24,7 +24,7 @@ class post_office {
   struct parts {
     std::filesystem::path folder;  // of the data
     std::string operator_name;
-    secret_key key{};  // seals what waits
+    secret_key key{};             // seals what waits
     outbound::dialer& way;        // to the mail server
     outbound::caller& strangers;  // to where people want to be told
     notification_book& kept;

@@ -10,8 +10,8 @@ notification_rows::notification_rows(sqlite::connection& db)
     : of_account_{db.prepare("SELECT id, account, settings FROM notification_channels"
                              " WHERE account = ? ORDER BY id")},
       find_{db.prepare("SELECT id, account, settings FROM notification_channels WHERE id = ?")},
-      insert_{db.prepare(
-          "INSERT INTO notification_channels (id, account, settings) VALUES (?, ?, ?)")},
+      insert_{
+          db.prepare("INSERT INTO notification_channels (id, account, settings) VALUES (?, ?, ?)")},
       erase_{db.prepare("DELETE FROM notification_channels WHERE id = ?")} {}
 
 std::vector<notification_row> notification_rows::all(sqlite::statement& query) {

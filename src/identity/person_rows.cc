@@ -77,8 +77,7 @@ std::vector<account_id> person_rows::with_phone(std::int64_t hash) {
 
 void person_rows::erase(account_id account) {
   for (auto* each : {&erase_phone_, &erase_travellers_, &erase_factor_, &erase_codes_,
-                     &erase_proofs_, &erase_link_, &erase_notifications_,
-                     &erase_account_}) {
+                     &erase_proofs_, &erase_link_, &erase_notifications_, &erase_account_}) {
     each->bind(1, number(account)).run();
   }
 }

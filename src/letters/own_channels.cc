@@ -6,8 +6,8 @@
 #include <string_view>
 #include <utility>
 
-#include <boost/json.hpp>
 #include <fmt/format.h>
+#include <boost/json.hpp>
 
 #include "channels/channel.h"
 #include "channels/kind.h"

@@ -34,8 +34,8 @@ class own_channels final : public outbound::carrier {
  public:
   struct parts {
     notification_book& kept;
-    outbound::caller& calls;  // to addresses that strangers gave: nowhere inside
-    outbound::carrier* post;  // takes the other letters; null: there is no mail server
+    outbound::caller& calls;       // to addresses that strangers gave: nowhere inside
+    outbound::carrier* post;       // takes the other letters; null: there is no mail server
     std::filesystem::path folder;  // where the key is that browsers know us by
     std::string site;              // where to pay; may be empty
     io& files;

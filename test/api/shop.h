@@ -109,8 +109,8 @@ class shop {
   void trust(oidc::settings, outbound::caller& way_there);
   std::vector<http::route> const& routes() const { return routes_; }
   // Where existing 12306 clients would call, for a server of its own; until the next start.
-  std::vector<http::route> wire12306(
-      api::wire12306::settings with = {.site = "https://tickets.example.org"}) {
+  std::vector<http::route> wire12306(api::wire12306::settings with = {
+                                         .site = "https://tickets.example.org"}) {
     return api::wire12306::routes(*context_, routes_, std::move(with));
   }
   std::filesystem::path const& folder() const { return folder_.path(); }

@@ -5,7 +5,7 @@ namespace {
 
 // Made from openapi/chepiao.json by sources.cmake.
 constexpr char kText[] = {
-    // NOLINT: a literal
+// NOLINT: a literal
 #include "openapi_text.inc"
 };
 

@@ -140,10 +140,8 @@ void add(notification_channels const& with,
   if (!what) {
     return reply->respond(refused(what.error()));
   }
-  auto shown = channel_settings{.name = what->name,
-                                .kind = what->kind,
-                                .speaks = what->speaks,
-                                .events = what->events};
+  auto shown = channel_settings{
+      .name = what->name, .kind = what->kind, .speaks = what->speaks, .events = what->events};
   with.channels.add(
       account, *std::move(what),
       [shown = std::move(shown), reply = std::move(reply)](result<std::uint64_t> const& id) {
@@ -178,11 +176,12 @@ void notification_channels::operator()(http::request const& request, reply_to re
     return channels.remove(*account, *id, told_when_done(std::move(reply)));
   }
   auto const to = std::shared_ptr{std::move(reply)};
-  auto const taken = readers.run(urgency::order_read, [&by = channels, who = *account, id = *id, to] {
-    by.test(who, id, [to](result<receipt> const& got) {
-      to->respond(got ? told(*got) : refused(got.error()));
-    });
-  });
+  auto const taken =
+      readers.run(urgency::order_read, [&by = channels, who = *account, id = *id, to] {
+        by.test(who, id, [to](result<receipt> const& got) {
+          to->respond(got ? told(*got) : refused(got.error()));
+        });
+      });
   if (!taken) {
     to->respond(refused(refusal_code::overloaded));
   }
