@@ -71,6 +71,7 @@ bool is_ready(int file, short event, milliseconds patience) {
 }  // namespace
 
 script_process::script_process(std::vector<std::string> const& command) {
+  std::signal(SIGPIPE, SIG_IGN);  // a pipe has no MSG_NOSIGNAL
   auto const to = new_pipe();
   auto const from = new_pipe();
   auto const failed = spawn(command, to.read, from.write, pid_);

@@ -14,7 +14,8 @@
 namespace chepiao::agent {
 
 // A program that reads and writes lines. Ended with all that it started when this goes. Throws
-// std::system_error when it cannot be started.
+// std::system_error when it cannot be started. From the first one on this process ignores SIGPIPE,
+// so that writing to a program that has ended only fails.
 class script_process {
  public:
   explicit script_process(std::vector<std::string> const& command);

@@ -37,6 +37,12 @@ TEST(script_driver, program_that_ends_is_started_again) {
   EXPECT_TRUE(host.type({.text = "@"}, nothing));
 }
 
+TEST(script_driver, program_that_no_longer_listens_does_not_end_ours) {
+  auto host = shell(R"(read -r line; exec <&-; echo '{"text":"","code":"ok"}')");
+  EXPECT_TRUE(host.type({.text = "@"}, nothing));
+  EXPECT_FALSE(host.type({.text = "@"}, nothing));
+}
+
 TEST(script_driver, silent_program_is_given_up) {
   auto host = shell("cat >/dev/null", milliseconds{20});
   EXPECT_EQ(no_screen::lost, host.type({.text = "@"}, nothing).error());
