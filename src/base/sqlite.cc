@@ -7,6 +7,8 @@
 namespace chepiao::sqlite {
 namespace {
 
+constexpr auto kBusyMilliseconds = 5000;
+
 [[noreturn]] void fail(sqlite3* handle, int code, std::string const& context) {
   auto const reason = handle != nullptr ? sqlite3_errmsg(handle) : sqlite3_errstr(code);
   auto const extended = handle != nullptr ? sqlite3_extended_errcode(handle) : code;
@@ -33,6 +35,7 @@ connection::connection(std::filesystem::path const& path, mode m, std::string co
     sqlite3_close_v2(std::exchange(handle_, nullptr));
     throw error{code, "open " + path.string() + ": " + reason};
   }
+  sqlite3_busy_timeout(handle_, kBusyMilliseconds);
 }
 
 connection::~connection() {

@@ -29,6 +29,7 @@ class error : public std::runtime_error {
 class statement;
 
 // One connection, used by one thread at a time. Opens (or creates) the file; throws error.
+// Waits up to five seconds for a lock that another connection holds, then fails with SQLITE_BUSY.
 class connection {
  public:
   enum class mode : std::uint8_t { read_write_create, read_only };

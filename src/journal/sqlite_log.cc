@@ -170,7 +170,8 @@ sqlite::connection sqlite_log::impl::open(std::filesystem::path const& path,
 
 void sqlite_log::impl::prepare() {
   try {
-    db.execute("PRAGMA locking_mode=EXCLUSIVE");
+    // Whoever has the lock keeps it: there is nothing to wait for.
+    db.execute("PRAGMA locking_mode=EXCLUSIVE; PRAGMA busy_timeout=0");
     db.execute("PRAGMA cell_size_check=ON; PRAGMA trusted_schema=OFF");
     db.execute("PRAGMA page_size=" + std::to_string(kPageBytes));
     if (db.query_text("PRAGMA journal_mode=WAL") != "wal") {

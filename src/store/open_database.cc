@@ -8,8 +8,6 @@
 namespace chepiao {
 namespace {
 
-constexpr auto kBusyMilliseconds = 5000;
-
 // The version of the file, 0 when it is empty. Asked before anything is changed: a file that is not
 // ours stays as it is.
 int version_of(sqlite::connection& db, std::filesystem::path const& path, schema const& wanted) {
@@ -65,7 +63,6 @@ sqlite::connection open_writer(std::filesystem::path const& path,
                                schema const& tables) {
   try {
     auto db = sqlite::connection{path};
-    db.execute(fmt::format("PRAGMA busy_timeout = {}", kBusyMilliseconds));
     auto const found = version_of(db, path, tables);
     // Before the first write: the WAL and its index inherit the mode of the file.
     std::filesystem::permissions(
@@ -87,7 +84,6 @@ sqlite::connection open_writer(std::filesystem::path const& path,
 
 sqlite::connection open_reader(std::filesystem::path const& path) {
   auto db = sqlite::connection{path, sqlite::connection::mode::read_only};
-  db.execute(fmt::format("PRAGMA busy_timeout = {}", kBusyMilliseconds));
   db.query_text("PRAGMA wal_autocheckpoint = 0");
   return db;
 }

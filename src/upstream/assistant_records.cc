@@ -12,7 +12,6 @@ namespace chepiao::upstream {
 namespace {
 
 constexpr auto kLinesKept = std::int64_t{10'000};
-constexpr auto kPatience = 5'000;  // milliseconds for another process
 
 constexpr auto kTables = R"sql(
 CREATE TABLE IF NOT EXISTS jobs (
@@ -46,7 +45,6 @@ CREATE TABLE IF NOT EXISTS sign_ins (account TEXT PRIMARY KEY) STRICT;
 // Several processes write it now and then: no write-ahead log, which they would have to share.
 sqlite::connection opened(std::filesystem::path const& file) {
   auto db = sqlite::connection{file};
-  db.execute("PRAGMA busy_timeout = " + std::to_string(kPatience));
   db.execute("PRAGMA synchronous = EXTRA");
   db.execute(kTables);
   std::filesystem::permissions(

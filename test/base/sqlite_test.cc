@@ -5,16 +5,15 @@
 
 #include <gtest/gtest.h>
 
+#include "test/support/temporary_folder.h"
+
 namespace chepiao {
 namespace {
 
 class sqlite_file : public testing::Test {
  protected:
-  sqlite_file() { std::filesystem::create_directories(folder_); }
-  ~sqlite_file() override { std::filesystem::remove_all(folder_); }
-
-  std::filesystem::path folder_ = std::filesystem::path{testing::TempDir()} /
-                                  testing::UnitTest::GetInstance()->current_test_info()->name();
+  test::temporary_folder temporary_;
+  std::filesystem::path folder_ = temporary_.path();
 };
 
 TEST_F(sqlite_file, keeps_numbers_texts_and_blobs) {
@@ -47,6 +46,10 @@ TEST_F(sqlite_file, reports_failures_with_their_code) {
   } catch (sqlite::error const& e) {
     EXPECT_EQ(e.primary_code(), 19);  // SQLITE_CONSTRAINT
   }
+}
+
+TEST_F(sqlite_file, is_opened_with_patience_for_another_writer) {
+  EXPECT_EQ(sqlite::connection{folder_ / "a.db"}.query_text("PRAGMA busy_timeout"), "5000");
 }
 
 TEST_F(sqlite_file, is_copied_while_open) {

@@ -236,6 +236,7 @@ TEST_F(letters_that_wait, are_refused_when_they_cannot_be_sent) {
 }
 
 TEST_F(letters_that_wait, are_not_promised_by_a_full_disk) {
+  settle(*box);  // it begins by tidying, and holds the lock for that
   auto other = sqlite::connection{folder.path() / "outbox.db"};
   other.execute(
       "CREATE TRIGGER full BEFORE INSERT ON letters BEGIN SELECT RAISE(ABORT, 'full'); END");
