@@ -84,14 +84,6 @@ void order_store::apply(std::span<batch const> batches) {
   impl_->applied.store(applied);
 }
 
-void order_store::clear() {
-  auto work = transaction{impl_->writer};
-  impl_->writer.execute("DELETE FROM tickets; DELETE FROM orders; DELETE FROM notices");
-  impl_->fold.set_applied_seq(0);
-  work.commit();
-  impl_->applied.store(0);
-}
-
 order_page order_store::orders_of(account_id account, std::string_view cursor, std::size_t limit) {
   auto const before = impl_->number_below(account, cursor);
   auto const size = std::clamp(limit, std::size_t{1}, kPageMax);

@@ -46,7 +46,7 @@ struct order_page {
   std::optional<std::string> next;  // opaque cursor
 };
 
-// Writes (apply, clear) come from one thread, reads from any. Failures are sqlite::error; what was
+// Writes (apply) come from one thread, reads from any. Failures are sqlite::error; what was
 // not committed is undone.
 class order_store {
  public:
@@ -67,7 +67,6 @@ class order_store {
     shared_records records;  // never null
   };
   void apply(std::span<batch const>);
-  void clear();  // before a rebuild
 
   // `limit` is brought into 1..100. Throws std::invalid_argument for a cursor that is not ours.
   order_page orders_of(account_id, std::string_view cursor, std::size_t limit);

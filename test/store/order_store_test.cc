@@ -153,17 +153,6 @@ TEST(order_store, skips_batches_that_it_has_folded) {
   EXPECT_EQ(store.applied_seq(), 2U);
 }
 
-TEST(order_store, folds_the_same_history_again_after_clear) {
-  auto const folder = temporary_folder{};
-  auto store = order_store{folder.path()};
-  reserve_for_alice(store, 3);
-  store.clear();
-  EXPECT_EQ(store.applied_seq(), 0U);
-  EXPECT_TRUE(store.orders_of(kAlice, "", 10).orders.empty());
-  reserve_for_alice(store, 3);
-  EXPECT_EQ(store.orders_of(kAlice, "", 10).orders.size(), 3U);
-}
-
 TEST(order_store, is_read_by_many_threads_while_it_is_written) {
   auto const folder = temporary_folder{};
   auto store = order_store{folder.path()};
