@@ -1,6 +1,6 @@
-import type { Messages } from '.'
+import type { zh } from './zh'
 
-export const en: Messages = {
+export const en: typeof zh = {
   account: {
     create: 'Create account',
     demoHint: 'This is a demonstration. These accounts are ready to use:',

@@ -4,7 +4,7 @@ import { en } from './en'
 import { zh } from './zh'
 
 export type Locale = 'zh' | 'en'
-export type Messages = typeof zh
+type Messages = typeof zh
 
 const storageKey = 'chepiao.locale'
 
