@@ -4,6 +4,9 @@ suites_passed=0
 suites_failed=0
 suites_skipped=0
 
+# What fontconfig, Pango and Cairo keep until the end is not ours to free.
+export LSAN_OPTIONS=suppressions=$root/test/leaks.txt:print_suppressions=0
+
 count() { # SUITE PASSED FAILED SKIPPED
   suites_passed=$((suites_passed + $2))
   suites_failed=$((suites_failed + $3))
@@ -46,15 +49,13 @@ counted() { # NAME COMMAND...
 gtests() { # PRESET ROOM...
   local preset=$1 room
   shift
-  # What fontconfig, Pango and Cairo keep until the end is not ours to free.
-  export LSAN_OPTIONS=suppressions=test/leaks.txt:print_suppressions=0
   # The upper rooms first: they take longest.
   printf '%s\n' "$@" | tac | xargs -P "$(jobs)" -I ROOM bash -c \
     "build/$preset/test/ROOM_test --gtest_color=no >build/log/$preset-ROOM.log 2>&1; echo \$? >build/log/$preset-ROOM.status"
   for room in "$@"; do count_gtest "$preset" "$room"; done
 }
 
-count_gtest() { # PRESET ROOM
+count_gtest() { # RUN ROOM
   local log=build/log/$1-$2.log status passed failed skipped
   status=$(<"build/log/$1-$2.status")
   passed=$(grep -aoE '^\[  PASSED  \] [0-9]+' "$log" | grep -oE '[0-9]+$' || echo 0)
@@ -65,7 +66,7 @@ count_gtest() { # PRESET ROOM
   fi
   count "$1 $2" "$passed" "$failed" "$skipped"
   if ((failed)); then
-    grep -aE 'Failure|FAILED|CHECK failed|ERROR: |SUMMARY: ' "$log" | head -n 40 || true # it may say none of these
+    grep -aE -A 6 'Failure$|CHECK failed|ERROR: |SUMMARY: ' "$log" | head -n 80 || true # it may say none of these
     tail -n 25 "$log"
   fi
 }
@@ -140,12 +141,40 @@ dev_test() {
   fi
 
   say "$((SECONDS - started)) s"
+  sum_up
+}
+
+sum_up() {
   if ((suites_skipped)); then
     echo "$suites_passed passed, $suites_failed failed, $suites_skipped skipped"
   else
     echo "$suites_passed passed, $suites_failed failed"
   fi
   ((suites_failed == 0))
+}
+
+# A test that depends on which thread comes first, or on the test before it, passes for weeks on an idle machine. Here each
+# room runs many times, shuffled, three programs to a core. A round's number is its --gtest_random_seed.
+dev_repeat() { # [--rounds N] [ROOM...]
+  local rounds=6 rooms room round
+  if [[ ${1:-} == --rounds ]]; then
+    [[ ${2:-} =~ ^[1-9][0-9]{0,3}$ ]] || { echo "--rounds takes a number from 1 to 9999" >&2; return 2; }
+    rounds=$2
+    shift 2
+  fi
+  rooms=${*:-$(rooms_with_tests dev $all_rooms)}
+  install build test
+  web_build
+  provider_modules
+  cpp dev $(printf '%s_test ' $rooms)
+  mkdir -p build/log
+  for round in $(seq "$rounds"); do printf "$round %s\n" $rooms; done | xargs -P $((3 * $(jobs))) -L 1 bash -c \
+    'build/dev/test/$1_test --gtest_color=no --gtest_shuffle --gtest_random_seed=$0 >build/log/round$0-$1.log 2>&1
+     echo $? >build/log/round$0-$1.status'
+  for room in $rooms; do
+    for round in $(seq "$rounds"); do count_gtest "round$round" "$room"; done
+  done
+  sum_up
 }
 
 dev_check() {

@@ -4,6 +4,8 @@
 
 #include <gtest/gtest.h>
 
+#include "test/support/temporary_folder.h"
+
 namespace chepiao {
 namespace {
 
@@ -15,10 +17,9 @@ std::vector<std::byte> bytes_of(std::string_view text) {
 class files : public testing::Test {
  protected:
   files() { disk_.create_folders(folder_); }
-  ~files() override { std::filesystem::remove_all(folder_); }
 
-  std::filesystem::path folder_ = std::filesystem::path{testing::TempDir()} /
-                                  testing::UnitTest::GetInstance()->current_test_info()->name();
+  test::temporary_folder temporary_;
+  std::filesystem::path folder_ = temporary_.path() / "files";
   system_io disk_;
 };
 

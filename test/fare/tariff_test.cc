@@ -6,6 +6,7 @@
 
 #include "base/bytes.h"
 #include "fare/assumed_tariff.h"
+#include "test/support/temporary_folder.h"
 
 namespace chepiao::tariff_tests {
 namespace {
@@ -108,11 +109,8 @@ TEST(fare, assumes_rates_for_every_class_and_says_so) {
 
 class fare_file : public testing::Test {
  protected:
-  fare_file() { std::filesystem::create_directories(folder_); }
-  ~fare_file() override { std::filesystem::remove_all(folder_); }
-
-  std::filesystem::path folder_ = std::filesystem::path{testing::TempDir()} /
-                                  testing::UnitTest::GetInstance()->current_test_info()->name();
+  test::temporary_folder temporary_;
+  std::filesystem::path folder_ = temporary_.path();
   system_io files_;
 };
 
