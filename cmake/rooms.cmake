@@ -9,7 +9,7 @@ function(chepiao_room name)
     file(CREATE_LINK "${PROJECT_SOURCE_DIR}/src/${name}" "${view}/${name}" SYMBOLIC)
   endif()
   set(PCH)
-  include("${PROJECT_SOURCE_DIR}/src/${name}/sources.cmake") # sets CC, H and perhaps PCH
+  include("${PROJECT_SOURCE_DIR}/src/${name}/sources.cmake") # sets CC, H (what other rooms may include) and perhaps PCH
   list(TRANSFORM CC PREPEND "${PROJECT_SOURCE_DIR}/src/${name}/")
   list(TRANSFORM H PREPEND "${view}/${name}/")
   if(NOT CC) # only shapes

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 #include <exception>
+#include <span>
 #include <string>
 #include <utility>
 
@@ -51,7 +52,7 @@ std::string look_at_new_day(daily_work const& with) {
   if (!unsaleable.empty()) {
     auto const shown = std::min(unsaleable.size(), kNamed);
     out += fmt::format("; {} without a fare: {}", unsaleable.size(),
-                       fmt::join(unsaleable.begin(), unsaleable.begin() + shown, ", "));
+                       fmt::join(std::span{unsaleable}.first(shown), ", "));
     out += shown < unsaleable.size() ? " ..." : "";
   }
   return out;

@@ -69,7 +69,7 @@ post_office::post_office(mail_settings const& settings, parts with)
                  .files = with.files,
                  .time = with.time,
                  .chance = with.chance}} {
-  constexpr auto kColumn = std::string_view{"outbox"};
+  static constexpr auto kColumn = std::string_view{"outbox"};
   box_ = std::make_unique<outbound::outbox>(
       with.folder, outbound::outbox_options{.from = sender_of(settings, with.operator_name)},
       outbound::letter_seal{

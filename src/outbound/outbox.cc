@@ -125,22 +125,16 @@ std::optional<refusal_code> outbox::impl::why_full(bool is_urgent_letter) const 
 }
 
 void outbox::impl::leave(outbox_errand next) {
-  auto refused = std::optional<refusal_code>{};
-  {
-    auto const guard = std::lock_guard{inbox->mutex};
-    if (inbox->is_stopping) {
-      refused = refusal_code::stopping;
-    } else if (inbox->errands.size() >= kErrandsMax) {
-      refused = refusal_code::overloaded;
-    } else {
-      inbox->errands.push_back(std::move(next));
-    }
+  auto lock = std::unique_lock{inbox->mutex};
+  if (inbox->is_stopping || inbox->errands.size() >= kErrandsMax) {
+    auto const why = inbox->is_stopping ? refusal_code::stopping : refusal_code::overloaded;
+    lock.unlock();
+    next.tell(refuse(why));
+    return;
   }
-  if (refused) {
-    next.tell(refuse(*refused));
-  } else {
-    inbox->bell.notify_one();
-  }
+  inbox->errands.push_back(std::move(next));
+  lock.unlock();
+  inbox->bell.notify_one();
 }
 
 void outbox::impl::stop() {

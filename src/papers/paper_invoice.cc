@@ -1,5 +1,7 @@
 #include "papers/paper_invoice.h"
 
+#include <algorithm>
+
 #include "base/bytes.h"
 
 namespace chepiao {

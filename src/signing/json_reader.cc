@@ -31,7 +31,7 @@ class canonical_writer {
     return true;
   }
   bool on_object_end(std::size_t, json::error_code& error) {
-    auto const done = std::move(open_.back());
+    auto done = std::move(open_.back());
     open_.pop_back();
     if (open_.empty()) {
       top_ = std::move(done.members);

@@ -4,6 +4,8 @@
 #include <cmath>
 #include <set>
 
+#include <fmt/format.h>
+
 #include "outbound/ip_address.h"
 #include "upstream/liked_places.h"
 #include "upstream/seat_kinds.h"

@@ -53,8 +53,8 @@ json::object leg_of(desk const& d, asked const& a, ordered_leg const& leg) {
                           {"class", places.place_class}};
   if (places.gets_stand()) {
     out["standing"] = "only";
-  } else if (auto wish = wish_of(a); !wish.empty()) {
-    out["wish"] = std::move(wish);
+  } else if (auto const wish = wish_of(a); !wish.empty()) {
+    out["wish"] = wish;
   }
   return out;
 }
