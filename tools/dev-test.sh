@@ -5,7 +5,7 @@ suites_failed=0
 suites_skipped=0
 
 # What fontconfig, Pango and Cairo keep until the end is not ours to free.
-export LSAN_OPTIONS=suppressions=$root/test/leaks.txt:print_suppressions=0
+export LSAN_OPTIONS="suppressions='$root/test/leaks.txt':print_suppressions=0"
 
 count() { # SUITE PASSED FAILED SKIPPED
   suites_passed=$((suites_passed + $2))

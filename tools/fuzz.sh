@@ -34,7 +34,7 @@ done
 ((${#targets[@]})) || mapfile -t targets < <(printf '%s\n' "${!runs[@]}" | sort)
 
 # What fontconfig, Pango and Cairo keep until the end is not ours to free.
-export LSAN_OPTIONS=suppressions=$PWD/test/leaks.txt:print_suppressions=0
+export LSAN_OPTIONS="suppressions='$PWD/test/leaks.txt':print_suppressions=0"
 
 short_run() { # TARGET
   local options=(--runs "${runs[$1]}" --longest "${longest[$1]:-1500}" --finding "$findings/$1")
