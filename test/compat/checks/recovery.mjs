@@ -1,0 +1,82 @@
+// Every way of opening the release's data gives the recorded responses.
+import assert from 'node:assert/strict'
+import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
+import { assertNone, differences } from '../lib/compare.mjs'
+import { replay } from '../lib/responses.mjs'
+import { query } from '../lib/sqlite.mjs'
+
+// Each of these folders holds a journal.db and its snapshots.
+const journals = { sales: '.', agency: 'agency' }
+
+const removeSnapshots = (data, journal) => rmSync(join(data, journal, 'snapshots'), { recursive: true })
+
+async function checkResponses(fixture, check, data, recorded = fixture.release.readJson('responses')) {
+  const server = await fixture.serve(data)
+  await check(`${recorded.length} responses are as recorded`, async () => {
+    assert(recorded.length > 0)
+    assertNone(await replay(server, fixture.manifest, recorded))
+  })
+  return server
+}
+
+async function checkCleanStop(fixture, check, server) {
+  await check('the server stops, and verify is clean', async () => {
+    assert.equal(await server.stop(), 0, server.process.output)
+    assert.equal((await fixture.verify(server.data)).clean, true)
+  })
+}
+
+export async function upgrade(fixture, check) {
+  const data = fixture.unpack('server')
+  await check('verify reports the recorded totals', async () => {
+    assertNone(differences(fixture.release.readJson('reports').verify, await fixture.verify(fixture.unpack('server'))))
+  })
+  await check('verify fairness accepts the sale', () => fixture.run('verify', 'fairness', '--data', fixture.unpack('server')))
+  await checkCleanStop(fixture, check, await checkResponses(fixture, check, data))
+}
+
+// A program that ignored old snapshots would give the same responses. So the journal rows that the newest snapshot
+// covers are made unreadable: the server can then start only from that snapshot.
+export async function snapshots(fixture, check) {
+  const damage = (data, journal) => {
+    const newest = Math.max(...readdirSync(join(data, journal, 'snapshots')).map((name) => parseInt(name, 10)))
+    const counts = query(join(data, journal, 'journal.db'), `
+      UPDATE journal SET payload = zeroblob(length(payload)) WHERE seq < ${newest} AND records > 0;
+      SELECT changes();
+      SELECT count(*) FROM journal WHERE seq > ${newest} AND records > 0;`)
+    assert(counts.every((count) => count > 0), `${journal}: the fixture needs records before and after the snapshot, and has ${counts}`)
+  }
+  const data = fixture.unpack('server')
+  for (const journal of Object.values(journals)) damage(data, journal)
+  await checkResponses(fixture, check, data)
+
+  for (const [name, journal] of Object.entries(journals)) {
+    await check(`without its snapshots the damaged ${name} journal is refused`, async () => {
+      const control = fixture.unpack('server')
+      damage(control, journal)
+      removeSnapshots(control, journal)
+      await assert.rejects(fixture.serve(control), /ended without printing[^]*journal/)
+    })
+  }
+}
+
+export async function journalsOnly(fixture, check) {
+  const data = fixture.unpack('server')
+  for (const journal of Object.values(journals)) removeSnapshots(data, journal)
+  await checkCleanStop(fixture, check, await checkResponses(fixture, check, data))
+}
+
+export async function rebuild(fixture, check) {
+  const data = fixture.unpack('server')
+  await fixture.run('rebuild', '--data', data)
+  await checkCleanStop(fixture, check, await checkResponses(fixture, check, data))
+}
+
+export async function restore(fixture, check) {
+  const data = mkdtempSync(join(fixture.scratch, 'restored-'))
+  await fixture.run('restore', fixture.unpack('backup'), '--data', data)
+  // A backup holds neither the outbox nor the state of the daily jobs.
+  const recorded = fixture.release.readJson('responses').filter(({ path }) => !/^admin\/(letters|jobs)/.test(path))
+  await checkCleanStop(fixture, check, await checkResponses(fixture, check, data, recorded))
+}

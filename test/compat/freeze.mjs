@@ -1,0 +1,56 @@
+// Writes the fixture of a release with the program in $CHEPIAO: `node test/compat/freeze.mjs NAME`.
+import { mkdirSync, readFileSync } from 'node:fs'
+import { fileURLToPath } from 'node:url'
+import { newFolder, removeFolder } from '../drill/server.mjs'
+import { Fixture } from './lib/fixture.mjs'
+import { collectNames } from './lib/names.mjs'
+import { Release } from './lib/release.mjs'
+import { countRows } from './lib/sqlite.mjs'
+import { readWatchState } from './lib/watch.mjs'
+import { seed } from './seed/history.mjs'
+import { recordResponses } from './seed/responses.mjs'
+
+function undocumentedRoutes() {
+  const lines = readFileSync(new URL('undocumented-routes.txt', import.meta.url), 'utf8').split('\n')
+  return lines.filter((line) => line && !line.startsWith('#')).flatMap((line) => {
+    const [listener, methods, path] = line.split(' ')
+    return methods.split(',').map((method) => `${listener} ${method} ${path}`)
+  })
+}
+
+// What the release itself makes of its folders is what later ones are compared with.
+async function record(release, scratch) {
+  const fixture = new Fixture(release, scratch)
+  release.writeJson('reports', { verify: await fixture.verify(fixture.unpack('server')), watch: await readWatchState(fixture.clock, fixture.unpack('watch')) })
+  release.writeList('tables', ['server', 'watch'].flatMap((name) => countRows(fixture.unpack(name), name)))
+  const server = await fixture.serve()
+  release.writeJson('responses', await recordResponses(server, fixture.manifest))
+
+  const knownRoutes = undocumentedRoutes()
+  const names = await collectNames({ server, watch: await fixture.watch(server), adminToken: fixture.manifest.tokens.admin, knownRoutes })
+  const absent = knownRoutes.filter((route) => !names.routes.includes(route))
+  if (absent.length > 0) throw new Error(`listed in undocumented-routes.txt but not served: ${absent.join(', ')}`)
+  for (const [name, lines] of Object.entries(names)) release.writeList(name, lines)
+  await fixture.close()
+}
+
+const name = process.argv[2]
+if (!/^\w[\w.-]*$/.test(name ?? '')) {
+  console.error('usage: CHEPIAO=PROGRAM node test/compat/freeze.mjs NAME')
+  process.exit(2)
+}
+const release = new Release(fileURLToPath(new URL(name, import.meta.url)))
+mkdirSync(release.folder) // fails if it exists: a frozen release is never rewritten
+const scratch = newFolder('freeze')
+try {
+  await seed(release, scratch)
+  await record(release, scratch)
+  console.log(`wrote ${release.folder}; empty tables:`)
+  console.log(release.readList('tables').filter((line) => line.endsWith(' 0')).join('\n') || 'none')
+} catch (error) {
+  console.error(error)
+  removeFolder(release.folder)
+  process.exitCode = 1
+}
+removeFolder(scratch)
+process.exit()

@@ -1,0 +1,61 @@
+// The public names of the running program: routes, fields, error codes, subcommands, flags, settings and metrics.
+import http from 'node:http'
+import https from 'node:https'
+import { documentedFields, documentedRoutes, errorCodes } from './openapi.mjs'
+import { run } from './process.mjs'
+import { port12306 } from './server.mjs'
+
+// No route has the method PROPFIND, so the 405 response lists those that the path has, and no handler runs.
+function allowedMethods(transport, host, port, pattern) {
+  return new Promise((resolve, reject) => {
+    const options = { host, port, method: 'PROPFIND', path: pattern.replace(/\{\w+\}/g, 'x'), agent: false, rejectUnauthorized: false }
+    transport.request(options, (response) => resolve((response.resume().headers.allow ?? '').split(/,\s*/))).on('error', reject).end()
+  })
+}
+
+// Those of `routes` ("LISTENER METHOD PATH") that are served.
+async function servedRoutes(routes, server, watch) {
+  const listeners = { main: [http, '127.0.0.1', server.port], 12306: [https, server.address12306, port12306], watch: [http, '127.0.0.1', watch.port] }
+  const served = []
+  for (const route of routes) {
+    const [listener, method, path] = route.split(' ')
+    if ((await allowedMethods(...listeners[listener], path)).includes(method)) served.push(route)
+  }
+  return served
+}
+
+async function commandLine(clock, words = []) {
+  const help = await run(clock, ...words, '--help')
+  const name = ['chepiao', ...words].join(' ')
+  const options = [...help.matchAll(/^ {2}(-[\w,-]+)/gm)].flatMap((match) => match[1].split(','))
+  const found = { subcommands: [name], flags: options.map((flag) => `${name} ${flag}`) }
+  for (const [, word] of (help.split(/^Subcommands:$/im)[1] ?? '').matchAll(/^ {2}(\w[\w-]*)/gm)) {
+    const below = await commandLine(clock, [...words, word])
+    found.subcommands.push(...below.subcommands)
+    found.flags.push(...below.flags)
+  }
+  return found
+}
+
+// "NAME TYPE" for each metric, and "NAME{LABEL}" for each label in use.
+function metricNames(text) {
+  const types = [...text.matchAll(/^# TYPE (\w+ \w+)/gm)].map((match) => match[1])
+  const labels = [...text.matchAll(/^(\w+)\{(.*)\}/gm)].flatMap(([, name, pairs]) => [...pairs.matchAll(/(\w+)="/g)].map((match) => `${name}{${match[1]}}`))
+  return [...types, ...labels]
+}
+
+// One list for each file of the fixture. The program cannot list its undocumented routes: `knownRoutes` says which to look for.
+export async function collectNames({ server, watch, adminToken, knownRoutes }) {
+  const document = await server.call(undefined, 'GET', '/openapi.json')
+  const candidates = [...documentedRoutes(document).map((route) => `main ${route}`), ...knownRoutes.filter((route) => !route.startsWith('main '))]
+  const settingsFile = await run(server.clock, 'settings')
+  const { settings } = await server.call(adminToken, 'GET', 'admin/agency/settings')
+  return {
+    routes: await servedRoutes(candidates, server, watch),
+    fields: documentedFields(document),
+    'error-codes': errorCodes(document),
+    ...(await commandLine(server.clock)),
+    settings: [...[...settingsFile.matchAll(/^#([\w-]+) ?=/gm)].map((match) => `serve ${match[1]}`), ...settings.map(({ key }) => `agency ${key}`)],
+    metrics: metricNames(await server.call(undefined, 'GET', '/metrics')),
+  }
+}

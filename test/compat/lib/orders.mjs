@@ -1,0 +1,11 @@
+// Request bodies and look-ups for the fixture's line: services X1 to X4 from AAA to EEE, ten seats each.
+export const route = { from: 'AAA', to: 'EEE' }
+
+export const passenger = (n, type = 'adult') => ({ name: `测试 ${n}`, document_type: 'passport', document_number: `E${10_000_000 + n}`, type })
+
+export const leg = (departure, extra = {}) => ({ departure_id: departure, ...route, class: 'second', ...extra })
+
+export async function findDeparture(server, date, service = 'X1') {
+  const { journeys } = await server.call(undefined, 'GET', `journeys?from=${route.from}&to=${route.to}&date=${date}`)
+  return journeys.find((journey) => journey.legs[0].service === service).legs[0].departure_id
+}

@@ -1,0 +1,38 @@
+// Replay of the recorded API requests, and the rules for what may differ in their responses.
+import { differences } from './compare.mjs'
+
+// [request path, field]: fields whose value is not compared.
+const varying = [
+  [/^sessions$/, /\.used_at$/],
+  [/^sales\/.*\/entry$/, /^\.ask_after_ms$/],
+  // Descriptions for people, which a release may reword.
+  [/^admin\/(jobs|roles|agency\/settings)$/, /\.text_(zh|en)$/],
+]
+
+// [request path, list]: catalogues to which a release may add.
+const growing = [
+  [/^permissions$/, /\.permissions$/],
+  [/^admin\/roles$/, /\.(roles|permissions)$/],
+  [/^admin\/jobs$/, /^\.jobs$/],
+  [/^admin\/agency\/settings$/, /^\.settings$/],
+  [/^me\/notification-channels$/, /^\.kinds$/],
+]
+
+const matches = (rules, path) => (field) => rules.some(([pathPattern, fieldPattern]) => pathPattern.test(path) && fieldPattern.test(field))
+
+export async function send(server, manifest, { user, path, request }) {
+  const response = await server.request(manifest.tokens[user], request ? 'POST' : 'GET', path, request)
+  return { status: response.status, body: response.body ?? response.text }
+}
+
+// Returns one line for each difference.
+export async function replay(server, manifest, recorded) {
+  const found = []
+  for (const entry of recorded) {
+    const { status, body } = await send(server, manifest, entry)
+    const rules = { varies: matches(varying, entry.path), grows: matches(growing, entry.path) }
+    const lines = status === entry.status ? differences(entry.body, body, rules) : [`status was ${entry.status} and is ${status}`]
+    found.push(...lines.map((line) => `${entry.path} as ${entry.user}: ${line}`))
+  }
+  return found
+}

@@ -1,0 +1,63 @@
+// Compatibility test: the program in $CHEPIAO against every frozen release in this folder. `node test/compat/run.mjs [FOLDER...]`.
+import { readdirSync } from 'node:fs'
+import { basename } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { newFolder, removeFolder } from '../drill/server.mjs'
+import * as clients from './checks/clients.mjs'
+import * as names from './checks/names.mjs'
+import * as recovery from './checks/recovery.mjs'
+import * as usage from './checks/usage.mjs'
+import { Fixture } from './lib/fixture.mjs'
+import { Release } from './lib/release.mjs'
+
+// The clients come first: a server makes terminals wait for ten seconds after it starts.
+const scenarios = [clients, recovery, usage, names].flatMap((module) => Object.entries(module))
+const concurrency = 4
+const detailLines = 15
+let [passed, failed] = [0, 0]
+
+function report(name, error) {
+  console.log(`${error ? 'FAIL' : 'ok  '} ${name}`)
+  if (!error) return passed++
+  const lines = error.message.trimEnd().split('\n')
+  for (const line of lines.slice(0, detailLines)) console.log(`       ${line}`)
+  if (lines.length > detailLines) console.log(`       ... and ${lines.length - detailLines} more lines`)
+  return failed++
+}
+
+async function runScenario(folder, [title, scenario], scratch) {
+  const prefix = `${basename(folder)} ${title}`
+  const check = async (name, body) => {
+    try {
+      await body()
+      report(`${prefix}: ${name}`)
+    } catch (error) {
+      report(`${prefix}: ${name}`, error)
+    }
+  }
+  let fixture
+  try {
+    fixture = new Fixture(new Release(folder), scratch)
+    await scenario(fixture, check)
+  } catch (error) {
+    report(prefix, error)
+  }
+  await fixture?.close()
+}
+
+function frozenReleases() {
+  return readdirSync(new URL('.', import.meta.url), { withFileTypes: true })
+    .filter((entry) => entry.isDirectory() && !['checks', 'lib', 'seed'].includes(entry.name))
+    .map((entry) => fileURLToPath(new URL(entry.name, import.meta.url)))
+}
+
+const folders = process.argv.length > 2 ? process.argv.slice(2) : frozenReleases()
+if (folders.length === 0) report('releases', new Error('there is no release folder'))
+const scratch = newFolder('compat')
+process.on('exit', () => removeFolder(scratch))
+const queue = folders.flatMap((folder) => scenarios.map((scenario) => [folder, scenario]))
+await Promise.all(Array.from({ length: concurrency }, async () => {
+  while (queue.length > 0) await runScenario(...queue.shift(), scratch)
+}))
+console.log(`${passed} passed, ${failed} failed`)
+process.exitCode = failed === 0 ? 0 : 1

@@ -1,0 +1,41 @@
+// The fixture's timetable and the settings files in its data folder.
+import { appendFileSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { stationCodes } from '../../drill/agency-office.mjs'
+import { writeLine } from '../../drill/server.mjs'
+import { run } from '../lib/process.mjs'
+
+const quotas = `channels = ["web", "counter"]
+
+[[plan]]
+name = "counter-seats"
+version = 1
+number = "X4"
+
+[[plan.protect]]
+channels = ["counter"]
+seats = 2
+`
+
+const invoices = `[seller]
+name = "Example Rail Ltd"
+tax_number = "91110000000000000X"
+address = "1 Station Road"
+country = "CN"
+
+[[tax]]
+from = 2019-04-01
+permille = 90
+`
+
+export async function importNetwork(clock, feed, data) {
+  writeLine(feed, { seats: 10, rows: 2, services: 4, departs: '12:00:00', code: stationCodes })
+  // A second formation to restock a departure with, and a second passenger type.
+  appendFileSync(join(feed, 'formations.toml'), '[[formation]]\nname = "long"\ncoaches = ["D", "D"]\n')
+  const services = join(feed, 'services.csv')
+  writeFileSync(services, readFileSync(services, 'utf8').replace('X4,X4,X,drill', 'X4,X4,X,long'))
+  appendFileSync(join(feed, 'passengers.csv'), 'child,50\n')
+  await run(clock, 'import', 'native', feed, '--data', data)
+  writeFileSync(join(data, 'quotas.toml'), quotas)
+  writeFileSync(join(data, 'invoices.toml'), invoices)
+}
