@@ -1,22 +1,18 @@
-# Our own speed, and data for drills: ./dev bench
-add_executable(chepiao_bench EXCLUDE_FROM_ALL
-  admission.cc demand.cc figure.cc fill.cc inventory.cc journeys.cc load/histogram.cc main.cc memory.cc pipeline.cc presale.cc
-  replay.cc seats.cc people.cc sale_start.cc)
-target_link_libraries(chepiao_bench PRIVATE app yield strict CLI11::CLI11)
-target_include_directories(chepiao_bench PRIVATE "${PROJECT_SOURCE_DIR}")
-set_target_properties(chepiao_bench PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")
+# In-process measurements, and data for drills: ./dev bench
+file(GLOB sources CONFIGURE_DEPENDS *.cc)
+list(FILTER sources EXCLUDE REGEX "/main\\.cc$")
+add_library(bench STATIC)
+chepiao_sources(bench standard ${sources})
+target_link_libraries(bench PUBLIC domain_server load)
+chepiao_program(chepiao_bench SOURCES main.cc LINKS bench)
 
-# The HTTP load generator knows the API and nothing of the house.
-add_library(load STATIC EXCLUDE_FROM_ALL
-  load/api_client.cc load/arrivals.cc load/connection.cc load/course.cc load/histogram.cc load/history.cc
-  load/http_reply.cc load/market.cc load/report.cc load/scenario.cc load/tally.cc load/worker.cc load/crowd.cc
-  load/signed_request.cc load/switchboard.cc load/terminals.cc)
-target_link_libraries(load PUBLIC fmt::fmt boost_json PRIVATE OpenSSL::Crypto strict)
+# The HTTP load generators know the API and none of the product's code.
+file(GLOB sources CONFIGURE_DEPENDS load/*.cc)
+list(FILTER sources EXCLUDE REGEX "main\\.cc$")
+add_library(load STATIC)
+chepiao_sources(load json ${sources})
+target_link_libraries(load PUBLIC Boost::json PRIVATE OpenSSL::Crypto)
 target_include_directories(load PUBLIC "${PROJECT_SOURCE_DIR}")
-add_executable(chepiao_load EXCLUDE_FROM_ALL load/main.cc)
-target_link_libraries(chepiao_load PRIVATE load strict CLI11::CLI11)
-add_executable(chepiao_crowd EXCLUDE_FROM_ALL load/crowd_main.cc)
-target_link_libraries(chepiao_crowd PRIVATE load strict CLI11::CLI11)
-add_executable(chepiao_terminals EXCLUDE_FROM_ALL load/terminals_main.cc)
-target_link_libraries(chepiao_terminals PRIVATE load strict CLI11::CLI11)
-set_target_properties(chepiao_load chepiao_crowd chepiao_terminals PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")
+chepiao_program(chepiao_load SOURCES load/main.cc LINKS load)
+chepiao_program(chepiao_crowd SOURCES load/crowd_main.cc LINKS load)
+chepiao_program(chepiao_terminals SOURCES load/terminals_main.cc LINKS load)

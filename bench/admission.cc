@@ -10,11 +10,11 @@
 #include <fmt/format.h>
 
 #include "bench/presale.h"
-#include "inventory/bid_prices.h"
-#include "inventory/departure_stock.h"
-#include "inventory/quota_plan.h"
-#include "yield/best_sale.h"
-#include "yield/bid_price_solver.h"
+#include "sales/inventory/bid_prices.h"
+#include "sales/inventory/departure_stock.h"
+#include "sales/inventory/quota_plan.h"
+#include "sales/quota/best_sale.h"
+#include "sales/quota/bid_price_solver.h"
 
 namespace chepiao::bench {
 namespace {

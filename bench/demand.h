@@ -4,8 +4,8 @@
 #include <vector>
 
 #include "bench/load/random.h"
-#include "command/command.h"
-#include "timetable/timetable.h"
+#include "catalog/timetable/timetable.h"
+#include "sales/command/command.h"
 
 namespace chepiao::bench {
 

@@ -6,10 +6,10 @@
 
 #include <fmt/format.h>
 
-#include "app/catalogue.h"
-#include "app/data_folder.h"
-#include "app/sale.h"
 #include "bench/demand.h"
+#include "server/wiring/catalogue.h"
+#include "server/wiring/data_folder.h"
+#include "server/wiring/sale.h"
 
 namespace chepiao::bench {
 namespace {

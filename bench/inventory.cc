@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "inventory/departure_stock.h"
+#include "sales/inventory/departure_stock.h"
 
 namespace chepiao::bench {
 namespace {

@@ -9,13 +9,13 @@
 #include <utility>
 #include <vector>
 
-#include "api/bookable_legs.h"
-#include "app/catalogue.h"
-#include "app/data_folder.h"
-#include "base/clock.h"
 #include "bench/load/histogram.h"
 #include "bench/load/random.h"
-#include "timetable/planner.h"
+#include "catalog/routing/planner.h"
+#include "platform/base/clock.h"
+#include "server/common/bookable_legs.h"
+#include "server/wiring/catalogue.h"
+#include "server/wiring/data_folder.h"
 
 namespace chepiao::bench {
 namespace {

@@ -5,11 +5,11 @@
 
 #include <malloc.h>
 
-#include "app/catalogue.h"
-#include "app/data_folder.h"
-#include "base/clock.h"
 #include "bench/demand.h"
-#include "engine/engine.h"
+#include "platform/base/clock.h"
+#include "sales/engine/engine.h"
+#include "server/wiring/catalogue.h"
+#include "server/wiring/data_folder.h"
 
 namespace chepiao::bench {
 namespace {

@@ -9,8 +9,8 @@
 
 #include <fmt/format.h>
 
-#include "app/data_folder.h"
-#include "identity/identity.h"
+#include "identity/accounts/identity.h"
+#include "server/wiring/data_folder.h"
 #include "test/support/manual_clock.h"
 
 namespace chepiao::bench {

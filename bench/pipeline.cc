@@ -5,11 +5,11 @@
 #include <stdexcept>
 #include <string>
 
-#include "app/catalogue.h"
-#include "app/data_folder.h"
-#include "app/sale.h"
 #include "bench/demand.h"
 #include "bench/load/histogram.h"
+#include "server/wiring/catalogue.h"
+#include "server/wiring/data_folder.h"
+#include "server/wiring/sale.h"
 
 namespace chepiao::bench {
 namespace {

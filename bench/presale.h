@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "bench/load/random.h"
-#include "inventory/stretch.h"
+#include "sales/inventory/stretch.h"
 
 namespace chepiao::bench {
 

@@ -2,11 +2,11 @@
 
 #include <stdexcept>
 
-#include "app/catalogue.h"
-#include "app/data_folder.h"
 #include "bench/load/nanos.h"
-#include "journal/sqlite_log.h"
-#include "pipeline/recovery.h"
+#include "platform/journal/sqlite_log.h"
+#include "sales/pipeline/recovery.h"
+#include "server/wiring/catalogue.h"
+#include "server/wiring/data_folder.h"
 
 namespace chepiao::bench {
 namespace {

@@ -8,13 +8,13 @@
 #include <sstream>
 #include <utility>
 
-#include "api/doorkeeper.h"
-#include "audit/fairness.h"
 #include "bench/load/random.h"
-#include "engine/engine.h"
-#include "hall/waiting_hall.h"
-#include "inventory/availability.h"
-#include "test/hall/memory_records.h"
+#include "retail/waiting_room/fairness.h"
+#include "retail/waiting_room/waiting_hall.h"
+#include "sales/engine/engine.h"
+#include "sales/inventory/availability.h"
+#include "server/middleware/doorkeeper.h"
+#include "test/retail/waiting_room/memory_records.h"
 #include "test/support/manual_clock.h"
 #include "test/support/seeded_rng.h"
 #include "test/support/small_world.h"

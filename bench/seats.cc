@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "bench/load/random.h"
-#include "inventory/departure_stock.h"
+#include "sales/inventory/departure_stock.h"
 
 namespace chepiao::bench {
 namespace {

@@ -1,17 +1,30 @@
-option(CHEPIAO_TESTS "build the tests" ON)
+option(CHEPIAO_UNITY "compile the sources of a target in batches" ON)
 option(CHEPIAO_SANITIZE "AddressSanitizer and UndefinedBehaviorSanitizer" OFF)
 option(CHEPIAO_TSAN "ThreadSanitizer" OFF)
 option(CHEPIAO_FUZZ "the fuzz targets of test/fuzz, with clang" OFF)
-set(CHEPIAO_WEB_DIST "${PROJECT_SOURCE_DIR}/web/dist" CACHE PATH "the built web application, embedded in the program")
 
 find_program(CCACHE ccache)
 if(CCACHE)
-  set(CMAKE_CXX_COMPILER_LAUNCHER "${CCACHE}")
+  # Relative paths let clones share a cache. Depend mode saves a preprocessor run on every miss.
+  set(CMAKE_CXX_COMPILER_LAUNCHER env "CCACHE_BASEDIR=${PROJECT_SOURCE_DIR}" CCACHE_NOHASHDIR=1 CCACHE_DEPEND=1
+      CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime "${CCACHE}")
 endif()
 
 # Flags for our own code; generated code (protobuf) is compiled without the warnings.
 add_library(strict INTERFACE)
 target_compile_options(strict INTERFACE -Wall -Wextra -Wconversion -Wshadow -Wnon-virtual-dtor -Werror)
+# False alarms of gcc 12's optimiser about variant, optional, string_view and vector. Which of them
+# appear changes with what is inlined, and so with the optimisation level and the batch.
+target_compile_options(strict INTERFACE
+  "$<$<CXX_COMPILER_ID:GNU>:-Wno-free-nonheap-object;-Wno-maybe-uninitialized;-Wno-stringop-overread;-Wno-stringop-overflow>")
+
+# The same for every target, or they could not share precompiled headers. Counting free seats is
+# counting bits; every x86-64 server since 2009 has the instruction.
+add_compile_options(-pthread -pipe)
+add_link_options(-pthread)
+if(CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
+  add_compile_options(-march=x86-64-v2)
+endif()
 
 # What CHECK prints names the file from the project's root.
 add_compile_options(-fstack-protector-strong "-ffile-prefix-map=${PROJECT_SOURCE_DIR}/=")
@@ -24,8 +37,6 @@ if(CHEPIAO_SANITIZE)
   # AddressSanitizer does not; the fuzz targets have them.
   add_compile_options(-fsanitize=address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer
                       -fno-sanitize=null,alignment,object-size,vptr,returns-nonnull-attribute,nonnull-attribute,pointer-overflow)
-  # With them gcc 12 takes an empty optional for one whose value is read.
-  target_compile_options(strict INTERFACE -Wno-maybe-uninitialized)
   add_link_options(-fsanitize=address,undefined)
 endif()
 if(CHEPIAO_TSAN)

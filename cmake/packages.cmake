@@ -1,4 +1,3 @@
-find_package(Threads REQUIRED)
 find_package(OpenSSL 3 REQUIRED)
 find_package(SQLite3 REQUIRED)
 find_package(Protobuf REQUIRED)
@@ -22,11 +21,6 @@ add_library(zint INTERFACE)
 target_include_directories(zint SYSTEM INTERFACE "${zint_include}")
 target_link_libraries(zint INTERFACE "${zint_library}")
 
-# Boost's own headers warn; treat them as system headers.
-add_library(boost_json INTERFACE)
-target_link_libraries(boost_json INTERFACE Boost::json)
-add_library(boost_url INTERFACE)
-target_link_libraries(boost_url INTERFACE Boost::url)
 # Debian's libzip CMake files want the zip tools installed as well; its pkg-config file does not.
 pkg_check_modules(libzip REQUIRED IMPORTED_TARGET libzip)
 pkg_check_modules(jemalloc REQUIRED IMPORTED_TARGET jemalloc)

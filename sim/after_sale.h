@@ -3,9 +3,9 @@
 #include <cstdint>
 #include <optional>
 
-#include "base/instant.h"
-#include "base/refusal.h"
-#include "base/service_day.h"
+#include "platform/base/instant.h"
+#include "platform/base/refusal.h"
+#include "platform/base/service_day.h"
 
 // What it costs to give a ticket back or to change it, worked out by hand for the two sets of rules
 // of this railway (kRules): no code of the product's.

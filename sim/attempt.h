@@ -3,8 +3,8 @@
 #include <cstdint>
 #include <optional>
 
-#include "command/command.h"
-#include "command/reply.h"
+#include "sales/command/command.h"
+#include "sales/command/reply.h"
 #include "sim/model.h"
 #include "sim/steps.h"
 

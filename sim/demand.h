@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "base/ids.h"
+#include "platform/base/ids.h"
 
 namespace chepiao::sim {
 

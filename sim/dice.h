@@ -2,7 +2,7 @@
 
 #include <cstdint>
 
-#include "base/ids.h"
+#include "platform/base/ids.h"
 
 namespace chepiao::sim {
 

@@ -5,9 +5,9 @@
 
 #include <sqlite3.h>
 
-#include "journal/memory_log.h"
-#include "journal/sqlite_log.h"
-#include "test/journal/memory_vfs.h"
+#include "platform/journal/memory_log.h"
+#include "platform/journal/sqlite_log.h"
+#include "test/platform/journal/memory_vfs.h"
 #include "test/support/seeded_rng.h"
 
 namespace chepiao::sim {

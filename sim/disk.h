@@ -4,7 +4,7 @@
 #include <filesystem>
 #include <memory>
 
-#include "journal/journal.h"
+#include "platform/journal/journal.h"
 #include "sim/steps.h"
 
 namespace chepiao::sim {

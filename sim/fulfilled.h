@@ -1,7 +1,7 @@
 #pragma once
 
-#include "command/command.h"
-#include "event/record.h"
+#include "sales/command/command.h"
+#include "sales/event/record.h"
 
 namespace chepiao::sim {
 

@@ -2,8 +2,8 @@
 
 #include <cstdint>
 
-#include "base/ids.h"
-#include "base/instant.h"
+#include "platform/base/ids.h"
+#include "platform/base/instant.h"
 #include "sim/sights.h"
 
 namespace chepiao::sim {

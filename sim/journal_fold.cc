@@ -1,8 +1,8 @@
 #include "sim/journal_fold.h"
 
-#include "base/bytes.h"
-#include "booking/book.h"
-#include "engine/engine.h"
+#include "platform/base/bytes.h"
+#include "sales/booking/book.h"
+#include "sales/engine/engine.h"
 
 namespace chepiao::sim {
 namespace {

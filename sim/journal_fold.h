@@ -2,10 +2,10 @@
 
 #include <cstdint>
 
-#include "base/ids.h"
-#include "booking/rules.h"
-#include "journal/journal.h"
-#include "ledger/ledger.h"
+#include "platform/base/ids.h"
+#include "platform/journal/journal.h"
+#include "sales/booking/ledger.h"
+#include "sales/booking/rules.h"
 
 // What the journal says by itself, without snapshots and without whoever wrote it.
 

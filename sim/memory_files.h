@@ -4,7 +4,7 @@
 #include <set>
 #include <string>
 
-#include "base/io.h"
+#include "platform/base/io.h"
 #include "sim/crash.h"
 #include "sim/steps.h"
 

@@ -7,9 +7,9 @@
 #include <utility>
 #include <vector>
 
-#include "command/command.h"
-#include "command/reply.h"
-#include "event/record.h"
+#include "sales/command/command.h"
+#include "sales/command/reply.h"
+#include "sales/event/record.h"
 #include "sim/after_sale.h"
 #include "sim/demand.h"
 #include "sim/played_elsewhere.h"

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "base/hash.h"
+#include "platform/crypto/hash.h"
 #include "sim/demand.h"
 
 namespace chepiao::sim {

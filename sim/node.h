@@ -5,8 +5,8 @@
 #include <optional>
 #include <vector>
 
-#include "pipeline/recovery.h"
-#include "pipeline/writer.h"
+#include "sales/pipeline/recovery.h"
+#include "sales/pipeline/writer.h"
 #include "sim/attempt.h"
 #include "sim/crash.h"
 #include "sim/disk.h"

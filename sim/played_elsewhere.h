@@ -2,8 +2,8 @@
 
 #include <type_traits>
 
-#include "command/command.h"
-#include "event/event.h"
+#include "sales/command/command.h"
+#include "sales/event/event.h"
 
 // Money of real providers and waiting rooms: nobody asks for them in a seed, and nothing of them
 // may happen there. sim/money plays them.

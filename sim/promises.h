@@ -2,8 +2,8 @@
 
 #include <map>
 
-#include "command/reply.h"
-#include "engine/engine.h"
+#include "sales/command/reply.h"
+#include "sales/engine/engine.h"
 #include "sim/model.h"
 
 namespace chepiao::sim {

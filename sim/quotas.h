@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "base/ids.h"
-#include "base/instant.h"
-#include "event/event.h"
+#include "platform/base/ids.h"
+#include "platform/base/instant.h"
+#include "sales/event/event.h"
 #include "sim/dice.h"
 
 namespace chepiao::sim {

@@ -4,8 +4,8 @@
 #include <memory>
 #include <string>
 
-#include "base/ids.h"
-#include "base/instant.h"
+#include "platform/base/ids.h"
+#include "platform/base/instant.h"
 #include "sim/terms.h"
 #include "test/support/small_world.h"
 

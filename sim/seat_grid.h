@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "event/event.h"
+#include "sales/event/event.h"
 #include "sim/railway.h"
 
 namespace chepiao::sim {

@@ -1,6 +1,6 @@
 #include <utility>
 
-#include "audit/audit.h"
+#include "sales/verify/audit.h"
 #include "sim/demand.h"
 #include "sim/journal_fold.h"
 #include "sim/stage.h"

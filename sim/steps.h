@@ -6,8 +6,8 @@
 #include <variant>
 #include <vector>
 
-#include "base/ids.h"
-#include "base/instant.h"
+#include "platform/base/ids.h"
+#include "platform/base/instant.h"
 #include "sim/crash.h"
 #include "sim/terms.h"
 

@@ -4,10 +4,10 @@
 #include <optional>
 #include <utility>
 
-#include "audit/audit.h"
-#include "base/bytes.h"
-#include "journal/memory_log.h"
-#include "pipeline/recovery.h"
+#include "platform/base/bytes.h"
+#include "platform/journal/memory_log.h"
+#include "sales/pipeline/recovery.h"
+#include "sales/verify/audit.h"
 #include "sim/demand.h"
 
 namespace chepiao::sim {

@@ -2,8 +2,8 @@
 
 #include <string_view>
 
-#include "booking/rules.h"
-#include "journal/journal.h"
+#include "platform/journal/journal.h"
+#include "sales/booking/rules.h"
 #include "sim/memory_files.h"
 #include "sim/steps.h"
 

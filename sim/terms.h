@@ -3,8 +3,8 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "booking/rules.h"
-#include "command/sale_limits.h"
+#include "sales/booking/rules.h"
+#include "sales/command/sale_limits.h"
 #include "sim/quotas.h"
 
 namespace chepiao::sim {

@@ -2,7 +2,7 @@
 
 #include <cstdint>
 
-#include "base/instant.h"
+#include "platform/base/instant.h"
 #include "sim/dice.h"
 
 namespace chepiao::sim {

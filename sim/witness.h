@@ -5,9 +5,9 @@
 #include <span>
 #include <string_view>
 
-#include "engine/engine.h"
-#include "inventory/availability.h"
-#include "ledger/ledger.h"
+#include "sales/booking/ledger.h"
+#include "sales/engine/engine.h"
+#include "sales/inventory/availability.h"
 #include "sim/attempt.h"
 #include "sim/model.h"
 #include "sim/promises.h"

@@ -1,31 +1,38 @@
-find_package(GTest REQUIRED)
-include(GoogleTest)
+include("${PROJECT_SOURCE_DIR}/cmake/suite.cmake")
 
-chepiao_headers(test_headers <gtest/gtest.h> <gmock/gmock.h>)
-target_link_libraries(test_headers PRIVATE GTest::gtest GTest::gmock)
+add_subdirectory(crash)
+add_subdirectory(emulators)
+add_subdirectory(fuzz)
+add_subdirectory(history)
 
-# One test program per room: test/<room>/sources.cmake sets CC and, where the room's own links are not
-# enough, LINKS; PCH names a header that nearly all of its files include and that takes long to read.
-# Programs find the project's folders through these definitions.
-function(chepiao_test room)
-  if(NOT EXISTS "${CMAKE_CURRENT_SOURCE_DIR}/${room}/sources.cmake")
-    return()
+# Every folder test/DOMAIN/NAME is one GoogleTest program, which may use DOMAIN and all below it.
+# These are the few that need more, or that should start early.
+set(agency/dispatch SOURCES sales/engine/story_words.cc)
+set(agency/reports SOURCES agency/tasks/house.cc)
+set(agency/signing INPUTS docs)
+set(catalog/fare SOURCES scenarios/after_sale_case.cc catalog/timetable/inline_feed.cc)
+set(cli/commands LINKS emulators bench)
+set(identity/accounts INPUTS src/identity/accounts)
+set(retail/payment LINKS emulators)
+set(sales/engine SOURCES scenarios/after_sale_case.cc)
+set(sales/event LINKS proto)
+set(sales/quota INPUTS docs)
+set(server/api SOURCES agency/reports/readers.cc LINKS emulators cli_watch SECONDS 120)
+
+file(GLOB folders CONFIGURE_DEPENDS RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" */*)
+foreach(folder IN LISTS folders)
+  get_filename_component(domain "${folder}" DIRECTORY)
+  if(TARGET domain_${domain})
+    file(GLOB sources CONFIGURE_DEPENDS "${folder}/*.cc")
+    chepiao_unit_suite(${folder} SOURCES ${sources} LINKS domain_${domain} ${${folder}})
   endif()
-  set(LINKS)
-  set(PCH)
-  include("${CMAKE_CURRENT_SOURCE_DIR}/${room}/sources.cmake")
-  list(TRANSFORM CC PREPEND "${CMAKE_CURRENT_SOURCE_DIR}/${room}/")
-  add_executable(${room}_test ${CC})
-  target_link_libraries(${room}_test PRIVATE ${room} ${LINKS} strict GTest::gtest GTest::gmock GTest::gtest_main)
-  target_include_directories(${room}_test PRIVATE "${PROJECT_SOURCE_DIR}")
-  target_compile_definitions(${room}_test PRIVATE CHEPIAO_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
-  # gcc 12 sees members of the other alternatives of a variant that is moved.
-  target_compile_options(${room}_test PRIVATE -Wno-maybe-uninitialized)
-  chepiao_precompile(${room}_test test_headers ${PCH})
-  add_test(NAME ${room} COMMAND ${room}_test)
-endfunction()
-
-foreach(room IN ITEMS base timetable fare event command inventory yield ledger booking engine journal audit
-                      pipeline store projection outbound payment guard identity letters jobs logbook hall papers oidc assist channels upstream agency signing sheets intents offices bureau host agent http api app history load)
-  chepiao_test(${room})
 endforeach()
+
+file(GLOB sources CONFIGURE_DEPENDS load/*.cc)
+chepiao_unit_suite(tools/load SOURCES ${sources} LINKS load)
+chepiao_unit_suite(tools/history SOURCES history/history_test.cc LINKS history)
+
+# The sanitizer presets run the GoogleTest programs and the fuzz targets only.
+if(NOT CHEPIAO_SANITIZE AND NOT CHEPIAO_TSAN)
+  include(system_suites.cmake)
+endif()

@@ -5,7 +5,7 @@
 #include <optional>
 #include <vector>
 
-#include "agency/command.h"
+#include "agency/dispatch/command.h"
 #include "sim/agency/server.h"
 #include "sim/agency/witness.h"
 #include "sim/agency/world.h"

@@ -5,7 +5,7 @@
 #include <optional>
 #include <vector>
 
-#include "agency/dispatcher.h"
+#include "agency/dispatch/dispatcher.h"
 #include "sim/agency/witness.h"
 #include "sim/dice.h"
 

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "agency/ids.h"
+#include "agency/dispatch/ids.h"
 #include "sim/demand.h"
 
 namespace chepiao::sim {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "agency/codec.h"
+#include "agency/dispatch/codec.h"
 
 namespace chepiao::sim {
 namespace {

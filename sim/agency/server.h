@@ -8,9 +8,9 @@
 #include <span>
 #include <vector>
 
-#include "agency/dispatcher.h"
-#include "base/steady_wall_clock.h"
-#include "journal/memory_log.h"
+#include "agency/dispatch/dispatcher.h"
+#include "platform/base/steady_wall_clock.h"
+#include "platform/journal/memory_log.h"
 #include "sim/agency/witness.h"
 #include "sim/agency/world.h"
 

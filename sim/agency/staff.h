@@ -2,7 +2,7 @@
 
 #include <cstdint>
 
-#include "agency/command.h"
+#include "agency/dispatch/command.h"
 #include "sim/agency/host.h"
 #include "sim/agency/server.h"
 #include "sim/agency/witness.h"

@@ -4,8 +4,8 @@
 #include <functional>
 #include <vector>
 
-#include "agency/command.h"
-#include "agency/held_lease.h"
+#include "agency/dispatch/command.h"
+#include "agency/dispatch/held_lease.h"
 #include "sim/agency/host.h"
 #include "sim/agency/server.h"
 #include "sim/agency/world.h"

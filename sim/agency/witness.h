@@ -9,7 +9,7 @@
 #include <unordered_set>
 #include <vector>
 
-#include "agency/dispatcher.h"
+#include "agency/dispatch/dispatcher.h"
 #include "sim/agency/host.h"
 
 namespace chepiao::sim {

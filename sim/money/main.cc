@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 #include <CLI/CLI.hpp>
 
-#include "test/payment/money_play.h"
+#include "test/retail/payment/money_play.h"
 
 // So many payments with the real engine and cashier, against emulated providers, with everything
 // that can go wrong: each ends as a ticket or with its buyer, exactly once. ./dev sim-money

@@ -5,11 +5,11 @@
 
 #include <fmt/format.h>
 
-#include "base/sqlite.h"
-#include "journal/chain.h"
-#include "journal/file_system.h"
-#include "journal/sqlite_log.h"
-#include "pipeline/recovery.h"
+#include "platform/db/sqlite.h"
+#include "platform/journal/chain.h"
+#include "platform/journal/file_system.h"
+#include "platform/journal/sqlite_log.h"
+#include "sales/pipeline/recovery.h"
 #include "test/crash/disk_model.h"
 #include "test/crash/run.h"
 #include "test/support/temporary_folder.h"

@@ -8,11 +8,11 @@
 
 #include <fmt/format.h>
 
-#include "audit/audit.h"
-#include "engine/engine.h"
-#include "event/record.h"
-#include "journal/sqlite_log.h"
-#include "pipeline/recovery.h"
+#include "platform/journal/sqlite_log.h"
+#include "sales/engine/engine.h"
+#include "sales/event/record.h"
+#include "sales/pipeline/recovery.h"
+#include "sales/verify/audit.h"
 #include "test/crash/tape.h"
 
 namespace chepiao::crash {

@@ -4,7 +4,7 @@
 #include <map>
 #include <stdexcept>
 
-#include "base/ids.h"
+#include "platform/base/ids.h"
 #include "test/crash/life.h"
 #include "test/crash/order_facts.h"
 #include "test/crash/script.h"

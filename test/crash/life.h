@@ -9,9 +9,9 @@
 #include <string>
 #include <vector>
 
-#include "base/io.h"
-#include "journal/sqlite_log.h"
-#include "pipeline/pipeline.h"
+#include "platform/base/io.h"
+#include "platform/journal/sqlite_log.h"
+#include "sales/pipeline/pipeline.h"
 #include "test/crash/script.h"
 #include "test/support/manual_clock.h"
 

@@ -4,8 +4,8 @@
 #include <map>
 #include <vector>
 
-#include "base/ids.h"
-#include "event/record.h"
+#include "platform/base/ids.h"
+#include "sales/event/record.h"
 
 namespace chepiao::crash {
 

@@ -5,9 +5,9 @@
 #include <memory>
 #include <vector>
 
-#include "base/result.h"
-#include "command/command.h"
-#include "command/reply.h"
+#include "platform/base/result.h"
+#include "sales/command/command.h"
+#include "sales/command/reply.h"
 #include "test/support/small_world.h"
 
 namespace chepiao::crash {

@@ -8,7 +8,7 @@ import { WireClient } from './wire-client.mjs'
 export const title = 'wire-forms: odd forms to each address of the wire'
 
 const textOf = (file) => readFileSync(new URL(file, import.meta.url), 'utf8')
-const addresses = [...new Set([...textOf('../../src/api/wire12306/routes.cc').matchAll(/"(\/[^"]+)"/g)].map(([, path]) => path.replace(/\{\w+\}/g, 'queryZ')))]
+const addresses = [...new Set([...textOf('../../src/server/compat12306/routes.cc').matchAll(/"(\/[^"]+)"/g)].map(([, path]) => path.replace(/\{\w+\}/g, 'queryZ')))]
 // The names that clients use stand in the drill that buys as they do.
 const fields = [...new Set(textOf('./wire12306.mjs').match(/\b[a-zA-Z_]{4,30}(?=[:,])/g)), 'leftTicketDTO.train_date', 'leftTicketDTO.from_station', 'leftTicketDTO.to_station']
 

@@ -1,4 +1,4 @@
-// The services that carry messages to people, as src/channels knows them: each looks at signatures, sealed contents and fields with
+// The services that carry messages to people, as src/notify/push knows them: each looks at signatures, sealed contents and fields with
 // node's own means, and answers as the real one does. What is wrong is kept in `faults`.
 import { createDecipheriv, createECDH, createHash, createHmac, createPublicKey, hkdfSync, randomBytes, verify } from 'node:crypto'
 import { createServer } from 'node:http'

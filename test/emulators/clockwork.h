@@ -5,7 +5,7 @@
 #include <map>
 #include <utility>
 
-#include "base/instant.h"
+#include "platform/base/instant.h"
 #include "test/support/manual_clock.h"
 
 namespace chepiao::emulators {

@@ -9,10 +9,10 @@
 #include <string_view>
 #include <vector>
 
-#include "base/instant.h"
-#include "base/money.h"
-#include "base/rng.h"
-#include "outbound/caller.h"
+#include "platform/base/instant.h"
+#include "platform/base/money.h"
+#include "platform/base/rng.h"
+#include "platform/http_client/caller.h"
 #include "test/emulators/clockwork.h"
 
 // Payment providers as their documentation describes them, with books of their own, in virtual

@@ -10,13 +10,13 @@
 #include <openssl/rsa.h>
 #include <openssl/x509.h>
 
-#include "base/check.h"
+#include "platform/base/check.h"
 
 namespace chepiao::emulators {
 namespace {
 
 using file = std::unique_ptr<BIO, decltype(&BIO_free_all)>;
-using key = std::unique_ptr<EVP_PKEY, decltype(&EVP_PKEY_free)>;
+using owned_key = std::unique_ptr<EVP_PKEY, decltype(&EVP_PKEY_free)>;
 
 file new_file() {
   return {BIO_new(BIO_s_mem()), BIO_free_all};
@@ -31,7 +31,7 @@ std::string content_of(file const& from) {
 }  // namespace
 
 key_pair make_keys(unsigned bits) {
-  auto const made = key{EVP_RSA_gen(bits), EVP_PKEY_free};
+  auto const made = owned_key{EVP_RSA_gen(bits), EVP_PKEY_free};
   auto const secret = new_file();
   auto const open = new_file();
   CHECK(made != nullptr &&
@@ -45,7 +45,7 @@ certificate make_certificate(key_pair const& keys, unsigned serial) {
   auto const from =
       file{BIO_new_mem_buf(keys.secret.data(), static_cast<int>(keys.secret.size())), BIO_free_all};
   auto const secret =
-      key{PEM_read_bio_PrivateKey(from.get(), nullptr, nullptr, nullptr), EVP_PKEY_free};
+      owned_key{PEM_read_bio_PrivateKey(from.get(), nullptr, nullptr, nullptr), EVP_PKEY_free};
   auto const made = std::unique_ptr<X509, decltype(&X509_free)>{X509_new(), X509_free};
   auto const out = new_file();
   auto* const name = X509_get_subject_name(made.get());

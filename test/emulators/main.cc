@@ -9,9 +9,9 @@
 #include <fmt/format.h>
 #include <CLI/CLI.hpp>
 
-#include "base/clock.h"
-#include "base/rng.h"
-#include "http/server.h"
+#include "platform/base/clock.h"
+#include "platform/base/rng.h"
+#include "platform/http_server/server.h"
 #include "test/emulators/alipay_emulator.h"
 #include "test/emulators/stripe_emulator.h"
 #include "test/emulators/wechat_emulator.h"

@@ -7,7 +7,7 @@
 
 #include <fmt/format.h>
 
-#include "base/hash.h"
+#include "platform/crypto/hash.h"
 
 namespace chepiao::emulators {
 namespace {

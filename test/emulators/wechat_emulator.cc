@@ -6,8 +6,8 @@
 #include <fmt/format.h>
 #include <openssl/evp.h>
 
-#include "base/check.h"
-#include "base/hash.h"
+#include "platform/base/check.h"
+#include "platform/crypto/hash.h"
 
 namespace chepiao::emulators {
 namespace {

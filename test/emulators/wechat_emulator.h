@@ -7,7 +7,7 @@
 
 #include <boost/json.hpp>
 
-#include "payment/rsa.h"
+#include "platform/crypto/rsa.h"
 #include "test/emulators/emulator.h"
 #include "test/emulators/keys.h"
 

@@ -6,9 +6,9 @@
 #include <utility>
 #include <variant>
 
-#include "api/wire12306/routes.h"
-#include "base/check.h"
-#include "identity/access_control.h"
+#include "identity/accounts/access_control.h"
+#include "platform/base/check.h"
+#include "server/compat12306/routes.h"
 
 namespace chepiao::fuzz {
 namespace {

@@ -4,12 +4,12 @@
 #include <string>
 #include <vector>
 
-#include "api/agency/agencies.h"
-#include "api/routes.h"
-#include "assist/watchman.h"
-#include "base/io.h"
-#include "http/router.h"
-#include "journal/memory_log.h"
+#include "platform/base/io.h"
+#include "platform/http_server/router.h"
+#include "platform/journal/memory_log.h"
+#include "retail/watch/watchman.h"
+#include "server/agency/agencies.h"
+#include "server/wiring/routes.h"
 #include "test/support/manual_clock.h"
 #include "test/support/seeded_rng.h"
 #include "test/support/small_world.h"

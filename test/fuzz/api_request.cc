@@ -3,9 +3,9 @@
 
 #include <boost/json.hpp>
 
-#include "base/check.h"
-#include "http/response_writer.h"
-#include "http/target.h"
+#include "platform/base/check.h"
+#include "platform/http_server/response_writer.h"
+#include "platform/http_server/target.h"
 #include "test/fuzz/api_house.h"
 #include "test/fuzz/fuzz.h"
 

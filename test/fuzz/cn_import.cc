@@ -1,9 +1,9 @@
-#include "base/check.h"
+#include "catalog/feed/zip_gate.h"
+#include "catalog/import/import.h"
+#include "platform/base/check.h"
 #include "test/fuzz/fuzz.h"
 #include "test/fuzz/same_bytes.h"
 #include "test/fuzz/scratch.h"
-#include "timetable/import.h"
-#include "timetable/zip_gate.h"
 
 // The national tables as text files, with the 12306 station list.
 

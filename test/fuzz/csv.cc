@@ -1,13 +1,13 @@
-#include "timetable/csv.h"
+#include "catalog/feed/csv.h"
 
 #include <algorithm>
 #include <string>
 #include <vector>
 
-#include "base/check.h"
+#include "catalog/feed/import_report.h"
+#include "platform/base/check.h"
+#include "platform/text/utf8.h"
 #include "test/fuzz/fuzz.h"
-#include "timetable/import_report.h"
-#include "timetable/utf8.h"
 
 // Tables: the rows do not depend on how the bytes arrive, and whatever the bytes are, fields are
 // UTF-8.

@@ -1,12 +1,12 @@
 #include <string>
 #include <vector>
 
-#include "base/check.h"
+#include "catalog/feed/zip_gate.h"
+#include "catalog/import/import.h"
+#include "platform/base/check.h"
 #include "test/fuzz/fuzz.h"
 #include "test/fuzz/same_bytes.h"
 #include "test/fuzz/scratch.h"
-#include "timetable/import.h"
-#include "timetable/zip_gate.h"
 
 // The tables of a GTFS feed, as text: imported or refused, and what is imported can be stored.
 

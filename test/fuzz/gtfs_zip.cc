@@ -3,10 +3,10 @@
 
 #include <string>
 
-#include "base/check.h"
+#include "catalog/feed/zip_gate.h"
+#include "catalog/import/import.h"
+#include "platform/base/check.h"
 #include "test/fuzz/fuzz.h"
-#include "timetable/import.h"
-#include "timetable/zip_gate.h"
 
 // The bytes of an archive: passed or refused, and nothing is inflated beyond what it promised.
 

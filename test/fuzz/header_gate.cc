@@ -1,4 +1,4 @@
-#include "http/header_gate.h"
+#include "platform/http_server/header_gate.h"
 
 #include <algorithm>
 #include <cctype>
@@ -6,8 +6,8 @@
 
 #include <boost/asio/buffer.hpp>
 
-#include "base/check.h"
-#include "http/request_parser.h"
+#include "platform/base/check.h"
+#include "platform/http_server/request_parser.h"
 #include "test/fuzz/fuzz.h"
 
 // The head of a request: what the gate passes has one meaning, for a plain reading of RFC 9112 and

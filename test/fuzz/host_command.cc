@@ -1,10 +1,10 @@
 #include <memory>
 #include <string>
 
-#include "base/check.h"
+#include "platform/base/check.h"
+#include "platform/text/utf8.h"
+#include "test/agency/host/host_desk.h"
 #include "test/fuzz/fuzz.h"
-#include "test/host/host_desk.h"
-#include "timetable/utf8.h"
 
 // Whatever is typed at a host session, line by line: there is an answer, as text and as JSON, and
 // the next one can type. A sale of its own for a thousand inputs.

@@ -3,9 +3,9 @@
 #include <string>
 #include <vector>
 
-#include "base/check.h"
+#include "platform/base/check.h"
 #include "test/fuzz/fuzz.h"
-#include "test/http/memory_session.h"
+#include "test/platform/http_server/memory_session.h"
 
 // One connection, all its bytes: requests, pipelined or broken. Whoever cuts the stream into pieces
 // elsewhere gets the same requests to the same handlers, and the same answers.

@@ -1,8 +1,8 @@
-#include "audit/audit.h"
-#include "base/bytes.h"
-#include "base/check.h"
-#include "event/record.h"
-#include "journal/memory_log.h"
+#include "platform/base/bytes.h"
+#include "platform/base/check.h"
+#include "platform/journal/memory_log.h"
+#include "sales/event/record.h"
+#include "sales/verify/audit.h"
 #include "test/fuzz/fuzz.h"
 
 // The payload of a journal row: records that come out go in again as the same bytes' meaning, and

@@ -2,9 +2,9 @@
 #include <cstring>
 #include <optional>
 
-#include "base/bytes.h"
-#include "base/check.h"
-#include "journal/chain.h"
+#include "platform/base/bytes.h"
+#include "platform/base/check.h"
+#include "platform/journal/chain.h"
 #include "test/fuzz/fuzz.h"
 
 // Rows of a journal, honest and not: the chain accepts exactly what docs/journal-format.md says.

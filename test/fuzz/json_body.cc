@@ -1,9 +1,9 @@
-#include "api/json_body.h"
+#include "server/common/json_body.h"
 
 #include <algorithm>
 #include <string>
 
-#include "base/check.h"
+#include "platform/base/check.h"
 #include "test/fuzz/fuzz.h"
 
 // Bodies: what is read as JSON is bounded, has no key twice, and its canonical text is a fixed

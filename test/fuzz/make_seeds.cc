@@ -3,17 +3,17 @@
 #include <iostream>
 #include <string>
 
-#include "base/bytes.h"
-#include "base/check.h"
-#include "engine/engine.h"
-#include "event/record.h"
-#include "pipeline/snapshot_file.h"
-#include "test/event/every_kind.h"
+#include "catalog/timetable/timetable_wire.h"
+#include "platform/base/bytes.h"
+#include "platform/base/check.h"
+#include "platform/journal/snapshot_file.h"
+#include "sales/engine/engine.h"
+#include "sales/event/record.h"
+#include "test/catalog/timetable/zip_maker.h"
 #include "test/fuzz/fuzz.h"
 #include "test/fuzz/scratch.h"
 #include "test/fuzz/snapshot_world.h"
-#include "test/timetable/zip_maker.h"
-#include "timetable/timetable_wire.h"
+#include "test/sales/event/every_kind.h"
 
 // Writes the seeds that are not text into the corpus: make_seeds test/fuzz/corpus
 

@@ -1,10 +1,10 @@
-#include "base/check.h"
-#include "fare/native_tariff.h"
+#include "catalog/fare/native_tariff.h"
+#include "catalog/feed/zip_gate.h"
+#include "catalog/import/import.h"
+#include "platform/base/check.h"
 #include "test/fuzz/fuzz.h"
 #include "test/fuzz/same_bytes.h"
 #include "test/fuzz/scratch.h"
-#include "timetable/import.h"
-#include "timetable/zip_gate.h"
 
 // A timetable and its prices in our own format.
 

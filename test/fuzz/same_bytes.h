@@ -1,8 +1,8 @@
 #pragma once
 
-#include "base/check.h"
-#include "timetable/timetable.h"
-#include "timetable/timetable_wire.h"
+#include "catalog/timetable/timetable.h"
+#include "catalog/timetable/timetable_wire.h"
+#include "platform/base/check.h"
 
 namespace chepiao::fuzz {
 

@@ -2,8 +2,8 @@
 #include <string>
 #include <utility>
 
-#include "base/check.h"
-#include "signing/claim.h"
+#include "agency/signing/claim.h"
+#include "platform/base/check.h"
 #include "test/fuzz/fuzz.h"
 
 // Signed requests: the first line is the target, the rest the body, read as JSON and as a form.

@@ -1,16 +1,16 @@
 #include <string>
 
-#include "base/check.h"
-#include "base/ids.h"
-#include "base/service_day.h"
-#include "identity/document.h"
-#include "identity/form.h"
-#include "identity/token.h"
+#include "catalog/import/gtfs_value.h"
+#include "catalog/import/native_values.h"
+#include "identity/accounts/document.h"
+#include "identity/accounts/form.h"
+#include "identity/accounts/token.h"
+#include "platform/base/check.h"
+#include "platform/base/ids.h"
+#include "platform/base/service_day.h"
+#include "platform/text/text_fold.h"
+#include "platform/text/utf8.h"
 #include "test/fuzz/fuzz.h"
-#include "timetable/gtfs_value.h"
-#include "timetable/native_values.h"
-#include "timetable/text_fold.h"
-#include "timetable/utf8.h"
 
 // The small texts of requests and tables: what is understood is written back as it came.
 

@@ -1,8 +1,8 @@
-#include "pipeline/snapshot_file.h"
+#include "platform/journal/snapshot_file.h"
 
-#include "base/bytes.h"
-#include "base/check.h"
-#include "engine/engine.h"
+#include "platform/base/bytes.h"
+#include "platform/base/check.h"
+#include "sales/engine/engine.h"
 #include "test/fuzz/fuzz.h"
 #include "test/fuzz/snapshot_world.h"
 

@@ -1,10 +1,10 @@
-#include "http/target.h"
+#include "platform/http_server/target.h"
 
 #include <string>
 
 #include <fmt/format.h>
 
-#include "base/check.h"
+#include "platform/base/check.h"
 #include "test/fuzz/fuzz.h"
 
 // Paths and query strings: what is decoded means the same when it is escaped again.

@@ -1,12 +1,12 @@
 #include <stdexcept>
 
-#include "base/check.h"
+#include "cli/watch/cookie_jar.h"
+#include "cli/watch/order_page.h"
+#include "cli/watch/python_config.h"
+#include "cli/watch/train_row.h"
+#include "cli/watch/watch_file.h"
+#include "platform/base/check.h"
 #include "test/fuzz/fuzz.h"
-#include "upstream/cookie_jar.h"
-#include "upstream/order_page.h"
-#include "upstream/python_config.h"
-#include "upstream/train_row.h"
-#include "upstream/watch_file.h"
 
 // What hosts answer to the assistant, and the files of other assistants.
 

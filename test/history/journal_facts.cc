@@ -5,9 +5,9 @@
 
 #include <fmt/format.h>
 
-#include "base/hash.h"
-#include "event/record.h"
-#include "journal/sqlite_log.h"
+#include "platform/crypto/hash.h"
+#include "platform/journal/sqlite_log.h"
+#include "sales/event/record.h"
 
 namespace chepiao::history {
 namespace {

@@ -166,8 +166,8 @@ class case_reader {
   explicit case_reader(std::string name) { made_.name = std::move(name); }
 
   void read_line(std::string const& line, int number) {
-    constexpr auto kArrow = std::string_view{"→"};
-    auto const arrow = line.find(kArrow);
+    constexpr auto kOutcomeMark = std::string_view{"→"};
+    auto const arrow = line.find(kOutcomeMark);
     auto in = line_reader{split(line.substr(0, arrow))};
     if (in.done() || in.left.front().starts_with('#')) {
       return;
@@ -176,7 +176,7 @@ class case_reader {
     if (arrow == std::string::npos) {
       read_setting(in, first, number);
     } else {
-      read_action(in, first, number, line.substr(arrow + kArrow.size()));
+      read_action(in, first, number, line.substr(arrow + kOutcomeMark.size()));
     }
   }
 

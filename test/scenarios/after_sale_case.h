@@ -6,10 +6,10 @@
 #include <variant>
 #include <vector>
 
-#include "base/instant.h"
-#include "base/money.h"
-#include "base/refusal.h"
-#include "base/service_day.h"
+#include "platform/base/instant.h"
+#include "platform/base/money.h"
+#include "platform/base/refusal.h"
+#include "platform/base/service_day.h"
 
 // What happens to tickets after their sale, as a text that a conductor can read: the files of
 // test/scenarios/after-sale.

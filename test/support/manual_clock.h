@@ -2,7 +2,7 @@
 
 #include <atomic>
 
-#include "base/clock.h"
+#include "platform/base/clock.h"
 
 namespace chepiao::test {
 

@@ -5,7 +5,7 @@
 #include <mutex>
 #include <span>
 
-#include "base/rng.h"
+#include "platform/base/rng.h"
 
 namespace chepiao::test {
 

@@ -11,12 +11,12 @@
 #include <utility>
 #include <vector>
 
-#include "base/ids.h"
-#include "booking/rules.h"
-#include "command/command.h"
-#include "fare/rulebook.h"
-#include "fare/tariff.h"
-#include "timetable/timetable.h"
+#include "catalog/fare/rulebook.h"
+#include "catalog/fare/tariff.h"
+#include "catalog/timetable/timetable.h"
+#include "platform/base/ids.h"
+#include "sales/booking/rules.h"
+#include "sales/command/command.h"
 
 namespace chepiao::test {
 

@@ -1,0 +1,135 @@
+#include "agency/directory/member_desk.h"
+
+#include <utility>
+#include <vector>
+
+#include "agency/directory/limits.h"
+#include "agency/directory/office_rows.h"
+#include "agency/directory/price_rows.h"
+#include "agency/directory/terminal_rows.h"
+#include "agency/directory/text_rule.h"
+
+namespace chepiao::offices {
+namespace {
+
+constexpr auto kShareMax = 100;
+
+bool is_amount(agency::fine_units amount) {
+  return agency::fine_units{} <= amount && amount <= kAmountMax;
+}
+
+result<void> check(member const& asked) {
+  if (asked.account == account_id{}) return refuse(refusal_code::invalid_field, "account");
+  TRY(check_text(asked.username, 0, kNameMax, "username"));
+  if (asked.status > member_status::disabled) return refuse(refusal_code::invalid_field, "status");
+  if (asked.share < 1 || asked.share > kShareMax) {
+    return refuse(refusal_code::invalid_field, "share");
+  }
+  if (!is_amount(asked.credit)) return refuse(refusal_code::invalid_field, "credit");
+  return !asked.low_balance || is_amount(*asked.low_balance)
+             ? result<void>{}
+             : refuse(refusal_code::invalid_field, "low_balance");
+}
+
+result<void> may_put(member const& asked, records const& now, editor const& by) {
+  if (by.over.is_everywhere()) {
+    return {};
+  }
+  auto const is_at = now.where_is(asked.account);
+  if (!is_at || !by.over.covers(*is_at)) return refuse(refusal_code::unknown_account, "account");
+  if (by.who == asked.account) return refuse(refusal_code::not_allowed, "account");
+  return by.over.covers(asked.where) ? result<void>{} : refuse(refusal_code::not_allowed, "scope");
+}
+
+void leave_offices(sqlite::connection& db, cipher const& seals, records& next, account_id who) {
+  edit(next.offices, [&](office_book& book) {
+    book.grants.erase(who);
+    for (auto& [number, each] : book.offices) {
+      if (each.buyer == who) {
+        each.buyer = account_id{};
+        store(db, seals, each);
+      }
+    }
+  });
+}
+
+void drop_configs(sqlite::connection& db, records& next, account_id who) {
+  edit(next.configs, [&](config_book& book) {
+    auto numbers = std::vector<std::uint64_t>{};
+    for (auto const* const each : book.of(who)) {
+      numbers.push_back(each->number);
+    }
+    for (auto const number : numbers) {
+      erase_config(db, number);
+      book.drop(number);
+    }
+  });
+}
+
+void drop_prices(sqlite::connection& db, records& next, account_id who) {
+  auto rules = next.prices->rules();
+  std::erase_if(rules, [&](price_rule const& each) {
+    auto const is_theirs = each.user == who;
+    if (is_theirs) {
+      erase_price(db, each.number);
+    }
+    return is_theirs;
+  });
+  next.prices = std::make_shared<price_book const>(std::move(rules));
+}
+
+}  // namespace
+
+result<change> member_desk::keep(sqlite::connection& db, records& next, member asked) {
+  auto const* const old = next.members->find(asked.account);
+  if (old == nullptr && next.members->members.size() >= kMembersMax) {
+    return refuse(refusal_code::overloaded);
+  }
+  asked.since = old != nullptr ? old->since : file_.time().now();
+  if (asked.username.empty() && old != nullptr) {
+    asked.username = old->username;
+  }
+  auto made = difference("member " + words_of(asked.account),
+                         old != nullptr ? described(*old) : description{}, described(asked));
+  store(db, file_.seals(), asked);
+  edit(next.members,
+       [&](member_book& book) { book.members.insert_or_assign(asked.account, std::move(asked)); });
+  return made;
+}
+
+result<change> member_desk::join(account_id who, std::string username, scope const& where) {
+  auto asked = member{.account = who, .username = std::move(username), .where = where};
+  TRY(check(asked));
+  return file_.write([&](sqlite::connection& db, records& next) -> result<change> {
+    if (next.members->find(who) != nullptr) {
+      return change{.subject = "member " + words_of(who), .fields = {}};
+    }
+    asked.status = next.settings->is_on(setting::approval_needed, where) ? member_status::waiting
+                                                                         : member_status::active;
+    return keep(db, next, std::move(asked));
+  });
+}
+
+result<change> member_desk::put(member asked, editor const& by) {
+  TRY(check(asked));
+  return file_.write([&](sqlite::connection& db, records& next) -> result<change> {
+    TRY(may_put(asked, next, by));
+    return keep(db, next, std::move(asked));
+  });
+}
+
+result<change> member_desk::forget(account_id who) {
+  return file_.write([&](sqlite::connection& db, records& next) -> result<change> {
+    auto const* const old = next.members->find(who);
+    auto made =
+        difference("member " + words_of(who), old != nullptr ? described(*old) : description{}, {});
+    leave_offices(db, file_.seals(), next, who);
+    drop_configs(db, next, who);
+    drop_prices(db, next, who);
+    erase_member(db, who);
+    edit(next.members, [&](member_book& book) { book.members.erase(who); });
+    return made;
+  });
+}
+
+}  // namespace chepiao::offices

@@ -1,0 +1,42 @@
+#pragma once
+
+#include <string>
+
+#include "agency/directory/change.h"
+#include "agency/directory/member.h"
+#include "agency/directory/reach.h"
+#include "agency/directory/record_file.h"
+#include "platform/base/result.h"
+
+namespace chepiao::offices {
+
+// The users of agencies. That their accounts exist was looked at before. Any thread; what a call
+// answers is durable. Refusals beside those named: invalid_field (of what is given), storage_full,
+// overloaded.
+class member_desk {
+ public:
+  explicit member_desk(record_file& file) : file_{file} {}
+
+  // Somebody signs up by themselves, or an administrator of that part has just made the account:
+  // active at once, or waiting, as the setting members.approval_needed says. Who is a member
+  // already stays what they are.
+  result<change> join(account_id, std::string username, scope const& where);
+
+  // Changes a member; `since` and an empty username stay as they were. Makes one only for who
+  // administers the whole operator: nobody else can take a stranger's account into their part. Nor
+  // can they change their own credit, share or status. Refusals: not_allowed (account: their own;
+  // scope), unknown_account (account: no member, or none of theirs to see). The caller tells the
+  // dispatcher of another credit limit.
+  result<change> put(member, editor const&);
+
+  // The account is erased: so is all that is known of it here, API configurations and prices of its
+  // own included. Offices that buy as it have no buyer from then on.
+  result<change> forget(account_id);
+
+ private:
+  result<change> keep(sqlite::connection&, records& next, member);
+
+  record_file& file_;
+};
+
+}  // namespace chepiao::offices

@@ -1,0 +1,60 @@
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <unordered_map>
+#include <vector>
+
+#include "agency/directory/change.h"
+#include "agency/dispatch/ids.h"
+#include "identity/accounts/scope.h"
+#include "platform/base/ids.h"
+#include "platform/base/instant.h"
+
+namespace chepiao::offices {
+
+// An agency's office at the host. It owns the bookings that are made in its name.
+struct office {
+  agency::office_no number{};
+  std::string name{};
+  scope where{};          // the part of the operator that it belongs to: "/acme/beijing"
+  std::string station{};  // three capital letters: where it sells from
+  account_id buyer{};     // as whom its terminals buy; 0: nobody yet, and they cannot
+  std::string contact{};  // people and their numbers: sealed in the file
+  bool is_open = true;    // nobody works for one that is closed
+  friend bool operator==(office const&, office const&) = default;
+};
+
+// A user may work for an office.
+struct office_grant {
+  account_id user{};
+  agency::office_no office{};
+  std::optional<instant> until{};  // from then on it is worth nothing
+  bool is_suspended = false;
+  std::string remark{};  // sealed in the file
+  friend bool operator==(office_grant const&, office_grant const&) = default;
+
+  bool holds_at(instant now) const { return !is_suspended && (!until || now < *until); }
+};
+
+description described(office const&);
+description described(office_grant const&);
+
+// All offices and who may work for them, at one moment.
+struct office_book {
+  std::map<agency::office_no, office> offices;
+  std::unordered_map<account_id, std::map<agency::office_no, office_grant>> grants;
+
+  office const* find(agency::office_no) const;
+  office_grant const* find(account_id user, agency::office_no) const;
+  // Those that are open and that the user may work for at that time, in order.
+  std::vector<agency::office_no> offices_of(account_id user, instant now) const;
+  bool may_work_for(account_id user, agency::office_no, instant now) const;
+  // All who were ever granted it and not taken it again.
+  std::vector<office_grant> grants_for(agency::office_no) const;
+  // Those that end after `now` and before `before`: their users want to be reminded.
+  std::vector<office_grant> ending(instant now, instant before) const;
+};
+
+}  // namespace chepiao::offices

@@ -1,0 +1,119 @@
+#include "agency/directory/office_desk.h"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include "agency/directory/limits.h"
+#include "agency/directory/office_rows.h"
+#include "agency/directory/text_rule.h"
+
+namespace chepiao::offices {
+namespace {
+
+constexpr auto kStationLetters = std::size_t{3};
+
+result<void> check(office const& asked) {
+  if (!agency::office_no::parse(asked.number.text())) {
+    return refuse(refusal_code::invalid_field, "number");
+  }
+  TRY(check_text(asked.name, 1, kNameMax, "name"));
+  TRY(check_text(asked.contact, 0, kContactMax, "contact"));
+  auto const is_station =
+      asked.station.size() == kStationLetters && std::ranges::all_of(asked.station, is_upper);
+  return is_station ? result<void>{} : refuse(refusal_code::invalid_field, "station");
+}
+
+result<void> may_put(office const& asked, records const& now, editor const& by) {
+  auto const* const old = now.offices->find(asked.number);
+  if (old != nullptr && !by.over.covers(old->where)) {
+    return refuse(refusal_code::not_allowed, "number");
+  }
+  if (!by.over.covers(asked.where)) {
+    return refuse(refusal_code::not_allowed, "scope");
+  }
+  if (old == nullptr && now.offices->offices.size() >= kOfficesMax) {
+    return refuse(refusal_code::invalid_field, "number");
+  }
+  // Whoever is named pays for what others book: only they themselves or the operator can say so.
+  auto const is_same_buyer = asked.buyer == (old != nullptr ? old->buyer : account_id{});
+  auto const may_name =
+      asked.buyer == account_id{} || asked.buyer == by.who || by.over.is_everywhere();
+  return is_same_buyer || may_name ? result<void>{} : refuse(refusal_code::not_allowed, "buyer");
+}
+
+result<void> may_grant(office_grant const& asked, records const& now, editor const& by) {
+  auto const office_is_at = now.where_is(asked.office);
+  if (!office_is_at || !by.over.covers(*office_is_at)) {
+    return refuse(refusal_code::not_found, "office");
+  }
+  auto const user_is_at = now.where_is(asked.user);
+  if (!user_is_at || !by.over.covers(*user_is_at)) {
+    return refuse(refusal_code::unknown_account, "user");
+  }
+  auto const has = now.offices->grants.find(asked.user);
+  auto const is_full = has != now.offices->grants.end() &&
+                       has->second.size() >= kOfficesPerUserMax &&
+                       !has->second.contains(asked.office);
+  return is_full ? refuse(refusal_code::invalid_field, "office") : result<void>{};
+}
+
+std::string subject_of(account_id user, agency::office_no number) {
+  return "office " + std::string{number.text()} + " for " + words_of(user);
+}
+
+}  // namespace
+
+result<change> office_desk::put(office asked, editor const& by) {
+  TRY(check(asked));
+  return file_.write([&](sqlite::connection& db, records& next) -> result<change> {
+    TRY(may_put(asked, next, by));
+    auto const* const old = next.offices->find(asked.number);
+    auto made = difference("office " + std::string{asked.number.text()},
+                           old != nullptr ? described(*old) : description{}, described(asked));
+    store(db, file_.seals(), asked);
+    edit(next.offices,
+         [&](office_book& book) { book.offices.insert_or_assign(asked.number, std::move(asked)); });
+    return made;
+  });
+}
+
+result<change> office_desk::grant(office_grant asked, editor const& by) {
+  TRY(check_text(asked.remark, 0, kRemarkMax, "remark"));
+  if (asked.until && *asked.until <= file_.time().now()) {
+    return refuse(refusal_code::invalid_field, "until");
+  }
+  return file_.write([&](sqlite::connection& db, records& next) -> result<change> {
+    TRY(may_grant(asked, next, by));
+    auto const* const old = next.offices->find(asked.user, asked.office);
+    auto made = difference(subject_of(asked.user, asked.office),
+                           old != nullptr ? described(*old) : description{}, described(asked));
+    store(db, file_.seals(), asked);
+    edit(next.offices, [&](office_book& book) {
+      book.grants[asked.user].insert_or_assign(asked.office, std::move(asked));
+    });
+    return made;
+  });
+}
+
+result<change> office_desk::take(account_id user, agency::office_no number, editor const& by) {
+  return file_.write([&](sqlite::connection& db, records& next) -> result<change> {
+    auto const* const old = next.offices->find(user, number);
+    auto const covers = [&](auto const& where) { return where && by.over.covers(*where); };
+    if (old == nullptr || !(covers(next.where_is(number)) || covers(next.where_is(user)))) {
+      return refuse(refusal_code::not_found);
+    }
+    auto made = difference(subject_of(user, number), described(*old), {});
+    erase_grant(db, user, number);
+    edit(next.offices, [&](office_book& book) {
+      auto const all = book.grants.find(user);
+      all->second.erase(number);
+      if (all->second.empty()) {
+        book.grants.erase(all);
+      }
+    });
+    return made;
+  });
+}
+
+}  // namespace chepiao::offices

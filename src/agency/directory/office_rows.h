@@ -1,0 +1,54 @@
+#pragma once
+
+#include "agency/directory/member.h"
+#include "agency/directory/office.h"
+#include "platform/crypto/cipher.h"
+#include "platform/db/sqlite.h"
+
+// Offices, who may work for them, and the users of agencies, in agency.db. One thread at a time;
+// throws sqlite::error, corrupt_bytes.
+
+namespace chepiao::offices {
+
+office_book load_offices(sqlite::connection&, cipher const&);
+void store(sqlite::connection&, cipher const&, office const&);
+void store(sqlite::connection&, cipher const&, office_grant const&);
+void erase_grant(sqlite::connection&, account_id user, agency::office_no);
+
+member_book load_members(sqlite::connection&, cipher const&);
+void store(sqlite::connection&, cipher const&, member const&);
+// And what they were granted.
+void erase_member(sqlite::connection&, account_id);
+
+inline constexpr auto kOfficeTables = R"sql(
+CREATE TABLE offices (
+  number      TEXT    NOT NULL PRIMARY KEY,
+  name        TEXT    NOT NULL,
+  scope       TEXT    NOT NULL,
+  station     TEXT    NOT NULL,
+  buyer       INTEGER NOT NULL,
+  contact     BLOB    NOT NULL,
+  is_open     INTEGER NOT NULL
+) STRICT, WITHOUT ROWID;
+CREATE TABLE office_grants (
+  account       INTEGER NOT NULL,
+  office        TEXT    NOT NULL REFERENCES offices,
+  until         INTEGER,
+  is_suspended  INTEGER NOT NULL,
+  remark        BLOB    NOT NULL,
+  PRIMARY KEY (account, office)
+) STRICT, WITHOUT ROWID;
+CREATE TABLE members (
+  account      INTEGER PRIMARY KEY,
+  username     BLOB    NOT NULL,
+  scope        TEXT    NOT NULL,
+  status       INTEGER NOT NULL,
+  types        INTEGER NOT NULL,
+  share        INTEGER NOT NULL,
+  credit       INTEGER NOT NULL,
+  low_balance  INTEGER,
+  since        INTEGER NOT NULL
+) STRICT;
+)sql";
+
+}  // namespace chepiao::offices

@@ -1,0 +1,90 @@
+#include "agency/directory/record_file.h"
+
+#include <span>
+#include <stdexcept>
+#include <string_view>
+
+#include <fmt/format.h>
+
+#include "agency/directory/office_rows.h"
+#include "agency/directory/price_rows.h"
+#include "agency/directory/terminal_rows.h"
+#include "platform/crypto/hash.h"
+#include "platform/db/open_database.h"
+
+namespace chepiao::offices {
+namespace {
+
+constexpr auto kFile = "agency.db";
+
+// `numbers`: the last one given to each kind of record.
+constexpr auto kNumberTables = R"sql(
+CREATE TABLE numbers (
+  kind  TEXT    NOT NULL PRIMARY KEY,
+  last  INTEGER NOT NULL
+) STRICT, WITHOUT ROWID;
+CREATE TABLE installation (
+  one   INTEGER PRIMARY KEY CHECK (one = 1),
+  keys  TEXT    NOT NULL
+) STRICT;
+)sql";
+
+constexpr auto kCommandsAreCounted = R"sql(
+ALTER TABLE terminal_facts ADD COLUMN commands INTEGER NOT NULL DEFAULT 0;
+ALTER TABLE terminal_facts ADD COLUMN commands_told INTEGER NOT NULL DEFAULT 0;
+)sql";
+
+digest256 derived(digest256 const& key, std::string_view label) {
+  return hmac_sha256(key, std::as_bytes(std::span{label}));
+}
+
+sqlite::connection opened_file(std::filesystem::path const& file, digest256 const& key) {
+  auto const fingerprint = to_hex(derived(key, "fingerprint"));
+  auto db = open_writer(
+      file, durability::every_commit,
+      {.version = 2,
+       .tables = fmt::format("{}{}{}{}INSERT INTO installation VALUES (1, '{}');", kNumberTables,
+                             kOfficeTables, kTerminalTables, kPriceTables, fingerprint),
+       .oldest = 1,
+       .upgrades = {kCommandsAreCounted}});
+  db.query_text("PRAGMA secure_delete = ON");  // who was erased is not in free pages either
+  if (db.query_text("SELECT keys FROM installation") != fingerprint) {
+    throw std::runtime_error{file.string() + " was written with another key"};
+  }
+  return db;
+}
+
+}  // namespace
+
+record_file::record_file(std::filesystem::path const& data_folder,
+                         digest256 const& key,
+                         clock const& time,
+                         rng& random)
+    : time_{time},
+      random_{random},
+      seals_{derived(key, "cipher"), random},
+      db_{opened_file(data_folder / kFile, key)},
+      now_{std::make_shared<records const>(
+          records{.offices = std::make_shared<office_book const>(load_offices(db_, seals_)),
+                  .members = std::make_shared<member_book const>(load_members(db_, seals_)),
+                  .terminals = std::make_shared<terminal_book const>(load_terminals(db_, seals_)),
+                  .configs = std::make_shared<config_book const>(load_configs(db_)),
+                  .prices = std::make_shared<price_book const>(load_prices(db_)),
+                  .settings = std::make_shared<setting_book const>(load_settings(db_))})} {}
+
+std::shared_ptr<records const> record_file::now() const {
+  auto const lock = std::shared_lock{reading_};
+  return now_;
+}
+
+void record_file::publish(std::shared_ptr<records const> next) noexcept {
+  auto const lock = std::lock_guard{reading_};
+  now_.swap(next);
+}
+
+void record_file::backup_to(std::filesystem::path const& folder) {
+  auto const alone = std::lock_guard{writing_};
+  sqlite::backup(db_, folder / kFile);
+}
+
+}  // namespace chepiao::offices

@@ -1,0 +1,256 @@
+#include "agency/directory/setting.h"
+
+#include <algorithm>
+#include <charconv>
+
+#include <fmt/format.h>
+
+#include "agency/directory/amount.h"
+#include "agency/directory/limits.h"
+
+namespace chepiao::offices {
+namespace {
+
+using kind = setting_row::kind;
+
+constexpr auto kStrategies =
+    std::to_array<std::string_view>({"round_robin", "least_tasks", "load_balance"});
+
+constexpr auto kTable = std::to_array<setting_row>({
+    {.what = setting::strategy,
+     .key = "tasks.strategy",
+     .type = kind::choice,
+     .is_for_parts = true,
+     .most = kStrategies.size() - 1,
+     .choices = kStrategies,
+     .help_zh = "任务分配给哪台终端：轮询、最少任务优先或负载均衡",
+     .help_en = "Which terminal is given a task: in turn, the one with the fewest, or by load"},
+    {.what = setting::attempts,
+     .key = "tasks.attempts",
+     .type = kind::number,
+     .is_for_parts = true,
+     .standard = 3,
+     .least = 1,
+     .most = 10,
+     .help_zh = "任务最多尝试几次",
+     .help_en = "How often a task is tried"},
+    {.what = setting::deadline,
+     .key = "tasks.deadline",
+     .type = kind::number,
+     .is_for_parts = true,
+     .standard = 600,
+     .least = 10,
+     .most = 86'400,
+     .unit = "s",
+     .help_zh = "在此时间内未开始执行的任务视为超时",
+     .help_en = "A task that no terminal has begun within this time is given up"},
+    {.what = setting::taken_within,
+     .key = "leases.taken_within",
+     .type = kind::number,
+     .standard = 15,
+     .least = 5,
+     .most = 300,
+     .unit = "s",
+     .help_zh = "终端未在此时间内领取任务时，任务改派其他终端",
+     .help_en = "A task that its terminal does not take within this time goes to another one"},
+    {.what = setting::lease,
+     .key = "leases.length",
+     .type = kind::number,
+     .standard = 30,
+     .least = 15,                                        // likewise
+     .most = agency::dispatch_rules{}.work_max.count(),  // no task may take longer
+     .unit = "s",
+     .help_zh = "执行中的终端失去联系多久后，任务需要核实",
+     .help_en =
+         "How long a terminal at work may be silent before somebody has to look what it did"},
+    {.what = setting::silent_after,
+     .key = "terminals.silent_after",
+     .type = kind::number,
+     .standard = 15,
+     .least = 15,  // three questions: terminals.poll_interval is 5 seconds at most
+     .most = 300,
+     .unit = "s",
+     .help_zh = "终端多久没有消息视为离线",
+     .help_en = "A terminal that does not ask for so long is offline"},
+    {.what = setting::verifications,
+     .key = "leases.verifications",
+     .type = kind::number,
+     .standard = 3,
+     .least = 1,
+     .most = 10,
+     .help_zh = "结果不明的任务核实几次后转人工处理",
+     .help_en = "How often terminals look what became of a task before a person has to"},
+    {.what = setting::remembered,
+     .key = "tasks.remembered",
+     .type = kind::number,
+     .standard = 86'400,
+     .least = 3'600,
+     .most = 604'800,
+     .unit = "s",
+     .help_zh = "已结束的任务在内存中保留多久",
+     .help_en = "How long tasks that are over stay in memory"},
+    {.what = setting::poll_interval,
+     .key = "terminals.poll_interval",
+     .type = kind::number,
+     .is_for_parts = true,
+     .standard = 3'000,
+     .least = 500,
+     .most = 5'000,
+     .unit = "ms",
+     .help_zh = "终端每隔多久询问一次任务",
+     .help_en = "How often terminals ask for tasks"},
+    {.what = setting::requests_per_minute,
+     .key = "signing.requests_per_minute",
+     .type = kind::number,
+     .is_for_parts = true,
+     .standard = 600,
+     .least = 1,
+     .most = 60'000,
+     .help_zh = "每个接口密钥每分钟最多请求次数",
+     .help_en = "How many requests a minute one API key may make"},
+    {.what = setting::signing_window,
+     .key = "signing.window",
+     .type = kind::number,
+     .standard = 300,
+     .least = 30,
+     .most = 600,
+     .unit = "s",
+     .help_zh = "签名时间戳允许的误差",
+     .help_en = "How far the time of a signed request may be from ours"},
+    {.what = setting::md5_allowed,
+     .key = "signing.md5_allowed",
+     .type = kind::yes_or_no,
+     .most = 1,
+     .help_zh = "是否接受旧式 MD5 签名（不安全，仅供已有系统过渡）",
+     .help_en = "Whether MD5 signatures are taken: weak, for callers that cannot do better yet"},
+    {.what = setting::old_secret_hours,
+     .key = "signing.old_secret_hours",
+     .type = kind::number,
+     .standard = 24,
+     .most = 720,
+     .unit = "h",
+     .help_zh = "更换密钥后旧密钥还能使用多久",
+     .help_en = "How long a secret counts after it was replaced"},
+    {.what = setting::low_balance,
+     .key = "money.low_balance",
+     .type = kind::amount,
+     .is_for_parts = true,
+     .standard = 1'000'000,
+     .most = agency::count(kAmountMax),
+     .help_zh = "余额低于此数时提醒用户",
+     .help_en = "Users with less than this are warned"},
+    {.what = setting::approval_needed,
+     .key = "members.approval_needed",
+     .type = kind::yes_or_no,
+     .is_for_parts = true,
+     .standard = 1,
+     .most = 1,
+     .help_zh = "新用户是否需要审核后才能发布任务",
+     .help_en = "Whether somebody has to look at new users before they publish tasks"},
+});
+static_assert(kTable.size() == kSettings);
+
+constexpr bool is_in_order() {
+  for (auto i = std::size_t{0}; i < kTable.size(); ++i) {
+    if (kTable[i].what != static_cast<setting>(i)) {
+      return false;
+    }
+  }
+  return true;
+}
+static_assert(is_in_order());
+
+// The part above: "/acme" of "/acme/beijing", "/" of "/acme".
+std::string_view above(std::string_view where) {
+  return where.substr(0, std::max(where.rfind('/'), std::size_t{1}));
+}
+
+std::optional<std::int64_t> number_in(std::string_view text) {
+  auto out = std::int64_t{};
+  auto const [end, error] = std::from_chars(text.data(), text.data() + text.size(), out);
+  auto const is_whole = error == std::errc{} && end == text.data() + text.size();
+  return is_whole ? std::optional{out} : std::nullopt;
+}
+
+std::optional<std::int64_t> read(setting_row const& row, std::string_view text) {
+  switch (row.type) {
+    case kind::number:
+      return number_in(text);
+    case kind::yes_or_no:
+      return text == "true"    ? std::optional<std::int64_t>{1}
+             : text == "false" ? std::optional<std::int64_t>{0}
+                               : std::nullopt;
+    case kind::choice: {
+      auto const at = std::ranges::find(row.choices, text);
+      return at == row.choices.end() ? std::nullopt
+                                     : std::optional<std::int64_t>{at - row.choices.begin()};
+    }
+    case kind::amount: {
+      auto const amount = amount_in(text);
+      return amount ? std::optional{agency::count(*amount)} : std::nullopt;
+    }
+  }
+  return std::nullopt;
+}
+
+}  // namespace
+
+std::span<setting_row const> setting_table() {
+  return kTable;
+}
+
+setting_row const& row_of(setting what) {
+  return kTable.at(static_cast<std::size_t>(what));
+}
+
+std::optional<setting> setting_named(std::string_view key) {
+  auto const at = std::ranges::find(kTable, key, &setting_row::key);
+  return at == kTable.end() ? std::nullopt : std::optional{at->what};
+}
+
+std::string text_of(setting what, std::int64_t value) {
+  auto const& row = row_of(what);
+  switch (row.type) {
+    case kind::number:
+      return fmt::to_string(value);
+    case kind::yes_or_no:
+      return value != 0 ? "true" : "false";
+    case kind::choice:
+      return std::string{row.choices[static_cast<std::size_t>(value)]};
+    case kind::amount:
+      return to_text(agency::fine_units{value});
+  }
+  return {};
+}
+
+std::optional<std::int64_t> value_in(setting what, std::string_view text) {
+  auto const& row = row_of(what);
+  auto const value = read(row, text);
+  return value && row.least <= *value && *value <= row.most ? value : std::nullopt;
+}
+
+setting_book::standing setting_book::find(setting what, scope const& where) const {
+  auto const& all = values.at(static_cast<std::size_t>(what));
+  for (auto part = std::string_view{where.text()};; part = above(part)) {
+    if (auto const at = all.find(part); at != all.end()) {
+      return {.value = at->second.value, .from = scope::parse(part), .set = at->second};
+    }
+    if (part == "/") {
+      return {.value = row_of(what).standard};
+    }
+  }
+}
+
+agency::strategy setting_book::strategy_at(scope const& where) const {
+  return static_cast<agency::strategy>(value(setting::strategy, where));
+}
+
+agency::dispatch_rules setting_book::dispatch_rules() const {
+  return {.taken_within = seconds{value(setting::taken_within)},
+          .lease = seconds{value(setting::lease)},
+          .silent_after = seconds{value(setting::silent_after)},
+          .remembered = seconds{value(setting::remembered)},
+          .verify_max = static_cast<std::uint8_t>(value(setting::verifications))};
+}
+
+}  // namespace chepiao::offices

@@ -1,0 +1,16 @@
+#include "agency/directory/sql.h"
+
+namespace chepiao::offices::sql {
+
+std::uint64_t next_number(sqlite::connection& db, std::string_view kind) {
+  auto next = db.prepare(
+      "INSERT INTO numbers (kind, last) VALUES (?, 1)"
+      " ON CONFLICT DO UPDATE SET last = last + 1 RETURNING last");
+  next.bind(1, kind);
+  next.step();
+  auto const out = number<std::uint64_t>(next, 0);
+  next.step();  // to its end, else it is not done
+  return out;
+}
+
+}  // namespace chepiao::offices::sql

@@ -1,0 +1,38 @@
+#include "agency/directory/task_names.h"
+
+#include <algorithm>
+#include <array>
+
+namespace chepiao::offices {
+namespace {
+
+// In the order of the enum.
+constexpr auto kNames = std::to_array<std::string_view>(
+    {"query_av", "book_pnr", "extract_pnr", "cancel_passenger", "cancel_pnr", "issue_ticket",
+     "extract_ticket_no", "authorize_pnr"});
+static_assert(kNames.size() == agency::kTaskTypes);
+
+}  // namespace
+
+std::string_view name_of(agency::task_type type) {
+  return kNames.at(static_cast<std::size_t>(type));
+}
+
+std::optional<agency::task_type> task_type_named(std::string_view name) {
+  auto const at = std::ranges::find(kNames, name);
+  return at == kNames.end() ? std::nullopt
+                            : std::optional{static_cast<agency::task_type>(at - kNames.begin())};
+}
+
+std::string words_of(std::bitset<agency::kTaskTypes> const& types) {
+  auto out = std::string{};
+  for (auto i = std::size_t{0}; i < kNames.size(); ++i) {
+    if (types[i]) {
+      out += out.empty() ? "" : " ";
+      out += kNames[i];
+    }
+  }
+  return out;
+}
+
+}  // namespace chepiao::offices

@@ -1,0 +1,71 @@
+#include "agency/directory/terminal.h"
+
+#include <algorithm>
+#include <array>
+
+#include <fmt/format.h>
+
+#include "agency/directory/task_names.h"
+
+namespace chepiao::offices {
+namespace {
+
+constexpr auto kModes = std::to_array<std::pair<agency::terminal_mode, std::string_view>>(
+    {{agency::terminal_mode::active, "active"},
+     {agency::terminal_mode::quiet, "quiet"},
+     {agency::terminal_mode::disabled, "disabled"}});
+
+}  // namespace
+
+std::string_view name_of(agency::terminal_mode mode) {
+  return kModes.at(static_cast<std::size_t>(mode)).second;
+}
+
+std::optional<agency::terminal_mode> terminal_mode_named(std::string_view name) {
+  auto const at = std::ranges::find(kModes, name, [](auto const& each) { return each.second; });
+  return at == kModes.end() ? std::nullopt : std::optional{at->first};
+}
+
+description described(terminal_details const& t) {
+  return {{.name = "office", .value = std::string{t.terms.office.text()}},
+          {.name = "pid", .value = t.pid},
+          {.name = "name", .value = t.name},
+          {.name = "kind", .value = t.kind},
+          {.name = "remark", .value = t.remark, .is_private = true},
+          {.name = "group", .value = t.group},
+          {.name = "types", .value = words_of(t.terms.types)},
+          {.name = "slots", .value = fmt::to_string(t.terms.slots)},
+          {.name = "queue", .value = fmt::to_string(t.terms.queue_max)},
+          {.name = "weight", .value = fmt::to_string(t.terms.weight)},
+          {.name = "mode", .value = std::string{name_of(t.terms.mode)}},
+          {.name = "addresses", .value = words_of(t.addresses.texts())}};
+}
+
+terminal const* terminal_book::find(agency::terminal_id id) const {
+  auto const at = terminals.find(id);
+  return at == terminals.end() ? nullptr : &at->second;
+}
+
+terminal const* terminal_book::find(agency::office_no office, std::string const& pid) const {
+  auto const at = by_pid.find({office, pid});
+  return at == by_pid.end() ? nullptr : find(at->second);
+}
+
+std::vector<terminal const*> terminal_book::of(agency::office_no office) const {
+  auto out = std::vector<terminal const*>{};
+  for (auto at = by_pid.lower_bound({office, {}}); at != by_pid.end() && at->first.first == office;
+       ++at) {
+    out.push_back(find(at->second));
+  }
+  return out;
+}
+
+void terminal_book::put(terminal next) {
+  if (auto const* const old = find(next.id)) {
+    by_pid.erase({old->details.terms.office, old->details.pid});
+  }
+  by_pid.insert_or_assign({next.details.terms.office, next.details.pid}, next.id);
+  terminals.insert_or_assign(next.id, std::move(next));
+}
+
+}  // namespace chepiao::offices

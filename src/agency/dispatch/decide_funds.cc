@@ -1,0 +1,44 @@
+#include "agency/dispatch/decide.h"
+#include "agency/dispatch/limits.h"
+
+namespace chepiao::agency {
+namespace {
+
+bool is_sensible(change_funds const& asked) {
+  using enum change_funds::reason;
+  auto const amount = count(asked.amount);
+  return amount != 0 && amount <= count(kAmountMax) && amount >= -count(kAmountMax) &&
+         (asked.why != deduction || amount < 0) && (asked.why != refund || amount > 0);
+}
+
+}  // namespace
+
+result<decision> decide(book const& b, change_funds const& asked, instant) {
+  if (auto const known = b.paid_requests.find(asked.request)) {
+    return *known == payment_of(asked) ? result<decision>{decision{}}
+                                       : refuse(refusal_code::idempotency_key_reused);
+  }
+  auto const own = b.money.of(asked.user);
+  auto const next = own.cash + asked.amount;
+  if (!is_sensible(asked) || next + own.held > kBalanceMax) {
+    return refuse(refusal_code::invalid_field, "amount");
+  }
+  if (count(asked.amount) < 0 && count(next) < -count(own.credit)) {
+    return refuse(refusal_code::insufficient_balance);
+  }
+  return decision{.happened = {funds_changed{asked}}, .answer = {}};
+}
+
+result<decision> decide(book const& b, set_credit const& asked, instant) {
+  if (asked.limit < fine_units{} || asked.limit > kAmountMax) {
+    return refuse(refusal_code::invalid_field, "limit");
+  }
+  auto const own = b.money.of(asked.user);
+  if (count(own.cash) < -count(asked.limit)) {
+    return refuse(refusal_code::insufficient_balance);
+  }
+  return own.credit == asked.limit ? decision{}
+                                   : decision{.happened = {credit_set{asked}}, .answer = {}};
+}
+
+}  // namespace chepiao::agency

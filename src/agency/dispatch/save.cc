@@ -1,0 +1,58 @@
+#include "agency/dispatch/book.h"
+#include "agency/dispatch/fields.h"
+
+namespace chepiao::agency {
+namespace {
+
+constexpr auto kBytesOfTask = std::size_t{256};  // most need less
+
+void save_lines(book const& b, field_writer& file) {
+  file(std::uint32_t{static_cast<std::uint32_t>(b.lines.size())});
+  for (auto const& [office, line] : b.lines) {
+    file(office), file(line.now()), file(std::uint64_t{line.users()});
+    line.each_turn([&](account_id user, std::uint64_t turn) { file(user), file(turn); });
+  }
+}
+
+void save_money(book const& b, field_writer& file) {
+  for (auto i = 0; i < kFunds; ++i) {
+    file(b.money.balance(static_cast<fund>(i)));
+  }
+  file(std::uint64_t{b.money.users().size()});
+  for (auto const& [user, own] : b.money.users()) {
+    file(user), fields(file, own);
+  }
+}
+
+}  // namespace
+
+// The order: counters, terminals, turns, money, tasks, then what will be forgotten.
+void dispatcher::save(byte_writer& out) const {
+  auto const& b = *book_;
+  out.reserve(out.bytes().size() + b.tasks.size() * kBytesOfTask);
+  auto file = field_writer{out};
+  file(kSnapshotFormat);
+  file(b.next_task), file(b.next_lease), file(b.given);
+  file(std::uint64_t{b.terminals.all().size()});
+  for (auto const& [id, row] : b.terminals.all()) {
+    fields(file, row);
+  }
+  save_lines(b, file);
+  save_money(b, file);
+  file(std::uint64_t{b.tasks.size()});
+  b.tasks.each([&](task_row const& row) {
+    fields(file, row);
+    file(row.where == whereabouts::resting ? row.due : instant{});
+  });
+  file(std::uint64_t{b.over.size()});
+  for (auto const& each : b.over) {
+    file(each.at), file(each.task);
+  }
+  file(std::uint64_t{b.paid.size()});
+  for (auto const& each : b.paid) {
+    auto const what = b.paid_requests.find(each.request).value();
+    file(each.at), file(each.request), fields(file, what);
+  }
+}
+
+}  // namespace chepiao::agency

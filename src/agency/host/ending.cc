@@ -1,0 +1,321 @@
+#include <algorithm>
+#include <array>
+#include <numeric>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "agency/host/commands.h"
+#include "agency/host/core.h"
+#include "agency/host/names.h"
+#include "agency/host/once.h"
+#include "agency/host/pnr_lines.h"
+#include "agency/host/reading.h"
+#include "agency/host/refunds.h"
+#include "identity/accounts/document.h"
+#include "platform/crypto/hash.h"
+
+// The end of a transaction. A new booking is one command to the core. It is written down before
+// that is sent, with the id of the order that it asks for: after a sudden end the core is asked
+// whether there is such an order, and nothing has to be put right.
+
+namespace chepiao::host {
+namespace {
+
+constexpr auto kOptions = std::to_array<std::string_view>({"", "K", "I", "KI"});
+
+// What else is wrong with it the core says.
+asked<void> check_seats(draft const& work) {
+  if (work.legs.empty()) return no(why_not::no_segment);
+  auto const people = std::ranges::count(work.text.people, false, &person::on_lap);
+  for (auto const& leg : work.legs) {
+    if (leg.seats != people) return no(why_not::seats_names);
+  }
+  return {};
+}
+
+asked<void> check_contact(pnr_text const& text) {
+  auto const is_phone = [](service_note const& n) { return n.text.starts_with("CTC"); };
+  if (text.contacts.empty() && std::ranges::none_of(text.notes, is_phone)) {
+    return no(why_not::no_contact);
+  }
+  return {};
+}
+
+// A resident's card tells how old somebody is; for other documents that is looked at on the way.
+bool age_fits(person const& who, service_day day) {
+  constexpr auto kLapUnder = 6;
+  constexpr auto kChildUnder = 14;
+  auto const born = birth_date_in(*who.document, normal_number(who.document_number));
+  if (!born || who.type != passenger_type::child) {
+    return true;
+  }
+  return age_on(*born, std::chrono::sys_days{std::chrono::days{day.days}}) <
+         (who.on_lap ? kLapUnder : kChildUnder);
+}
+
+asked<void> check_documents(turn const& t, draft const& work) {
+  auto const day = t.with.schedule.today(work.legs.back().way.departs);
+  for (auto i = std::size_t{0}; i < work.text.people.size(); ++i) {
+    auto const& who = work.text.people[i];
+    if (!who.document) return no(why_not::no_foid, fmt::format("P{}", i + 1));
+    if (!age_fits(who, day)) return no(refusal{refusal_code::age_does_not_fit});
+  }
+  return {};
+}
+
+asked<void> check_complete(turn const& t, draft const& work) {
+  if (auto fits = check_seats(work); !fits) return fits;
+  if (auto fits = check_contact(work.text); !fits) return fits;
+  return check_documents(t, work);
+}
+
+// Gives the people of the booking their ids.
+result<std::vector<passenger_ref>> known_people(turn const& t, pnr_text& text) {
+  auto travellers = std::vector<traveller>{};
+  for (auto const& who : text.people) {
+    travellers.push_back({.name = plain_name(who.name),
+                          .document = *who.document,
+                          .document_number = who.document_number,
+                          .type = who.type});
+  }
+  auto const known = TRY(wait_for<std::vector<known_traveller>>([&](auto told) {
+    t.with.people.remember(t.office->account, std::move(travellers), std::move(told));
+  }));
+  auto out = std::vector<passenger_ref>{};
+  for (auto i = std::size_t{0}; i < known.size(); ++i) {
+    auto& who = text.people[i];
+    who.id = known[i].passenger;
+    out.push_back({.passenger = known[i].passenger,
+                   .document = known[i].document_key,
+                   .type = who.type,
+                   .on_lap = who.on_lap});
+  }
+  return out;
+}
+
+// Nothing about people but their ids.
+std::string meaning_of(draft const& work, std::vector<passenger_ref> const& people) {
+  auto out = std::string{};
+  for (auto const& leg : work.legs) {
+    out += fmt::format("{} {} {} {} {}{}\n", to_text(leg.way.departure),
+                       std::to_underlying(leg.way.from), std::to_underlying(leg.way.to),
+                       std::to_underlying(leg.place_class), leg.stands ? "W" : "",
+                       leg.waits ? "LL" : "");
+  }
+  for (auto const& who : people) {
+    out += fmt::format("{:x} {:x} {} {}\n", std::to_underlying(who.passenger),
+                       std::to_underlying(who.document), std::to_underlying(who.type), who.on_lap);
+  }
+  return out;
+}
+
+command_body order_of(draft const& work, pnr const& p, std::vector<passenger_ref> people) {
+  if (work.legs.front().waits) {
+    auto const& leg = work.legs.front();
+    return join_waitlist{.order = p.order,
+                         .account = p.account,
+                         .wishes = {{.departure = leg.way.departure,
+                                     .from = leg.way.from,
+                                     .to = leg.way.to,
+                                     .place_class = leg.place_class,
+                                     .standing = leg.stands}},
+                         .passengers = std::move(people)};
+  }
+  auto out = hold_seats{.order = p.order,
+                        .account = p.account,
+                        .legs = {},
+                        .passengers = std::move(people),
+                        .channel = sales_channel::agency};
+  out.quoted = work.quoted;
+  for (auto const& leg : work.legs) {
+    out.legs.push_back({.departure = leg.way.departure,
+                        .from = leg.way.from,
+                        .to = leg.way.to,
+                        .place_class = leg.place_class,
+                        .seats = {},
+                        .standing = leg.stands ? standing_choice::only : standing_choice::never});
+  }
+  return out;
+}
+
+// What is told of a new booking, also when it is told again.
+answer booked_page(turn const& t, pnr const& made, order_view order) {
+  if (order.status == order_status::expired || order.status == order_status::cancelled) {
+    return no(refusal{refusal_code::hold_expired});  // it was booked, and is no more
+  }
+  auto const work = draft{.legs = {}, .text = made.text, .saved = made, .order = std::move(order)};
+  auto out = booking_page(t, work);
+  out.lines = {fmt::format("{} -EOT SUCCESSFUL", t.names.pnr_code(made.number))};
+  for (auto const& journey : journeys_of(t, work)) {
+    out.lines.push_back(journey.line.text());
+  }
+  if (work.order->status == order_status::reserved || work.order->status == order_status::init) {
+    out.lines.push_back(
+        fmt::format("   TICKET BEFORE {}, OR IT IS RELEASED",
+                    instant_text(work.order->expires_at, t.with.schedule.operator_offset(t.now))));
+  }
+  t.area().work = {};
+  t.area().priced.reset();
+  return out;
+}
+
+page split_page(turn const& t, pnr const& part) {
+  auto const code = t.names.pnr_code(part.number);
+  auto names = std::string{"  "};
+  for (auto const& who : part.text.people) {
+    names += " " + who.name;
+  }
+  return {.lines = {fmt::format("{} -EOT SUCCESSFUL", code), names}, .data = {{"pnr", code}}};
+}
+
+// Asked for again under its key when nothing is at hand any more: the answer had been lost.
+answer told_again(turn const& t) {
+  if (t.session.key.empty()) return no(why_not::no_pnr);
+  if (auto const part = t.records.find_done(id_of(t, t.name_of("SP", {})))) {
+    // Another office with the same account has the same keys, but not the same bookings.
+    auto const booking = read_booking(t, *part);
+    return booking ? answer{split_page(t, *part)} : answer{std::unexpected{booking.error()}};
+  }
+  if (auto const from = done_before(t, "XEP")) {
+    auto const code = t.names.pnr_code(from->number);
+    return page{.lines = {fmt::format("{} -EOT SUCCESSFUL", code)}, .data = {{"pnr", code}}};
+  }
+  auto const old = t.records.find_done(id_of(t, t.name_of("EOT", {})));
+  if (!old) return no(why_not::no_pnr);
+  auto booking = read_booking(t, *old);
+  if (!booking) return std::unexpected{std::move(booking).error()};
+  return booked_page(t, *old, *std::move(booking->order));
+}
+
+answer book(turn const& t) {
+  auto& work = t.work();
+  if (work.is_empty()) return told_again(t);
+  if (auto fits = check_complete(t, work); !fits) return std::unexpected{fits.error()};
+  auto people = known_people(t, work.text);
+  if (!people) return no(people.error());
+
+  auto wanted = pnr{.office = t.office->number,
+                    .account = t.office->account,
+                    .order = t.with.chance.next_order_id(t.now),
+                    .made_at = t.now,
+                    .last_day = t.with.schedule.today(work.legs.back().way.arrives),
+                    .text = work.text};
+  auto const meaning = meaning_of(work, *people);
+  auto const name = t.name_of("EOT", to_text(wanted.order));
+  auto const once =
+      done_once{.id = id_of(t, name), .meaning = first_half(sha256{}.update(meaning).finish())};
+  auto const alone = t.doing.begin(once.id);
+  if (!alone) return no(why_not::in_progress);
+
+  auto written =
+      t.records.add(std::move(wanted), t.session.key.empty() ? std::nullopt : std::optional{once});
+  if (!written.is_same) return no(refusal{refusal_code::idempotency_key_reused});
+  auto const& made = written.what;
+  if (written.is_old) {
+    auto order = find_order(t.with, made.order, made.account);
+    if (order) return booked_page(t, made, *std::move(order));
+    // Only of an order that there never was it is certain that it can be asked for again.
+    if (order.error().code != refusal_code::unknown_order) return no(order.error());
+  }
+  auto answered = submit(
+      t.with, named_command(made.account, name, meaning, order_of(work, made, *std::move(people))));
+  if (!answered) {
+    // Who stops may have done it all the same.
+    if (answered.error().code != refusal_code::stopping) {
+      t.records.drop(made.number);
+    }
+    return no(answered.error());
+  }
+  if (answered->order.order != made.order) {
+    t.records.tie(made.number, answered->order.order);
+    written.what.order = answered->order.order;
+  }
+  return booked_page(t, written.what, std::move(answered->order));
+}
+
+// A part of a ticketed booking under a code of its own; the order stays one.
+answer split(turn const& t) {
+  auto const& work = t.work();
+  auto const leaves = std::set<std::size_t>(work.parting.begin(), work.parting.end());
+  auto stays = std::set<std::size_t>{};
+  for (auto i = std::size_t{0}; i < work.text.people.size(); ++i) {
+    if (!leaves.contains(i)) {
+      stays.insert(i);
+    }
+  }
+  auto rest = *work.saved;
+  rest.text = text_of_some(work.text, stays);
+  auto part = *work.saved;
+  part.number = 0;
+  part.version = 1;
+  part.made_at = t.now;
+  part.text = text_of_some(work.text, leaves);
+
+  auto meaning = to_text(part.order);
+  for (auto const& who : part.text.people) {
+    meaning += fmt::format(" {:x}", std::to_underlying(who.id));
+  }
+  auto const once = done_once{.id = id_of(t, t.name_of("SP", {})),
+                              .meaning = first_half(sha256{}.update(meaning).finish())};
+  auto const made =
+      t.records.split(rest, part, t.session.key.empty() ? std::nullopt : std::optional{once});
+  if (!made) return no(why_not::modified);
+  if (!made->is_same) return no(refusal{refusal_code::idempotency_key_reused});
+  t.area().work = {};
+  return split_page(t, made->what);
+}
+
+// The tickets of those who leave go back, with what the rules keep of them.
+answer refund_leaving(turn const& t) {
+  auto const& work = t.work();
+  auto tickets = std::vector<std::uint8_t>{};
+  for (auto const who : work.leaving) {
+    std::ranges::copy(tickets_of(*work.order, work.text.people[who]), std::back_inserter(tickets));
+  }
+  std::ranges::sort(tickets);
+  note_done(t, "XEP", *work.saved);
+  auto const done = give_back(t, *work.saved, std::move(tickets), "XEP");
+  if (!done) return std::unexpected{done.error()};
+  auto const code = t.names.pnr_code(work.saved->number);
+  auto out = page{.lines = {fmt::format("{} -EOT SUCCESSFUL", code)},
+                  .data = {{"pnr", code}, {"cancelled", work.leaving.size()}}};
+  if (*done) {
+    auto const back = (*done)->to_return;
+    out.lines.push_back(fmt::format("   REFUND {}", money_text(back, (*done)->money)));
+    out.data["refund"] = amount_text(back, (*done)->money);
+  }
+  t.area().work = {};
+  return out;
+}
+
+answer save(turn const& t) {
+  auto& work = t.work();
+  auto changed = *work.saved;
+  changed.text = work.text;
+  auto const is_changed = changed.text != work.saved->text;
+  if (is_changed && changed.office != t.office->number) return no(why_not::authority);
+  if (is_changed && !t.records.change(changed)) return no(why_not::modified);
+  changed.version += is_changed ? 1 : 0;
+  work.saved = changed;
+  if (!work.parting.empty()) return split(t);
+  if (!work.leaving.empty()) return refund_leaving(t);
+  auto const code = t.names.pnr_code(changed.number);
+  t.area().work = {};
+  return page{.lines = {fmt::format("{} -EOT SUCCESSFUL", code)}, .data = {{"pnr", code}}};
+}
+
+}  // namespace
+
+answer end_transaction(turn const& t, std::string_view argument) {
+  if (std::ranges::find(kOptions, argument) == kOptions.end()) return no(why_not::format);
+  return t.work().saved ? save(t) : book(t);
+}
+
+answer ignore(turn const& t, std::string_view) {
+  t.area().work = {};
+  t.area().priced.reset();
+  return page{.lines = {"IGNORED"}};
+}
+
+}  // namespace chepiao::host

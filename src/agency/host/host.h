@@ -1,0 +1,118 @@
+#pragma once
+
+#include <compare>
+#include <cstddef>
+#include <cstdint>
+#include <filesystem>
+#include <functional>
+#include <memory>
+#include <string>
+
+#include "agency/host/office_desk.h"
+#include "platform/base/clock.h"
+#include "platform/base/ids.h"
+#include "platform/base/rng.h"
+#include "sales/command/sale_limits.h"
+
+// The host session: a desk of a travel agency, worked by short typed commands
+// (docs/host-session.md). It sells by the same commands as /api/v1 does; what only agencies want to
+// know of a booking (contact, remarks, who else may read it, queues) it keeps itself, sealed, in
+// DIR/host.db.
+//
+//   auto desk = host::sessions{{...}};
+//   desk.type({.at = {user, "WEB"}, .text = "AV:BJPSHH/25NOV"}, [](host::screen s) { ... });
+
+namespace chepiao {
+
+class identity;
+class order_store;
+class pipeline;
+class quota_policies;
+struct tariff;
+struct timetable;
+
+namespace host {
+
+// Who types, and where. Each workplace has a session of its own, with five work areas.
+struct workplace {
+  account_id user{};     // signed in already: passwords are none of the host's affair
+  std::string terminal;  // its PID: 1 to 32 letters, digits, - or _; "WEB" for a browser
+  friend auto operator<=>(workplace const&, workplace const&) = default;
+};
+
+// What was typed: a command, or several, one a line or joined by ^ or |. They are run in order
+// until one is refused.
+struct typed {
+  workplace at;
+  std::string text;      // at most kTextMax bytes
+  std::string key = {};  // as if #KEY:... stood before it: what is booked, paid, cancelled or split
+                         // is done once for a key, and told again when it is asked for again
+};
+constexpr auto kTextMax = std::size_t{4096};
+
+// The answer to the last command, or to the one that was refused.
+struct screen {
+  std::string text;  // one page, UTF-8, lines of about 80 columns
+  int page = 1;      // from 1; PN, PB, PF, PL and PN1 (all on one) turn them
+  int pages = 1;
+  std::string code = "ok";  // else the stable word of why not: "sold_out", "format", "no_pnr" ...
+  std::string data =
+      "{}";  // the same as a JSON object, all pages of it; of a refusal: line, zh, en
+};
+
+struct parts {
+  std::filesystem::path data_folder;
+  timetable const& schedule;
+  tariff const& prices;
+  sale_limits const& limits;
+  quota_policies const* quotas = nullptr;  // null: whoever comes first has what is free
+  pipeline& sales;                         // lives longer; so do all others here
+  identity& people;
+  office_desk const& offices;
+  clock const& time;
+  rng& chance;
+  // The store of orders, once it knows all that was told before; null when that takes too long. May
+  // block.
+  std::function<order_store*()> past;
+  // Has the work done soon on a thread that may block: most commands wait for the disk. False when
+  // there is too much to do already. Not a thread of the pipeline or of identity.
+  std::function<bool(std::move_only_function<void()>)> run;
+};
+
+struct figures {
+  std::uint64_t sessions = 0;  // in memory
+  std::uint64_t commands = 0;
+  std::uint64_t refused = 0;  // of them
+};
+
+class sessions {
+ public:
+  // Opens or creates host.db: throws unusable_database, sqlite::error.
+  explicit sessions(parts);
+  ~sessions();  // when all that `run` was given has ended
+
+  using on_screen = std::move_only_function<void(screen)>;
+  // Any thread; never blocks. Answers once, on a thread of `run` or, when it is not even begun,
+  // before this returns. A session does one thing at a time: who types meanwhile is told to wait.
+  // What was not ended by @ is forgotten after kIdle.
+  void type(typed, on_screen);
+  static constexpr auto kIdle = seconds{600};
+
+  // Clears away bookings that never came to be (the process ended in between), those that were
+  // travelled long ago, and idle sessions. Blocks; to be called now and then, daily will do. Throws
+  // sqlite::error.
+  void tidy();
+  // The account is erased, and with it its sessions and what is kept of bookings that it bought.
+  // Likewise.
+  void forget(account_id);
+  void backup_to(std::filesystem::path const& folder) const;
+
+  figures count() const;
+
+ private:
+  struct impl;
+  std::unique_ptr<impl> impl_;
+};
+
+}  // namespace host
+}  // namespace chepiao

@@ -1,0 +1,47 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include <boost/json.hpp>
+
+#include "agency/host/dates.h"
+#include "catalog/timetable/timetable.h"
+#include "platform/base/ids.h"
+#include "platform/base/money.h"
+
+namespace chepiao::host {
+
+// Where and when a stretch of a departure goes, as screens tell it.
+struct shown_way {
+  departure_id departure;
+  std::string train;
+  std::string from;  // codes of stations
+  std::string to;
+  instant departs_at{};
+  instant arrives_at{};
+  wall_time departs;  // by the clocks there
+  wall_time arrives;
+
+  std::string arrival_text() const;  // "0030+1": on the next day
+  boost::json::object as_json() const;
+};
+// Nothing when the timetable knows the service no more, or it no longer calls there.
+std::optional<shown_way> way_shown(timetable const&, departure_id, stop_index from, stop_index to);
+
+// One journey of a booking: "  G1    O   WE25NOV26BJPSHH HK2   0700 1129".
+struct journey_line {
+  std::optional<shown_way> way;
+  char letter = '?';
+  std::string_view status;  // "HK"
+  std::size_t people = 0;
+
+  std::string text() const;
+};
+
+std::string amount_text(minor_units, currency const&);  // "1106.00"
+std::string money_text(minor_units, currency const&);   // "CNY1106.00"
+std::string instant_text(instant, seconds utc_offset);  // "1436/22NOV26"
+
+}  // namespace chepiao::host

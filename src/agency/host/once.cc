@@ -1,0 +1,21 @@
+#include "agency/host/once.h"
+
+#include "agency/host/core.h"
+
+namespace chepiao::host {
+
+digest128 id_of(turn const& t, std::string_view name) {
+  return named_command(t.office->account, name, {}, cancel_order{}).identity->id.value;
+}
+
+void note_done(turn const& t, std::string_view verb, pnr const& about) {
+  if (!t.session.key.empty()) {
+    t.records.note({.id = id_of(t, t.name_of(verb, {})), .meaning = {}}, about.number);
+  }
+}
+
+std::optional<pnr> done_before(turn const& t, std::string_view verb) {
+  return t.session.key.empty() ? std::nullopt : t.records.find_done(id_of(t, t.name_of(verb, {})));
+}
+
+}  // namespace chepiao::host

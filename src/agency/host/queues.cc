@@ -1,0 +1,158 @@
+#include <algorithm>
+#include <array>
+#include <limits>
+#include <ranges>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "agency/host/commands.h"
+#include "agency/host/pnr_lines.h"
+#include "agency/host/reading.h"
+#include "agency/host/words.h"
+#include "sales/read_model/order_store.h"
+
+// GQ is for what one office sends to another. The others fill themselves: with what happened to
+// bookings without anybody's doing, as the core tells it to who bought them.
+
+namespace chepiao::host {
+namespace {
+
+struct queue_of_notice {
+  notice_kind kind;
+  std::string_view queue;
+  std::string_view why;
+};
+
+constexpr auto kNoticeQueues = std::to_array<queue_of_notice>({
+    {notice_kind::moved, "SC", "MOVED TO ANOTHER TRAIN"},
+    {notice_kind::refunded, "SC", "TRAIN CANCELLED, REFUNDED"},
+    {notice_kind::hold_ended, "SC", "TRAIN CANCELLED, SEATS RELEASED"},
+    {notice_kind::reseated, "SC", "OTHER SEATS"},
+    {notice_kind::waitlist_granted, "KK", "WAITLIST CONFIRMED"},
+    {notice_kind::waitlist_ended, "TC", "WAITLIST ENDED WITHOUT SEATS"},
+    {notice_kind::waived, "RE", "REFUNDED BY STAFF"},
+});
+
+constexpr auto kNoticesAtOnce = std::size_t{100};
+
+void put_notice(turn const& t, notice const& told) {
+  auto const* const row = std::ranges::find(kNoticeQueues, told.kind, &queue_of_notice::kind);
+  for (auto const& each : t.records.of_order(told.order)) {
+    t.queues.add(each.office, {.number = 0,
+                               .queue = std::string{row->queue},
+                               .pnr = each.number,
+                               .at = told.at,
+                               .why = std::string{row->why}});
+  }
+}
+
+// Those that came since somebody of the office looked last. The account's notices are numbered.
+asked<void> take_in_notices(turn const& t) {
+  auto* const past = t.with.past();
+  if (past == nullptr) return no(why_not::busy);
+  auto const account = t.office->account;
+  auto const heard = t.queues.heard(account);
+  auto fresh = std::vector<notice>{};
+  for (auto before = std::numeric_limits<std::int64_t>::max();;) {
+    auto const some = past->notices_of(account, before, kNoticesAtOnce);
+    for (auto const& each : some) {
+      if (each.number > heard) {
+        fresh.push_back(each);
+      }
+    }
+    if (some.size() < kNoticesAtOnce || some.back().number <= heard ||
+        fresh.size() >= queue_records::kQueueMax) {
+      break;
+    }
+    before = some.back().number;
+  }
+  for (auto const& each : fresh | std::views::reverse) {
+    put_notice(t, each);
+  }
+  if (!fresh.empty()) {
+    t.queues.hear(account, fresh.front().number);
+  }
+  return {};
+}
+
+// Puts the item on the screen.
+answer open_item(turn const& t, std::optional<queued_pnr> const& item) {
+  if (!item) {
+    t.area().queued = 0;
+    return no(why_not::no_display, t.area().queue);
+  }
+  t.area().queued = item->number;
+  auto const heading =
+      fmt::format("{}  {}  {}", item->queue,
+                  instant_text(item->at, t.with.schedule.operator_offset(t.now)), item->why);
+  auto found = read_booking(t, t.names.pnr_code(item->pnr));
+  if (!found) return std::unexpected{std::move(found).error()};
+  t.work() = *std::move(found);
+  auto out = booking_page(t, t.work());
+  out.lines.insert(out.lines.begin(), heading);
+  out.data["queue"] = item->queue;
+  out.data["why"] = item->why;
+  return out;
+}
+
+}  // namespace
+
+answer count_queues(turn const& t, std::string_view) {
+  if (auto done = take_in_notices(t); !done) return std::unexpected{done.error()};
+  auto out = page{.lines = {fmt::format("QT {}", t.office->number.text())}};
+  auto queues = boost::json::object{};
+  for (auto const& [name, number] : t.queues.count(t.office->number)) {
+    out.lines.push_back(fmt::format("{:<4}{:04}", name, number));
+    queues[name] = number;
+  }
+  out.data = {{"queues", std::move(queues)}};
+  return out;
+}
+
+answer begin_queue(turn const& t, std::string_view argument) {
+  if (t.work().is_changed()) return no(why_not::finish_first);
+  if (argument.empty() || argument.size() > 4) return no(why_not::format);
+  t.area().queue = argument;
+  return open_item(t, t.queues.next(t.office->number, argument, 0));
+}
+
+answer show_queued(turn const& t, std::string_view) {
+  if (t.area().queued == 0) return no(why_not::no_display);
+  return open_item(t, t.queues.next(t.office->number, t.area().queue, t.area().queued - 1));
+}
+
+answer put_back(turn const& t, std::string_view) {
+  if (t.area().queued == 0) return no(why_not::no_display);
+  if (t.work().is_changed()) return no(why_not::finish_first);
+  return open_item(t, t.queues.next(t.office->number, t.area().queue, t.area().queued));
+}
+
+answer take_next(turn const& t, std::string_view) {
+  if (t.area().queued == 0) return no(why_not::no_display);
+  if (t.work().is_changed()) return no(why_not::finish_first);
+  t.queues.remove(t.office->number, t.area().queued);
+  return open_item(t, t.queues.next(t.office->number, t.area().queue, t.area().queued));
+}
+
+// "GQ/SHH002", or "GQ" for one's own. That office has to be authorised to read it.
+answer send_to_queue(turn const& t, std::string_view argument) {
+  auto const& saved = t.work().saved;
+  if (!saved) return no(why_not::no_pnr);
+  auto const words = pieces(argument, '/');
+  if (words.front() != "GQ") return no(why_not::format);
+  auto const to = words.size() > 1 ? agency::office_no::parse(words[1]) : t.office->number;
+  if (!to) return no(why_not::office, words[1]);
+  auto const& readers = saved->text.authorised;
+  auto const may_read = *to == saved->office || std::ranges::find(readers, *to) != readers.end() ||
+                        t.with.offices.may_see(*to, saved->office);
+  if (!may_read) return no(why_not::needs_authority);
+  t.queues.add(*to, {.number = 0,
+                     .queue = "GQ",
+                     .pnr = saved->number,
+                     .at = t.now,
+                     .why = fmt::format("FROM {}", t.office->number.text())});
+  return page{.lines = {fmt::format("QE {} OK", to->text())}};
+}
+
+}  // namespace chepiao::host

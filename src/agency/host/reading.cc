@@ -1,0 +1,65 @@
+#include "agency/host/reading.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "agency/host/core.h"
+#include "agency/host/pnr_lines.h"
+
+namespace chepiao::host {
+namespace {
+
+bool may_read(turn const& t, pnr const& p) {
+  auto const reader = t.office->number;
+  return reader == p.office ||
+         std::ranges::find(p.text.authorised, reader) != p.text.authorised.end() ||
+         t.with.offices.may_see(reader, p.office);
+}
+
+bool has_ticket(draft const& booking, std::uint8_t index) {
+  auto const& tickets = booking.order->tickets;
+  return index < tickets.size() && std::ranges::find(booking.text.people, tickets[index].passenger,
+                                                     &person::id) != booking.text.people.end();
+}
+
+}  // namespace
+
+asked<draft> read_booking(turn const& t, pnr found) {
+  auto order = find_order(t.with, found.order, found.account);
+  if (!order) {
+    auto const is_unknown = order.error().code == refusal_code::unknown_order;
+    return is_unknown ? no(why_not::no_pnr) : no(order.error());
+  }
+  if (!may_read(t, found)) return no(why_not::needs_authority);
+  auto text = found.text;
+  return draft{
+      .legs = {}, .text = std::move(text), .saved = std::move(found), .order = *std::move(order)};
+}
+
+asked<draft> read_booking(turn const& t, std::string_view code) {
+  auto const number = t.names.pnr_in(code);
+  auto found = number ? t.records.find(*number) : std::nullopt;
+  if (!found) return no(why_not::no_pnr);
+  return read_booking(t, *std::move(found));
+}
+
+asked<found_ticket> find_ticket(turn const& t, std::string_view number) {
+  auto const wanted = t.names.ticket_in(number);
+  if (!wanted) return no(why_not::no_ticket);
+  for (auto& each : t.records.of_series(wanted->series)) {
+    auto booking = read_booking(t, std::move(each));
+    if (!booking) return std::unexpected{std::move(booking).error()};
+    if (is_issued(*booking->order) && has_ticket(*booking, wanted->index)) {
+      return found_ticket{.booking = *std::move(booking), .index = wanted->index};
+    }
+  }
+  return no(why_not::no_ticket);
+}
+
+asked<draft> booking_meant(turn const& t, std::string_view code) {
+  if (!code.empty()) return read_booking(t, code);
+  if (!t.work().saved) return no(why_not::no_pnr);
+  return read_booking(t, t.names.pnr_code(t.work().saved->number));
+}
+
+}  // namespace chepiao::host

@@ -1,0 +1,25 @@
+#pragma once
+
+#include <cstdint>
+#include <string_view>
+
+#include "agency/host/turn.h"
+
+namespace chepiao::host {
+
+// The booking with its order as both are now. Refusals: no_pnr, also for one that never came to be;
+// needs_authority.
+asked<draft> read_booking(turn const&, pnr);
+asked<draft> read_booking(turn const&, std::string_view code);
+
+// A ticket and the booking that it is in now. Refusal: no_ticket.
+struct found_ticket {
+  draft booking;
+  std::uint8_t index = 0;  // in the order
+};
+asked<found_ticket> find_ticket(turn const&, std::string_view number);
+
+// The booking that a command is about: the one named, or the one at hand, as it is now.
+asked<draft> booking_meant(turn const&, std::string_view code);
+
+}  // namespace chepiao::host

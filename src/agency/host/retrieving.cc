@@ -1,0 +1,203 @@
+#include <algorithm>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "agency/host/commands.h"
+#include "agency/host/pnr_lines.h"
+#include "agency/host/reading.h"
+#include "agency/host/words.h"
+
+namespace chepiao::host {
+namespace {
+
+constexpr auto kFoundMax = std::size_t{50};
+
+bool travels_on(booked_journey const& journey,
+                std::string_view train,
+                std::optional<service_day> day) {
+  auto const& way = journey.line.way;
+  return way && (train.empty() || way->train == train) && (!day || way->departs.day == *day);
+}
+
+// Those of them that came to be, with a journey on that train and day.
+std::vector<draft> bookings_of(turn const& t,
+                               std::vector<pnr> found,
+                               std::string_view train,
+                               std::optional<service_day> day) {
+  auto out = std::vector<draft>{};
+  for (auto& each : found) {
+    auto booking = read_booking(t, std::move(each));
+    if (booking && std::ranges::any_of(journeys_of(t, *booking), [&](booked_journey const& j) {
+          return travels_on(j, train, day);
+        })) {
+      out.push_back(*std::move(booking));
+    }
+  }
+  return out;
+}
+
+page list_page(turn const& t, std::vector<draft> const& all) {
+  auto out = page{};
+  auto found = boost::json::array{};
+  for (auto const& each : all) {
+    auto const code = t.names.pnr_code(each.saved->number);
+    auto const journeys = journeys_of(t, each);
+    out.lines.push_back(fmt::format("{:>3} {}  {} {}", out.lines.size() + 1, code,
+                                    each.text.people.empty() ? "" : each.text.people.front().name,
+                                    journeys.empty() ? "" : journeys.front().line.text()));
+    found.push_back(
+        boost::json::object{{"pnr", code}, {"status", status_word(each.order->status)}});
+  }
+  out.data = {{"found", std::move(found)}};
+  return out;
+}
+
+// One is retrieved, several are listed.
+answer take_up(turn const& t, std::vector<draft> found) {
+  if (found.empty()) return no(why_not::no_pnr);
+  if (found.size() > 1) return list_page(t, found);
+  t.work() = std::move(found.front());
+  return booking_page(t, t.work());
+}
+
+std::string_view order_text_in(std::string_view argument) {
+  return argument.starts_with("O-") ? argument.substr(2) : argument;
+}
+
+answer retrieve_by_name(turn const& t, std::string_view argument) {
+  auto words = pieces(argument, '/');
+  auto day = std::optional<service_day>{};
+  auto train = std::string_view{};
+  if (words.size() > 1) {
+    day = date_in(words.back(), t.today());
+    if (day) words.pop_back();
+  }
+  if (words.size() > 1 && words.back().find_first_of("0123456789") != std::string_view::npos) {
+    train = words.back();
+    words.pop_back();
+  }
+  auto const name =
+      words.size() > 1 ? fmt::format("{}/{}", words[0], words[1]) : std::string{words[0]};
+  return take_up(t, bookings_of(t, t.records.marked(t.office->number, mark::name, name, kFoundMax),
+                                train, day));
+}
+
+struct shown_ticket {
+  draft const& booking;
+  std::size_t index = 0;
+};
+
+void add_panel(turn const& t,
+               shown_ticket const& what,
+               bool with_document,
+               page& out,
+               boost::json::array& tickets) {
+  auto const& order = *what.booking.order;
+  auto const& ticket = order.tickets[what.index];
+  auto const& who = *std::ranges::find(what.booking.text.people, ticket.passenger, &person::id);
+  auto const number = t.names.ticket_number(
+      {.series = what.booking.saved->series, .index = static_cast<std::uint8_t>(what.index)});
+  auto const code = t.names.pnr_code(what.booking.saved->number);
+  auto const way = way_shown(t.with.schedule, ticket.departure, ticket.from, ticket.to);
+  auto const status = ticket_status(order, what.index);
+  auto const price = amount_text(ticket.price, order.money);
+  out.lines.push_back(fmt::format("ISSUED BY: {:<24} ORG/DST: {}/{}", t.with.schedule.name,
+                                  way ? way->from : "", way ? way->to : ""));
+  out.lines.push_back(fmt::format("PASSENGER: {}", who.name));
+  if (way) {
+    out.lines.push_back(fmt::format("O FM:1{} CR {:<6} {} {} {} OK  {}/{}  {}", way->from,
+                                    way->train, t.letters.of(ticket.place_class),
+                                    short_date(way->departs.day), in_digits(way->departs.minutes),
+                                    ticket.coach, ticket.label, status));
+    out.lines.push_back(fmt::format("  TO: {}   RL:{}", way->to, code));
+  }
+  if (with_document && what.booking.saved->office == t.office->number) {
+    out.lines.push_back(fmt::format("FOID: {}", who.document_number));
+  }
+  out.lines.push_back(fmt::format("TOTAL: {:>12}{}|TKTN: {}", order.money.text(), price, number));
+  auto each = way ? way->as_json() : boost::json::object{};
+  each["number"] = number;
+  each["pnr"] = code;
+  each["name"] = who.name;
+  each["status"] = status;
+  each["price"] = price;
+  each["seat"] = ticket.coach + "/" + ticket.label;
+  tickets.push_back(std::move(each));
+}
+
+answer ticket_page(turn const& t, std::vector<draft> const& bookings, bool with_document) {
+  auto out = page{};
+  auto tickets = boost::json::array{};
+  for (auto const& booking : bookings) {
+    if (!is_issued(*booking.order)) {
+      continue;
+    }
+    for (auto const& journey : journeys_of(t, booking)) {
+      for (auto const index : journey.tickets) {
+        add_panel(t, {.booking = booking, .index = index}, with_document, out, tickets);
+      }
+    }
+  }
+  if (tickets.empty()) return no(why_not::no_ticket);
+  out.data = {{"tickets", std::move(tickets)}};
+  return out;
+}
+
+}  // namespace
+
+answer retrieve(turn const& t, std::string_view argument) {
+  if (argument.empty()) {
+    return t.work().is_empty() ? answer{no(why_not::no_pnr)} : answer{booking_page(t, t.work())};
+  }
+  if (t.work().is_changed()) return no(why_not::finish_first);
+  // What can be a PNR is none of a name: programs ask for what strangers call a PNR.
+  if (agency::locator::parse(argument)) {
+    auto found = read_booking(t, argument);
+    if (!found) return std::unexpected{std::move(found).error()};
+    t.work() = *std::move(found);
+    return booking_page(t, t.work());
+  }
+  if (auto const order = parse_order_id(to_small(order_text_in(argument)))) {
+    return take_up(t, bookings_of(t, t.records.of_order(*order), {}, {}));
+  }
+  return retrieve_by_name(t, argument);
+}
+
+answer find_by_remark(turn const& t, std::string_view argument) {
+  if (argument.empty()) return no(why_not::format);
+  auto const found =
+      bookings_of(t, t.records.marked(t.office->number, mark::remark, argument, kFoundMax), {}, {});
+  return found.empty() ? answer{no(why_not::no_pnr)} : answer{list_page(t, found)};
+}
+
+// "TN/861-...", "CN/KQ7F3M", "NI/110...", "NM/张三"; ",F" shows the document, too.
+answer show_ticket(turn const& t, std::string_view argument) {
+  auto const options = pieces(argument, ',');
+  auto what = options.front();
+  auto const with_document = std::ranges::find(options, "F") != options.end();
+  if (take_word(what, "TN")) {
+    auto const found = find_ticket(t, what);
+    if (!found) return std::unexpected{found.error()};
+    auto out = page{};
+    auto tickets = boost::json::array{};
+    add_panel(t, {.booking = found->booking, .index = found->index}, with_document, out, tickets);
+    out.data = {{"tickets", std::move(tickets)}};
+    return out;
+  }
+  if (take_word(what, "CN")) {
+    auto found = read_booking(t, what);
+    if (!found) return std::unexpected{std::move(found).error()};
+    return ticket_page(t, {*std::move(found)}, with_document);
+  }
+  auto const by = take_word(what, "NM") ? std::optional{mark::name}
+                  : take_word(what, "NI") || take_word(what, "PP") || take_word(what, "ID")
+                      ? std::optional{mark::document}
+                      : std::nullopt;
+  if (!by || what.empty()) return no(why_not::format);
+  return ticket_page(
+      t, bookings_of(t, t.records.marked(t.office->number, *by, what, kFoundMax), {}, {}),
+      with_document);
+}
+
+}  // namespace chepiao::host

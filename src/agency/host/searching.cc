@@ -1,0 +1,394 @@
+#include <algorithm>
+#include <set>
+#include <tuple>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "agency/host/commands.h"
+#include "agency/host/journey_line.h"
+#include "agency/host/place.h"
+#include "agency/host/seats_left.h"
+#include "agency/host/words.h"
+#include "platform/text/text.h"
+#include "sales/availability/live_fare.h"
+#include "sales/availability/sale_start.h"
+#include "sales/pipeline/pipeline.h"
+
+namespace chepiao::host {
+namespace {
+
+constexpr auto kLinesMax = std::size_t{99};
+
+bool is_numbered(service const& run, std::string_view number) {
+  return std::ranges::find(run.numbers, number) != run.numbers.end();
+}
+
+seconds duration_of(direct_journey const& way) {
+  return std::chrono::duration_cast<seconds>(way.arrives - way.departs);
+}
+
+int minutes_of_departure(turn const& t, direct_journey const& way) {
+  auto const shown = way_shown(t.with.schedule, way.departure, way.from, way.to);
+  return shown ? shown->departs.minutes : 0;
+}
+
+bool has_seats(turn const& t, direct_journey const& way) {
+  return std::ranges::any_of(seats_left(t, way), [](class_left const& c) { return c.free > 0; });
+}
+
+// Those that can still be taken, as the question wants them.
+std::vector<direct_journey> find_journeys(turn const& t, availability_question const& q) {
+  auto const& schedule = t.with.schedule;
+  auto found = direct_journeys(schedule, stations_of_city(schedule, q.from),
+                               stations_of_city(schedule, q.to), q.day);
+  std::erase_if(found, [&](direct_journey const& way) {
+    return way.departs <= t.now || minutes_of_departure(t, way) < q.after ||
+           (!q.kind.empty() && schedule.find(way.departure.service)->kind != q.kind) ||
+           (q.only_free && !has_seats(t, way));
+  });
+  if (q.order == 'A') {
+    std::ranges::stable_sort(found, {}, &direct_journey::arrives);
+  } else if (q.order == 'E') {
+    std::ranges::stable_sort(found, {}, duration_of);
+  }
+  found.resize(std::min(found.size(), kLinesMax));
+  return found;
+}
+
+// All of a train's run on the day on which it leaves.
+std::vector<direct_journey> find_train(turn const& t, std::string_view number, service_day day) {
+  auto const& schedule = t.with.schedule;
+  auto out = std::vector<direct_journey>{};
+  for (auto const& run : schedule.services) {
+    auto const id = departure_id{.service = run.id, .day = day};
+    if (run.calls.size() > 1 && is_numbered(run, number) && schedule.runs(id)) {
+      auto const to = stop_index{run.segments()};
+      out.push_back({.departure = id,
+                     .from = stop_index{0},
+                     .to = to,
+                     .departs = schedule.departs_at(run, day, stop_index{0}),
+                     .arrives = schedule.arrives_at(run, day, to)});
+    }
+  }
+  return out;
+}
+
+std::string classes_text(turn const& t, std::vector<class_left> const& all) {
+  auto out = std::string{};
+  auto standing = std::uint16_t{0};
+  auto lets_stand = false;
+  for (auto const& each : all) {
+    out +=
+        fmt::format("{}{} ", t.letters.of(each.seats->place_class), availability_sign(each.free));
+    standing = std::max(standing, each.standing);
+    lets_stand = lets_stand || each.lets_stand;
+  }
+  if (lets_stand) {
+    out += fmt::format("{}{} ", class_letters::kStanding,
+                       standing == 0 ? 'C' : availability_sign(standing));
+  }
+  return out;
+}
+
+boost::json::array classes_json(turn const& t, std::vector<class_left> const& all) {
+  auto out = boost::json::array{};
+  for (auto const& each : all) {
+    auto const id = each.seats->place_class;
+    out.push_back(
+        boost::json::object{{"letter", std::string(1, t.letters.of(id))},
+                            {"class", t.with.schedule.place_classes[std::to_underlying(id)].code},
+                            {"free", each.free},
+                            {"standing", each.standing}});
+  }
+  return out;
+}
+
+std::string_view equipment(timetable const& schedule, service const& run) {
+  return beginning_of(schedule.formation_of(run).name, 5);
+}
+
+void add_journey(turn const& t,
+                 direct_journey const& way,
+                 std::size_t number,
+                 page& out,
+                 boost::json::array& lines) {
+  auto const& schedule = t.with.schedule;
+  auto const& run = *schedule.find(way.departure.service);
+  auto const shown = way_shown(schedule, way.departure, way.from, way.to);
+  auto const left = seats_left(t, way);
+  auto const stops = std::to_underlying(way.to) - std::to_underlying(way.from) - 1;
+  auto const minutes = duration_of(way).count() / 60;
+  out.lines.push_back(fmt::format("{:<4}{:<8}DS# {:<32}{}{} {}   {:<6} {} {}^  E",
+                                  fmt::format("{}{}", number, number == 1 ? "-" : ""), shown->train,
+                                  classes_text(t, left), shown->from, shown->to,
+                                  in_digits(shown->departs.minutes), shown->arrival_text(),
+                                  equipment(schedule, run), stops));
+  out.lines.push_back(fmt::format(">               {:02}H{:02}M  ALL STOPS: FF:{}", minutes / 60,
+                                  minutes % 60, number));
+  auto each = shown->as_json();
+  each["line"] = number;
+  each["minutes"] = minutes;
+  each["stops"] = stops;
+  each["classes"] = classes_json(t, left);
+  lines.push_back(std::move(each));
+}
+
+std::string heading(availability_question const& q) {
+  return fmt::format(" {}({}) {}{}", long_date(q.day), weekday_in_three(q.day), q.from, q.to);
+}
+
+answer show_question(turn const& t, availability_question const& q) {
+  auto const last = sale_start{t.with.schedule, t.with.limits, t.now}.last_day();
+  if (q.day < t.today()) return no(why_not::date);
+  if (q.day > last) return no(refusal{refusal_code::not_on_sale});
+  auto found = find_journeys(t, q);
+  if (found.empty()) return no(why_not::no_routing);
+  auto out = page{.lines = {heading(q)}};
+  auto lines = boost::json::array{};
+  for (auto i = std::size_t{0}; i < found.size(); ++i) {
+    add_journey(t, found[i], i + 1, out, lines);
+  }
+  out.data = {
+      {"date", to_text(q.day)}, {"from", q.from}, {"to", q.to}, {"lines", std::move(lines)}};
+  t.area().journeys = std::move(found);
+  t.area().question = q;
+  return out;
+}
+
+answer show_one_train(turn const& t, std::string_view number, service_day day) {
+  auto found = find_train(t, number, day);
+  if (found.empty()) return no(why_not::no_routing);
+  auto out =
+      page{.lines = {fmt::format(" {}({}) {}", long_date(day), weekday_in_three(day), number)}};
+  auto lines = boost::json::array{};
+  for (auto i = std::size_t{0}; i < found.size(); ++i) {
+    add_journey(t, found[i], i + 1, out, lines);
+  }
+  out.data = {{"date", to_text(day)}, {"lines", std::move(lines)}};
+  t.area().journeys = std::move(found);
+  t.area().question.reset();
+  return out;
+}
+
+// What may stand behind the pair of cities: a date, a time, a kind of train; D and N ask for what
+// is always so.
+asked<void> read_options(turn const& t,
+                         std::vector<std::string_view> const& words,
+                         availability_question& q) {
+  for (auto const word : words) {
+    if (word.empty() || word == "D" || word == "N") continue;
+    if (auto const day = date_in(word, t.today())) {
+      q.day = *day;
+    } else if (auto const after = time_in(word)) {
+      q.after = *after;
+    } else if (word.size() <= 2 && word.find_first_of("0123456789") == std::string_view::npos) {
+      q.kind = word;
+    } else {
+      return no(is_digit(word.front()) ? why_not::date : why_not::format, word);
+    }
+  }
+  return {};
+}
+
+asked<availability_question> read_question(turn const& t, std::string_view argument) {
+  auto words = pieces(argument, '/');
+  auto q = availability_question{.from = {}, .to = {}, .day = t.today()};
+  if (words.front().size() == 1 && std::string_view{"PAEH"}.contains(words.front().front())) {
+    q.order = words.front().front() == 'H' ? 'P' : words.front().front();
+    words.erase(words.begin());
+  }
+  auto const way = words.empty() ? std::nullopt : pair_in(t.with.schedule, words.front());
+  if (!way) return no(why_not::city_pair);
+  q.from = way->from;
+  q.to = way->to;
+  words.erase(words.begin());
+  if (auto read = read_options(t, words, q); !read) return std::unexpected{read.error()};
+  return q;
+}
+
+// The next day, the day before, or the way back of what was asked last.
+asked<availability_question> follow_up(turn const& t, std::string_view argument) {
+  auto const& before = t.area().question;
+  if (!before) return no(why_not::no_display);
+  auto q = *before;
+  if (argument == "+" || argument == "-") {
+    q.day = q.day + (argument == "+" ? 1 : -1);
+    return q;
+  }
+  std::swap(q.from, q.to);
+  auto const words = pieces(argument, '/');
+  auto const day = words.size() > 1 ? date_in(words[1], t.today()) : std::optional{q.day};
+  if (!day) return no(why_not::date);
+  q.day = *day;
+  return q;
+}
+
+bool is_follow_up(std::string_view argument) {
+  return argument == "+" || argument == "-" || argument == "RA" || argument.starts_with("RA/");
+}
+
+asked<availability_question> question_in(turn const& t, std::string_view argument) {
+  return is_follow_up(argument) ? follow_up(t, argument) : read_question(t, argument);
+}
+
+// "1" is a line that was shown; "G1/25NOV" a train.
+asked<direct_journey> journey_in(turn const& t, std::string_view argument) {
+  auto const& shown = t.area().journeys;
+  if (auto const line = number_in(argument)) {
+    if (*line < 1 || std::cmp_greater(*line, shown.size())) return no(why_not::element);
+    return shown[static_cast<std::size_t>(*line) - 1];
+  }
+  auto const words = pieces(argument, '/');
+  auto const day = words.size() > 1 ? date_in(words[1], t.today()) : std::optional{t.today()};
+  if (!day) return no(why_not::date);
+  auto const found = find_train(t, words.front(), *day);
+  if (found.empty()) return no(why_not::no_routing);
+  return found.front();
+}
+
+}  // namespace
+
+answer show_availability(turn const& t, std::string_view argument) {
+  auto const words = pieces(argument, '/');
+  auto const is_train = !is_follow_up(argument) && !pair_in(t.with.schedule, words.front()) &&
+                        words.front().find_first_of("0123456789") != std::string_view::npos;
+  if (is_train) {
+    auto const day = words.size() > 1 ? date_in(words[1], t.today()) : std::optional{t.today()};
+    return day ? show_one_train(t, words.front(), *day) : answer{no(why_not::date)};
+  }
+  auto const q = question_in(t, argument);
+  return q ? show_question(t, *q) : answer{std::unexpected{q.error()}};
+}
+
+answer show_first_free(turn const& t, std::string_view argument) {
+  auto q = question_in(t, argument);
+  if (!q) return std::unexpected{q.error()};
+  q->only_free = true;
+  return show_question(t, *q);
+}
+
+answer show_timetable(turn const& t, std::string_view argument) {
+  auto const q = question_in(t, argument);
+  if (!q) return std::unexpected{q.error()};
+  auto const found = find_journeys(t, *q);
+  if (found.empty()) return no(why_not::no_routing);
+  auto out = page{.lines = {heading(*q)}};
+  auto lines = boost::json::array{};
+  for (auto i = std::size_t{0}; i < found.size(); ++i) {
+    auto const& way = found[i];
+    auto const shown = way_shown(t.with.schedule, way.departure, way.from, way.to);
+    out.lines.push_back(fmt::format("{:<4}{:<8}{}{} {}   {}", i + 1, shown->train, shown->from,
+                                    shown->to, in_digits(shown->departs.minutes),
+                                    shown->arrival_text()));
+    lines.push_back(shown->as_json());
+  }
+  out.data = {{"date", to_text(q->day)}, {"lines", std::move(lines)}};
+  t.area().journeys = found;
+  t.area().question = *q;
+  return out;
+}
+
+answer show_stops(turn const& t, std::string_view argument) {
+  auto const way = journey_in(t, argument);
+  if (!way) return std::unexpected{way.error()};
+  auto const& schedule = t.with.schedule;
+  auto const& run = *schedule.find(way->departure.service);
+  auto out =
+      page{.lines = {fmt::format("FF:{}/{}", run.numbers.front(), long_date(way->departure.day))}};
+  auto stops = boost::json::array{};
+  for (auto i = std::uint16_t{0}; i < run.calls.size(); ++i) {
+    auto const& call = run.calls[i];
+    auto const& station = *schedule.find(call.at);
+    auto const text = [&](std::int32_t time, instant at) {
+      return time == kNoTime
+                 ? std::string{"    "}
+                 : in_digits(wall_time_of(at, schedule.utc_offset(call.at, at)).minutes);
+    };
+    auto const arrives =
+        text(call.arrives_s, schedule.arrives_at(run, way->departure.day, stop_index{i}));
+    auto const departs =
+        text(call.departs_s, schedule.departs_at(run, way->departure.day, stop_index{i}));
+    out.lines.push_back(
+        fmt::format("{:<6} {}  {}  {}", station.code, arrives, departs, station.name));
+    stops.push_back(boost::json::object{{"code", station.code},
+                                        {"name", station.name},
+                                        {"arrives", call.arrives_s == kNoTime ? "" : arrives},
+                                        {"departs", call.departs_s == kNoTime ? "" : departs}});
+  }
+  out.data = {{"train", run.numbers.front()}, {"stops", std::move(stops)}};
+  return out;
+}
+
+answer show_segment(turn const& t, std::string_view argument) {
+  auto const way = journey_in(t, argument);
+  if (!way) return std::unexpected{way.error()};
+  auto const& schedule = t.with.schedule;
+  auto const& run = *schedule.find(way->departure.service);
+  auto const shown = way_shown(schedule, way->departure, way->from, way->to);
+  auto const minutes = duration_of(*way).count() / 60;
+  auto const begins = run.calls[std::to_underlying(way->from)].distance_m;
+  auto const ends = run.calls[std::to_underlying(way->to)].distance_m;
+  auto const is_measured = run.distance_usable && begins != kNoDistance && ends != kNoDistance;
+  auto const length = is_measured ? fmt::format("  {}KM", (ends - begins) / 1000) : std::string{};
+  return page{
+      .lines = {fmt::format("{}  {}  {} {} {} {}  {}  {:02}H{:02}M{}", shown->train,
+                            long_date(shown->departs.day), shown->from,
+                            in_digits(shown->departs.minutes), shown->arrival_text(), shown->to,
+                            schedule.formation_of(run).name, minutes / 60, minutes % 60, length)},
+      .data = shown->as_json()};
+}
+
+answer show_fares(turn const& t, std::string_view argument) {
+  auto journeys = std::vector<direct_journey>{};
+  if (number_in(argument)) {
+    auto const one = journey_in(t, argument);
+    if (!one) return std::unexpected{one.error()};
+    journeys.push_back(*one);
+  } else {
+    auto const q = question_in(t, argument);
+    if (!q) return std::unexpected{q.error()};
+    journeys = find_journeys(t, *q);
+  }
+  auto const& schedule = t.with.schedule;
+  auto fares = std::set<std::tuple<std::string, char, std::int64_t>>{};  // each once
+  for (auto const& way : journeys) {
+    auto const& run = *schedule.find(way.departure.service);
+    auto const* const counts = t.with.sales.seats().find(way.departure);
+    for (auto const& left : seats_left(t, way)) {
+      auto const fare = live_fare(t.with.prices, schedule, run, way, *left.seats, counts, t.now);
+      if (fare) {
+        fares.emplace(run.kind, t.letters.of(left.seats->place_class), count(fare->to_pay));
+      }
+    }
+  }
+  if (fares.empty()) return no(refusal{refusal_code::no_fare});
+  auto out = page{};
+  auto lines = boost::json::array{};
+  for (auto const& [kind, letter, amount] : fares) {
+    auto const text = amount_text(minor_units{amount}, schedule.money);
+    out.lines.push_back(fmt::format("{:02} {:<3}/{}/ {} {:>9}", out.lines.size() + 1, kind, letter,
+                                    schedule.money.text(), text));
+    lines.push_back(
+        boost::json::object{{"kind", kind}, {"letter", std::string(1, letter)}, {"amount", text}});
+  }
+  out.data = {{"currency", schedule.money.text()}, {"fares", std::move(lines)}};
+  return out;
+}
+
+answer show_stations(turn const& t, std::string_view argument) {
+  auto const found = find_stations(t.with.schedule, argument);
+  if (argument.empty() || found.empty()) return no(why_not::city_pair, argument);
+  auto out = page{};
+  auto stations = boost::json::array{};
+  for (auto const id : found) {
+    auto const& each = *t.with.schedule.find(id);
+    out.lines.push_back(fmt::format("{:<6} {}  {}", each.code, each.name, each.city));
+    stations.push_back(
+        boost::json::object{{"code", each.code}, {"name", each.name}, {"city", each.city}});
+  }
+  out.data = {{"stations", std::move(stations)}};
+  return out;
+}
+
+}  // namespace chepiao::host

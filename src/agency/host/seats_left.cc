@@ -1,0 +1,35 @@
+#include "agency/host/seats_left.h"
+
+#include "sales/availability/coaches_run.h"
+#include "sales/availability/live_places.h"
+#include "sales/pipeline/pipeline.h"
+
+namespace chepiao::host {
+
+std::vector<class_left> seats_left(turn const& t, direct_journey const& way) {
+  auto const& schedule = t.with.schedule;
+  auto const& run = *schedule.find(way.departure.service);
+  auto const* const counts = t.with.sales.seats().find(way.departure);
+  auto places =
+      live_places{
+          .schedule = schedule, .limits = t.with.limits, .quotas = t.with.quotas, .now = t.now}
+          .of(run, way.departure, counts);
+  if (places.policy != nullptr) {
+    places.sale.channel = t.with.quotas->channel(sales_channel::agency);
+  }
+  auto out = std::vector<class_left>{};
+  for (auto const& seats : coaches_run(schedule, run, counts).classes) {
+    out.push_back({.seats = &seats,
+                   .free = places.available(run, seats, way.from, way.to),
+                   .standing = places.standing(seats, way.from, way.to),
+                   .lets_stand = places.lets_stand(seats)});
+  }
+  return out;
+}
+
+char availability_sign(std::uint16_t free) {
+  if (free == 0) return 'L';
+  return free < 10 ? static_cast<char>('0' + free) : 'A';
+}
+
+}  // namespace chepiao::host

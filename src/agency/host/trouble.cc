@@ -1,0 +1,154 @@
+#include "agency/host/trouble.h"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "platform/text/text.h"
+
+namespace chepiao::host {
+namespace {
+
+constexpr auto kTroubles = std::to_array<trouble_row>({
+    {why_not::format, "format", "FORMAT", "命令格式不对", "The command is not understood"},
+    {why_not::not_offered, "not_offered", "NOT OFFERED", "本系统不提供此功能",
+     "This host does not do that"},
+    {why_not::sign_in_first, "sign_in_first", "PLEASE SIGN IN FIRST", "请先用 SI 签到",
+     "Sign in with SI first"},
+    {why_not::office, "office", "OFFICE", "没有这个 Office，或您不能为它工作",
+     "No such office, or you may not work for it"},
+    {why_not::authority, "authority", "AUTHORITY", "只有责任 Office 可以这样做",
+     "Only the office that booked may do this"},
+    {why_not::needs_authority, "needs_authority", "需要授权,请责任OFFICE用RMK TJ AUTH授权",
+     "需要责任 Office 授权", "The office that booked has to authorise yours"},
+    {why_not::no_pnr, "no_pnr", "NO PNR", "没有这个记录", "There is no such booking"},
+    {why_not::no_segment, "no_segment", "NO SEGMENT", "还没有行程", "There is no journey yet"},
+    {why_not::element, "element", "ELE NBR", "没有这个编号的项", "No element has this number"},
+    {why_not::seats_names, "seats_names", "SEATS/NAMES", "姓名数与座位数不一致",
+     "There are not as many names as seats"},
+    {why_not::no_contact, "no_contact", "CONTACT ELEMENT MISSING", "缺少联系方式",
+     "A contact is missing: CT or OSI"},
+    {why_not::ticket_date, "ticket_date", "CHECK TKT DATE", "出票时限的日期不对",
+     "The date of the time limit is wrong"},
+    {why_not::ticket_time, "ticket_time", "CHECK TKT TIME", "出票时限的时间不对",
+     "The time of the time limit is wrong"},
+    {why_not::in_progress, "in_progress", "PLEASE WAIT - TRANSACTION IN PROGRESS",
+     "上一条命令还在处理", "The last command is still being done"},
+    {why_not::modified, "modified", "SIMULTANEOUS MODIFICATION-REENTER MODIFICATION",
+     "记录已被他人修改，请重新提取", "Somebody else changed the booking: retrieve it again"},
+    {why_not::idle, "idle", "MAX TIME FOR EOT - IGNORE PNR AND RESTART", "太久没有封口，请重新开始",
+     "It was not ended in time: begin again"},
+    {why_not::duplicate_segment, "duplicate_segment", "DUPLICATE SEGMENT", "行程重复",
+     "The journey is there already"},
+    {why_not::continuity, "continuity", "CHECK CONTINUITY", "行程时间有冲突",
+     "The journeys overlap"},
+    {why_not::foid, "foid", "INVALID FOID", "证件号码不对", "The identity document is not valid"},
+    {why_not::no_foid, "no_foid", "请输入证件信息", "缺少证件信息",
+     "An identity document is missing: SSR FOID"},
+    {why_not::date, "date", "DATE", "日期不对", "The date is wrong"},
+    {why_not::time, "time", "TIME", "时间不对", "The time is wrong"},
+    {why_not::place_class, "class", "CLASS", "没有这个席别", "There is no such class"},
+    {why_not::city_pair, "city_pair", "CITY PAIR", "没有这个车站", "There is no such station"},
+    {why_not::no_routing, "no_routing", "NO ROUTING", "当天没有直达车次",
+     "No train runs that way on this day"},
+    {why_not::no_fare, "no_fare", "PLEASE PAT FIRST", "请先用 PAT 计价",
+     "Ask for the fare with PAT first"},
+    {why_not::ticketed, "ticketed", "TICKETED - REFUND WITH TRFD", "已出票，请用 TRFD 退票",
+     "It is ticketed: refund it with TRFD"},
+    {why_not::ticketed_already, "ticketed_already", "TICKETED ALREADY - SEE DETR:CN", "已经出过票",
+     "It is ticketed already"},
+    {why_not::split_unpaid, "split_unpaid", "SPLIT AFTER TICKETING",
+     "未出票的记录一次付清，出票后才能分离",
+     "What is not paid is paid as one: split it when it is ticketed"},
+    {why_not::passenger_unpaid, "passenger_unpaid",
+     "CANCEL PASSENGERS AFTER TICKETING, OR XEPNR AND BOOK AGAIN", "未出票的座位只能一起取消",
+     "Seats that are not paid are given back all or none"},
+    {why_not::one_waitlist, "one_waitlist", "WAITLIST ONE SEGMENT ALONE", "候补行程须单独成记录",
+     "What is waited for stands alone in a booking"},
+    {why_not::booked, "booked", "PNR IS BOOKED - MAKE ANOTHER", "记录已生成，行程和姓名不能增加",
+     "Journeys and names cannot be added any more"},
+    {why_not::too_much, "too_much", "TOO MANY ELEMENTS", "内容太多或太长",
+     "Too many elements, or too long a text"},
+    {why_not::no_ticket, "no_ticket", "ET TICKET NUMBER IS NOT EXIST", "没有这张票",
+     "There is no such ticket"},
+    {why_not::no_display, "no_display", "NO DISPLAY", "没有可显示的内容",
+     "There is nothing to show"},
+    {why_not::finish_first, "finish_first", "FINISH OR IGNORE", "请先封口或还原",
+     "End it with @ or ignore it with IG first"},
+    {why_not::busy, "overloaded", "SYSTEM BUSY - TRY AGAIN", "系统繁忙，请稍后再试",
+     "Too much to do: try again"},
+    {why_not::too_many_sessions, "too_many_sessions", "TOO MANY SESSIONS", "会话太多",
+     "Too many sessions are open"},
+    {why_not::failed, "failed", "SYSTEM ERROR - RETRIEVE BEFORE YOU REPEAT",
+     "系统出错，重复之前请先查询", "Something broke: look before you repeat it"},
+});
+
+struct core_line {
+  refusal_code code;
+  std::string_view line;
+};
+
+constexpr auto kUnableToSell = std::string_view{"UNABLE TO SELL.PLEASE CHECK THE AVAILABILITY"};
+// Of the core's refusals those for which the trade has words of its own.
+constexpr auto kCoreLines = std::to_array<core_line>({
+    {refusal_code::sold_out, kUnableToSell},
+    {refusal_code::not_admitted, kUnableToSell},
+    {refusal_code::seat_taken, kUnableToSell},
+    {refusal_code::ticket_exists, "DUPLICATE SEGMENT"},
+    {refusal_code::duplicate_passenger, "DUPLICATE NAME"},
+    {refusal_code::journey_conflict, "CHECK CONTINUITY"},
+    {refusal_code::overlapping_legs, "CHECK CONTINUITY"},
+    {refusal_code::unknown_class, "CLASS"},
+    {refusal_code::past_date, "DATE"},
+    {refusal_code::departed, "DEPARTED"},
+    {refusal_code::not_on_sale, "NOT ON SALE"},
+    {refusal_code::not_on_sale_yet, "NOT ON SALE YET"},
+    {refusal_code::unknown_order, "NO PNR"},
+    {refusal_code::insufficient_balance, "INSUFFICIENT BALANCE"},
+    {refusal_code::hold_expired, "TIME LIMIT PASSED - SEATS ARE RELEASED"},
+    {refusal_code::overloaded, "SYSTEM BUSY - TRY AGAIN"},
+    {refusal_code::unpaid_order_exists, "TICKET OR CANCEL YOUR UNPAID PNR FIRST"},
+});
+
+constexpr bool is_complete() {
+  for (auto i = std::size_t{0}; i < kTroubles.size(); ++i) {
+    if (std::to_underlying(kTroubles[i].why) != i) return false;
+  }
+  return kTroubles.size() == std::size_t{std::to_underlying(why_not::failed)} + 1;
+}
+static_assert(is_complete());
+
+std::string in_capitals(std::string_view text) {
+  auto out = std::string{text};
+  std::ranges::transform(out, out.begin(), to_upper);
+  return out;
+}
+
+}  // namespace
+
+std::span<trouble_row const> trouble_table() {
+  return kTroubles;
+}
+
+std::unexpected<trouble> no(why_not why, std::string_view detail) {
+  auto const& row = kTroubles[std::to_underlying(why)];
+  auto out = trouble{
+      .code = std::string{row.code}, .line = std::string{row.line}, .zh = row.zh, .en = row.en};
+  if (!detail.empty()) {
+    out.line += ' ';
+    out.line += detail;
+  }
+  return std::unexpected{std::move(out)};
+}
+
+std::unexpected<trouble> no(refusal const& why) {
+  auto const& row = row_of(why.code);
+  auto const* const known = std::ranges::find(kCoreLines, why.code, &core_line::code);
+  return std::unexpected{trouble{
+      .code = std::string{row.wire_code},
+      .line = known != kCoreLines.end() ? std::string{known->line} : in_capitals(row.text_en),
+      .zh = row.text_zh,
+      .en = row.text_en}};
+}
+
+}  // namespace chepiao::host

@@ -1,0 +1,82 @@
+#include "agency/host/words.h"
+
+#include <algorithm>
+
+#include "platform/text/text.h"
+
+namespace chepiao::host {
+
+std::vector<std::string_view> pieces(std::string_view text, char separator) {
+  auto out = std::vector<std::string_view>{};
+  for (;;) {
+    auto const end = text.find(separator);
+    out.push_back(trimmed(text.substr(0, end)));
+    if (end == std::string_view::npos) {
+      return out;
+    }
+    text.remove_prefix(end + 1);
+  }
+}
+
+std::string_view beginning_of(std::string_view text, std::size_t bytes) {
+  constexpr auto kMarks = 0xC0U;
+  constexpr auto kGoesOn = 0x80U;
+  auto end = std::min(bytes, text.size());
+  while (end > 0 && end < text.size() &&
+         (static_cast<unsigned char>(text[end]) & kMarks) == kGoesOn) {
+    --end;
+  }
+  return text.substr(0, end);
+}
+
+std::optional<int> number_in(std::string_view text) {
+  constexpr auto kDigitsMax = std::size_t{6};
+  if (text.empty() || text.size() > kDigitsMax || !std::ranges::all_of(text, is_digit)) {
+    return std::nullopt;
+  }
+  auto value = 0;
+  for (auto const c : text) {
+    value = value * 10 + (c - '0');
+  }
+  return value;
+}
+
+std::string capitals(std::string_view text) {
+  auto out = std::string{text};
+  std::ranges::transform(out, out.begin(), to_upper);
+  return out;
+}
+
+std::string to_small(std::string_view text) {
+  auto out = std::string{text};
+  std::ranges::transform(out, out.begin(), to_lower);
+  return out;
+}
+
+bool take_word(std::string_view& text, std::string_view word) {
+  constexpr auto kSeparators = std::string_view{" :/"};
+  if (!text.starts_with(word)) {
+    return false;
+  }
+  auto const rest = text.substr(word.size());
+  if (!rest.empty() && !kSeparators.contains(rest.front())) {
+    return false;
+  }
+  text = rest.substr(std::min(rest.find_first_not_of(kSeparators), rest.size()));
+  return true;
+}
+
+int take_person(std::string_view& text) {
+  auto const at = text.rfind("/P");
+  if (at == std::string_view::npos) {
+    return 0;
+  }
+  auto const number = number_in(trimmed(text.substr(at + 2)));
+  if (!number) {
+    return 0;
+  }
+  text = trimmed(text.substr(0, at));
+  return *number;
+}
+
+}  // namespace chepiao::host

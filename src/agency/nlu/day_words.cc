@@ -1,0 +1,292 @@
+#include "agency/nlu/day_words.h"
+
+#include <algorithm>
+#include <array>
+#include <cstdint>
+#include <optional>
+
+#include <fmt/format.h>
+
+#include "agency/nlu/letters.h"
+#include "agency/nlu/number_words.h"
+
+namespace chepiao::intents {
+namespace {
+
+struct day_name {
+  std::string_view text;
+  int days;
+};
+
+// Longer ones before those that they begin with.
+constexpr auto kRelative = std::to_array<day_name>({{"大后天", 3},
+                                                    {"后天", 2},
+                                                    {"后日", 2},
+                                                    {"明天", 1},
+                                                    {"明日", 1},
+                                                    {"明儿", 1},
+                                                    {"明早", 1},
+                                                    {"明晚", 1},
+                                                    {"今天", 0},
+                                                    {"今日", 0},
+                                                    {"今儿", 0},
+                                                    {"今早", 0},
+                                                    {"今晚", 0},
+                                                    {"the day after tomorrow", 2},
+                                                    {"day after tomorrow", 2},
+                                                    {"tomorrow", 1},
+                                                    {"today", 0},
+                                                    {"tonight", 0}});
+constexpr auto kWeekdays = std::to_array<day_name>({{"一", 0},
+                                                    {"二", 1},
+                                                    {"三", 2},
+                                                    {"四", 3},
+                                                    {"五", 4},
+                                                    {"六", 5},
+                                                    {"日", 6},
+                                                    {"天", 6},
+                                                    {"末", 5},
+                                                    {"1", 0},
+                                                    {"2", 1},
+                                                    {"3", 2},
+                                                    {"4", 3},
+                                                    {"5", 4},
+                                                    {"6", 5},
+                                                    {"7", 6}});
+constexpr auto kEnglishWeekdays = std::to_array<day_name>({{"monday", 0},
+                                                           {"tuesday", 1},
+                                                           {"wednesday", 2},
+                                                           {"thursday", 3},
+                                                           {"friday", 4},
+                                                           {"saturday", 5},
+                                                           {"sunday", 6}});
+constexpr auto kMonths =
+    std::to_array<std::string_view>({"january", "february", "march", "april", "may", "june", "july",
+                                     "august", "september", "october", "november", "december"});
+
+// Takes parts of a text from its front, and remembers how much.
+class reader {
+ public:
+  explicit reader(std::string_view text) : text_{text} {}
+
+  bool take(std::string_view word) {
+    auto const is_there = rest().starts_with(word);
+    at_ += is_there ? word.size() : 0;
+    return is_there;
+  }
+  bool take_any(std::initializer_list<std::string_view> words) {
+    return std::ranges::any_of(words, [&](std::string_view each) { return take(each); });
+  }
+  std::uint32_t number() {  // 0: none
+    auto const read = read_number(rest());
+    at_ += read.length;
+    return read.value;
+  }
+  void skip(std::size_t bytes) { at_ += bytes; }
+  std::string_view rest() const { return text_.substr(at_); }
+  std::size_t length() const { return at_; }
+  bool ends_word() const { return rest().empty() || !is_latin(rest().front()); }
+
+ private:
+  std::string_view text_;
+  std::size_t at_ = 0;
+};
+
+std::optional<service_day> day_called(int year, std::uint32_t month, std::uint32_t day) {
+  return parse_service_day(fmt::format("{:04}-{:02}-{:02}", year, month, day));
+}
+
+int year_of(service_day day) {
+  return std::stoi(to_text(day).substr(0, 4));
+}
+
+std::optional<service_day> next_called(std::uint32_t month, std::uint32_t day, service_day today) {
+  constexpr auto kYearsToLeapDay = 8;
+  for (auto i = 0; i <= kYearsToLeapDay; ++i) {
+    if (auto const found = day_called(year_of(today) + i, month, day); found && *found >= today) {
+      return found;
+    }
+  }
+  return std::nullopt;
+}
+
+std::optional<service_day> next_numbered(std::uint32_t day, service_day today) {
+  constexpr auto kDaysToNext31st = 62;
+  for (auto i = 0; i <= kDaysToNext31st; ++i) {
+    if (to_text(today + i).substr(8) == fmt::format("{:02}", day)) {
+      return today + i;
+    }
+  }
+  return std::nullopt;
+}
+
+service_day weekday_of(int wanted, int weeks, bool is_named, service_day today) {
+  auto const monday = today + -weekday(today);
+  auto const out = monday + (wanted + 7 * weeks);
+  return !is_named && out < today ? out + 7 : out;
+}
+
+day_read read_relative(std::string_view text, service_day today) {
+  for (auto const& each : kRelative) {
+    if (begins_with_word(text, each.text)) {
+      return {today + each.days, each.text.size()};
+    }
+  }
+  auto in = reader{text};
+  auto const is_english = in.take("in ");
+  auto const days = static_cast<std::int32_t>(in.number());
+  auto const is_whole =
+      is_english ? in.take_any({" days", " day"}) : in.take_any({"天以后", "天之后", "天后"});
+  return days > 0 && days <= 366 && is_whole ? day_read{today + days, in.length()} : day_read{};
+}
+
+day_read read_weekday(std::string_view text, service_day today) {
+  auto in = reader{text};
+  auto weeks = 0;
+  while (weeks < 2 && in.take("下")) {
+    ++weeks;
+  }
+  auto const is_named = weeks > 0 || in.take_any({"这", "本"});
+  in.take("个");
+  if (!in.take_any({"周", "星期", "礼拜"})) {
+    return {};
+  }
+  for (auto const& each : kWeekdays) {
+    if (in.take(each.text)) {
+      return {weekday_of(each.days, weeks, is_named, today), in.length()};
+    }
+  }
+  return {};
+}
+
+day_read read_english_weekday(std::string_view text, service_day today) {
+  auto in = reader{text};
+  auto const weeks = in.take("next ") ? 1 : 0;
+  auto const is_named = weeks > 0 || in.take("this ");
+  for (auto const& each : kEnglishWeekdays) {
+    if (begins_with_word(in.rest(), each.text)) {
+      return {weekday_of(each.days, weeks, is_named, today), in.length() + each.text.size()};
+    }
+  }
+  return {};
+}
+
+day_read found(std::optional<service_day> day, reader const& in) {
+  return day ? day_read{*day, in.length()} : day_read{};
+}
+
+// 2026-12-25, 2026年12月25日
+day_read read_full_date(std::string_view text) {
+  auto in = reader{text};
+  auto const year = in.number();
+  if (year < 1970 || year > 2199 || !in.take_any({"-", "/", ".", "年"})) {
+    return {};
+  }
+  auto const month = in.number();
+  if (!in.take_any({"-", "/", ".", "月"})) {
+    return {};
+  }
+  auto const day = in.number();
+  in.take_any({"日", "号"});
+  return in.ends_word() ? found(day_called(static_cast<int>(year), month, day), in) : day_read{};
+}
+
+// 12月25日, 12/25, 25号
+day_read read_short_date(std::string_view text, service_day today) {
+  auto in = reader{text};
+  auto const first = in.number();
+  if (first == 0) {
+    return {};
+  }
+  if (in.take_any({"号", "日"})) {
+    return found(next_numbered(first, today), in);
+  }
+  auto const is_chinese = in.take("月");
+  if (!is_chinese && !(is_digit(text.front()) && in.take_any({"/", "-", "."}))) {
+    return {};
+  }
+  auto const second = in.number();
+  in.take_any({"日", "号"});
+  return in.ends_word() ? found(next_called(first, second, today), in) : day_read{};
+}
+
+// 明年12月25日, 下个月3号
+day_read read_later_date(std::string_view text, service_day today) {
+  auto in = reader{text};
+  auto year = year_of(today);
+  auto month = static_cast<std::uint32_t>(std::stoi(to_text(today).substr(5, 2)));
+  if (in.take("明年")) {
+    ++year;
+    month = in.number();
+    if (!in.take("月")) {
+      return {};
+    }
+  } else if (in.take_any({"下个月", "下月"})) {
+    year += month == 12 ? 1 : 0;
+    month = month % 12 + 1;
+  } else {
+    return {};
+  }
+  auto const day = in.number();
+  return in.take_any({"日", "号"}) ? found(day_called(year, month, day), in) : day_read{};
+}
+
+std::uint32_t take_month(reader& in) {
+  constexpr auto kShort = std::size_t{3};
+  for (auto i = std::size_t{0}; i < kMonths.size(); ++i) {
+    for (auto const name : {kMonths[i], kMonths[i].substr(0, kShort)}) {
+      if (in.rest().starts_with(name) &&
+          (in.rest().size() == name.size() || !is_small(in.rest()[name.size()]))) {
+        in.skip(name.size());
+        return static_cast<std::uint32_t>(i + 1);
+      }
+    }
+  }
+  return 0;
+}
+
+// December 25th, 25 Dec, 25DEC
+day_read read_english_date(std::string_view text, service_day today) {
+  auto in = reader{text};
+  auto month = take_month(in);
+  in.take_any({". ", " "});
+  auto const day = in.number();
+  in.take_any({"st", "nd", "rd", "th"});
+  if (month == 0) {
+    in.take_any({" of ", " "});
+    month = take_month(in);
+  }
+  return month > 0 && day > 0 && in.ends_word() ? found(next_called(month, day, today), in)
+                                                : day_read{};
+}
+
+day_read read_feast(std::string_view text, service_day today) {
+  struct feast {
+    std::string_view name;
+    std::uint32_t month;
+    std::uint32_t day;
+  };
+  for (auto const& each :
+       std::to_array<feast>({{"元旦", 1, 1}, {"国庆节", 10, 1}, {"国庆", 10, 1}})) {
+    if (text.starts_with(each.name)) {
+      return {*next_called(each.month, each.day, today), each.name.size()};
+    }
+  }
+  return {};
+}
+
+}  // namespace
+
+day_read read_day(std::string_view text, service_day today) {
+  for (auto const& read :
+       {read_relative(text, today), read_weekday(text, today), read_english_weekday(text, today),
+        read_full_date(text), read_later_date(text, today), read_short_date(text, today),
+        read_english_date(text, today), read_feast(text, today)}) {
+    if (read.length > 0) {
+      return read;
+    }
+  }
+  return {};
+}
+
+}  // namespace chepiao::intents

@@ -1,0 +1,37 @@
+#pragma once
+
+#include <functional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "agency/dispatch/task.h"
+#include "catalog/timetable/timetable.h"
+#include "platform/base/ids.h"
+#include "platform/base/service_day.h"
+
+namespace chepiao::intents {
+
+// A task that somebody may have meant. It is a form that is filled in, never more: whoever said it
+// looks at it and confirms.
+struct proposal {
+  agency::task_type type{};
+  std::string parameters{};            // a JSON object, with the names that the API gives them
+  std::vector<std::string> missing{};  // what the task needs besides: "train", "passengers[0].idNo"
+  std::vector<std::string> unused{};   // conditions that were said and that it cannot have: "下午"
+};
+
+struct surroundings {
+  timetable const& schedule;
+  service_day today{};                                      // where it is said
+  std::function<std::string(place_class_id)> class_sign{};  // what hosts call a class: "O"
+};
+
+constexpr auto kSaidMax = std::size_t{1'000};  // bytes; what comes after them is not heard
+constexpr auto kProposalsMax = std::size_t{3};
+
+// What Chinese or English words, typed or spoken, ask for; the likeliest first. Nothing: it was not
+// understood. The same words always mean the same; nothing is looked up but the timetable.
+std::vector<proposal> propose(std::string_view said, surroundings const&);
+
+}  // namespace chepiao::intents

@@ -1,0 +1,19 @@
+#pragma once
+
+#include "agency/reports/wording.h"
+#include "agency/tasks/money_desk.h"
+#include "platform/render/table.h"
+
+// Tables about users' prepaid money. They read the books while they are written; the desk and what
+// the wording refers to outlive them.
+
+namespace chepiao::reports {
+
+// All that changed a user's money, oldest first, with the balance after each; it begins with the
+// balance before. What is only held for a task is still the user's.
+sheets::table statement(bureau::money_desk const&, account_id, days, wording const&);
+
+// Recharges, deductions, refunds and corrections, newest first.
+sheets::table funds_changes(bureau::money_desk const&, bureau::funds_filter const&, wording const&);
+
+}  // namespace chepiao::reports

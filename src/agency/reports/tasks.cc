@@ -1,0 +1,171 @@
+#include "agency/reports/tasks.h"
+
+#include <utility>
+
+#include "agency/directory/task_names.h"
+#include "agency/reports/page_walk.h"
+#include "agency/reports/period.h"
+#include "agency/reports/words.h"
+
+namespace chepiao::reports {
+namespace {
+
+using sheets::kind;
+
+sheets::column money_column(std::string name) {
+  return {.name = std::move(name), .is = kind::money, .decimals = 4, .is_summed = true};
+}
+
+sheets::column count_column(std::string name) {
+  return {.name = std::move(name), .is = kind::count, .is_summed = true};
+}
+
+template <typename Named>
+sheets::cell text_cell(std::optional<Named> const& what) {
+  return what ? sheets::cell{std::string{what->text()}} : sheets::cell{};
+}
+
+sheets::cell time_cell(std::optional<instant> at) {
+  return at ? sheets::cell{*at} : sheets::cell{};
+}
+
+sheets::cell terminal_cell(agency::terminal_id id) {
+  return id == agency::terminal_id{} ? sheets::cell{}
+                                     : sheets::cell{std::to_string(std::to_underlying(id))};
+}
+
+page_walk<bureau::task_row> walk(bureau::task_desk const& desk, bureau::task_filter wanted) {
+  return page_walk<bureau::task_row>{
+      [&desk, wanted = std::move(wanted)](bureau::page_place at) { return desk.list(wanted, at); }};
+}
+
+sheets::row cells_of(bureau::task_row const& t, wording const& w) {
+  return {text_of(t.id),
+          t.request_id,
+          w.username(t.user),
+          name_of(t.type, w),
+          name_of(t.source, w),
+          w.state(t.state),
+          text_cell(t.office),
+          terminal_cell(t.terminal),
+          text_cell(t.pnr),
+          std::int64_t{t.tickets},
+          agency::count(t.fee_paid),
+          agency::count(t.fare_paid),
+          t.created_at,
+          time_cell(t.ended_at)};
+}
+
+}  // namespace
+
+sheets::table tasks(bureau::task_desk const& desk,
+                    bureau::task_filter const& wanted,
+                    wording const& w) {
+  return {.title = w.in("任务", "Tasks"),
+          .period = period_text(wanted.from, wanted.until, w.utc_offset),
+          .columns = {{.name = w.in("任务", "Task"), .width = 10},
+                      {.name = w.in("请求号", "Request"), .width = 20},
+                      {.name = w.in("用户", "User"), .width = 12},
+                      {.name = w.in("类型", "Type")},
+                      {.name = w.in("来源", "Source"), .width = 10},
+                      {.name = w.in("状态", "Status"), .width = 12},
+                      {.name = "Office", .width = 8},
+                      {.name = w.in("终端", "Terminal"), .width = 9},
+                      {.name = "PNR", .width = 8},
+                      count_column(w.in("票数", "Tickets")),
+                      money_column(w.in("服务费", "Fee")),
+                      money_column(w.in("票款", "Fare")),
+                      {.name = w.in("创建", "Created"), .is = kind::time},
+                      {.name = w.in("结束", "Ended"), .is = kind::time}},
+          .next =
+              [rows = walk(desk, wanted), w](sheets::row& out) mutable {
+                auto const* const each = rows.next();
+                if (each != nullptr) {
+                  out = cells_of(*each, w);
+                }
+                return each != nullptr;
+              },
+          .utc_offset = w.utc_offset,
+          .speaks = w.speaks};
+}
+
+namespace {
+
+// What a request cost in all, and the numbers of the entries that say so.
+struct account {
+  std::int64_t fee = 0;
+  std::int64_t fare = 0;
+  std::string entries{};
+
+  void add(bureau::task_row const& task, bureau::money_desk const& money) {
+    fee += agency::count(task.fee_paid);
+    fare += agency::count(task.fare_paid);
+    for (auto const& each : money.entries_of(task.id)) {
+      entries += entries.empty() ? "" : " ";
+      entries += std::to_string(each.id);
+    }
+  }
+};
+
+account account_of(bureau::task_row const& task,
+                   bureau::task_desk const& desk,
+                   bureau::money_desk const& money) {
+  auto out = account{};
+  out.add(task, money);
+  if (task.parts > 0) {
+    auto parts = walk(desk, {.users = {task.user}, .part_of = task.id});
+    while (auto const* const part = parts.next()) {
+      out.add(*part, money);
+    }
+  }
+  return out;
+}
+
+}  // namespace
+
+// Its columns are called as the API calls them.
+sheets::table reconciliation(bureau::task_desk const& desk,
+                             bureau::money_desk const& money,
+                             account_id user,
+                             days wanted,
+                             wording const& w) {
+  auto const filter = bureau::task_filter{.users = {user},
+                                          .from = begin_of(wanted.first, w.utc_offset),
+                                          .until = begin_of(wanted.last + 1, w.utc_offset)};
+  return {.title = w.in("对账文件", "Reconciliation") + " · " + w.username(user),
+          .period = text_of(wanted),
+          .columns = {{.name = "requestId", .width = 28},
+                      {.name = "taskId", .width = 10},
+                      {.name = "type", .width = 18},
+                      {.name = "statusCode", .width = 12},
+                      {.name = "price", .is = kind::money, .decimals = 4},
+                      {.name = "fare", .is = kind::money, .decimals = 4},
+                      {.name = "entries", .width = 24},
+                      {.name = "createdAt", .is = kind::time},
+                      {.name = "finishedAt", .is = kind::time}},
+          .next =
+              [rows = walk(desk, filter), &desk, &money, w](sheets::row& out) mutable {
+                auto const* each = rows.next();
+                while (each != nullptr && each->part_of) {
+                  each = rows.next();
+                }
+                if (each == nullptr) {
+                  return false;
+                }
+                auto cost = account_of(*each, desk, money);
+                out = {each->request_id,
+                       text_of(each->id),
+                       std::string{offices::name_of(each->type)},
+                       w.state(each->state),
+                       cost.fee,
+                       cost.fare,
+                       std::move(cost.entries),
+                       each->created_at,
+                       time_cell(each->ended_at)};
+                return true;
+              },
+          .utc_offset = w.utc_offset,
+          .speaks = w.speaks};
+}
+
+}  // namespace chepiao::reports

@@ -1,0 +1,30 @@
+#pragma once
+
+#include "agency/reports/wording.h"
+#include "agency/tasks/money_desk.h"
+#include "agency/tasks/statistics.h"
+#include "agency/tasks/task_desk.h"
+#include "platform/base/result.h"
+#include "platform/render/table.h"
+
+// Tables about tasks. They read the books while they are written; the desks and what the wording
+// refers to outlive them.
+
+namespace chepiao::reports {
+
+// Newest first.
+sheets::table tasks(bureau::task_desk const&, bureau::task_filter const&, wording const&);
+
+// Sums over tasks that are over, by the dimensions that are wished for. Refusal: invalid_field
+// (by): that would be too many rows.
+result<sheets::table> figures(bureau::statistics_desk const&,
+                              bureau::figures_wish const&,
+                              wording const&);
+
+// For programs of a user, to compare with what they have: one line for each request that was made
+// in these days, newest first, with what it cost and the entries in the books that say so. A task
+// for several terminals is one request.
+sheets::table reconciliation(
+    bureau::task_desk const&, bureau::money_desk const&, account_id, days, wording const&);
+
+}  // namespace chepiao::reports

@@ -1,0 +1,23 @@
+#pragma once
+
+#include "agency/tasks/notice_desk.h"
+#include "platform/db/sqlite.h"
+
+namespace chepiao::bureau {
+
+constexpr auto kNoticesKept = 500;  // of each user
+
+// Puts notices into users' inboxes, on the writer's connection. One that says the same as an unread
+// one takes its place.
+class inbox {
+ public:
+  explicit inbox(sqlite::connection&);
+  void add(account_id, notice const&);
+
+ private:
+  sqlite::statement replace_;
+  sqlite::statement add_;
+  sqlite::statement trim_;
+};
+
+}  // namespace chepiao::bureau

@@ -1,0 +1,152 @@
+#include "agency/tasks/money_desk.h"
+
+#include <utility>
+
+#include "agency/tasks/publication.h"
+#include "agency/tasks/reading_room.h"
+#include "agency/tasks/sql.h"
+#include "agency/tasks/where.h"
+#include "agency/tasks/writer.h"
+
+namespace chepiao::bureau {
+namespace {
+
+constexpr auto kRemarkMax = std::size_t{500};
+constexpr auto kDaysMax = 1000;
+constexpr auto kEntriesOfTaskMax = 100;
+constexpr auto kEveryEntry = "SELECT id, at, user, from_fund, to_fund, amount, task FROM entries";
+
+entry_row entry_in(sqlite::statement const& row) {
+  auto out = entry_row{};
+  read_row(row, out.id, out.at, out.user, out.from, out.to, out.amount, out.task);
+  return out;
+}
+
+// The engine forgets requests after a day, the books never do. Nothing: it is a new one; else
+// whether it was this very change.
+std::optional<bool> has_happened(sqlite::connection& db, agency::change_funds const& what) {
+  auto query = db.prepare(
+      "SELECT user = ? AND why = ? AND amount = ? AND task IS ? FROM funds_changes "
+      "WHERE request = ?");
+  fill(query, what.user, what.why, what.amount, what.task, what.request);
+  return query.step() ? std::optional{value_at<bool>(query, 0)} : std::nullopt;
+}
+
+}  // namespace
+
+money_desk::money_desk(writer& w, reading_room& room) : writer_{w}, room_{room} {}
+
+void money_desk::change(agency::change_funds what,
+                        std::string request_id,
+                        std::string remark,
+                        told<void> tell) {
+  if (request_id.empty() || request_id.size() > kRequestIdMax) {
+    tell(refuse(refusal_code::invalid_field, "requestId"));
+    return;
+  }
+  if (remark.size() > kRemarkMax) {
+    tell(refuse(refusal_code::invalid_field, "remark"));
+    return;
+  }
+  what.request = request_digest(what.staff, request_id);
+  writer_.ask(std::move(tell), [this, what, remark = std::move(remark)]() mutable -> result<void> {
+    if (auto const is_same = has_happened(writer_.db(), what)) {
+      return *is_same ? result<void>{} : refuse(refusal_code::idempotency_key_reused);
+    }
+    TRY(writer_.carry_out(what));
+    writer_.write([this, what, remark = std::move(remark)] {
+      run_once(writer_.db(), "INSERT OR REPLACE INTO funds_remarks VALUES (?, ?, ?)", what.user,
+               what.request, remark);
+    });
+    return {};
+  });
+}
+
+void money_desk::set_credit(agency::set_credit what, told<void> tell) {
+  writer_.ask(std::move(tell), [this, what]() -> result<void> {
+    TRY(writer_.carry_out(what));
+    return {};
+  });
+}
+
+void money_desk::warn_below(std::vector<low_mark> all, told<void> tell) {
+  writer_.ask(std::move(tell), [this, all = std::move(all)]() mutable -> result<void> {
+    writer_.write([this, all = std::move(all), now = writer_.now()] {
+      keep_low_marks(writer_.db(), all, now);
+    });
+    return {};
+  });
+}
+
+agency::funds money_desk::balance(account_id user) const {
+  return room_.with([&](auto& db) {
+    auto query = db.prepare("SELECT cash, held, credit FROM balances WHERE user = ?");
+    auto out = agency::funds{};
+    if (fill(query, user).step()) {
+      read_row(query, out.cash, out.held, out.credit);
+    }
+    return out;
+  });
+}
+
+page<entry_row> money_desk::entries(account_id user, page_place at, time_span when) const {
+  auto only = where{};
+  only.add("user = ?", user);
+  only.within("entries", "at", when.from, when.until);
+  return room_.with([&](auto& db) {
+    return page_of<entry_row>(db, kEveryEntry, only, "id", at, entry_in,
+                              [](auto const& row) { return row.id; });
+  });
+}
+
+std::vector<entry_row> money_desk::entries_of(agency::task_id task) const {
+  return room_.with([&](auto& db) {
+    return rows_of<entry_row>(db, fmt::format("{} WHERE task = ? ORDER BY id", kEveryEntry),
+                              kEntriesOfTaskMax, entry_in, task);
+  });
+}
+
+page<funds_row> money_desk::changes(funds_filter const& wanted, page_place at) const {
+  auto const read = [](sqlite::statement const& row) {
+    auto out = funds_row{};
+    read_row(row, out.id, out.at, out.user, out.why, out.amount, out.staff, out.task, out.remark);
+    return out;
+  };
+  auto only = where{};
+  only.any_of("c.user", wanted.users);
+  only.equal("why", wanted.why);
+  if (wanted.from) {
+    only.add("at >= ?", *wanted.from);
+  }
+  if (wanted.until) {
+    only.add("at < ?", *wanted.until);
+  }
+  return room_.with([&](auto& db) {
+    return page_of<funds_row>(
+        db,
+        "SELECT id, at, c.user, why, amount, staff, task, coalesce(remark, '') FROM funds_changes "
+        "c "
+        "LEFT JOIN funds_remarks r ON r.user = c.user AND r.request = c.request",
+        only, "id", at, read, [](auto const& row) { return row.id; });
+  });
+}
+
+std::vector<day_row> money_desk::days(account_id user,
+                                      std::int32_t first,
+                                      std::int32_t last) const {
+  auto const read = [](sqlite::statement const& row) {
+    auto out = day_row{};
+    read_row(row, out.day, out.opening, out.credits, out.debits);
+    out.closing = out.opening + out.credits - out.debits;
+    return out;
+  };
+  return room_.with([&](auto& db) {
+    return rows_of<day_row>(
+        db,
+        "SELECT day, opening, credits, debits FROM days WHERE user = ? AND day BETWEEN ? AND ? "
+        "ORDER BY day",
+        kDaysMax, read, user, first, last);
+  });
+}
+
+}  // namespace chepiao::bureau

@@ -1,0 +1,91 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "agency/dispatch/command.h"
+#include "agency/dispatch/dispatcher.h"
+#include "agency/dispatch/money.h"
+#include "agency/tasks/low_marks.h"
+#include "agency/tasks/page.h"
+#include "agency/tasks/told.h"
+#include "platform/base/ids.h"
+
+namespace chepiao::bureau {
+
+class reading_room;
+class writer;
+
+// One transfer between two accounts.
+struct entry_row {
+  std::uint64_t id = 0;
+  instant at{};
+  account_id user{};
+  agency::fund from{};
+  agency::fund to{};
+  agency::fine_units amount{};
+  std::optional<agency::task_id> task{};
+};
+
+// A recharge, a deduction, a refund or a correction, as staff entered it.
+struct funds_row {
+  std::uint64_t id = 0;
+  instant at{};
+  account_id user{};
+  agency::change_funds::reason why{};
+  agency::fine_units amount{};
+  account_id staff{};
+  std::optional<agency::task_id> task{};
+  std::string remark{};
+};
+
+// From then on, and before; either may be open.
+struct time_span {
+  std::optional<instant> from{};
+  std::optional<instant> until{};
+};
+
+struct funds_filter {
+  std::vector<account_id> users{};  // none: all
+  std::optional<agency::change_funds::reason> why{};
+  std::optional<instant> from{};
+  std::optional<instant> until{};
+};
+
+// A day of one account: opening + credits - debits = closing. What is held counts as the user's.
+struct day_row {
+  std::int32_t day = 0;  // since 1970-01-01, by the bureau's offset from UTC
+  agency::fine_units opening{};
+  agency::fine_units credits{};
+  agency::fine_units debits{};
+  agency::fine_units closing{};
+};
+
+// Users' prepaid money. Any thread; what returns a value reads the disk.
+class money_desk {
+ public:
+  money_desk(writer&, reading_room&);
+
+  // `request` of the command is made from the request id, a name that its staff gave it. The same
+  // request changes nothing again, for ever. Refusals: insufficient_balance, idempotency_key_reused
+  // (for another user, amount, reason or task), invalid_field (requestId, remark of more than 500
+  // bytes).
+  void change(agency::change_funds, std::string request_id, std::string remark, told<void>);
+  void set_credit(agency::set_credit, told<void>);
+  void warn_below(std::vector<low_mark>, told<void>);
+
+  agency::funds balance(account_id) const;
+  page<entry_row> entries(account_id, page_place, time_span = {}) const;
+  std::vector<entry_row> entries_of(agency::task_id) const;
+  page<funds_row> changes(funds_filter const&, page_place) const;
+  // Days on which something changed, oldest first, at most 1000; of user 0: all users together.
+  std::vector<day_row> days(account_id, std::int32_t first, std::int32_t last) const;
+
+ private:
+  writer& writer_;
+  reading_room& room_;
+};
+
+}  // namespace chepiao::bureau

@@ -1,0 +1,106 @@
+#include "agency/tasks/notice_desk.h"
+
+#include <utility>
+
+#include "agency/tasks/inbox.h"
+#include "agency/tasks/reading_room.h"
+#include "agency/tasks/sql.h"
+#include "agency/tasks/where.h"
+#include "agency/tasks/writer.h"
+
+namespace chepiao::bureau {
+namespace {
+
+constexpr auto kWatchersMax = 20;
+
+std::uint64_t count_unread(sqlite::connection& db, account_id user) {
+  auto query = db.prepare("SELECT count(*) FROM notices WHERE user = ? AND is_read = 0");
+  fill(query, user).step();
+  return value_at<std::uint64_t>(query, 0);
+}
+
+bool has_notice(sqlite::connection& db, reminder const& what) {
+  auto query = db.prepare("SELECT 1 FROM notices WHERE user = ? AND kind = ? AND subject = ?");
+  return fill(query, what.user, what.kind, what.subject).step();
+}
+
+bool may_watch(sqlite::connection& db, agency::terminal_id terminal, account_id user) {
+  auto query = db.prepare("SELECT count(*), max(user = ?) FROM watchers WHERE terminal = ?");
+  fill(query, user, terminal).step();
+  return query.integer(0) < kWatchersMax || query.integer(1) != 0;
+}
+
+}  // namespace
+
+notice_desk::notice_desk(writer& w, reading_room& room) : writer_{w}, room_{room} {}
+
+page<notice> notice_desk::list(account_id user, bool only_unread, page_place at) const {
+  auto const read = [](sqlite::statement const& row) {
+    auto out = notice{};
+    read_row(row, out.id, out.kind, out.task, out.terminal, out.subject, out.at, out.is_read);
+    return out;
+  };
+  auto only = where{};
+  only.add("user = ?", user);
+  if (only_unread) {
+    only.add("is_read = ?", false);
+  }
+  return room_.with([&](auto& db) {
+    return page_of<notice>(db, "SELECT id, kind, task, terminal, subject, at, is_read FROM notices",
+                           only, "id", at, read, [](auto const& row) { return row.id; });
+  });
+}
+
+std::uint64_t notice_desk::unread(account_id user) const {
+  return room_.with([&](auto& db) { return count_unread(db, user); });
+}
+
+void notice_desk::mark_read(account_id user, std::uint64_t up_to, told<std::uint64_t> tell) {
+  using marking = writer::writing<std::uint64_t>;
+  writer_.ask_to_write(std::move(tell), [this, user, up_to]() -> result<marking> {
+    return [this, user, up_to] {
+      run_once(writer_.db(),
+               "UPDATE notices SET is_read = 1 WHERE user = ? AND id <= ? AND is_read = 0", user,
+               up_to);
+      return count_unread(writer_.db(), user);
+    };
+  });
+}
+
+void notice_desk::remind(std::vector<reminder> all, told<void> tell) {
+  writer_.ask(std::move(tell), [this, all = std::move(all)]() mutable -> result<void> {
+    writer_.write([this, all = std::move(all), now = writer_.now()] {
+      auto letters = inbox{writer_.db()};
+      for (auto const& each : all) {
+        if (!has_notice(writer_.db(), each)) {
+          letters.add(each.user, {.kind = each.kind, .subject = each.subject, .at = now});
+        }
+      }
+    });
+    return {};
+  });
+}
+
+void notice_desk::watch(agency::terminal_id terminal, account_id user, told<void> tell) {
+  writer_.ask(std::move(tell), [this, terminal, user]() -> result<void> {
+    if (!may_watch(writer_.db(), terminal, user)) {
+      return refuse(refusal_code::too_many_waiting);
+    }
+    writer_.write([this, terminal, user] {
+      run_once(writer_.db(), "INSERT OR IGNORE INTO watchers VALUES (?, ?)", terminal, user);
+    });
+    return {};
+  });
+}
+
+void notice_desk::unwatch(agency::terminal_id terminal, account_id user, told<void> tell) {
+  writer_.ask(std::move(tell), [this, terminal, user]() -> result<void> {
+    writer_.write([this, terminal, user] {
+      run_once(writer_.db(), "DELETE FROM watchers WHERE terminal = ? AND user = ?", terminal,
+               user);
+    });
+    return {};
+  });
+}
+
+}  // namespace chepiao::bureau

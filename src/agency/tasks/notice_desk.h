@@ -1,0 +1,67 @@
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "agency/dispatch/ids.h"
+#include "agency/tasks/page.h"
+#include "agency/tasks/told.h"
+#include "platform/base/ids.h"
+#include "platform/base/instant.h"
+
+namespace chepiao::bureau {
+
+class reading_room;
+class writer;
+
+enum class notice_kind : std::uint8_t {
+  task_done,  // if asked for
+  task_failed,
+  task_uncertain,
+  low_balance,
+  endpoint_disabled,
+  terminal_offline,
+  schedule_refused,
+  task_manual,    // only a person can tell: also for who can decide
+  office_ending,  // the user may not work for it much longer
+};
+
+struct notice {
+  std::uint64_t id = 0;
+  notice_kind kind{};
+  agency::task_id task{};
+  agency::terminal_id terminal{};
+  std::string subject{};  // the endpoint's address, the refusal's code, the amount left
+  instant at{};
+  bool is_read = false;
+};
+
+// What is told ahead of time, once.
+struct reminder {
+  account_id user{};
+  notice_kind kind{};
+  std::string subject{};  // another one for each thing that there is to remember
+};
+
+// Users' inboxes: each keeps its newest 500. Any thread; what returns a value reads the disk.
+class notice_desk {
+ public:
+  notice_desk(writer&, reading_room&);
+
+  page<notice> list(account_id, bool only_unread, page_place) const;
+  std::uint64_t unread(account_id) const;
+  // All up to this one; told is how many are left unread.
+  void mark_read(account_id, std::uint64_t up_to, told<std::uint64_t>);
+  // Those that are not in the inboxes yet, read or not.
+  void remind(std::vector<reminder>, told<void>);
+  // Who hears when a terminal goes offline; at most 20 of one terminal (too_many_waiting).
+  void watch(agency::terminal_id, account_id, told<void>);
+  void unwatch(agency::terminal_id, account_id, told<void>);
+
+ private:
+  writer& writer_;
+  reading_room& room_;
+};
+
+}  // namespace chepiao::bureau

@@ -1,0 +1,34 @@
+#pragma once
+
+#include <cstddef>
+#include <filesystem>
+#include <memory>
+
+#include "agency/tasks/books_gate.h"
+#include "platform/db/open_database.h"
+#include "platform/db/reader_pool.h"
+#include "platform/db/sqlite.h"
+
+namespace chepiao::bureau {
+
+// Connections that read bureau.db, for any thread.
+class reading_room {
+ public:
+  reading_room(std::filesystem::path const& file, std::size_t size, books_gate const& gate)
+      : pool_{size, [&] { return std::make_unique<sqlite::connection>(open_reader(file)); }},
+        gate_{gate} {}
+
+  // The result of `use(connection)`, which finds all that anybody was told before. Throws as
+  // books_gate::pass does.
+  template <typename Use>
+  auto with(Use use) {
+    gate_.pass();
+    return pool_.with(use);
+  }
+
+ private:
+  reader_pool<sqlite::connection> pool_;
+  books_gate const& gate_;
+};
+
+}  // namespace chepiao::bureau

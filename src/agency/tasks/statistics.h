@@ -1,0 +1,65 @@
+#pragma once
+
+#include <bitset>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "agency/dispatch/ids.h"
+#include "agency/dispatch/task.h"
+#include "agency/tasks/publication.h"
+#include "platform/base/ids.h"
+#include "platform/base/instant.h"
+
+namespace chepiao::bureau {
+
+class reading_room;
+
+// By what tasks that are over can be told apart.
+enum class dimension : std::uint8_t { hour, day, user, terminal, office, type, source, outcome };
+constexpr auto kDimensions = 8;
+
+struct figures_wish {
+  instant from{};  // whole hours in which tasks ended
+  instant until{};
+  std::bitset<kDimensions> by{};                // none: one row for all
+  std::vector<account_id> users{};              // none: all
+  std::vector<agency::office_no> or_offices{};  // or it was done in one of these
+  std::vector<agency::terminal_id> terminals{};
+  std::optional<agency::office_no> office{};
+};
+
+// Only the dimensions that were asked for are set.
+struct figures_row {
+  std::optional<instant> begins{};  // of the hour or day
+  std::optional<account_id> user{};
+  std::optional<agency::terminal_id> terminal{};  // 0: of none
+  std::optional<std::string> office{};            // empty: of none
+  std::optional<agency::task_type> type{};
+  std::optional<task_source> source{};
+  std::optional<agency::task_state> outcome{};
+
+  std::uint64_t tasks = 0;
+  std::uint64_t attempts = 0;
+  std::uint64_t tickets = 0;
+  agency::fine_units fee{};
+  agency::fine_units fare{};
+  std::uint64_t begun = 0;  // tasks that a terminal took
+  milliseconds waited{0};   // of those, from acceptance to the first taking, all together
+  milliseconds worked{0};   // from there to the end
+};
+
+// Sums over tasks that are over, kept by the hour. Any thread; reads the disk.
+class statistics_desk {
+ public:
+  statistics_desk(reading_room&, seconds utc_offset);
+  // In order of the dimensions, at most 10,000 rows.
+  std::vector<figures_row> sum(figures_wish const&) const;
+
+ private:
+  reading_room& room_;
+  seconds utc_offset_;
+};
+
+}  // namespace chepiao::bureau

@@ -1,0 +1,88 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+#include "agency/dispatch/command.h"
+#include "agency/tasks/page.h"
+#include "agency/tasks/publication.h"
+#include "agency/tasks/task_row.h"
+#include "agency/tasks/told.h"
+#include "platform/base/ids.h"
+
+namespace chepiao {
+class cipher;
+}
+
+namespace chepiao::bureau {
+
+class publisher;
+class reading_room;
+class writer;
+
+struct result_size {
+  std::uint64_t bytes = 0;
+  std::string error;  // what the terminal said went wrong; may name people
+};
+
+// How a task was asked for: with it it can be asked for again.
+struct filed_terms {
+  std::string choices{};  // as of publication; empty also when they were erased
+  std::string callback_url{};
+  std::uint64_t credential = 0;
+};
+
+// Where tasks are published and looked at. Any thread. Functions that return what they found read
+// the disk; they see all that was told to anybody before.
+class task_desk {
+ public:
+  task_desk(writer&, publisher&, reading_room&, cipher const&);
+
+  // Refusals: invalid_field, insufficient_balance, idempotency_key_reused. The same request is the
+  // same task for ever.
+  void publish(publication, told<published_task>);
+  // Refusal: unknown_job.
+  void cancel(agency::task_id, told<void>);
+  // What staff decides, and why (at most 500 bytes). Refusals: unknown_job, job_running,
+  // invalid_field, not_payable.
+  using staff_word = std::variant<agency::settle_task, agency::move_task, agency::rank_task>;
+  void decide(staff_word, std::string reason, told<void>);
+
+  std::optional<task_row> find(agency::task_id) const;
+  std::optional<task_row> find(account_id, std::string_view request_id) const;
+  page<task_row> list(task_filter const&, page_place) const;
+  // How many are not over, by state; of these users, or of all.
+  std::map<agency::task_state, std::uint64_t> open(std::vector<account_id> const& users) const;
+  std::vector<task_event_row> timeline(agency::task_id) const;  // oldest first, at most 1000
+  std::vector<attempt_row> attempts(agency::task_id) const;     // likewise
+  std::vector<task_remark> remarks(agency::task_id) const;      // likewise
+
+  // Private: nothing when there is none, or when it was erased.
+  std::optional<std::string> parameters(agency::task_id) const;
+  // Nothing of a part: they are those of the whole.
+  std::optional<filed_terms> terms_of(agency::task_id) const;
+  std::optional<result_size> result_of(agency::task_id) const;
+  // At most kInlineMax bytes of the result from `start` on; empty at its end.
+  std::string result_part(agency::task_id, std::uint64_t start) const;
+  // What a terminal reported of this lease, also too late.
+  std::string result_of_lease(agency::task_id, agency::lease_id) const;
+
+  // Of an account that is closed: parameters, results and callbacks of tasks that are over,
+  // schedules, inbox and remarks are gone when it is told. The rest of the books names nobody.
+  void erase(account_id, told<void>);
+
+ private:
+  void erase_after(agency::task_id, account_id, told<void>);
+
+  writer& writer_;
+  publisher& publisher_;
+  reading_room& room_;
+  cipher const& seal_;
+};
+
+}  // namespace chepiao::bureau

@@ -1,0 +1,35 @@
+#include "agency/tasks/task_papers.h"
+
+#include <fmt/format.h>
+
+#include "agency/tasks/sql.h"
+#include "agency/tasks/task_lines.h"
+
+namespace chepiao::bureau {
+
+std::optional<task_row> find_task(sqlite::connection& db, agency::task_id task) {
+  auto query = db.prepare(fmt::format("SELECT {} FROM tasks WHERE id = ?", kTaskColumns));
+  return fill(query, task).step() ? std::optional{task_in(query)} : std::nullopt;
+}
+
+std::optional<std::string> parameters_of(sqlite::connection& db,
+                                         cipher const& seal,
+                                         agency::task_id task) {
+  auto query = db.prepare("SELECT coalesce(part_of, id) FROM tasks WHERE id = ?");
+  if (!fill(query, task).step()) {
+    return std::nullopt;
+  }
+  return papers{db, seal}.read_if_whole(
+      {value_at<agency::task_id>(query, 0), paper_kind::parameters});
+}
+
+std::optional<agency::lease_id> lease_of_result(sqlite::connection& db,
+                                                papers const& all,
+                                                agency::task_id task) {
+  auto query = db.prepare("SELECT lease FROM tasks WHERE id = ?");
+  return fill(query, task).step()
+             ? all.result_lease(task, value_at<std::optional<agency::lease_id>>(query, 0))
+             : std::nullopt;
+}
+
+}  // namespace chepiao::bureau

@@ -1,0 +1,250 @@
+#include "agency/tasks/terminal_desk.h"
+
+#include <algorithm>
+#include <utility>
+#include <variant>
+
+#include "agency/tasks/papers.h"
+#include "agency/tasks/poll_board.h"
+#include "agency/tasks/reading_room.h"
+#include "agency/tasks/sql.h"
+#include "agency/tasks/task_papers.h"
+#include "agency/tasks/ticket_payments.h"
+#include "agency/tasks/where.h"
+#include "agency/tasks/writer.h"
+#include "platform/crypto/hash.h"
+
+namespace chepiao::bureau {
+namespace {
+
+constexpr auto kTerminalsMax = 10'000;
+// As terminals tell it: docs/agency-terminals.md.
+constexpr auto kTicketedAlready = std::string_view{R"({"code":"already_ticketed"})"};
+constexpr auto kEveryTerminal =
+    "SELECT id, office, team, types, slots, queue_max, weight, mode, is_online, since, "
+    "done, failed, produced, ticketed, "
+    "(SELECT count(*) FROM tasks WHERE terminal = t.id AND state = 1 AND ended_at IS NULL), "
+    "(SELECT count(*) FROM tasks WHERE terminal = t.id AND state = 2 AND ended_at IS NULL) "
+    "FROM terminals t";
+
+terminal_row terminal_in(sqlite::statement const& row) {
+  auto out = terminal_row{};
+  auto office = std::optional<agency::office_no>{};
+  auto types = std::uint64_t{0};
+  auto& terms = out.terms;
+  read_row(row, out.id, office, terms.group, types, terms.slots, terms.queue_max, terms.weight,
+           terms.mode, out.is_online, out.since, out.done, out.failed, out.produced, out.ticketed,
+           out.waiting, out.running);
+  terms.office = office.value_or(agency::office_no{});
+  terms.types = types;
+  return out;
+}
+
+result<void> look_at(task_report const& said) {
+  if (said.result.size() > kInlineMax) {
+    return refuse(refusal_code::invalid_field, "result");
+  }
+  if (said.error.size() > kErrorTextMax) {
+    return refuse(refusal_code::invalid_field, "error_message");
+  }
+  return {};
+}
+
+bool tells_of_tickets(agency::dispatcher const& state, agency::report_task const& said) {
+  auto const task =
+      said.says == agency::report_task::outcome::done ? state.find(said.task) : std::nullopt;
+  return task && task->what.wish.type == agency::task_type::issue_ticket;
+}
+
+// On the writer's thread. A task that failed though its terminal found tickets has found those of
+// another one.
+result<agency::report_standing> hear(writer& w, task_report& said) {
+  auto const has_tickets = tells_of_tickets(w.state(), said.what);
+  if (has_tickets) {
+    w.need_books();
+    said.what.paid_before = tickets_paid_at(w.db(), said.what.task, w.now());
+  }
+  auto const standing = std::get<agency::report_standing>(TRY(w.carry_out(said.what)));
+  w.state().heard_from(said.what.terminal, {}, w.now());
+  if (standing == agency::report_standing::late) {
+    w.need_books();  // only they know whose lease it was
+  }
+  if (has_tickets && standing == agency::report_standing::counted &&
+      w.state().find(said.what.task)->state == agency::task_state::failed) {
+    said.result = kTicketedAlready;
+    said.uploaded.reset();
+  }
+  return standing;
+}
+
+// None, when the terminal never had it: what it says must not stand for what another one will say.
+agency::lease_id own_lease(sqlite::connection& db, agency::report_task const& said) {
+  auto query = db.prepare("SELECT 1 FROM attempts WHERE task = ? AND lease = ? AND terminal = ?");
+  auto const is_own = said.lease && fill(query, said.task, *said.lease, said.terminal).step();
+  return is_own ? *said.lease : agency::lease_id{};
+}
+
+// What came too late must not cover what counted.
+void keep_report(sqlite::connection& db,
+                 cipher const& seal,
+                 task_report const& said,
+                 agency::report_standing standing) {
+  auto all = papers{db, seal};
+  auto const is_late = standing == agency::report_standing::late;
+  auto const lease = is_late ? own_lease(db, said.what) : said.what.lease.value();
+  auto const text = paper_name{said.what.task, paper_kind::result, lease};
+  auto const error = paper_name{said.what.task, paper_kind::error, lease};
+  if (!said.uploaded && !(is_late && all.has(text))) {
+    all.put(text, said.result);
+  }
+  if (!said.error.empty() && !(is_late && all.has(error))) {
+    all.put(error, said.error);
+  }
+  run_once(db, "DELETE FROM uploads WHERE task = ? AND lease = ?", said.what.task, lease);
+}
+
+}  // namespace
+
+terminal_desk::terminal_desk(
+    writer& w, poll_board& board, reading_room& room, cipher const& seal, clock& time)
+    : writer_{w}, board_{board}, room_{room}, seal_{seal}, time_{time} {}
+
+void terminal_desk::take(poll asked, told<poll_answer> tell) {
+  auto const now = time_.now();
+  asked.wait = std::clamp(asked.wait, milliseconds{0}, kPollWaitMax);
+  auto const until = now + asked.wait;
+  board_.take_in({.asked = std::move(asked), .until = until, .tell = std::move(tell)}, now);
+}
+
+void terminal_desk::heartbeat(agency::terminal_id terminal,
+                              std::optional<std::vector<agency::lease_id>> at_work,
+                              told<terminal_signals> tell) {
+  board_.heard(terminal, std::move(at_work), std::move(tell));
+}
+
+void terminal_desk::add_part(result_part part, told<std::uint64_t> tell) {
+  if (part.bytes.empty() || part.bytes.size() > kInlineMax) {
+    tell(refuse(refusal_code::invalid_field, "bytes"));
+    return;
+  }
+  if (sha256{}.update(part.bytes).finish() != part.sum) {
+    tell(refuse(refusal_code::invalid_field, "sha256"));
+    return;
+  }
+  if (part.start + part.bytes.size() > kResultMax) {
+    tell(refuse(refusal_code::invalid_field, "offset"));
+    return;
+  }
+  using storing = writer::writing<std::uint64_t>;
+  writer_.ask_to_write(std::move(tell),
+                       [this, part = std::move(part)]() mutable -> result<storing> {
+                         auto const task = writer_.state().find(part.task);
+                         if (!task) {
+                           return refuse(refusal_code::unknown_job);
+                         }
+                         if (task->lease != part.lease || task->terminal != part.terminal) {
+                           return refuse(refusal_code::not_allowed);
+                         }
+                         return [this, part = std::move(part), at = writer_.now()] {
+                           auto& db = writer_.db();
+                           run_once(db, "INSERT OR REPLACE INTO uploads VALUES (?, ?, ?)",
+                                    part.task, part.lease, at);
+                           return papers{db, seal_}.append(
+                               {part.task, paper_kind::result, part.lease}, part.start, part.bytes);
+                         };
+                       });
+}
+
+void terminal_desk::report(task_report said, told<agency::report_standing> tell) {
+  if (auto const fine = look_at(said); !fine) {
+    tell(std::unexpected{fine.error()});
+    return;
+  }
+  if (said.uploaded) {
+    auto const name = paper_name{said.what.task, paper_kind::result,
+                                 said.what.lease.value_or(agency::lease_id{})};
+    auto const is_whole = room_.with([&](auto& db) {
+      auto const all = papers{db, seal_};
+      return all.size_of(name) == said.uploaded->bytes && all.sum_of(name) == said.uploaded->sum;
+    });
+    if (!is_whole) {
+      tell(refuse(refusal_code::invalid_field, "sha256"));
+      return;
+    }
+  }
+  auto decide = [this, said = std::move(said)]() mutable -> result<agency::report_standing> {
+    auto const standing = TRY(hear(writer_, said));
+    if (standing != agency::report_standing::repeated) {
+      writer_.write([this, said = std::move(said), standing] {
+        keep_report(writer_.db(), seal_, said, standing);
+      });
+    }
+    return standing;
+  };
+  writer_.ask(std::move(tell), std::move(decide), writer::books::may_lag);
+}
+
+void terminal_desk::put(agency::put_terminal what, told<void> tell) {
+  writer_.ask(std::move(tell), [this, what]() -> result<void> {
+    TRY(writer_.carry_out(what));
+    return {};
+  });
+}
+
+void terminal_desk::ask_for_screenshot(agency::terminal_id id) {
+  board_.ask_for_screenshot(id);
+}
+
+void terminal_desk::set_configuration(agency::terminal_id id, std::uint32_t number) {
+  board_.set_configuration(id, number);
+}
+
+std::optional<terminal_row> terminal_desk::find(agency::terminal_id id) const {
+  return room_.with([&](auto& db) {
+    auto const found = rows_of<terminal_row>(db, fmt::format("{} WHERE id = ?", kEveryTerminal), 1,
+                                             terminal_in, id);
+    return found.empty() ? std::nullopt : std::optional{found.front()};
+  });
+}
+
+std::vector<terminal_row> terminal_desk::list() const {
+  return room_.with([&](auto& db) {
+    return rows_of<terminal_row>(db, fmt::format("{} ORDER BY id", kEveryTerminal), kTerminalsMax,
+                                 terminal_in);
+  });
+}
+
+page<terminal_event_row> terminal_desk::history(agency::terminal_id id, page_place at) const {
+  auto const read = [](sqlite::statement const& row) {
+    auto out = terminal_event_row{};
+    read_row(row, out.id, out.at, out.what, out.mode);
+    return out;
+  };
+  auto only = where{};
+  only.add("terminal = ?", id);
+  return room_.with([&](auto& db) {
+    return page_of<terminal_event_row>(db, "SELECT id, at, what, mode FROM terminal_events", only,
+                                       "id", at, read, [](auto const& row) { return row.id; });
+  });
+}
+
+page<terminal_pnr_row> terminal_desk::pnrs(agency::terminal_id id,
+                                           pnr_use use,
+                                           page_place at) const {
+  auto const read = [](sqlite::statement const& row) {
+    auto out = terminal_pnr_row{};
+    auto pnr = std::optional<agency::locator>{};
+    read_row(row, out.id, pnr, out.task, out.tickets, out.at);
+    out.pnr = pnr.value_or(agency::locator{});
+    return out;
+  };
+  auto only = where{};
+  only.add("terminal = ?", id);
+  only.add("use = ?", use);
+  return room_.with([&](auto& db) {
+    return page_of<terminal_pnr_row>(db, "SELECT id, pnr, task, tickets, at FROM terminal_pnrs",
+                                     only, "id", at, read, [](auto const& row) { return row.id; });
+  });
+}
+
+}  // namespace chepiao::bureau

@@ -1,0 +1,208 @@
+#include "catalog/fare/base_fare.h"
+
+#include <algorithm>
+#include <array>
+
+#include "catalog/fare/rounding.h"
+
+namespace chepiao {
+namespace {
+
+fare_parts whole(minor_units amount) {
+  auto parts = fare_parts{};
+  parts[fare_part::seat] = amount;
+  return parts;
+}
+
+// A price for this kind of service goes before one for any kind.
+std::optional<minor_units> pair_price(tariff const& prices, fare_journey const& j) {
+  for (auto const& wanted_kind : {j.run.kind, std::string{}}) {
+    auto const wanted = pair_fare{.kind = wanted_kind,
+                                  .from = j.origin(),
+                                  .to = j.destination(),
+                                  .place_class = j.place_class,
+                                  .amount = {}};
+    auto const found = std::ranges::lower_bound(prices.pairs, pair_key(wanted), {}, pair_key);
+    if (found != prices.pairs.end() && pair_key(*found) == pair_key(wanted)) {
+      return found->amount;
+    }
+  }
+  return std::nullopt;
+}
+
+// The first entry for the kind, else the first for any.
+template <typename Entry, typename Fits>
+Entry const* for_kind(std::vector<Entry> const& entries, std::string const& kind, Fits fits) {
+  auto const* any_kind = static_cast<Entry const*>(nullptr);
+  for (auto const& entry : entries) {
+    if (!fits(entry)) {
+      continue;
+    }
+    if (entry.kind == kind) {
+      return &entry;
+    }
+    if (entry.kind.empty() && any_kind == nullptr) {
+      any_kind = &entry;
+    }
+  }
+  return any_kind;
+}
+
+// The table for the berth, else that for any place, else that of the dearest berth.
+band_table const* table_for(tariff const& prices, fare_journey const& j) {
+  using enum seat_position;
+  auto const level = j.berth.value_or(other);
+  for (auto const berth :
+       {std::optional{level}, std::optional<seat_position>{}, std::optional{lower_berth},
+        std::optional{middle_berth}, std::optional{upper_berth}}) {
+    auto const* const table = for_kind(prices.bands, j.run.kind, [&](band_table const& t) {
+      return t.place_class == j.place_class && t.berth == berth;
+    });
+    if (table != nullptr) {
+      return table;
+    }
+  }
+  return nullptr;
+}
+
+std::optional<fare_parts> band_price(tariff const& prices, fare_journey const& j) {
+  auto const* const table = table_for(prices, j);
+  auto const metres = j.metres();
+  if (table == nullptr || !metres) {
+    return std::nullopt;
+  }
+  auto const km = (*metres + 999) / 1000;
+  auto const row = std::ranges::lower_bound(table->rows, km, {}, &fare_band::km_to);
+  if (row == table->rows.end() || km < row->km_from) {
+    return std::nullopt;
+  }
+  return row->parts;
+}
+
+std::optional<minor_units> rate_price(tariff const& prices, fare_journey const& j) {
+  auto const* const rate = for_kind(prices.rates, j.run.kind, [&](distance_rate const& r) {
+    return r.place_class == j.place_class;
+  });
+  auto const metres = j.metres();
+  if (rate == nullptr || !metres) {
+    return std::nullopt;
+  }
+  constexpr auto kMetresPer1000Km = std::int64_t{1'000'000};
+  auto const exact = *metres * rate->minor_per_1000_km / kMetresPer1000Km;
+  return rounded(std::max(minor_units{exact}, rate->minimum),
+                 {.step = prices.rounding_step, .mode = rounding_mode::half_up});
+}
+
+// The areas of one end of the journey, and what their fares may be named by.
+class end_areas {
+ public:
+  end_areas(tariff const& prices, station_id at, std::vector<bool> const& listed)
+      : of_station_{std::ranges::equal_range(
+            prices.station_areas, at, {}, &std::pair<station_id, std::int32_t>::first)},
+        unlisted_{std::ranges::none_of(of_station_, [&](auto const& entry) {
+          return listed[static_cast<std::size_t>(entry.second)];
+        })} {}
+
+  bool fit(std::int32_t wanted) const {
+    if (wanted == kAnyArea) return true;
+    if (wanted == kUnlistedArea) return unlisted_;
+    return std::ranges::any_of(of_station_,
+                               [&](auto const& entry) { return entry.second == wanted; });
+  }
+
+ private:
+  std::ranges::subrange<std::vector<std::pair<station_id, std::int32_t>>::const_iterator>
+      of_station_;
+  bool unlisted_;
+};
+
+bool fits_network(tariff const& prices, std::int32_t network, std::string const& kind) {
+  auto const has = [&](std::vector<std::string> const& kinds) {
+    return std::ranges::find(kinds, kind) != kinds.end();
+  };
+  auto const& networks = prices.areas.networks;
+  if (network == kUnlistedArea) return std::ranges::none_of(networks, has);
+  return network == kAnyArea || has(networks[static_cast<std::size_t>(network)]);
+}
+
+// GTFS counts the time of day from midnight, and the day with it.
+bool fits_time(tariff const& prices,
+               std::uint32_t group,
+               std::int32_t seconds_of_service,
+               service_day day) {
+  constexpr auto kDay = 86'400;
+  auto const at = seconds_of_service % kDay;
+  auto const on = day + seconds_of_service / kDay;
+  return std::ranges::any_of(prices.areas.timeframes[group], [&](fare_timeframe const& t) {
+    return t.from_s <= at && at < t.until_s && t.days.runs_on(on);
+  });
+}
+
+bool fits_times(tariff const& prices, area_fare const& f, fare_journey const& j) {
+  if (!f.departs && !f.arrives) return true;
+  if (!j.day) return false;
+  auto const& first = j.run.calls[std::to_underlying(j.from)];
+  auto const& last = j.run.calls[std::to_underlying(j.to)];
+  auto const leaves = first.departs_s != kNoTime ? first.departs_s : first.arrives_s;
+  auto const reaches = last.arrives_s != kNoTime ? last.arrives_s : last.departs_s;
+  return (!f.departs || fits_time(prices, *f.departs, leaves, *j.day)) &&
+         (!f.arrives || fits_time(prices, *f.arrives, reaches, *j.day));
+}
+
+}  // namespace
+
+std::optional<std::int64_t> fare_journey::metres() const {
+  auto const begin = run.calls[std::to_underlying(from)].distance_m;
+  auto const end = run.calls[std::to_underlying(to)].distance_m;
+  if (!run.distance_usable || begin == kNoDistance || end == kNoDistance || end <= begin) {
+    return std::nullopt;
+  }
+  return std::int64_t{end} - begin;
+}
+
+area_fare const* area_fare_for(tariff const& prices,
+                               fare_journey const& j,
+                               passenger_type passenger) {
+  auto const& fares = prices.areas.fares;
+  if (fares.empty()) {
+    return nullptr;
+  }
+  auto const from = end_areas{prices, j.origin(), prices.listed_from};
+  auto const to = end_areas{prices, j.destination(), prices.listed_to};
+  auto const* best = static_cast<area_fare const*>(nullptr);
+  for (auto const& f : fares) {
+    auto const fits = from.fit(f.from) && to.fit(f.to) &&
+                      fits_network(prices, f.network, j.run.kind) &&
+                      f.place_class.value_or(j.place_class) == j.place_class &&
+                      f.passenger.value_or(passenger) == passenger && fits_times(prices, f, j);
+    if (!fits) {
+      continue;
+    }
+    // A fare made for this kind of passenger goes before one for anybody.
+    auto const rank = [](area_fare const& a) {
+      return std::tuple{-a.priority, !a.passenger.has_value(), a.amount};
+    };
+    if (best == nullptr || rank(f) < rank(*best)) {
+      best = &f;
+    }
+  }
+  return best;
+}
+
+std::optional<fare_parts> base_fare(tariff const& prices, fare_journey const& j) {
+  if (auto const pair = pair_price(prices, j)) {
+    return whole(*pair);
+  }
+  if (auto const* const zone = area_fare_for(prices, j, passenger_type::adult)) {
+    return whole(zone->amount);
+  }
+  if (auto const band = band_price(prices, j)) {
+    return band;
+  }
+  if (auto const rate = rate_price(prices, j)) {
+    return whole(*rate);
+  }
+  return std::nullopt;
+}
+
+}  // namespace chepiao

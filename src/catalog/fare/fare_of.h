@@ -1,0 +1,41 @@
+#pragma once
+
+#include <optional>
+#include <span>
+
+#include "catalog/fare/tariff.h"
+#include "platform/base/instant.h"
+#include "platform/base/result.h"
+
+namespace chepiao {
+
+struct fare_question {
+  service const& run;
+  service_day day;
+  stop_index from{};
+  stop_index to{};
+  place_class_id place_class{};
+  passenger_type passenger = passenger_type::adult;
+  instant sold_at;
+  std::int32_t load_permille = 0;      // sold share of the class's places, 0 to 1000
+  std::optional<seat_position> berth;  // none: where berths differ, the dearest
+};
+
+struct fare_answer {
+  minor_units public_price{};  // the ceiling, of an adult
+  minor_units executed{};      // what an adult pays on this departure at this moment
+  minor_units to_pay{};        // what this passenger pays
+  friend bool operator==(fare_answer const&, fare_answer const&) = default;
+};
+
+// Refusals: no_fare. Requires a timetable with its index where multipliers, dated rules or
+// timeframes are in the tariff.
+result<fare_answer> fare_of(tariff const&, timetable const&, fare_question const&);
+
+// What the legs of one journey cost together: each its fare, and where a transfer fare joins two of
+// them, less or more as it says. In the order of travel.
+result<minor_units> fare_of_journey(tariff const&,
+                                    timetable const&,
+                                    std::span<fare_question const> legs);
+
+}  // namespace chepiao

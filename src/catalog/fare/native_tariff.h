@@ -1,0 +1,20 @@
+#pragma once
+
+#include <filesystem>
+#include <optional>
+
+#include "catalog/fare/tariff.h"
+#include "catalog/feed/import_report.h"
+#include "catalog/timetable/timetable.h"
+
+namespace chepiao {
+
+// The fare files of our own format (docs/timetable-format.md): rates.csv, fares.csv,
+// bands.csv, areas.csv and area_fares.csv, passengers.csv, fares.toml. Rows that name an unknown
+// station, class, kind of passenger or amount are rejected in the report. Nothing when the folder
+// holds no prices. Throws unusable_feed "bad_fares".
+std::optional<tariff> native_tariff(std::filesystem::path const& folder,
+                                    timetable const&,
+                                    import_report&);
+
+}  // namespace chepiao

@@ -1,0 +1,91 @@
+#pragma once
+
+#include <cstdint>
+#include <filesystem>
+#include <map>
+#include <optional>
+#include <string>
+#include <tuple>
+#include <vector>
+
+#include "catalog/fare/fare_rules.h"
+#include "catalog/fare/fare_tables.h"
+#include "catalog/timetable/timetable.h"
+#include "platform/base/ids.h"
+#include "platform/base/io.h"
+#include "platform/base/money.h"
+#include "platform/base/result.h"
+#include "platform/base/passenger_type.h"
+
+namespace chepiao {
+
+// Price per distance for one class and kind of service.
+struct distance_rate {
+  std::string kind;  // service kind it applies to; "" = any other
+  place_class_id place_class{};
+  std::int64_t minor_per_1000_km = 0;  // 46 fen a kilometre = 46000
+  minor_units minimum{};
+};
+
+// What one traveller pays, as whole percent of the adult price.
+struct passenger_rate {
+  passenger_type type{};
+  std::int32_t percent = 100;
+};
+
+// An exact price for a pair of stations; goes before any rate.
+struct pair_fare {
+  std::string kind;  // "" = any
+  station_id from{};
+  station_id to{};
+  place_class_id place_class{};
+  minor_units amount{};
+};
+
+// What they are sorted and found by.
+inline auto pair_key(pair_fare const& p) {
+  return std::tie(p.from, p.to, p.place_class, p.kind);
+}
+
+// The price from one station to another is that of the pair, else of the areas, else of the band
+// table, else of the rate: the first that there is.
+struct tariff {
+  std::int32_t version = 1;
+  bool assumed = false;             // the feed had no fares: shown to the buyer
+  std::int32_t rounding_step = 50;  // minor units, half up; of rates and passenger_rate
+  std::vector<distance_rate> rates;
+  std::vector<passenger_rate> passengers;  // where no passenger_rule fits
+  std::vector<pair_fare> pairs;            // sorted by build_index
+  area_tables areas;
+  std::vector<band_table> bands;
+  std::vector<fare_multiplier> multipliers;
+  std::vector<passenger_rule> rules;
+  executed_rules executed;
+
+  void build_index();
+
+  // Made by build_index: areas by station, sorted; and which areas fares name.
+  std::vector<std::pair<station_id, std::int32_t>> station_areas;
+  std::vector<bool> listed_from;
+  std::vector<bool> listed_to;
+};
+
+// Adds the same price the other way round to every pair of stations, and to every pair of areas,
+// that has none there.
+void mirror_prices(tariff&);
+
+// What a ticket costs where day and moment of the sale say nothing: without the multipliers and
+// area fares that need them, with the newest rule for the passenger. Refusals: no_fare.
+result<minor_units> price_of(tariff const&,
+                             timetable const&,
+                             service const&,
+                             stop_index from,
+                             stop_index to,
+                             place_class_id,
+                             passenger_type);
+
+// DIR/tariff.bin; same rules as the timetable's file.
+std::optional<tariff> load_tariff(io&, std::filesystem::path const& data_folder);
+void save_tariff(io&, std::filesystem::path const& data_folder, tariff const&);
+
+}  // namespace chepiao

@@ -1,0 +1,66 @@
+#include "catalog/routing/planner_labels.h"
+
+#include <algorithm>
+
+namespace chepiao {
+
+planner_arrivals::planner_arrivals(planner_network const& network,
+                                   std::vector<planner_label> const& labels,
+                                   std::vector<std::uint8_t> const& wanted,
+                                   std::vector<std::int32_t> const& departures)
+    : network_{network},
+      begins_(network.onward.groups() + 1, 0),
+      soonest_s_(network.onward.groups(), planner_network::kNever) {
+  for (auto i = std::size_t{0}; i < labels.size(); ++i) {
+    begins_[labels[i].station + 1] += wanted[i];
+  }
+  for (auto s = std::size_t{1}; s < begins_.size(); ++s) {
+    begins_[s] += begins_[s - 1];
+  }
+  all_.resize(begins_.back());
+  auto next = begins_;
+  auto lasts_s = soonest_s_;  // the journey until it is at the station
+  for (auto i = std::size_t{0}; i < labels.size(); ++i) {
+    if (wanted[i] != 0) {
+      auto const& l = labels[i];
+      all_[next[l.station]++] = {l.arrives_s, l.rank, l.rank, static_cast<std::uint32_t>(i)};
+      lasts_s[l.station] = std::min(lasts_s[l.station], l.arrives_s - departures[l.rank]);
+      earliest_s_ = std::min(earliest_s_, l.arrives_s);
+      latest_s_ = std::max(latest_s_, l.arrives_s);
+    }
+  }
+  for (auto s = std::uint32_t{0}; s < lasts_s.size(); ++s) {
+    auto const here = std::span{all_.data() + begins_[s], all_.data() + begins_[s + 1]};
+    std::ranges::stable_sort(here, {}, &entry::arrives_s);
+    for (auto i = std::size_t{1}; i < here.size(); ++i) {
+      here[i].highest = std::max(here[i].rank, here[i - 1].highest);
+    }
+    if (!here.empty()) {
+      for (auto const& way : network.onward.of(s)) {
+        soonest_s_[way.station] = std::min(soonest_s_[way.station], lasts_s[s] + way.least_s);
+      }
+    }
+  }
+}
+
+std::optional<planner_arrivals::found> planner_arrivals::best_for(std::uint32_t station,
+                                                                  std::int32_t departs_s,
+                                                                  std::int32_t wait_max_s) const {
+  auto best = std::optional<found>{};
+  for (auto const& way : network_.inward.of(station)) {
+    auto const here = at(way.station);
+    auto const end = std::ranges::upper_bound(here, departs_s - way.least_s, {}, &entry::arrives_s);
+    for (auto i = end; i != here.begin();) {
+      --i;
+      if (i->arrives_s < departs_s - wait_max_s || (best && i->highest <= best->rank)) {
+        break;
+      }
+      if (!best || i->rank > best->rank) {
+        best = {.rank = i->rank, .label = i->label, .wait_s = departs_s - i->arrives_s};
+      }
+    }
+  }
+  return best;
+}
+
+}  // namespace chepiao

@@ -1,0 +1,214 @@
+#include "cli/agent/agency_server.h"
+
+#include <algorithm>
+#include <string_view>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "cli/agent/screen_picture.h"
+#include "platform/crypto/hash.h"
+
+namespace chepiao::agent {
+namespace {
+
+namespace json = boost::json;
+
+constexpr auto kInlineMax = std::size_t{256} << 10;  // of a result; longer ones go in parts
+constexpr auto kResultMax = std::size_t{16} << 20;
+constexpr auto kErrorMax = std::size_t{4096};
+constexpr auto kScreenMax = std::size_t{16} << 10;
+constexpr auto kAfterWaiting = seconds{10};  // for the answer to arrive
+
+json::object part(json::object const& of, std::string_view name) {
+  auto const* const found = of.if_contains(name);
+  return found != nullptr && found->is_object() ? found->get_object() : json::object{};
+}
+
+std::int64_t number_in(json::object const& of, std::string_view name) {
+  auto const* const found = of.if_contains(name);
+  return found != nullptr && found->is_int64() ? found->get_int64() : 0;
+}
+
+bool flag_in(json::object const& of, std::string_view name) {
+  auto const* const found = of.if_contains(name);
+  return found != nullptr && found->is_bool() && found->get_bool();
+}
+
+server_signals signals_in(json::object const& answer) {
+  auto const given = part(answer, "signals");
+  auto out = server_signals{.is_quiet = flag_in(given, "quiet"),
+                            .wants_screen = flag_in(given, "screenshot"),
+                            .configuration = number_in(given, "configuration")};
+  for (auto const& [lease, lasts] : part(given, "leases")) {
+    if (lasts.is_int64()) {
+      out.leases.emplace(std::string{lease}, milliseconds{lasts.get_int64()});
+    }
+  }
+  if (auto const* const all = given.if_contains("cancel"); all != nullptr && all->is_array()) {
+    for (auto const& each : all->get_array()) {
+      if (each.is_string()) {
+        out.cancel.emplace_back(each.get_string());
+      }
+    }
+  }
+  return out;
+}
+
+// Cut where a letter ends.
+std::string at_most(std::string text, std::size_t bytes) {
+  if (text.size() > bytes) {
+    while (bytes > 0 && (static_cast<unsigned char>(text[bytes]) & 0xC0U) == 0x80U) {
+      --bytes;
+    }
+    text.resize(bytes);
+  }
+  return text;
+}
+
+std::string_view word_for(outcome::standing standing) {
+  switch (standing) {
+    case outcome::standing::done:
+      return "DONE";
+    case outcome::standing::failed:
+      return "FAILED";
+    case outcome::standing::try_later:
+      return "TRY_LATER";
+    case outcome::standing::not_done:
+      return "NOT_DONE";
+    case outcome::standing::unknown:
+    case outcome::standing::left:
+      break;
+  }
+  return "UNKNOWN";
+}
+
+std::string digest_of(std::string_view text) {
+  return to_hex(sha256{}.update(text).finish());
+}
+
+json::object report_of(handed_task const& task, outcome const& what) {
+  auto out =
+      json::object{{"task_id", task.id}, {"leaseId", task.lease}, {"status", word_for(what.is)}};
+  if (!what.error.empty()) {
+    out["error_message"] = at_most(what.error, kErrorMax);
+  }
+  if (!what.pnr.empty()) {
+    out["pnr"] = what.pnr;
+  }
+  if (what.tickets > 0) {
+    out["tickets"] = what.tickets;
+  }
+  if (!what.fare.empty()) {
+    out["fare"] = what.fare;
+  }
+  return out;
+}
+
+}  // namespace
+
+agency_server::told<terminal_terms> agency_server::sign_on(program const& with) {
+  constexpr auto kVersionMax = std::size_t{32};
+  constexpr auto kSystemMax = std::size_t{64};
+  auto const body = json::object{{"version", at_most(with.version, kVersionMax)},
+                                 {"system", at_most(with.system, kSystemMax)},
+                                 {"commands", with.commands}};
+  auto const answer = line_.ask(
+      {.target = "/api/v1/agent/register", .body = json::serialize(body), .may_be_left = true});
+  if (!answer) return std::unexpected{answer.error()};
+  auto const terms = part(*answer, "data");
+  auto out = terminal_terms{.office = text_in(terms, "officeNo")};
+  if (auto const lease = number_in(terms, "leaseSeconds"); lease > 0) {
+    out.lease = seconds{lease};
+  }
+  return out;
+}
+
+agency_server::told<poll_answer> agency_server::poll(seconds wait) {
+  auto const body =
+      json::object{{"terminal_id", own_}, {"wait", wait.count()}, {"leases", json::array{}}};
+  auto const answer = line_.ask({.target = "/api/get_task",
+                                 .body = json::serialize(body),
+                                 .timeout = wait + kAfterWaiting,
+                                 .may_be_left = true});
+  if (!answer) return std::unexpected{answer.error()};
+  auto out = poll_answer{.signals = signals_in(*answer),
+                         .next = milliseconds{number_in(*answer, "nextPollMs")}};
+  if (auto const* const data = answer->if_contains("data")) {
+    out.task = task_in(*data);
+  }
+  return out;
+}
+
+agency_server::told<server_signals> agency_server::beat(heartbeat const& with) {
+  auto leases = json::array{};
+  if (!with.lease.empty()) {
+    leases.push_back(json::value(with.lease));
+  }
+  auto body = json::object{{"leases", std::move(leases)}, {"commands", with.commands}};
+  if (with.machine) {
+    body["cpu"] = with.machine->cpu;
+    body["memory"] = with.machine->memory;
+    body["disk"] = with.machine->disk;
+  }
+  if (with.screen) {
+    body["screen"] =
+        sends_pictures_
+            ? json::object{{"kind", "svg"}, {"body", picture_of(*with.screen, kScreenMax)}}
+            : json::object{{"kind", "text"}, {"body", at_most(*with.screen, kScreenMax)}};
+  }
+  auto const answer =
+      line_.ask({.target = "/api/v1/agent/heartbeat", .body = json::serialize(body)});
+  if (!answer) return std::unexpected{answer.error()};
+  return signals_in(*answer);
+}
+
+// Goes on where the server says that it has got to, also after an interruption.
+agency_server::told<std::string> agency_server::send_parts(handed_task const& task,
+                                                           std::string const& result,
+                                                           pastime const& meanwhile) {
+  auto sent = std::size_t{0};
+  for (auto tries = result.size() / kInlineMax + 8; sent < result.size() && tries > 0; --tries) {
+    auto const next = std::string_view{result}.substr(sent, kInlineMax);
+    auto const answer = line_.ask(
+        {.method = "PUT",
+         .target = fmt::format("/api/v1/agent/tasks/{}/result?lease={}&offset={}&sha256={}",
+                               task.id, task.lease, sent, digest_of(next)),
+         .body = std::string{next},
+         .type = "application/octet-stream",
+         .timeout = seconds{60}},
+        meanwhile);
+    if (!answer) return std::unexpected{answer.error()};
+    auto const there = number_in(part(*answer, "data"), "bytes");
+    sent = std::min(static_cast<std::size_t>(std::max<std::int64_t>(there, 0)), result.size());
+  }
+  if (sent < result.size()) {
+    return std::unexpected{server_no{.why = server_no::kind::wrong, .text = "result"}};
+  }
+  return digest_of(result);
+}
+
+agency_server::told<std::string> agency_server::report(handed_task const& task,
+                                                       outcome const& what,
+                                                       pastime const& meanwhile) {
+  auto body = report_of(task, what);
+  body["terminal_id"] = own_;
+  if (!what.result.is_null()) {
+    auto const result = json::serialize(what.result);
+    if (result.size() <= kInlineMax) {
+      body["result"] = what.result;
+    } else if (result.size() <= kResultMax) {
+      auto const digest = send_parts(task, result, meanwhile);
+      if (!digest) return std::unexpected{digest.error()};
+      body["upload"] = json::object{{"bytes", result.size()}, {"sha256", *digest}};
+    } else {
+      body["error_message"] = "the result is too long";
+    }
+  }
+  auto const answer =
+      line_.ask({.target = "/api/report_result", .body = json::serialize(body)}, meanwhile);
+  if (!answer) return std::unexpected{answer.error()};
+  return text_in(part(*answer, "data"), "standing");
+}
+
+}  // namespace chepiao::agent

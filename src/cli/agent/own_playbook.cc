@@ -1,0 +1,88 @@
+#include "cli/agent/playbook.h"
+
+namespace chepiao::agent {
+
+std::string_view own_playbook() {
+  return R"toml(# What a terminal types at the host: docs/agency-agent.md. Where both hold, `done` counts.
+
+begin = ["IG", "SI:{own_office}"]
+again = ["failed", "finish_first", "idle", "in_progress", "modified", "overloaded", "sign_in_first", "stopping",
+         "storage_full", "too_many_sessions"]
+
+[codes]
+ticketed_already = "already_ticketed"
+
+[query_av]
+steps = [{ type = "AV:{from}{to}/{day}", only = "lines/train" }]
+
+[book_pnr]
+steps = [
+  { type = "SS:{train}/{class}/{day}/{from}{to}/{count}" },
+  { type = "NM1{name}", each = "passengers" },
+  { type = "SSR FOID CR HK/{idType|NI}{idNo}/P{n}", each = "passengers" },
+  { type = "CT:{contact|AGENCY}" },
+  { type = "RMK CP/{tag}" },
+]
+change = "@"
+look = [
+  { type = "RTR:CP/{tag}", not_done = [{ code = "no_pnr" }], learn = { pnr = "/found/0/pnr" } },
+  { type = "RT{pnr}", not_done = [{ field = "/status", is = ["CANCELLED", "EXPIRED"] }] },
+  { type = "RT{pnr}", done = [{ code = "ok" }] },
+]
+tell = { fare = "/total" }
+
+[extract_pnr]
+steps = [{ type = "RT{pnr}" }]
+
+# Whose tickets are issued; who is not ticketed is cancelled with the whole booking.
+[cancel_passenger]
+steps = [
+  { type = "RT{pnr}", stop = [{ field = "/names", passengers = "misses_some", why = "no_passenger" }] },
+  { type = "XEP{places}" },
+]
+change = "@"
+look = [
+  { type = "RT{pnr}", not_done = [{ field = "/names", passengers = "has_all" }], done = [
+    { field = "/names", passengers = "has_none" },
+    { field = "/status", is = ["REFUNDED"] },
+  ] },
+]
+
+[cancel_pnr]
+change = "XEPNR@{pnr}"
+look = [
+  { type = "RT{pnr}", not_done = [{ code = "ok" }, { code = "no_pnr" }], done = [
+    { field = "/status", is = ["CANCELLED", "EXPIRED"] },
+  ] },
+]
+
+# What was ticketed before is not ours, and not to be paid again.
+[issue_ticket]
+bills = true
+steps = [
+  { type = "RT{pnr}", stop = [
+    { field = "/status", is = ["TICKETED"], why = "already_ticketed" },
+    { field = "/status", is = ["CANCELLED", "EXPIRED", "REFUNDED", "CHANGED"], why = "hold_expired" },
+    { field = "/status", is = ["INIT", "PAID"], why = "still_waiting" },
+    { field = "/total", above = "maxFare", why = "price_changed" },
+  ] },
+]
+change = "ETDZ:1"
+look = [
+  { type = "DETR:CN/{pnr}", not_done = [{ code = "no_ticket" }, { code = "no_pnr" }] },
+  { type = "RT{pnr}", done = [{ code = "ok" }] },
+]
+
+[extract_ticket_no]
+steps = [{ type = "DETR:CN/{pnr}" }]
+
+[authorize_pnr]
+steps = [{ type = "RT{pnr}" }, { type = "RMK TJ AUTH {office}" }]
+change = "@"
+look = [
+  { type = "RT{pnr}", not_done = [{ code = "ok" }, { code = "no_pnr" }], done = [{ shows = "RMK TJ AUTH {office}" }] },
+]
+)toml";
+}
+
+}  // namespace chepiao::agent

@@ -1,0 +1,57 @@
+#pragma once
+
+#include <filesystem>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "cli/agent/driver.h"
+#include "cli/agent/patience.h"
+#include "cli/agent/playbook.h"
+#include "cli/agent/server_line.h"
+#include "cli/agent/sim_driver.h"
+#include "platform/base/clock.h"
+#include "platform/base/io.h"
+#include "platform/base/rng.h"
+#include "platform/base/steady_wall_clock.h"
+#include "platform/http_client/caller.h"
+
+namespace chepiao::agent {
+
+struct terminal_parts {
+  std::filesystem::path folder;  // of this terminal alone
+  terminal_identity who;
+  playbook plays;
+  seconds wait{25};                        // for a task, at the server; 0: ask every few seconds
+  driver* host = nullptr;                  // null: the server's own host
+  std::optional<host_faults> faults = {};  // on the way to it
+  bool sends_pictures = false;             // of its screens, where somebody wants to see them
+  std::string version = {};
+  outbound::caller& calls;  // lives longer; so do all others here
+  patience& waiting;
+  clock const& time;
+  stopwatch const& steady;
+  io& files;
+  rng& chance;
+  std::function<void(std::string_view)> tell;  // a line of what happens; names nobody
+};
+
+// A machine that does an agency's tasks at a host, one after the other. It may end at any moment:
+// what it was about to change is written down, and looked after when it starts again.
+class terminal {
+ public:
+  explicit terminal(terminal_parts);
+  ~terminal();
+
+  // Until the patience is over. Throws std::system_error when the disk fails; nothing is lost by
+  // that.
+  void run();
+
+ private:
+  struct impl;
+  std::unique_ptr<impl> impl_;
+};
+
+}  // namespace chepiao::agent

@@ -1,0 +1,121 @@
+#include "cli/commands/agent_command.h"
+
+#include <chrono>
+#include <cstdio>
+#include <future>
+#include <optional>
+#include <string_view>
+
+#include <fmt/format.h>
+#include <CLI/CLI.hpp>
+
+#include "cli/agent/enrolment.h"
+#include "cli/agent/script_driver.h"
+#include "cli/agent/terminal.h"
+#include "platform/http_client/dialer.h"
+#include "server/wiring/data_folder.h"
+#include "server/wiring/exit_code.h"
+#include "server/wiring/stop_signals.h"
+
+namespace chepiao::app {
+namespace {
+
+agent::playbook playbook_for(agent_arguments const& a, io& files) {
+  constexpr auto kPlaybookMax = std::uint64_t{1} << 20;
+  if (a.playbook.empty()) {
+    return agent::read_playbook(agent::own_playbook(), "the program's playbook");
+  }
+  auto const bytes = files.read(a.playbook, kPlaybookMax);
+  if (!bytes) {
+    throw std::runtime_error{a.playbook.string() + " is missing"};
+  }
+  return agent::read_playbook({reinterpret_cast<char const*>(bytes->data()), bytes->size()},
+                              a.playbook.string());
+}
+
+}  // namespace
+
+void add_agent(CLI::App& app, agent_arguments& a, std::function<int()>& run) {
+  auto& command = *app.add_subcommand(
+      "agent", "do an agency's tasks at a host, until it is stopped: docs/agency-agent.md");
+  command.add_option("--folder", a.folder, "of this terminal alone")->capture_default_str();
+  auto* const server = command.add_option("--server", a.server, "https://HOST, to enrol at");
+  auto* const code = command.add_option("--code", a.code, "that invites this terminal; works once");
+  code->needs(server);
+  server->needs(code);
+  command.add_flag("--plain", a.may_be_plain, "http:// will do: nobody listens on the way");
+  command
+      .add_option("--trusted-certificates", a.trusted, "PEM; else those that this machine trusts")
+      ->check(CLI::ExistingFile);
+  command.add_option("--playbook", a.playbook, "what is typed at the host (TOML)")
+      ->check(CLI::ExistingFile);
+  command.add_option("--script", a.script, "a command line that works another host");
+  command
+      .add_option("--driver", a.driver,
+                  "host: the server's own, or that of --script; sim: the same behind a bad line")
+      ->check(CLI::IsMember({"host", "sim"}))
+      ->capture_default_str();
+  command
+      .add_option("--faults", a.faults,
+                  "of --driver sim: how many of a hundred commands go wrong, and how")
+      ->capture_default_str();
+  command.add_flag("--pictures", a.sends_pictures, "send screens as pictures (SVG), not as text");
+  command
+      .add_option("--wait", a.wait_seconds,
+                  "seconds that a question for tasks may wait; 0: ask often")
+      ->check(CLI::Range(0, 25))
+      ->capture_default_str();
+  command.add_flag("--show-playbook", a.shows_playbook, "print the program's own, and do nothing");
+  command.callback([&a, &run] { run = [&a] { return run_agent(a); }; });
+}
+
+int run_agent(agent_arguments const& a) {
+  if (a.shows_playbook) {
+    fmt::print("{}", agent::own_playbook());
+    return kDone;
+  }
+  auto const signals = stop_signals{};
+  auto const folder = data_folder{a.folder, when_missing::create};
+  auto files = system_io{};
+  auto const time = system_clock{};
+  auto const steady = system_stopwatch{};
+  auto chance = system_rng{};
+  auto waiting = agent::real_patience{};
+  auto names = outbound::system_resolver{};
+  auto way = outbound::dialer{{.rules = {.anywhere = true}, .trusted = a.trusted}, names};
+  if (!a.code.empty()) {
+    agent::check_server(a.server, a.may_be_plain);
+    agent::enrol(folder.path(), a.server, a.code,
+                 {.calls = way, .waiting = waiting, .time = time, .chance = chance}, files);
+  }
+  auto who = agent::read_identity(folder.path(), files);
+  agent::check_server(who.server, a.may_be_plain);
+  auto script = agent::script_driver{{"/bin/sh", "-c", a.script}};
+  auto terminal = agent::terminal{
+      {.folder = folder.path(),
+       .who = std::move(who),
+       .plays = playbook_for(a, files),
+       .wait = seconds{a.wait_seconds},
+       .host = a.script.empty() ? nullptr : &script,
+       .faults = a.driver == "sim" ? std::optional{agent::faults_in(a.faults)} : std::nullopt,
+       .sends_pictures = a.sends_pictures,
+       .version = CHEPIAO_VERSION,
+       .calls = way,
+       .waiting = waiting,
+       .time = time,
+       .steady = steady,
+       .files = files,
+       .chance = chance,
+       .tell = [&time](std::string_view line) {
+         fmt::print("{}  {}\n", to_rfc3339_utc(time.now()), line);
+         std::fflush(stdout);
+       }}};
+  auto work = std::async(std::launch::async, [&terminal] { terminal.run(); });
+  while (work.wait_for(seconds{0}) != std::future_status::ready && !signals.wait_for(seconds{1})) {
+  }
+  waiting.stop();  // what it is at is brought to its end
+  work.get();
+  return kDone;
+}
+
+}  // namespace chepiao::app

@@ -1,0 +1,288 @@
+#include "cli/commands/command_line.h"
+
+#include <exception>
+#include <functional>
+
+#include <fmt/format.h>
+#include <CLI/CLI.hpp>
+#include <boost/json.hpp>
+
+#include "catalog/feed/import_report.h"
+#include "cli/commands/agent_command.h"
+#include "cli/commands/serve_command_line.h"
+#include "cli/commands/watch_commands.h"
+#include "server/wiring/commands.h"
+#include "server/wiring/data_folder.h"
+#include "server/wiring/exit_code.h"
+
+namespace chepiao::app {
+namespace {
+
+// What the chosen subcommand does, filled in while parsing.
+struct chosen {
+  std::function<int()> run;
+  import_arguments::output print = import_arguments::output::text;
+};
+
+void add_data(CLI::App& command, std::filesystem::path& data) {
+  command.add_option("--data", data, "the data folder")->capture_default_str();
+}
+
+void add_json(CLI::App& command, import_arguments::output& print) {
+  command.add_flag_callback(
+      "--json", [&] { print = import_arguments::output::json; }, "print the result as JSON");
+}
+
+void add_import(CLI::App& app, import_arguments& a, chosen& choice) {
+  auto& import = *app.add_subcommand("import", "read a timetable: gtfs, cn or native");
+  import.require_subcommand(1);
+  struct form {
+    char const* name;
+    char const* what;
+    char const* path;
+    import_arguments::format format;
+  };
+  for (auto const& f :
+       {form{"gtfs", "a GTFS feed, zip or folder", "PATH", import_arguments::format::gtfs},
+        form{"cn", "the national tables (info.csv ...)", "DIR", import_arguments::format::cn},
+        form{"native", "our own format, docs/timetable-format.md", "DIR",
+             import_arguments::format::native}}) {
+    auto& command = *import.add_subcommand(f.name, f.what);
+    command.add_option("path", a.source, "where the feed is")->required()->type_name(f.path);
+    command.add_option("--mapping", a.mapping, "formations by kind of service (TOML)");
+    command.add_option("--rules", a.rules,
+                       "rules of refund and change (TOML); else rules.toml of the source");
+    if (f.format == import_arguments::format::gtfs) {
+      command.add_option("--fare-map", a.fare_map, "classes and riders of the feed's fares (TOML)");
+    }
+    if (f.format == import_arguments::format::cn) {
+      command.add_option("--stations", a.stations, "12306 station list: codes and pinyin");
+    }
+    add_data(command, a.data);
+    add_json(command, a.print);
+    command.callback([&a, &choice, format = f.format] {
+      a.feed = format;
+      choice.print = a.print;
+      choice.run = [&a] { return import_feed(a); };
+    });
+  }
+}
+
+void add_demo(CLI::App& app, demo_arguments& d, chosen& choice) {
+  auto& command =
+      *app.add_subcommand("demo", "try it: a sample network, demo accounts, play money");
+  add_data(command, d.data);
+  command.add_option("--port", d.port, "on this machine only; 0 takes any free one")
+      ->check(CLI::Range(0, 65'535))
+      ->capture_default_str();
+  command.callback([&] { choice.run = [&d] { return run_demo(d); }; });
+}
+
+void add_fairness(CLI::App& verify, fairness_arguments& f, chosen& choice) {
+  auto& command =
+      *verify.add_subcommand("fairness", "was a sale with a waiting room fair? From its record");
+  command.add_option("record", f.record, "a published record; else those of the data folder")
+      ->type_name("FILE");
+  add_data(command, f.data);
+  command.add_option("--sale", f.sale, "only this one of the data folder");
+  command.add_option("--person", f.person, "tell where this person of the record stood");
+  command.add_option("--publish", f.publish, "write the record to this file, for everybody")
+      ->needs("--sale");
+  add_json(command, f.print);
+  command.callback([&] {
+    choice.print = f.print;
+    choice.run = [&f] { return verify_fairness(f); };
+  });
+}
+
+void add_keeping(CLI::App& app,
+                 verify_arguments& v,
+                 fairness_arguments& f,
+                 backup_arguments& b,
+                 restore_arguments& r,
+                 rebuild_arguments& p,
+                 chosen& choice) {
+  auto& verify_command = *app.add_subcommand("verify", "walk the journal: chain, rules, sums");
+  add_data(verify_command, v.data);
+  add_json(verify_command, v.print);
+  verify_command.add_option("--checkpoint", v.checkpoints,
+                            "a line that was signed then: the logbook still holds all up to it");
+  verify_command.callback([&] {
+    if (verify_command.get_subcommands().empty()) {
+      choice.print = v.print;
+      choice.run = [&v] { return verify(v); };
+    }
+  });
+  add_fairness(verify_command, f, choice);
+
+  auto& backup_command = *app.add_subcommand("backup", "copy the data folder, checked");
+  add_data(backup_command, b.data);
+  backup_command.add_option("target", b.target, "a new or empty folder")->required();
+  backup_command.callback([&] { choice.run = [&b] { return backup(b); }; });
+
+  auto& restore_command = *app.add_subcommand("restore", "take a backup into use, checked");
+  add_data(restore_command, r.data);
+  restore_command.add_option("source", r.source, "a backup")->required();
+  restore_command.callback([&] { choice.run = [&r] { return restore(r); }; });
+
+  auto& rebuild_command =
+      *app.add_subcommand("rebuild", "make the read models again from the journal");
+  add_data(rebuild_command, p.data);
+  rebuild_command.callback([&] { choice.run = [&p] { return rebuild(p); }; });
+}
+
+// What an operator does with a departure that cannot run as it was sold.
+void add_departure(CLI::App& app, departure_arguments& d, chosen& choice) {
+  using how = departure_arguments::how;
+  auto& group = *app.add_subcommand("departure",
+                                    "cancel a departure, cut its run short, or swap its coaches");
+  group.require_subcommand(1);
+  auto const add_common = [&](CLI::App& command) {
+    add_data(command, d.data);
+    command.add_option("departure", d.departure, "such as 12-20261122")->required();
+    command
+        .add_option("--move-to", d.replacements,
+                    "departures that may take its passengers, best first; else they are refunded")
+        ->expected(1, 16);
+  };
+  auto& cancel = *group.add_subcommand("cancel", "it does not run");
+  add_common(cancel);
+  cancel.callback([&] {
+    d.change = how::cancel;
+    choice.run = [&d] { return change_departure(d); };
+  });
+  auto& shorten = *group.add_subcommand("shorten", "it runs between two of its stations only");
+  add_common(shorten);
+  shorten.add_option("--from", d.from, "station code")->required();
+  shorten.add_option("--to", d.to, "station code")->required();
+  shorten.callback([&] {
+    d.change = how::shorten;
+    choice.run = [&d] { return change_departure(d); };
+  });
+}
+
+void add_restock(CLI::App& app, departure_arguments& d, chosen& choice) {
+  auto& restock =
+      *app.get_subcommand("departure")->add_subcommand("restock", "it runs with other coaches");
+  add_data(restock, d.data);
+  restock.add_option("departure", d.departure, "such as 12-20261122")->required();
+  restock.add_option("--formation", d.formation, "one that a service of the timetable has")
+      ->required();
+  restock
+      .add_option("--move-to", d.replacements,
+                  "departures for whom there is no seat left, best first; else they are refunded")
+      ->expected(1, 16);
+  restock.callback([&] {
+    d.change = departure_arguments::how::restock;
+    choice.run = [&d] { return change_departure(d); };
+  });
+}
+
+void add_staff(CLI::App& app, staff_arguments& s, chosen& choice) {
+  auto& group =
+      *app.add_subcommand("staff", "who may do what for the operator: list, appoint, dismiss");
+  add_data(group, s.data);
+  group.callback([&s, &choice] { choice.run = [&s] { return change_staff(s); }; });
+  for (auto const* change : {"appoint", "dismiss"}) {
+    auto& command = *group.add_subcommand(change, "an account, by its user name");
+    add_data(command, s.data);
+    command.add_option("username", s.username)->required();
+    command.callback([&s, change] { s.change = change; });
+  }
+  auto& appoint = *group.get_subcommand("appoint");
+  appoint.add_option("--role", s.role, "docs/permissions.md lists them")->capture_default_str();
+  appoint.add_option("--scope", s.scope, "/ is the whole operator, /acme an agency of it")
+      ->capture_default_str();
+}
+
+void add_jobs(CLI::App& app, jobs_arguments& j, chosen& choice) {
+  auto& group =
+      *app.add_subcommand("jobs", "what a server does each day: list, run, pause, resume");
+  group.fallthrough();  // --data is understood after "run", too
+  add_data(group, j.data);
+  group.callback([&j, &choice] {
+    if (!choice.run) {
+      choice.run = [&j] { return drive_jobs(j); };
+    }
+  });
+  for (auto const* order : {"run", "pause", "resume"}) {
+    auto& command = *group.add_subcommand(order, "a job, by its name");
+    command.add_option("name", j.name)->required();
+    command.callback([&j, order] { j.order = order; });
+  }
+}
+
+void add_keys(CLI::App& app, keys_arguments& k, chosen& choice) {
+  auto& group = *app.add_subcommand("keys", "the keys of personal data: how far their exchange is");
+  group.fallthrough();  // --data is understood after "rotate", too
+  add_data(group, k.data);
+  group.callback([&k, &choice] { choice.run = [&k] { return drive_keys(k); }; });
+  group.add_subcommand("rotate", "new keys; what is kept is sealed anew while the server goes on")
+      ->callback([&k] { k.asked = keys_arguments::order::rotate; });
+}
+
+int report(chosen const& choice, int code, std::string_view wire_code, std::string_view what) {
+  if (choice.print == import_arguments::output::json) {
+    fmt::print("{}\n", boost::json::serialize(boost::json::object{
+                           {"error", {{"code", wire_code}, {"detail", what}}}}));
+  }
+  fmt::print(stderr, "chepiao: {}\n", what);
+  return code;
+}
+
+int run_chosen(chosen const& choice) {
+  try {
+    return choice.run();
+  } catch (unusable_feed const& e) {
+    return report(choice, kNothingUsable, e.code(), e.what());
+  } catch (folder_in_use const& e) {
+    return report(choice, kFailed, "folder_in_use", e.what());
+  } catch (std::exception const& e) {
+    return report(choice, kFailed, "failed", e.what());
+  }
+}
+
+}  // namespace
+
+int run(int argc, char** argv) {
+  auto app = CLI::App{"chepiao: sells seats on trains and coaches", "chepiao"};
+  app.require_subcommand(1);
+  app.set_version_flag("--version", CHEPIAO_VERSION);
+  auto choice = chosen{};
+  auto import = import_arguments{};
+  auto serve_with = serve_arguments{};
+  auto demo_with = demo_arguments{};
+  auto verify_with = verify_arguments{};
+  auto fairness_with = fairness_arguments{};
+  auto backup_with = backup_arguments{};
+  auto restore_with = restore_arguments{};
+  auto rebuild_with = rebuild_arguments{};
+  auto departure_with = departure_arguments{};
+  add_import(app, import, choice);
+  add_serve(app, serve_with, choice.run);
+  add_demo(app, demo_with, choice);
+  add_keeping(app, verify_with, fairness_with, backup_with, restore_with, rebuild_with, choice);
+  add_departure(app, departure_with, choice);
+  add_restock(app, departure_with, choice);
+  auto staff_with = staff_arguments{};
+  add_staff(app, staff_with, choice);
+  auto jobs_with = jobs_arguments{};
+  add_jobs(app, jobs_with, choice);
+  auto keys_with = keys_arguments{};
+  add_keys(app, keys_with, choice);
+  auto watch_with = watch_arguments{};
+  add_watch(app, watch_with, choice.run);
+  auto agent_with = agent_arguments{};
+  add_agent(app, agent_with, choice.run);
+  try {
+    app.parse(argc, argv);
+    if (!serve_with.settings.empty()) {
+      read_settings(app, serve_with.settings);
+    }
+  } catch (CLI::ParseError const& e) {
+    return app.exit(e) == 0 ? kDone : kBadUsage;
+  }
+  return run_chosen(choice);
+}
+
+}  // namespace chepiao::app

@@ -1,0 +1,61 @@
+#include <algorithm>
+#include <filesystem>
+#include <span>
+
+#include <fmt/format.h>
+
+#include "cli/commands/demo_files.h"
+#include "platform/base/io.h"
+#include "server/wiring/commands.h"
+#include "server/wiring/data_folder.h"
+#include "server/wiring/exit_code.h"
+
+namespace chepiao::app {
+namespace {
+
+// Writes the embedded timetable into the data folder. A file that is already the same is left
+// alone, so that its time tells when the program last brought a different one.
+std::filesystem::file_time_type unpack_timetable(std::filesystem::path const& data,
+                                                 std::filesystem::path const& target) {
+  constexpr auto kFileBytesMax = 16U << 20U;
+  auto const lock = data_folder{data, when_missing::create};
+  auto files = system_io{};
+  files.create_folders(target);
+  auto newest = std::filesystem::file_time_type::min();
+  for (auto const& file : demo_files()) {
+    auto const path = target / file.path.substr(1);
+    auto const bytes = std::as_bytes(std::span{file.bytes});
+    auto const stored = files.read(path, kFileBytesMax);
+    if (!stored || !std::ranges::equal(*stored, bytes)) {
+      files.write_atomic(path, bytes);
+    }
+    newest = std::max(newest, last_write_time(path));
+  }
+  return newest;
+}
+
+}  // namespace
+
+int run_demo(demo_arguments const& arguments) {
+  auto feed = import_arguments{};
+  feed.feed = import_arguments::format::native;
+  feed.source = arguments.data / "demo-timetable";
+  feed.data = arguments.data;
+  auto const unpacked = unpack_timetable(feed.data, feed.source);
+  auto const in_force = arguments.data / "catalogue" / "current";
+  auto const is_loaded = std::filesystem::exists(in_force);
+  if (!is_loaded || unpacked > last_write_time(in_force)) {
+    fmt::print("Loading the demo timetable\n");
+    // A newer one may be refused for the tickets that were sold: then the one in force goes on.
+    if (auto const done = import_feed(feed); done != kDone && !is_loaded) {
+      return done;
+    }
+  }
+  auto selling = serve_arguments{};
+  selling.data = arguments.data;
+  selling.listen = fmt::format("127.0.0.1:{}", arguments.port);
+  selling.run = serve_arguments::mode::demo;
+  return serve(selling);
+}
+
+}  // namespace chepiao::app

@@ -1,0 +1,124 @@
+#include <filesystem>
+#include <memory>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include <fmt/format.h>
+#include <boost/json.hpp>
+
+#include "cli/commands/progress_bar.h"
+#include "identity/audit_log/logbook.h"
+#include "platform/base/io.h"
+#include "platform/crypto/key_ring.h"
+#include "platform/journal/sqlite_log.h"
+#include "sales/verify/audit.h"
+#include "server/agency/audit.h"
+#include "server/wiring/commands.h"
+#include "server/wiring/data_folder.h"
+#include "server/wiring/exit_code.h"
+
+namespace chepiao::app {
+namespace {
+
+// What is wrong with the logbook of staff. Without the key nobody can tell.
+std::optional<std::string> logbook_flaw(std::filesystem::path const& folder,
+                                        std::vector<std::string> const& checkpoints) {
+  auto const key = folder / "identity.key";
+  if (!std::filesystem::exists(key)) {
+    return std::filesystem::exists(folder / "logbook.db") || !checkpoints.empty()
+               ? std::optional<std::string>{"not checked: identity.key is not there"}
+               : std::nullopt;
+  }
+  auto files = system_io{};
+  return flaw_of_logbook(folder, load_keys(files, key).logbook, checkpoints);
+}
+
+// What is wrong beside the journal of the sale; nothing: it is whole.
+struct other_flaws {
+  std::optional<std::string> logbook;
+  std::optional<std::string> agencies;
+  std::size_t count() const { return std::size_t{logbook.has_value()} + agencies.has_value(); }
+};
+
+boost::json::value text_or_null(std::optional<std::string> const& text) {
+  return text ? boost::json::value(*text) : boost::json::value{};
+}
+
+boost::json::object to_json(audit_report const& report, other_flaws const& flaws) {
+  auto findings = boost::json::array{};
+  for (auto const& f : report.findings) {
+    findings.push_back(
+        {{"seq", f.seq}, {"record", f.record}, {"code", f.code}, {"detail", f.detail}});
+  }
+  return {{"clean", report.clean() && flaws.count() == 0},
+          {"logbook", text_or_null(flaws.logbook)},
+          {"agencies", text_or_null(flaws.agencies)},
+          {"rows", report.rows},
+          {"epochs", report.epochs},
+          {"records", report.records},
+          {"events", report.events},
+          {"departures", report.departures},
+          {"orders", report.orders},
+          {"orders_reserved", report.orders_reserved},
+          {"orders_ticketed", report.orders_ticketed},
+          {"tickets_live", report.tickets_live},
+          {"captured_minor", report.captured_minor},
+          {"returned_minor", report.returned_minor},
+          {"findings_total", report.findings_total},
+          {"findings", std::move(findings)}};
+}
+
+void print_text(audit_report const& report, other_flaws const& flaws) {
+  fmt::print(
+      "{} rows in {} epochs, {} records, {} events\n{} departures, {} orders, {} live tickets\n",
+      report.rows, report.epochs, report.records, report.events, report.departures, report.orders,
+      report.tickets_live);
+  for (auto const& f : report.findings) {
+    fmt::print("row {}: {}: {}\n", f.seq, f.code, f.detail);
+  }
+  if (flaws.logbook) {
+    fmt::print("logbook of staff: {}\n", *flaws.logbook);
+  }
+  if (flaws.agencies) {
+    fmt::print("agencies: {}\n", *flaws.agencies);
+  }
+  auto const total = report.findings_total + flaws.count();
+  fmt::print("{}\n", total == 0 ? "clean" : fmt::format("{} findings", total));
+}
+
+}  // namespace
+
+int verify(verify_arguments const& arguments) {
+  auto const folder = data_folder{arguments.data};
+  if (!std::filesystem::exists(folder.journal())) {
+    fmt::print(stderr, "chepiao: {} holds no journal\n", arguments.data.string());
+    return kBadUsage;
+  }
+  auto bar = std::make_unique<progress_bar>();
+  auto report = audit_report{};
+  try {
+    auto log = journal::sqlite_log{folder.path()};
+    log.check_file();
+    auto const last = log.end().seq;
+    report = audit(log, [&](std::uint64_t seq) {
+      bar->show(static_cast<int>(seq * 100 / last), "reading the journal");
+    });
+  } catch (journal::corrupt_journal const& e) {
+    // Damage at the very end is found when the file is opened.
+    report.findings = {{.seq = e.seq(), .record = 0, .code = "chain_broken", .detail = e.what()}};
+    report.findings_total = 1;
+  }
+  bar.reset();
+  auto const flaws = other_flaws{.logbook = logbook_flaw(folder.path(), arguments.checkpoints),
+                                 .agencies = api::flaw_of_agencies(folder.path())};
+  if (arguments.print == import_arguments::output::json) {
+    fmt::print("{}\n", boost::json::serialize(to_json(report, flaws)));
+  } else {
+    print_text(report, flaws);
+  }
+  return report.clean() && flaws.count() == 0 ? kDone : kNotClean;
+}
+
+}  // namespace chepiao::app

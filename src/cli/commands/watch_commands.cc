@@ -1,0 +1,173 @@
+#include "cli/commands/watch_commands.h"
+
+#include <algorithm>
+#include <fstream>
+#include <iterator>
+#include <stdexcept>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "cli/commands/watch_log.h"
+#include "cli/watch/assistant_records.h"
+#include "cli/watch/job_files.h"
+#include "cli/watch/log_words.h"
+#include "cli/watch/python_config.h"
+#include "server/wiring/exit_code.h"
+
+namespace chepiao::app {
+namespace {
+
+using upstream::assistant_records;
+
+constexpr auto kLinesShown = std::size_t{100};
+
+std::string content_of(std::filesystem::path const& file) {
+  auto in = std::ifstream{file, std::ios::binary};
+  if (!in) {
+    throw std::runtime_error{file.string() + " cannot be read"};
+  }
+  return {std::istreambuf_iterator<char>{in}, {}};
+}
+
+assistant_records records_in(std::filesystem::path const& folder) {
+  auto files = system_io{};
+  static auto chance = system_rng{};
+  return {folder, files, chance};
+}
+
+std::string what_is_wanted(upstream::wanted_journey const& job) {
+  auto days = std::string{};
+  for (auto const day : job.days) {
+    days += (days.empty() ? "" : " ") + to_text(day);
+  }
+  auto const& way = job.ways.front();
+  return fmt::format("{} – {}  {}", way.from, way.to, days);
+}
+
+int told_whether(bool done, watch_arguments const& a) {
+  if (!done) {
+    fmt::print(stderr, "chepiao: nothing changed: '{}' is in that state already\n", a.name);
+  }
+  return done ? kDone : kFailed;
+}
+
+void check_job(watch_arguments const& a) {
+  auto const plan = upstream::read_watch_folder(a.folder);
+  if (std::ranges::find(plan.journeys, a.name, &upstream::wanted_journey::name) ==
+      plan.journeys.end()) {
+    throw std::runtime_error{"there is no job '" + a.name + "'; chepiao watch list shows them"};
+  }
+}
+
+// Some say that a job will order nothing.
+int told_notes(upstream::converted const& made) {
+  for (auto const& note : made.notes) {
+    fmt::print(stderr, "{}\n", note);
+  }
+  return kDone;
+}
+
+}  // namespace
+
+int create_watch(watch_arguments const& a) {
+  auto job = a.job;
+  job.name = a.name;
+  for (auto const& text : a.dates) {
+    auto const day = parse_service_day(text);
+    if (!day) {
+      throw std::runtime_error{"'" + text + "' is no date such as 2026-12-24"};
+    }
+    job.days.push_back(*day);
+  }
+  for (auto const& [text, minutes] :
+       {std::pair{&a.leaves_from, &job.leaves_from}, {&a.leaves_until, &job.leaves_until}}) {
+    if (!text->empty()) {
+      auto const known = upstream::minutes_of_clock(*text);
+      if (!known) {
+        throw std::runtime_error{"'" + *text + "' is no time such as 08:30"};
+      }
+      *minutes = *known;
+    }
+  }
+  if (!a.begins.empty()) {
+    job.begins = upstream::moment_of_text(a.begins);
+    if (!job.begins) {
+      throw std::runtime_error{"'" + a.begins + "' is no moment such as '2026-12-10 09:00'"};
+    }
+  }
+  constexpr auto kTenths = 10;
+  job.tenths_max = static_cast<int>(a.price_max * kTenths + 0.5);
+  auto files = system_io{};
+  std::filesystem::create_directories(a.folder);
+  auto records = records_in(a.folder);
+  auto const file = upstream::job_files{a.folder, files}.add(upstream::text_of_job(job), records);
+  fmt::print("{}\n", file.string());
+  return kDone;
+}
+
+int list_watches(watch_arguments const& a) {
+  auto const plan = upstream::read_watch_folder(a.folder);
+  auto const records = records_in(a.folder);
+  auto const speaks = language_here();
+  if (plan.journeys.empty()) {
+    fmt::print("{}\n", speaks == outbound::language::zh ? "还没有任务" : "there are no jobs yet");
+  }
+  for (auto const& job : plan.journeys) {
+    auto const now = records.job(job.name);
+    fmt::print("{}  {}  {}{}{}\n", job.name, what_is_wanted(job), words_of(now.state, speaks),
+               now.order.empty() ? "" : "  ", now.order);
+  }
+  return kDone;
+}
+
+int show_watch_log(watch_arguments const& a) {
+  for (auto const& line : records_in(a.folder).log(a.name, 0, kLinesShown)) {
+    print(line);
+  }
+  return kDone;
+}
+
+int stop_watch(watch_arguments const& a) {
+  check_job(a);
+  return told_whether(records_in(a.folder).stop(a.name), a);
+}
+
+int restart_watch(watch_arguments const& a) {
+  check_job(a);
+  return told_whether(records_in(a.folder).restart(a.name), a);
+}
+
+int import_watches(watch_arguments const& a) {
+  auto const text = content_of(a.file);
+  auto const made = a.file.extension() == ".py" ? upstream::watch_file_of_python(text)
+                                                : upstream::converted{.toml = text, .notes = {}};
+  auto const file = a.folder / a.file.filename().replace_extension(".toml");
+  auto files = system_io{};
+  upstream::add_watch_file(file, made.toml, files);
+  fmt::print("{}\n", file.string());
+  return told_notes(made);
+}
+
+int convert_watches(watch_arguments const& a) {
+  auto const made = upstream::watch_file_of_python(content_of(a.file));
+  fmt::print("{}\n", made.toml);
+  return told_notes(made);
+}
+
+int sign_in_at_host(watch_arguments const& a) {
+  auto const plan = upstream::read_watch_folder(a.folder);
+  if (std::ranges::find(plan.accounts, a.name, &upstream::account_settings::name) ==
+      plan.accounts.end()) {
+    throw std::runtime_error{"there is no account '" + a.name + "'"};
+  }
+  records_in(a.folder).ask_to_sign_in(a.name);
+  return kDone;
+}
+
+int answer_host(watch_arguments const& a) {
+  records_in(a.folder).answer(a.name, a.text);
+  return kDone;
+}
+
+}  // namespace chepiao::app

@@ -1,0 +1,202 @@
+#include "cli/watch/assistant.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <exception>
+#include <map>
+#include <mutex>
+#include <thread>
+#include <utility>
+
+#include "cli/watch/watch_shift.h"
+
+namespace chepiao::upstream {
+namespace {
+
+// Its time and its size: two changes may have one time. A missing file may come.
+using file_state = std::pair<std::filesystem::file_time_type, std::uintmax_t>;
+using file_states = std::map<std::filesystem::path, file_state>;
+
+file_state state_of(std::filesystem::path const& file) {
+  auto failed = std::error_code{};
+  auto const at = std::filesystem::last_write_time(file, failed);
+  auto const bytes = failed ? 0 : std::filesystem::file_size(file, failed);
+  return failed ? file_state{std::filesystem::file_time_type::min(), 0} : file_state{at, bytes};
+}
+
+// `named`: by the files of the folder.
+file_states states_of(std::filesystem::path const& folder,
+                      std::vector<std::filesystem::path> const& named) {
+  auto out = file_states{};
+  for (auto const& each : std::filesystem::directory_iterator{folder}) {
+    if (each.path().extension() == ".toml") {
+      out.emplace(each.path(), state_of(each.path()));
+    }
+  }
+  for (auto const& each : named) {
+    out.emplace(each, state_of(each));
+  }
+  return out;
+}
+
+}  // namespace
+
+struct assistant::impl {
+  explicit impl(parts p)
+      : with{std::move(p)},
+        named{files_named_in(with.folder)},
+        files_now{states_of(with.folder, named)},
+        first{read_watch_folder(with.folder)},
+        records{with.folder, with.files, with.chance},
+        messages{ways_to_tell(), first.channels} {}
+
+  channels::notifier::parts ways_to_tell() const {
+    return {.folder = with.folder,
+            .calls = with.calls,
+            .mail_way = with.mail_way,
+            .files = with.files,
+            .time = with.time,
+            .chance = with.chance};
+  }
+  std::shared_ptr<watch_shift> current() const {
+    auto const lock = std::lock_guard{mutex};
+    return now;
+  }
+  void begin(watch_plan plan) {
+    auto const tell = [this](channels::notice const& what) { messages.tell(what); };
+    if (!line || hosts != plan.hosts) {  // who wanted to be left alone still is
+      hosts = plan.hosts;
+      line = std::make_shared<host_line>(with.calls, with.time, with.chance, hosts);
+    }
+    auto names = std::vector<std::string>{};
+    std::ranges::transform(plan.journeys, std::back_inserter(names), &wanted_journey::name);
+    records.leave_groups(names);
+    auto next = std::make_shared<watch_shift>(std::move(plan), line, with, records, resting, tell);
+    auto const lock = std::lock_guard{mutex};
+    now = std::move(next);
+  }
+  void end() {
+    auto last = std::shared_ptr<watch_shift>{};
+    {
+      auto const lock = std::lock_guard{mutex};
+      last.swap(now);
+    }
+    if (last) {
+      last->stop();
+    }
+  }
+  void send_messages() {
+    constexpr auto kSleepMax = milliseconds{500};
+    auto pause = milliseconds{1};
+    do {
+      try {
+        pause = std::clamp(messages.work(), milliseconds{1}, kSleepMax);
+      } catch (
+          std::exception const&) {  // a full disk, most of all: they are sent when there is room
+        pause = kSleepMax;
+      }
+    } while (sending.wait(pause));
+  }
+
+  parts const with;
+  std::vector<std::filesystem::path> named;  // by the files of the folder
+  file_states files_now;
+  watch_plan first;
+  assistant_records records;
+  rests resting;
+  channels::notifier messages;
+  mutable std::mutex mutex;
+  std::shared_ptr<watch_shift> now;
+  std::vector<std::string> hosts;  // of the line
+  std::shared_ptr<host_line> line;
+  real_patience sending;
+  std::jthread sender;
+};
+
+assistant::assistant(parts with) : impl_{std::make_unique<impl>(std::move(with))} {}
+
+assistant::~assistant() {
+  stop();
+}
+
+void assistant::start() {
+  impl_->begin(impl_->first);
+  impl_->sender = std::jthread{[this] { impl_->send_messages(); }};
+}
+
+std::string assistant::reload() {
+  auto const& folder = impl_->with.folder;
+  if (states_of(folder, impl_->named) == impl_->files_now) {
+    return {};
+  }
+  impl_->named = files_named_in(folder);
+  impl_->files_now = states_of(folder, impl_->named);
+  auto plan = watch_plan{};
+  try {
+    plan = read_watch_folder(folder);
+    impl_->messages.exchange(plan.channels);
+  } catch (std::exception const& e) {
+    return e.what();
+  }
+  impl_->end();  // one job must not run twice
+  try {
+    impl_->begin(std::move(plan));
+  } catch (std::exception const&) {
+    impl_->files_now.clear();  // the next call tries again
+    throw;
+  }
+  return {};
+}
+
+void assistant::stop() {
+  impl_->end();
+  impl_->sending.stop();
+  if (impl_->sender.joinable()) {
+    impl_->sender.join();
+  }
+  try {
+    impl_->messages.work();  // what the last jobs had to tell
+  } catch (std::exception const&) {
+    // It is kept, and sent after the next start.
+  }
+  impl_->messages.stop();
+}
+
+std::vector<seen_account> assistant::accounts() const {
+  auto const now = impl_->current();
+  return now ? now->accounts() : std::vector<seen_account>{};
+}
+
+watch_plan assistant::plan() const {
+  auto const now = impl_->current();
+  return now ? now->plan() : impl_->first;
+}
+
+std::vector<seen_job> assistant::jobs() const {
+  auto out = std::vector<seen_job>{};
+  for (auto const& each : plan().journeys) {
+    out.push_back({each, impl_->records.job(each.name)});
+  }
+  return out;
+}
+
+assistant_records& assistant::records() {
+  return impl_->records;
+}
+
+std::vector<channels::sent_message> assistant::messages(std::size_t limit) const {
+  return impl_->messages.latest(limit);
+}
+
+job_files assistant::files() const {
+  return {impl_->with.folder, impl_->with.files};
+}
+
+std::optional<outbound::receipt> assistant::test_channel(std::string const& name) const {
+  auto const all = plan().channels;
+  auto const found = std::ranges::find(all, name, &channels::channel_settings::name);
+  return found == all.end() ? std::nullopt
+                            : std::optional{channels::send_test(*found, impl_->ways_to_tell())};
+}
+
+}  // namespace chepiao::upstream

@@ -1,0 +1,74 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <filesystem>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "cli/watch/assistant_records.h"
+#include "cli/watch/job_files.h"
+#include "cli/watch/watch_file.h"
+#include "notify/push/notifier.h"
+#include "platform/base/clock.h"
+#include "platform/base/io.h"
+#include "platform/base/rng.h"
+#include "platform/http_client/caller.h"
+#include "platform/http_client/dialer.h"
+
+// Gets tickets for one person at hosts that speak the 12306 wire: docs/assistant.md.
+
+namespace chepiao::upstream {
+
+struct seen_account {
+  std::string name;
+  std::string username;  // as the host calls them
+  bool is_ready = false;
+  std::string why;                 // it is not
+  std::vector<std::byte> picture;  // a code to scan, PNG
+};
+
+struct seen_job {
+  wanted_journey wish;
+  job_record so_far;
+};
+
+// Everything in a folder: its TOML files say what is wanted, and are read again when they change.
+class assistant {
+ public:
+  struct parts {
+    std::filesystem::path folder;
+    outbound::caller& calls;
+    outbound::dialer* mail_way;
+    io& files;
+    clock& time;
+    rng& chance;
+  };
+  // Throws std::runtime_error, std::invalid_argument: the settings are wrong.
+  explicit assistant(parts);
+  ~assistant();  // stop()
+
+  void start();
+  // Takes up changed files; what is wrong with them, or nothing. The old settings stay then.
+  std::string reload();
+  void stop();  // what is under way is written down, and found out about after the next start
+
+  // Any thread.
+  std::vector<seen_account> accounts() const;
+  std::vector<seen_job> jobs() const;
+  watch_plan plan() const;
+  assistant_records& records();
+  std::vector<channels::sent_message> messages(std::size_t limit) const;
+  // Where jobs are added, changed and taken away; reload() takes that up.
+  job_files files() const;
+  // Waits until the service said something; nothing when there is no such channel.
+  std::optional<outbound::receipt> test_channel(std::string const& name) const;
+
+ private:
+  struct impl;
+  std::unique_ptr<impl> impl_;
+};
+
+}  // namespace chepiao::upstream

@@ -1,0 +1,122 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <filesystem>
+#include <initializer_list>
+#include <memory>
+#include <mutex>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "platform/base/instant.h"
+#include "platform/base/io.h"
+#include "platform/base/rng.h"
+#include "platform/db/sqlite.h"
+
+namespace chepiao {
+class cipher;
+}
+
+namespace chepiao::upstream {
+
+enum class job_state : std::uint8_t { looking, ordered, told, stopped, over };
+
+// What became of a job so far.
+struct job_record {
+  job_state state = job_state::looking;
+  std::string order;     // its number at the host
+  std::string asked;     // "G1 2026-12-24": an order is asked for, and what came of it is not known
+  std::string asked_by;  // the account
+  instant asked_at{};
+  std::string waiting;  // the number of its place in the host's waitlist; "?" before it is known
+  std::string waiting_by;
+};
+
+// Something that a job or an account did or met.
+struct log_line {
+  enum class step : std::uint8_t {
+    begun,
+    seats_seen,
+    refused,
+    ordered,
+    tried,
+    waiting,
+    trouble,
+    signed_in,
+    sign_in_needed,
+    stopped,
+    over,
+    question,
+    owned,  // a ticket that was there already
+  };
+  std::int64_t id = 0;
+  instant at{};
+  std::string about;  // the job's name, or the account's
+  step what{};
+  std::string text;
+};
+
+// DIR/assistant.db, which commands of other processes read and write, too. What a call wrote is
+// durable when it returns; all throw sqlite::error. Any thread.
+class assistant_records {
+ public:
+  // Sessions are sealed with DIR/assistant.key, which is made when it is missing.
+  assistant_records(std::filesystem::path const& folder, io&, rng&);
+  ~assistant_records();
+
+  // Before anything else about a job.
+  void take_up(std::string const& name, std::string const& group);
+  // Jobs that are no longer in the files belong to no group: what became of them binds nobody.
+  void leave_groups(std::vector<std::string> const& planned);
+  job_record job(std::string const& name) const;
+  // Before an order is asked for. False: the job has ended, has asked already, or one of its group
+  // has an order, asks for one or waits in line.
+  bool begin_order(std::string const& name,
+                   std::string const& asked,
+                   std::string const& by,
+                   instant now);
+  void end_asking(std::string const& name);  // nothing came of it
+  // Before a place in a waitlist is asked for: one in a group, and while there is one, no other of
+  // the group orders.
+  bool begin_waiting(std::string const& name, std::string const& by);
+  void set_place(std::string const& name, std::string const& number);  // none: it waits no more
+  void finish(std::string const& name, job_state, std::string const& order);
+  // Another of the group has an order.
+  bool is_served(std::string const& name, std::string const& group) const;
+  // Ends one that looks, or lets one look again; false when it does not, or does already.
+  bool stop(std::string const& name);
+  bool restart(std::string const& name);
+  // Orders that a job had when it was told to look again: one more is wanted.
+  std::vector<std::string> old_orders(std::string const& name) const;
+  // Before a new job takes the name of one that is no more. False: what that one asked for is still
+  // to be found out about, so the new one begins with it.
+  bool forget(std::string const& name);
+
+  void note(std::string const& about, log_line::step, std::string_view text, instant now);
+  // About one, or all for an empty name; the latest, the newest last.
+  std::vector<log_line> log(std::string const& about, std::int64_t after, std::size_t limit) const;
+
+  // `account` at a host: "me@kyfw.12306.cn". Empty: none, or sealed with another key.
+  std::string session(std::string const& account) const;
+  void keep_session(std::string const& account, std::string_view cookies);
+
+  // What a person answered to a host's challenge; taken once.
+  void answer(std::string const& account, std::string const& text);
+  std::string take_answer(std::string const& account);
+
+  // Somebody is there now to scan a code, or to answer; taken once.
+  void ask_to_sign_in(std::string const& account);
+  bool take_sign_in(std::string const& account);
+
+ private:
+  void write(std::string_view sql, std::initializer_list<std::string_view> values);
+
+  mutable std::mutex mutex_;
+  mutable sqlite::connection db_;
+  std::unique_ptr<cipher> seal_;
+};
+
+}  // namespace chepiao::upstream

@@ -1,0 +1,255 @@
+#include "cli/watch/console_answers.h"
+
+#include <algorithm>
+#include <array>
+#include <mutex>
+#include <stdexcept>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include <fmt/format.h>
+#include <boost/json.hpp>
+
+#include "cli/watch/log_words.h"
+#include "cli/watch/seat_kinds.h"
+#include "platform/crypto/rsa.h"
+#include "server/common/answers.h"
+#include "server/common/json_body.h"
+
+namespace chepiao::app {
+namespace {
+
+namespace json = boost::json;
+using upstream::log_line;
+
+constexpr auto kLinesOfJob = std::size_t{3};
+constexpr auto kMessagesShown = std::size_t{50};
+
+// In the order of log_line::step and of job_state.
+constexpr auto kStepNames = std::to_array<std::string_view>(
+    {"begun", "seats_seen", "refused", "ordered", "tried", "waiting", "trouble", "signed_in",
+     "sign_in_needed", "stopped", "over", "question", "owned"});
+constexpr auto kStateNames =
+    std::to_array<std::string_view>({"looking", "ordered", "told", "stopped", "over"});
+
+template <typename What>
+json::object in_both(What what) {
+  return {{"zh", words_of(what, outbound::language::zh)},
+          {"en", words_of(what, outbound::language::en)}};
+}
+
+json::object whole_line(log_line const& line) {
+  return {{"id", line.id},
+          {"at", to_rfc3339_utc(line.at)},
+          {"about", line.about},
+          {"step", kStepNames.at(std::size_t{std::to_underlying(line.what)})},
+          {"says", in_both(line.what)},
+          {"text", line.text}};
+}
+
+json::object seat_words(std::string const& name) {
+  auto const* const seat = upstream::seat_kind_of(name);
+  auto english = std::string{seat ? seat->name : name};
+  std::ranges::replace(english, '_', ' ');
+  return {{"zh", seat ? seat->chinese : name}, {"en", english}};
+}
+
+// What it waits for its owner to tell stands in the log, too; "scan the code" does not.
+bool asks_for_text(console_desk const& at, upstream::seen_account const& who) {
+  auto const last = at.whose.records().log(who.name, 0, 1);
+  return !who.is_ready && !who.why.empty() && !last.empty() &&
+         (last.front().what == log_line::step::sign_in_needed ||
+          last.front().what == log_line::step::question) &&
+         last.front().text == who.why;
+}
+
+template <typename List>
+bool has_named(List const& all, std::string const& name) {
+  return std::ranges::any_of(all, [&](auto const& each) { return each.name == name; });
+}
+
+// What is wrong with a job's file, in its own words.
+http::response not_written(std::string const& why) {
+  auto const& row = row_of(refusal_code::invalid_field);
+  return api::private_json(row.http_status, json::serialize(json::object{
+                                                {"msg", fmt::format("{}：{}", row.text_zh, why)},
+                                                {"msg_en", why},
+                                                {"code", row.wire_code}}));
+}
+
+// `write` changes the files; reload() takes that up within a second.
+template <typename Write>
+http::response written(console_desk& at, Write write) {
+  auto const lock = std::lock_guard{at.writing};
+  try {
+    write(at.whose.files());
+  } catch (std::runtime_error const& e) {
+    return not_written(e.what());
+  }
+  return api::no_content();
+}
+
+}  // namespace
+
+http::response page_accounts(console_desk& at, http::request const&) {
+  return told_console(list_of(at.whose.accounts(), [&](upstream::seen_account const& who) {
+    return json::object{{"name", who.name},
+                        {"username", who.username},
+                        {"is_ready", who.is_ready},
+                        {"why", who.why},
+                        {"picture", payment::to_base64(who.picture)},
+                        {"asks_for_text", asks_for_text(at, who)}};
+  }));
+}
+
+http::response page_jobs(console_desk& at, http::request const&) {
+  auto const files = at.whose.files();
+  return told_console(list_of(at.whose.jobs(), [&](upstream::seen_job const& job) {
+    auto const& wish = job.wish;
+    auto const way = [](auto const& each) {
+      return json::object{{"from", each.from}, {"to", each.to}};
+    };
+    return json::object{
+        {"name", wish.name},
+        {"state", kStateNames.at(std::size_t{std::to_underlying(job.so_far.state)})},
+        {"says", in_both(job.so_far.state)},
+        {"order", job.so_far.order},
+        {"waiting", job.so_far.waiting},
+        {"days", days_of(wish)},
+        {"ways", list_of(wish.ways, way)},
+        {"people", names_in(wish)},
+        {"classes", list_of(wish.classes, seat_words)},
+        {"trains", list_of(wish.trains)},
+        {"leaves_from", wish.leaves_from},
+        {"leaves_until", wish.leaves_until},
+        {"begins", wish.begins ? json::value(to_rfc3339_utc(*wish.begins)) : json::value{}},
+        {"only_tell", wish.only_tell},
+        {"is_dry", wish.is_dry},
+        {"wish", json::parse(json_of(wish))},
+        {"can_change", files.has_own_file(wish.name)},
+        {"log", list_of(at.whose.records().log(wish.name, 0, kLinesOfJob), whole_line)}};
+  }));
+}
+
+http::response page_messages(console_desk& at, http::request const&) {
+  constexpr auto kNames = std::to_array<std::string_view>({"waiting", "sent", "failed"});
+  return told_console(
+      list_of(at.whose.messages(kMessagesShown), [&](channels::sent_message const& message) {
+        return json::object{{"id", message.id},
+                            {"channel", message.channel},
+                            {"event", name_of(message.what)},
+                            {"title", message.title},
+                            {"state", kNames.at(std::size_t{std::to_underlying(message.state)})},
+                            {"attempts", message.attempts},
+                            {"said", message.said},
+                            {"at", to_rfc3339_utc(message.told_at)}};
+      }));
+}
+
+http::response page_log(console_desk& at, http::request const& asked) {
+  return told_console(
+      list_of(lines_after(at, number_in(asked, "after", -1), kLatestLines), whole_line));
+}
+
+http::response stop_from_page(console_desk& at, http::request const& asked) {
+  auto const& name = asked.captures.at(0);
+  if (!has_named(at.whose.plan().journeys, name)) {
+    return not_told(refusal_code::unknown_job);
+  }
+  auto const changed = at.whose.records().stop(name);
+  if (changed) {
+    at.whose.records().note(name, log_line::step::stopped, "", at.time.now());
+  }
+  return told_console(json::object{{"changed", changed}});
+}
+
+http::response restart_from_page(console_desk& at, http::request const& asked) {
+  auto const& name = asked.captures.at(0);
+  return has_named(at.whose.plan().journeys, name)
+             ? told_console(json::object{{"changed", at.whose.records().restart(name)}})
+             : not_told(refusal_code::unknown_job);
+}
+
+http::response add_job_from_page(console_desk& at, http::request const& asked) {
+  return written(at, [&](upstream::job_files const& files) {
+    files.add(upstream::job_of_json(asked.body), at.whose.records());
+  });
+}
+
+http::response change_job_from_page(console_desk& at, http::request const& asked) {
+  return written(at, [&](upstream::job_files const& files) {
+    auto const job = upstream::job_of_json(asked.body);
+    if (job.name != asked.captures.at(0)) {
+      throw std::runtime_error{"a job keeps its name"};
+    }
+    files.change(job);
+  });
+}
+
+// One that waits in line, or does not know yet what became of its order, looks after that first.
+http::response remove_job_from_page(console_desk& at, http::request const& asked) {
+  auto const& name = asked.captures.at(0);
+  if (!has_named(at.whose.plan().journeys, name)) {
+    return not_told(refusal_code::unknown_job);
+  }
+  if (at.whose.files().has_own_file(name)) {
+    at.whose.records().stop(name);
+    auto const now = at.whose.records().job(name);
+    if (!now.asked.empty() || !now.waiting.empty()) {
+      return not_told(refusal_code::job_running);
+    }
+  }
+  return written(at, [&](upstream::job_files const& files) { files.remove(name); });
+}
+
+http::response page_channels(console_desk& at, http::request const&) {
+  return told_console(
+      list_of(at.whose.plan().channels, [](channels::channel_settings const& channel) {
+        return json::object{{"name", channel.name}, {"kind", channel.kind}};
+      }));
+}
+
+http::response test_channel_from_page(console_desk& at, http::request const& asked) {
+  constexpr auto kOutcomes =
+      std::to_array<std::string_view>({"sent", "try_again", "refused"});  // as the receipt's
+  auto const got = at.whose.test_channel(asked.captures.at(0));
+  return got ? told_console(
+                   json::object{{"outcome", kOutcomes.at(std::size_t{std::to_underlying(got->is)})},
+                                {"said", got->said}})
+             : not_told(refusal_code::not_found);
+}
+
+http::response sign_in_from_page(console_desk& at, http::request const& asked) {
+  auto const& name = asked.captures.at(0);
+  if (!has_named(at.whose.plan().accounts, name)) {
+    return not_told(refusal_code::unknown_account);
+  }
+  at.whose.records().ask_to_sign_in(name);
+  return api::no_content();
+}
+
+http::response answer_from_page(console_desk& at, http::request const& asked) {
+  auto memory = api::json_memory{};
+  auto const body = api::parse_body(asked, memory);
+  if (!body) {
+    return not_told(body.error().code);
+  }
+  auto const text = api::json_fields{*body, {}}.text("text", kTypedBytesMax);
+  if (!text) {
+    return not_told(text.error().code);
+  }
+  auto const& name = asked.captures.at(0);
+  if (!has_named(at.whose.plan().accounts, name)) {
+    return not_told(refusal_code::unknown_account);
+  }
+  at.whose.records().answer(name, std::string{*text});
+  return api::no_content();
+}
+
+http::response sign_out_of_console(console_desk& at, http::request const& asked) {
+  at.sessions.forget(token_in(asked));
+  return api::no_content();
+}
+
+}  // namespace chepiao::app

@@ -1,0 +1,67 @@
+#include "cli/watch/console_desk.h"
+
+#include <algorithm>
+#include <charconv>
+
+#include "server/common/answers.h"
+
+namespace chepiao::app {
+namespace {
+
+namespace json = boost::json;
+
+}  // namespace
+
+http::response told_console(json::value const& what) {
+  return api::private_json(200, json::serialize(what));
+}
+
+// py12306's page shows `msg`, and of what goes wrong only with a status that it knows.
+http::response not_told(refusal_code why, int status) {
+  auto const& row = row_of(why);
+  auto const said =
+      json::object{{"msg", row.text_zh}, {"msg_en", row.text_en}, {"code", row.wire_code}};
+  auto out = api::private_json(status == 0 ? row.http_status : status, json::serialize(said));
+  if (out.status == 401) {
+    out.headers.emplace_back("WWW-Authenticate", "Bearer");
+  }
+  return out;
+}
+
+std::string_view token_in(http::request const& asked) {
+  constexpr auto kScheme = std::string_view{"Bearer "};
+  auto const shown = asked.header("authorization").value_or("");
+  return shown.starts_with(kScheme) ? shown.substr(kScheme.size()) : std::string_view{};
+}
+
+std::int64_t number_in(http::request const& asked, std::string_view name, std::int64_t otherwise) {
+  auto const text = asked.query_value(name).value_or("");
+  auto out = otherwise;
+  std::from_chars(text.data(), text.data() + text.size(), out);
+  return out;
+}
+
+std::vector<upstream::log_line> lines_after(console_desk& at,
+                                            std::int64_t line,
+                                            std::size_t limit) {
+  if (line < 0) {
+    return at.whose.records().log("", 0, kLatestLines);
+  }
+  auto out = at.whose.records().log("", line, kLinesKept);
+  out.resize(std::min(out.size(), limit));
+  return out;
+}
+
+json::array list_of(std::vector<std::string> const& all) {
+  return list_of(all, [](std::string const& each) { return json::string{each}; });
+}
+
+json::array days_of(upstream::wanted_journey const& wish) {
+  return list_of(wish.days, [](service_day day) { return json::string{to_text(day)}; });
+}
+
+json::array names_in(upstream::wanted_journey const& wish) {
+  return list_of(wish.people, [](auto const& who) { return json::string{who.name}; });
+}
+
+}  // namespace chepiao::app

@@ -1,0 +1,367 @@
+#include "cli/watch/host_line.h"
+
+#include <algorithm>
+#include <charconv>
+#include <ctime>
+#include <future>
+#include <iomanip>
+#include <locale>
+#include <sstream>
+
+#include "platform/text/form.h"
+
+namespace chepiao::upstream {
+namespace {
+
+namespace json = boost::json;
+using trouble_kind = trouble::kind;
+
+constexpr auto kAnswerBytesMax = std::size_t{8} << 20U;
+constexpr auto kLongestAskedRest = std::chrono::hours{1};
+// Who is in the middle of an order waits so long for a host, and no longer.
+constexpr auto kStepPatience = seconds{15};
+
+// "https://kyfw.12306.cn@1.2.3.4" is a machine of kyfw.12306.cn.
+std::string_view site_of(std::string_view host) {
+  return host.substr(0, host.find('@'));
+}
+
+outbound::call call_to(std::string const& host,
+                       wire_request const& request,
+                       cookie_jar const& jar) {
+  auto form = to_form(request.fields);
+  auto const page = std::string{site_of(host)} + "/otn/leftTicket/init";
+  auto out = outbound::call{.method = "POST",
+                            .url = host + request.path,
+                            .headers = {{"Accept", "*/*"},
+                                        {"User-Agent", "Mozilla/5.0 (compatible; chepiao watch)"},
+                                        {"Referer", page}},
+                            .body = {},
+                            .answer_bytes_max = kAnswerBytesMax};
+  if (request.how == wire_request::verb::get) {
+    out.method = "GET";
+    out.url += form.empty() ? "" : '?' + form;
+  } else {
+    out.headers.emplace_back("Content-Type", "application/x-www-form-urlencoded; charset=UTF-8");
+    out.body = std::move(form);
+  }
+  if (auto cookies = jar.for_path(request.path); !cookies.empty()) {
+    out.headers.emplace_back("Cookie", std::move(cookies));
+  }
+  return out;
+}
+
+std::string_view header(outbound::answer const& from, std::string_view name) {
+  auto const found =
+      std::ranges::find(from.headers, name, &std::pair<std::string, std::string>::first);
+  return found == from.headers.end() ? std::string_view{} : found->second;
+}
+
+// "Sun, 20 Dec 2026 11:24:38 GMT"
+std::optional<instant> date_in(std::string_view text) {
+  auto read = std::istringstream{std::string{text}};
+  read.imbue(std::locale::classic());
+  auto parts = std::tm{};
+  read >> std::get_time(&parts, "%a, %d %b %Y %H:%M:%S");
+  return read ? std::optional{instant{seconds{::timegm(&parts)}}} : std::nullopt;
+}
+
+// So many seconds, or until a moment by the host's clock.
+milliseconds rest_asked_by(outbound::answer const& from, instant now_there) {
+  auto const text = header(from, "retry-after");
+  auto wanted = std::int64_t{0};
+  auto const end = text.data() + text.size();
+  if (std::from_chars(text.data(), end, wanted).ptr == end) {
+    return seconds{std::clamp<std::int64_t>(wanted, 0, seconds{kLongestAskedRest}.count())};
+  }
+  auto const until = date_in(text);
+  return until ? std::clamp<milliseconds>(*until - now_there, milliseconds{0}, kLongestAskedRest)
+               : milliseconds{0};
+}
+
+std::optional<trouble> trouble_with(outbound::answer const& from) {
+  constexpr auto kOk = 200;
+  constexpr auto kForbidden = 403;
+  constexpr auto kTooMany = 429;
+  constexpr auto kRedirects = 300;
+  constexpr auto kErrors = 400;
+  if (from.status == kOk) {
+    return std::nullopt;
+  }
+  auto const said = "HTTP " + std::to_string(from.status);
+  auto const leads_to = header(from, "location");
+  return from.status == kForbidden ? trouble{trouble_kind::forbidden, said}
+         : from.status == kTooMany ? trouble{trouble_kind::too_often, said}
+         : from.status >= kRedirects && from.status < kErrors
+             ? trouble{leads_to.contains("/login/") ? trouble_kind::signed_out
+                                                    : trouble_kind::sent_away,
+                       std::string{leads_to}}
+             : trouble{trouble_kind::broken, said};
+}
+
+std::string text_of(outbound::no_answer why) {
+  switch (why) {
+    case outbound::no_answer::not_allowed:
+      return "address not allowed";
+    case outbound::no_answer::too_many:
+      return "too many calls";
+    case outbound::no_answer::unreachable:
+      return "no connection, or a certificate that this machine does not know (see `trusted`)";
+    case outbound::no_answer::timed_out:
+      return "no answer in time";
+    case outbound::no_answer::too_long:
+      return "too long an answer";
+    case outbound::no_answer::stopping:
+      return "stopping";
+  }
+  std::unreachable();
+}
+
+std::string without_markup(std::string_view text) {
+  auto out = std::string{};
+  auto is_inside = false;
+  for (auto const c : text) {
+    is_inside = is_inside || c == '<';
+    if (!is_inside) {
+      out += c;
+    }
+    is_inside = is_inside && c != '>';
+  }
+  return out;
+}
+
+}  // namespace
+
+host_line::host_line(outbound::caller& calls,
+                     clock const& time,
+                     rng& chance,
+                     std::vector<std::string> hosts)
+    : calls_{calls}, time_{time}, chance_{chance} {
+  for (auto& each : hosts) {
+    hosts_.push_back({.address = std::move(each)});
+  }
+}
+
+instant host_line::now_there() const {
+  auto const lock = std::lock_guard{mutex_};
+  return time_.now() + there_.ahead();
+}
+
+std::string host_line::name() const {
+  constexpr auto kScheme = std::string_view{"https://"};
+  return std::string{site_of(hosts_.front().address).substr(kScheme.size())};
+}
+
+// Nobody else's machines ask in step with ours.
+milliseconds host_line::varied(milliseconds about) {
+  constexpr auto kParts = 512;  // of a half
+  return about * 3 / 4 + about * static_cast<int>(chance_.next_u64() % kParts) / (2 * kParts);
+}
+
+std::optional<host_line::turn> host_line::turn_at(instant now, wire_request::errand why) {
+  auto const well =
+      std::ranges::find_if(hosts_, [now](host const& h) { return h.well_from <= now; });
+  if (well == hosts_.end() || (is_in_trouble_ && !retries_.take(now))) {
+    return std::nullopt;
+  }
+  auto const is_search = why == wire_request::errand::search;
+  auto& next = is_search ? next_search_ : next_step_;
+  auto const mine = std::max(now, next);
+  next = mine + (is_search ? kBetweenSearches : kBetweenSteps);
+  return turn{static_cast<std::size_t>(well - hosts_.begin()), mine - now};
+}
+
+bool host_line::is_well(std::size_t at) const {
+  auto const lock = std::lock_guard{mutex_};
+  return hosts_[at].well_from <= time_.now();
+}
+
+trouble host_line::last_trouble() const {
+  auto const lock = std::lock_guard{mutex_};
+  return last_trouble_;
+}
+
+instant host_line::well_again() const {
+  auto const lock = std::lock_guard{mutex_};
+  auto const first = std::ranges::min_element(hosts_, {}, &host::well_from)->well_from;
+  return is_in_trouble_ ? std::max(first, retries_.next(time_.now())) : first;
+}
+
+or_trouble<std::size_t> host_line::wait_for_turn(wire_request::errand why, patience& waiting) {
+  while (true) {
+    auto const now = time_.now();
+    auto const mine = [&] {
+      auto const lock = std::lock_guard{mutex_};
+      return turn_at(now, why);
+    }();
+    auto const pause = mine ? mine->pause : well_again() - now;
+    if (!mine && why == wire_request::errand::step && pause > kStepPatience) {
+      return std::unexpected{last_trouble()};
+    }
+    if (pause > milliseconds{0} && !waiting.wait(pause)) {
+      return in_trouble(trouble_kind::stopping);
+    }
+    if (mine && is_well(mine->host)) {  // somebody else may have been told to go away meanwhile
+      return mine->host;
+    }
+  }
+}
+
+or_trouble<outbound::answer> host_line::send(std::size_t at,
+                                             wire_request const& request,
+                                             cookie_jar& jar) {
+  using told = std::expected<outbound::answer, outbound::no_answer>;
+  auto promise = std::make_shared<std::promise<told>>();
+  auto const asked = time_.now();
+  calls_.send(call_to(hosts_[at].address, request, jar),
+              [promise](told answer) { promise->set_value(std::move(answer)); });
+  auto answer = promise->get_future().get();
+  if (!answer) {
+    auto const why =
+        trouble{answer.error() == outbound::no_answer::stopping ? trouble_kind::stopping
+                                                                : trouble_kind::unreachable,
+                text_of(answer.error())};
+    note(at, why, milliseconds{0});
+    return std::unexpected{why};
+  }
+  learn_time(*answer, asked);
+  for (auto const& [name, value] : answer->headers) {
+    if (name == "set-cookie") {
+      jar.take(value);
+    }
+  }
+  if (auto const why = trouble_with(*answer)) {
+    // Some say so of a day that is not on sale yet: whoever searches leaves that day alone.
+    auto const is_about_a_search =
+        why->what == trouble_kind::sent_away && request.why == wire_request::errand::search;
+    if (why->what != trouble_kind::signed_out && !is_about_a_search) {
+      note(at, *why, rest_asked_by(*answer, now_there()));
+    }
+    return std::unexpected{*why};
+  }
+  return *std::move(answer);
+}
+
+void host_line::learn_time(outbound::answer const& answer, instant asked) {
+  if (auto const date = date_in(header(answer, "date"))) {
+    auto const lock = std::lock_guard{mutex_};
+    there_.learn(*date, asked, time_.now());
+  }
+}
+
+void host_line::note_well(std::size_t at) {
+  auto const lock = std::lock_guard{mutex_};
+  hosts_[at].failures = 0;
+  hosts_[at].well_from = {};
+  is_in_trouble_ = false;
+  retries_.earn();
+}
+
+void host_line::note(std::size_t at, trouble const& why, milliseconds wanted_rest) {
+  constexpr auto kDoublingsMax = 8;
+  auto const is_annoyed =
+      why.what == trouble_kind::forbidden || why.what == trouble_kind::too_often;
+  auto const lock = std::lock_guard{mutex_};
+  auto& here = hosts_[at];
+  auto const doublings = std::min(here.failures, kDoublingsMax) + (is_annoyed ? 3 : 0);
+  auto const rest = varied(std::min<milliseconds>(kFirstRest * (1 << doublings), kLongestRest));
+  ++here.failures;
+  is_in_trouble_ = true;
+  last_trouble_ = why;
+  here.well_from = time_.now() + std::max(rest, wanted_rest);
+}
+
+or_trouble<host_line::well_told> host_line::exchange(wire_request const& request,
+                                                     cookie_jar& jar,
+                                                     patience& waiting) {
+  auto const at = wait_for_turn(request.why, waiting);
+  if (!at) {
+    return std::unexpected{at.error()};
+  }
+  auto answer = send(*at, request, jar);
+  if (!answer) {
+    return std::unexpected{std::move(answer).error()};
+  }
+  return well_told{*at, std::move(answer->body)};
+}
+
+or_trouble<std::string> host_line::page(wire_request const& request,
+                                        std::string_view sign,
+                                        cookie_jar& jar,
+                                        patience& waiting) {
+  auto const got = exchange(request, jar, waiting);
+  if (!got) {
+    return std::unexpected{got.error()};
+  }
+  if (!got->body.contains(sign)) {
+    auto const why = trouble{trouble_kind::not_understood, "a page without " + std::string{sign}};
+    note(got->host, why, milliseconds{0});
+    return std::unexpected{why};
+  }
+  note_well(got->host);
+  return got->body;
+}
+
+or_trouble<json::object> host_line::ask(wire_request const& request,
+                                        cookie_jar& jar,
+                                        patience& waiting) {
+  auto const got = exchange(request, jar, waiting);
+  if (!got) {
+    return std::unexpected{got.error()};
+  }
+  auto failed = json::error_code{};
+  auto read = json::parse(got->body, failed);
+  if (failed || !read.is_object()) {
+    auto const why = trouble{trouble_kind::not_understood, "no JSON"};
+    note(got->host, why, milliseconds{0});
+    return std::unexpected{why};
+  }
+  auto told = std::move(read.get_object());
+  auto const* const status = told.if_contains("status");
+  if (status != nullptr && status->is_bool() && !status->get_bool()) {
+    if (auto why = trouble_told(told); why.what == trouble_kind::too_often) {
+      note(got->host, why, milliseconds{0});
+      return std::unexpected{std::move(why)};
+    }
+  }
+  note_well(got->host);
+  return told;
+}
+
+or_trouble<json::value> host_line::data(wire_request const& request,
+                                        cookie_jar& jar,
+                                        patience& waiting) {
+  auto answer = ask(request, jar, waiting);
+  if (!answer) {
+    return std::unexpected{std::move(answer).error()};
+  }
+  auto const* const status = answer->if_contains("status");
+  auto* const data = answer->if_contains("data");
+  if (status == nullptr || status->if_bool() == nullptr || !status->get_bool()) {
+    return std::unexpected{trouble_told(*answer)};
+  }
+  return data == nullptr ? json::value{} : std::move(*data);
+}
+
+trouble trouble_told(json::object const& answer) {
+  auto said = std::string{};
+  if (auto const* const all = answer.if_contains("messages"); all != nullptr) {
+    if (all->is_array() && !all->get_array().empty() && all->get_array()[0].is_string()) {
+      said = without_markup(all->get_array()[0].get_string());
+    } else if (all->is_string()) {
+      said = without_markup(all->get_string());
+    }
+  }
+  if (auto const* const why = answer.if_contains("errorMsg");  // of journeys with a change
+      said.empty() && why != nullptr && why->is_string()) {
+    said = without_markup(why->get_string());
+  }
+  auto const is_signed_out = said.contains("未登录") || said.contains("重新登录");
+  auto const is_annoyed = said.contains("过于频繁") || said.contains("操作频率过快");
+  return {is_signed_out ? trouble_kind::signed_out
+          : is_annoyed  ? trouble_kind::too_often
+                        : trouble_kind::refused,
+          std::move(said)};
+}
+
+}  // namespace chepiao::upstream

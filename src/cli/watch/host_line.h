@@ -1,0 +1,101 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <mutex>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include <boost/json.hpp>
+
+#include "cli/watch/cookie_jar.h"
+#include "cli/watch/host_clock.h"
+#include "cli/watch/patience.h"
+#include "cli/watch/retry_budget.h"
+#include "cli/watch/trouble.h"
+#include "platform/base/clock.h"
+#include "platform/base/rng.h"
+#include "platform/http_client/caller.h"
+
+namespace chepiao::upstream {
+
+struct wire_request {
+  enum class errand : std::uint8_t { step, search };
+
+  std::string path;
+  std::vector<std::pair<std::string, std::string>> fields = {};
+  errand why = errand::step;
+  enum class verb : std::uint8_t { post, get } how = verb::post;
+};
+
+// Asks a service that speaks the 12306 wire, politely: whatever its callers want, searches are a
+// second apart and other requests a fifth of one, and a host that does not answer well is left
+// alone, longer each time, and as long as it asks for. All of them together are tried again within
+// a retry_budget. Blocks; any thread.
+class host_line {
+ public:
+  static constexpr auto kBetweenSearches = milliseconds{1'000};
+  static constexpr auto kBetweenSteps = milliseconds{200};
+  static constexpr auto kFirstRest = milliseconds{5'000};
+  static constexpr auto kLongestRest = milliseconds{300'000};
+
+  // `hosts`: addresses of one service, such as https://kyfw.12306.cn, or one of its machines,
+  // https://kyfw.12306.cn@1.2.3.4 (outbound/machine_dialer.h); the first that is well is asked.
+  host_line(outbound::caller&, clock const&, rng&, std::vector<std::string> hosts);
+
+  // `sign`: what is in every such page; one without it is of a host that is not well.
+  or_trouble<std::string> page(wire_request const&, std::string_view sign, cookie_jar&, patience&);
+  or_trouble<boost::json::object> ask(wire_request const&, cookie_jar&, patience&);
+  // `data` of an answer as /otn gives it, once its `status` is true.
+  or_trouble<boost::json::value> data(wire_request const&, cookie_jar&, patience&);
+
+  instant now_there() const;
+  std::string name() const;  // as people know it: kyfw.12306.cn
+
+ private:
+  struct host {
+    std::string address;
+    int failures = 0;  // in a row
+    instant well_from{};
+  };
+  struct turn {
+    std::size_t host = 0;
+    milliseconds pause{0};
+  };
+
+  struct well_told {
+    std::size_t host = 0;
+    std::string body;
+  };
+
+  or_trouble<well_told> exchange(wire_request const&, cookie_jar&, patience&);
+  or_trouble<std::size_t> wait_for_turn(wire_request::errand, patience&);
+  std::optional<turn> turn_at(instant now, wire_request::errand);
+  bool is_well(std::size_t host) const;
+  trouble last_trouble() const;
+  instant well_again() const;
+  or_trouble<outbound::answer> send(std::size_t host, wire_request const&, cookie_jar&);
+  void learn_time(outbound::answer const&, instant asked);
+  void note_well(std::size_t host);
+  void note(std::size_t host, trouble const&, milliseconds wanted_rest);
+  milliseconds varied(milliseconds);
+
+  outbound::caller& calls_;
+  clock const& time_;
+  rng& chance_;
+  mutable std::mutex mutex_;
+  std::vector<host> hosts_;
+  trouble last_trouble_{};
+  bool is_in_trouble_ = false;  // since the last answer: whoever asks now tries again
+  retry_budget retries_;
+  instant next_search_{};
+  instant next_step_{};
+  host_clock there_;
+};
+
+// What an answer says went wrong: its first message, without markup.
+trouble trouble_told(boost::json::object const&);
+
+}  // namespace chepiao::upstream

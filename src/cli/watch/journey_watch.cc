@@ -1,0 +1,269 @@
+#include "cli/watch/journey_watch.h"
+
+#include <algorithm>
+#include <iterator>
+
+namespace chepiao::upstream {
+namespace {
+
+constexpr auto kDayRests = seconds{5};
+constexpr auto kChangesRest = seconds{60};
+constexpr auto kStudentsRest = std::chrono::minutes{10};
+constexpr auto kReadyBefore = seconds{10};
+constexpr auto kOpeningLasts = seconds{45};
+constexpr auto kStudents = "students";
+
+std::string seat_text(service_day day, seat_chance const& chance) {
+  return fmt::format("{} {} {}", chance.train.number, to_text(day), chance.seat->chinese);
+}
+
+std::string changes_text(service_day day) {
+  return "changes " + to_text(day);
+}
+
+}  // namespace
+
+void journey_watch::leave_alone(std::string const& what, seconds first) {
+  with_.resting.add(with_.wish.name + ' ' + what, first, with_.time.now());
+}
+
+bool journey_watch::is_left_alone(std::string const& what) const {
+  return with_.resting.has(with_.wish.name + ' ' + what, with_.time.now());
+}
+
+void journey_watch::run() {
+  auto was_looking = false;
+  while (true) {
+    auto const is_looking = with_.is_looking();
+    if (is_looking && !was_looking) {
+      with_.note(log_line::step::begun, "");
+    }
+    was_looking = is_looking && look();
+    if (!was_looking) {
+      orders_.tidy_up();
+    }
+    if (!with_.waiting.wait(pause())) {
+      return;
+    }
+  }
+}
+
+// Nobody else's machines ask in step with ours. What has just come on sale is gone in seconds.
+milliseconds journey_watch::pause() {
+  constexpr auto kParts = 256;
+  auto const usual = milliseconds{with_.interval};
+  return is_opening()
+             ? host_line::kBetweenSearches
+             : usual + usual * static_cast<int>(with_.chance.next_u64() % kParts) / (2 * kParts);
+}
+
+bool journey_watch::look() {
+  if (!goes_on()) {
+    return false;
+  }
+  // Seats that nobody can order would only spoil which of them is taken.
+  if (!with_.wish.only_tell && std::ranges::none_of(with_.accounts, &signed_account::is_ready)) {
+    return true;
+  }
+  for (auto const& way : with_.wish.ways) {
+    codes_of(way);  // also so that orders can be told by their stations
+  }
+  if (!orders_.may_ask(names_) || !wait_for_begin()) {
+    return with_.is_looking();
+  }
+  // Hosts keep seats for students, and sell them the others, too.
+  is_for_students_ = are_students() && !is_left_alone(kStudents) && round_++ % 2 == 0;
+  search_.look_for(is_for_students_ ? ticket_search::quota::students : ticket_search::quota::all);
+  for (auto const day : with_.wish.days) {
+    for (auto const& way : with_.wish.ways) {
+      if (day >= with_.today() && with_.is_looking()) {
+        look_at(day, way);
+      }
+    }
+  }
+  return with_.is_looking();
+}
+
+bool journey_watch::goes_on() {
+  if (!with_.is_looking()) {
+    return false;
+  }
+  if (with_.records.is_served(with_.wish.name, with_.wish.group)) {
+    finish(job_state::stopped, log_line::step::stopped, "another one of its group is ordered");
+  } else if (std::ranges::all_of(with_.wish.days,
+                                 [this](service_day day) { return day < with_.today(); })) {
+    finish(job_state::over, log_line::step::over, "the last day has passed");
+    with_.tell({.what = channels::event::over, .facts = {{"job", with_.wish.name}}});
+  }
+  return with_.is_looking();
+}
+
+// What would cost time when the sale begins is done shortly before.
+bool journey_watch::wait_for_begin() {
+  auto const& begins = with_.wish.begins;
+  if (!begins || with_.line.now_there() >= *begins) {
+    return true;
+  }
+  if (!wait_until(*begins - kReadyBefore)) {
+    return false;
+  }
+  if (auto const ready = search_.get_ready(with_.waiting); !ready) {
+    troubles_.add(ready.error());
+  }
+  orders_.get_ready();
+  return wait_until(*begins);
+}
+
+// By the host's clock.
+bool journey_watch::wait_until(instant there) {
+  constexpr auto kStepMax = milliseconds{60'000};  // clocks are set, and jobs stopped
+  while (with_.line.now_there() < there) {
+    if (!with_.waiting.wait(std::min<milliseconds>(there - with_.line.now_there(), kStepMax)) ||
+        !with_.is_looking()) {
+      return false;
+    }
+  }
+  return true;
+}
+
+bool journey_watch::is_opening() const {
+  auto const& begins = with_.wish.begins;
+  auto const now = with_.line.now_there();
+  return begins && now >= *begins && now < *begins + kOpeningLasts;
+}
+
+// As their owner wrote it down, or else as an account lists them.
+bool journey_watch::are_students() const {
+  constexpr auto kStudent = "3";
+  auto listed = std::vector<listed_person>{};
+  for (auto const* const account : with_.accounts) {
+    std::ranges::move(account->people(), std::back_inserter(listed));
+  }
+  return !with_.wish.people.empty() &&
+         std::ranges::all_of(with_.wish.people, [&](wanted_person const& who) {
+           auto const known = std::ranges::find(listed, who.name, &listed_person::name);
+           return who.ticket == kStudent ||
+                  (who.ticket.empty() && known != listed.end() && known->ticket == kStudent);
+         });
+}
+
+std::optional<wanted_way> journey_watch::codes_of(wanted_way const& way) {
+  auto out = wanted_way{};
+  for (auto const& [name, code] : {std::pair{&way.from, &out.from}, {&way.to, &out.to}}) {
+    auto found = search_.station_code(*name, with_.waiting);
+    if (!found) {
+      troubles_.add(found.error());
+      return std::nullopt;
+    }
+    *code = *std::move(found);
+    names_[*name] = search_.name_of(*code);
+  }
+  return out;
+}
+
+void journey_watch::look_at(service_day day, wanted_way const& way) {
+  auto const codes = codes_of(way);
+  if (!codes || is_left_alone(to_text(day))) {
+    return;
+  }
+  auto const trains = search_.trains(day, codes->from, codes->to, with_.waiting);
+  if (!trains) {
+    return note_trouble(day, trains.error());
+  }
+  troubles_.forget();
+  with_.resting.end(with_.wish.name + ' ' + to_text(day));
+  for (auto const& each : trains_liked(with_.wish, *codes, *trains)) {
+    orders_.know_way(each.number, search_.name_of(each.from), search_.name_of(each.to));
+  }
+  if (auto const chance = best_seat(with_.wish, *codes, *trains, resting_seats(day))) {
+    return take(named(day, *chance));
+  }
+  // One more question a look: who allows both gets them in turn.
+  auto const is_longers_turn = !with_.wish.may_change || turn_++ % 2 == 0;
+  if ((with_.wish.may_be_longer && is_longers_turn) ? take_longer(day, *codes, *trains)
+                                                    : take_with_change(day, *codes)) {
+    return;
+  }
+  if (with_.wish.may_wait) {
+    if (auto const best = best_to_wait_for(with_.wish, *codes, *trains)) {
+      orders_.wait_in_line(named(day, *best));
+    }
+  }
+}
+
+// Hosts speak neither of a day that is not on sale yet, nor of students' seats outside of holidays.
+void journey_watch::note_trouble(service_day day, trouble const& why) {
+  if (why.what == trouble::kind::refused && is_for_students_) {
+    return leave_alone(kStudents, kStudentsRest);
+  }
+  if (why.what == trouble::kind::sent_away && !is_opening()) {
+    leave_alone(to_text(day), kDayRests);
+  }
+  troubles_.add(why);
+}
+
+is_resting journey_watch::resting_seats(service_day day) const {
+  return [this, day](train_row const& train, seat_kind const& seat) {
+    return is_left_alone(seat_text(day, {train, &seat, 0}));
+  };
+}
+
+bool journey_watch::take_longer(service_day day,
+                                wanted_way const& codes,
+                                std::vector<train_row> const& trains) {
+  auto const more = longer_.look(day, trains_liked(with_.wish, codes, trains), with_.waiting);
+  auto const chance = more && *more
+                          ? best_seat(with_.wish, {(*more)->train.from, (*more)->train.to},
+                                      {(*more)->train}, resting_seats(day))
+                          : std::nullopt;
+  if (chance) {
+    auto seats = named(day, *chance);
+    seats.rides = (*more)->rides;
+    take(seats);
+  }
+  return chance.has_value();
+}
+
+// A host that does not know such journeys, or not now, is asked for them ever less.
+bool journey_watch::take_with_change(service_day day, wanted_way const& codes) {
+  if (!with_.wish.may_change || !orders_.may_change_trains() || is_left_alone(changes_text(day))) {
+    return false;
+  }
+  auto const found = transfers_.look(day, codes.from, codes.to, with_.waiting);
+  if (!found) {
+    leave_alone(changes_text(day), kChangesRest);
+    troubles_.add(found.error());
+    return false;
+  }
+  auto const chance = best_seat(with_.wish, codes, *found, resting_seats(day));
+  if (chance) {
+    take(named(day, *chance));
+  }
+  return chance.has_value();
+}
+
+found_seats journey_watch::named(service_day day, seat_chance const& chance) const {
+  return {.day = day,
+          .what = chance,
+          .from = search_.name_of(chance.train.from),
+          .to = search_.name_of(chance.train.to)};
+}
+
+void journey_watch::take(found_seats const& found) {
+  auto const seen = seat_text(found.day, found.what);
+  if (with_.wish.only_tell) {
+    with_.tell({.what = channels::event::seats_seen,
+                .facts = {{"job", with_.wish.name}, {"journey", seen}}});
+    return finish(job_state::told, log_line::step::seats_seen, seen);
+  }
+  if (orders_.ask(found) == order_once::outcome::refused) {
+    leave_alone(seen, with_.seats_rest);
+  }
+}
+
+void journey_watch::finish(job_state now, log_line::step what, std::string const& text) {
+  with_.records.finish(with_.wish.name, now, "");
+  with_.note(what, text);
+}
+
+}  // namespace chepiao::upstream

@@ -1,0 +1,110 @@
+#include <algorithm>
+#include <chrono>
+
+#include "cli/watch/order_once.h"
+#include "cli/watch/order_words.h"
+#include "cli/watch/wire_waiting.h"
+
+// A job's place in the host's waitlist.
+
+namespace chepiao::upstream {
+namespace {
+
+using channels::event;
+using trouble_kind = trouble::kind;
+using log_step = log_line::step;
+
+constexpr auto kLineRests = seconds{600};
+constexpr auto kUnpaidLasts = std::chrono::minutes{45};
+
+bool has(std::vector<std::string> const& places, std::string const& one) {
+  return std::ranges::find(places, one) != places.end();
+}
+
+}  // namespace
+
+void order_once::wait_in_line(found_seats const& found) {
+  auto const now = with_.time.now();
+  if (with_.wish.only_tell || with_.wish.is_dry || now < line_rests_until_ ||
+      !with_.so_far().waiting.empty()) {
+    return;
+  }
+  line_rests_until_ = now + kLineRests;
+  auto* const account = account_for(found.what);
+  if (account == nullptr || !with_.records.begin_waiting(with_.wish.name, account->name())) {
+    return;
+  }
+  auto const wish = wish_by(*account, found);
+  auto const before = places_of(*account);
+  auto joined = before ? account->act<std::string>([&](wire_session& as) {
+    return join_waitlist(as, wish, with_.waiting);
+  })
+                       : or_trouble<std::string>{std::unexpected{before.error()}};
+  if (!joined && joined.error().what == trouble_kind::not_known) {
+    auto const after = places_of(*account).value_or(std::vector<std::string>{});
+    auto const mine =
+        std::ranges::find_if(after, [&](std::string const& each) { return !has(*before, each); });
+    if (mine != after.end()) {
+      joined = *mine;
+    }
+  }
+  with_.records.set_place(with_.wish.name, joined.value_or(""));
+  if (!joined) {
+    return troubles_.add(joined.error());
+  }
+  with_.tell({.what = event::waiting,
+              .facts = {{"job", with_.wish.name},
+                        {"journey", journey_text(wish)},
+                        {"people", names_of(wish.people)},
+                        {"order", *joined}}});
+  with_.note(log_step::waiting, journey_text(wish));
+}
+
+or_trouble<std::vector<std::string>> order_once::places_of(signed_account& account) const {
+  return account.act<std::vector<std::string>>([this](wire_session& as) {
+    return places_in_line(as, with_.today(), std::ranges::max(with_.wish.days), with_.waiting);
+  });
+}
+
+// A place that nobody paid for lapses: then there may be another. Hosts do not list it until it is
+// paid for, so it has to be missing for longer than one has for that.
+void order_once::look_after_place(job_record const& known) {
+  auto* const account = known.waiting.empty() ? nullptr : named(known.waiting_by);
+  if (account == nullptr) {
+    return;
+  }
+  auto const places = places_of(*account);
+  if (!places || has(*places, known.waiting)) {
+    missing_since_.reset();
+    return;
+  }
+  auto const now = with_.time.now();
+  missing_since_ = missing_since_.value_or(now);
+  if (now >= *missing_since_ + kUnpaidLasts) {
+    missing_since_.reset();
+    with_.records.set_place(with_.wish.name, "");
+  }
+}
+
+// Only a place that is still one: what became of it may be the very order.
+void order_once::leave_line(job_record const& known) {
+  auto* const account = named(known.waiting_by);
+  auto const places = account == nullptr ? or_trouble<std::vector<std::string>>{in_trouble(
+                                               trouble_kind::signed_out, known.waiting_by)}
+                                         : places_of(*account);
+  if (!places) {
+    return troubles_.add({places.error().what, "still in the waitlist: " + known.waiting});
+  }
+  if (!has(*places, known.waiting)) {
+    return look_after_place(known);
+  }
+  auto const left = account->act<void>(
+      [&](wire_session& as) { return leave_waitlist(as, known.waiting, with_.waiting); });
+  if (left) {
+    with_.records.set_place(with_.wish.name, "");
+  } else {
+    troubles_.add({left.error().what, "still in the waitlist: " + known.waiting});
+  }
+}
+
+}  // namespace chepiao::upstream

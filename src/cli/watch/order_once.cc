@@ -1,0 +1,439 @@
+#include "cli/watch/order_once.h"
+
+#include <algorithm>
+#include <iterator>
+
+#include "cli/watch/order_words.h"
+
+namespace chepiao::upstream {
+namespace {
+
+using channels::event;
+using trouble_kind = trouble::kind;
+using log_step = log_line::step;
+
+constexpr auto kBetweenReadings = seconds{60};  // of orders, while there is a place in line
+constexpr auto kIsFresh = seconds{15};          // nobody orders and pays in so little time
+constexpr auto kWillDo = seconds{60};           // where they cannot be read again
+constexpr auto kOthersGiveBack = seconds{10};
+constexpr auto kSettles = seconds{360};  // so long a host may be busy with an order
+constexpr auto kGivenUpAfter = std::chrono::hours{24};
+constexpr auto kBusyFor = seconds{300};
+constexpr auto kFirstPause = seconds{5};
+constexpr auto kPausesMax = 6;
+
+bool speaks_of_another_order(std::string const& said) {
+  return said.contains("未处理") || said.contains("未完成") || said.contains("行程冲突") ||
+         said.contains("已购买");
+}
+
+}  // namespace
+
+void order_once::patient_time::put_off(instant now) {
+  next = now + kFirstPause * (1 << std::min(times, kPausesMax));
+  ++times;
+}
+
+bool order_once::may_ask(std::map<std::string, std::string> const& names) {
+  if (orders_nothing()) {
+    return true;
+  }
+  names_ = names;
+  auto const known = with_.so_far();
+  auto const now = with_.time.now();
+  if (!known.asked.empty() && now < reading_.next) {
+    return false;
+  }
+  auto const waits_long = !known.waiting.empty() && read_at_ && now >= *read_at_ + kBetweenReadings;
+  return (read_at_ && known.asked.empty() && !waits_long) || read_orders(known);
+}
+
+void order_once::get_ready() {
+  if (!orders_nothing()) {
+    read_orders(with_.so_far());
+  }
+}
+
+void order_once::know_way(std::string const& train,
+                          std::string const& from,
+                          std::string const& to) {
+  ways_.insert(fmt::format("{} {} {}", train, from, to));
+  ways_.insert(train);
+}
+
+// Another machine may have ordered, and its order may be paid for; a place in line may just have
+// become a seat. At the busiest moments hosts sell, and list no orders: what was read a moment ago
+// has to do then.
+bool order_once::is_still_wanted() {
+  auto const known = with_.so_far();
+  auto const is_in_line = !known.waiting.empty();
+  auto const knows_one = std::ranges::any_of(  // by a way that was not known yet
+      theirs_, [this](own_order const& each) { return is_wanted(each); });
+  if (!is_in_line && !knows_one && with_.time.now() < all_read_at_ + kIsFresh) {
+    return true;
+  }
+  return read_orders(known) && (!is_in_line || is_line_read_) &&
+         with_.time.now() < all_read_at_ + kWillDo;
+}
+
+or_trouble<account_orders> order_once::orders_of(signed_account& account) const {
+  return account.act<account_orders>(
+      [&](wire_session& as) { return own_orders(as, with_.today(), with_.waiting); });
+}
+
+// Places first: one that becomes a seat meanwhile is among the orders.
+bool order_once::read_orders(job_record const& known) {
+  look_after_place(known);
+  auto const began = with_.time.now();
+  auto is_all = true;
+  auto is_told = false;
+  auto theirs = std::vector<own_order>{};
+  is_line_read_ = known.waiting.empty();
+  auto accounts = with_.accounts;
+  auto const asked = std::ranges::find(accounts, known.asked_by, &signed_account::name);
+  if (asked != accounts.end()) {  // what this job asked for is found before others' orders
+    std::rotate(accounts.begin(), asked, asked + 1);
+  }
+  for (auto* const account : accounts) {
+    if (!account->is_ready()) {
+      continue;
+    }
+    auto const orders = orders_of(*account);
+    if (!orders) {
+      is_all = false;
+      troubles_.add(orders.error());
+      continue;
+    }
+    read_at_ = with_.time.now();
+    std::ranges::copy_if(orders->all, std::back_inserter(theirs),
+                         [this](own_order const& each) { return is_for_them(each); });
+    auto const is_asked = account->name() == known.asked_by;
+    if (auto const mine = wanted_of(*orders, known.asked, is_asked)) {
+      take_found(*account, *mine, known.asked, orders->is_one_queued);
+      return false;
+    }
+    is_line_read_ = is_line_read_ || account->name() == known.waiting_by;
+    is_told = is_told || (is_asked && !orders->is_one_queued);
+  }
+  if (is_all) {
+    all_read_at_ = began;
+    theirs_ = std::move(theirs);
+  }
+  return known.asked.empty() || is_settled(known, is_told);
+}
+
+// A part that is paid for is what they want.
+void order_once::take_found(signed_account& account,
+                            own_order const& found,
+                            std::string const& asked,
+                            bool is_one_queued) {
+  if (found.is_paid) {
+    return owned(found);
+  }
+  if (!holds_some_of(found, asked) || missing_in(found, asked).empty()) {
+    auto const is_ours = !asked.empty() && account.name() == with_.so_far().asked_by;
+    if (!is_ours || !is_one_too_many(account, found.number)) {
+      ordered(found.number, rides_text(found), fmt::format("{}", fmt::join(found.people, "、")));
+    }
+    return;
+  }
+  has_sold_a_part_ = true;
+  if (is_one_queued) {
+    reading_.put_off(with_.time.now());  // the rest may be to come
+  } else {
+    give_back(account, found, asked);
+  }
+}
+
+// Nothing is listed of what was asked for. That means something only after a while.
+bool order_once::is_settled(job_record const& known, bool is_told) {
+  auto const now = with_.time.now();
+  auto const age = now - known.asked_at;
+  if (age < kSettles || (!is_told && age < kGivenUpAfter)) {
+    reading_.put_off(now);
+    if (age < kSettles) {
+      reading_.next = std::min(reading_.next, known.asked_at + kSettles);
+    }
+    if (named(known.asked_by) == nullptr) {
+      troubles_.add({trouble_kind::signed_out, known.asked_by + " may have an order: sign it in"});
+    }
+    return false;
+  }
+  reading_ = {};
+  with_.records.end_asking(with_.wish.name);
+  return true;
+}
+
+// The one that was asked for, or one for the same person, day and way: another machine's, or their
+// own. A part of what was asked for is this job's only where it was asked for.
+std::optional<own_order> order_once::wanted_of(account_orders const& orders,
+                                               std::string const& asked,
+                                               bool is_asked) const {
+  auto out = std::optional<own_order>{};
+  for (auto const& each : orders.all) {
+    if (!is_for_them(each)) {
+      continue;
+    }
+    if (!out && is_wanted(each)) {
+      return each;
+    }
+    if (!holds_some_of(each, asked) || (!is_asked && !missing_in(each, asked).empty())) {
+      continue;
+    }
+    if (!out) {
+      out = each;
+    } else {  // the host made an order of each train
+      out->number += kAnd;
+      out->number += each.number;
+      out->rides.insert(out->rides.end(), each.rides.begin(), each.rides.end());
+    }
+  }
+  return out;
+}
+
+// But for those that they had when they wanted one more.
+bool order_once::is_for_them(own_order const& order) const {
+  auto const& first = with_.wish.people.front().name;
+  return std::ranges::find(order.people, first) != order.people.end() &&
+         std::ranges::none_of(with_.records.old_orders(with_.wish.name),
+                              [&](std::string const& old) { return is_among(order.number, old); });
+}
+
+// Other machines may have found another station of the city, or a longer ticket.
+bool order_once::is_wanted(own_order const& order) const {
+  auto const called = [this](std::string const& station) {
+    auto const found = names_.find(station);
+    return found == names_.end() ? station : found->second;
+  };
+  auto const is_day = std::ranges::any_of(
+      with_.wish.days, [&](service_day day) { return to_text(day) == order.rides.front().day(); });
+  auto const& train = order.rides.front().train;
+  auto const& from = order.rides.front().from;
+  auto const& to = order.rides.back().to;
+  return is_day &&
+         (ways_.contains(fmt::format("{} {} {}", train, from, to)) ||
+          (with_.wish.may_be_longer && order.rides.size() == 1 && ways_.contains(train)) ||
+          std::ranges::any_of(with_.wish.ways, [&](wanted_way const& way) {
+            return from.starts_with(called(way.from)) && to.starts_with(called(way.to));
+          }));
+}
+
+std::optional<own_order> order_once::another_than(std::string const& number) const {
+  for (auto* const account : with_.accounts) {
+    auto const orders = account->is_ready() ? orders_of(*account) : or_trouble<account_orders>{};
+    for (auto const& each : orders ? orders->all : std::vector<own_order>{}) {
+      if (!is_among(each.number, number) && is_for_them(each) && is_wanted(each)) {
+        return each;
+      }
+    }
+  }
+  return std::nullopt;
+}
+
+// Accounts do not know of each other's orders. Of two machines the one with the later order gives
+// it back at once; the other one waits for that, and does so itself where nobody else did.
+bool order_once::is_one_too_many(signed_account& account, std::string const& number) {
+  if (with_.accounts.size() < 2) {
+    return false;  // hosts let nobody order twice before they have paid
+  }
+  auto other = another_than(number);
+  if (other && !other->is_paid && number < other->number) {
+    with_.waiting.wait(kOthersGiveBack);
+    other = another_than(number);
+  }
+  if (!other) {
+    return false;
+  }
+  auto const gone =
+      account.act<void>([&](wire_session& as) { return cancel_order(as, number, with_.waiting); });
+  troubles_.insist(
+      {gone ? trouble_kind::refused : gone.error().what,
+       fmt::format("{} was ordered elsewhere, too: {} {}", other->number, number,
+                   gone ? "was given back" : "could not be given back: please do so")});
+  take_found(account, *other, "", false);
+  return true;
+}
+
+// One train of two leads nowhere. Its owner hears of it, whether the host takes it back or not.
+void order_once::give_back(signed_account& account,
+                           own_order const& part,
+                           std::string const& asked) {
+  auto const gone = account.act<void>(
+      [&](wire_session& as) { return cancel_order(as, part.number, with_.waiting); });
+  auto const held = fmt::format("{} holds only {} of {}", part.number, rides_text(part), asked);
+  if (gone) {
+    with_.records.end_asking(with_.wish.name);
+    return troubles_.insist({trouble_kind::refused, held + ": it was given back"});
+  }
+  reading_.put_off(with_.time.now());
+  auto const why = trouble{gone.error().what, held + " and could not be given back: please do so"};
+  if (std::exchange(is_part_told_, true)) {
+    troubles_.add(why);
+  } else {
+    troubles_.insist(why);
+  }
+}
+
+signed_account* order_once::named(std::string const& account) const {
+  auto const found = std::ranges::find(with_.accounts, account, &signed_account::name);
+  return found != with_.accounts.end() && (*found)->is_ready() ? *found : nullptr;
+}
+
+// The first that is signed in and may buy for all of them.
+signed_account* order_once::account_for(seat_chance const& chance) {
+  auto is_any_ready = false;
+  for (auto* const account : with_.accounts) {
+    if (!account->is_ready() || busy_until_[account->name()] > with_.time.now()) {
+      continue;
+    }
+    is_any_ready = true;
+    auto const listed = account->people();
+    auto const people = std::span{with_.wish.people}.first(chance.people);
+    if (std::ranges::all_of(people, [&](wanted_person const& who) {
+          return std::ranges::find(listed, who.name, &listed_person::name) != listed.end();
+        })) {
+      return account;
+    }
+  }
+  troubles_.add(
+      is_any_ready ? trouble{trouble_kind::refused, "no account lists all of these passengers"}
+                   : trouble{trouble_kind::signed_out, "there are seats, and no account is ready"});
+  return nullptr;
+}
+
+order_wish order_once::wish_by(signed_account const& account, found_seats const& found) const {
+  auto out = order_wish{.train = found.what.train,
+                        .seat = found.what.seat,
+                        .day = found.day,
+                        .from = found.from,
+                        .to = found.to,
+                        .rides = found.rides,
+                        .people = {},
+                        .places = with_.wish.places,
+                        .is_dry = with_.wish.is_dry};
+  auto const listed = account.people();
+  for (auto const& who : std::span{with_.wish.people}.first(found.what.people)) {
+    auto const known = std::ranges::find(listed, who.name, &listed_person::name);
+    if (known != listed.end()) {
+      out.people.push_back(*known);
+      if (!who.ticket.empty()) {
+        out.people.back().ticket = who.ticket;
+      }
+    }
+  }
+  return out;
+}
+
+order_once::outcome order_once::ask(found_seats const& found) {
+  if (!with_.wish.is_dry && !with_.so_far().asked.empty()) {
+    return outcome::done;  // of seats of the same look: one order may be on its way
+  }
+  auto* const account = account_for(found.what);
+  if (account == nullptr || (!with_.wish.is_dry && !is_still_wanted())) {
+    return outcome::done;
+  }
+  auto const wish = wish_by(*account, found);
+  auto const made = place(*account, wish);
+  if (!made) {
+    return take_refusal(*account, wish, made.error());
+  }
+  if (!wish.is_dry && !wish.train.parts.empty()) {
+    read_orders(with_.so_far());  // are both trains in it?
+    if (has_sold_a_part_ || with_.so_far().asked.empty()) {
+      return outcome::done;
+    }
+  }
+  if (wish.is_dry) {
+    with_.records.finish(with_.wish.name, job_state::told, "");
+    with_.note(log_step::tried, journey_text(wish));
+  } else if (!is_one_too_many(*account, *made)) {
+    ordered(*made, journey_text(wish), names_of(wish.people));
+  }
+  return outcome::done;
+}
+
+// Written down once it is this job's turn: its owner may have stopped it while it waited for that.
+or_trouble<std::string> order_once::place(signed_account& account, order_wish const& wish) {
+  auto const answers = [&account](challenge const& asked) { return account.answer(asked); };
+  return account.act<std::string>([&](wire_session& as) {
+    auto const is_mine = wish.is_dry || with_.records.begin_order(with_.wish.name, asked_text(wish),
+                                                                  account.name(), with_.time.now());
+    return is_mine ? place_order(as, wish, answers, with_.waiting)
+                   : in_trouble(trouble_kind::stopping);
+  });
+}
+
+// Seats are left alone only where the host says that they are not to be had.
+order_once::outcome order_once::take_refusal(signed_account const& account,
+                                             order_wish const& wish,
+                                             trouble const& why) {
+  auto const known = with_.so_far();
+  if (why.what == trouble_kind::not_known) {
+    read_orders(known);
+    return outcome::done;
+  }
+  // Who was stopped did not begin, or knows no more than a crash leaves.
+  auto const is_answered = why.what != trouble_kind::stopping;
+  if (!wish.is_dry && is_answered && known.asked_by == account.name()) {
+    with_.records.end_asking(with_.wish.name);
+  }
+  if (why.what != trouble_kind::refused) {
+    troubles_.add(why);
+    return outcome::done;
+  }
+  if (why.said.contains("验证")) {
+    busy_until_[account.name()] = with_.time.now() + kBusyFor;
+    troubles_.add({why.what, why.said + " (the host wants to see a person: sign in at its own site "
+                                        "once, and answer what it asks when you order)"});
+    return outcome::done;
+  }
+  with_.note(log_step::refused, fmt::format("{}: {}", journey_text(wish), why.said));
+  if (speaks_of_another_order(why.said)) {
+    busy_until_[account.name()] = with_.time.now() + kBusyFor;
+    read_orders(with_.so_far());
+    return outcome::done;
+  }
+  return outcome::refused;
+}
+
+// Told first: whoever does not hear of it does not pay. A crash between the two tells it twice.
+void order_once::ordered(std::string const& number,
+                         std::string const& journey,
+                         std::string const& people) {
+  with_.tell({.what = event::ordered,
+              .facts = {{"job", with_.wish.name},
+                        {"journey", journey},
+                        {"people", people},
+                        {"host", with_.line.name()},
+                        {"order", number}}});
+  with_.records.finish(with_.wish.name, job_state::ordered, number);
+  with_.note(log_step::ordered, fmt::format("{} ({}, {})", journey, number, with_.line.name()));
+  tidy_up();
+}
+
+void order_once::owned(own_order const& order) {
+  with_.tell({.what = event::over,
+              .facts = {{"job", with_.wish.name},
+                        {"journey", rides_text(order)},
+                        {"why", order.number + " is paid for already"}}});
+  with_.records.finish(with_.wish.name, job_state::ordered, order.number);
+  with_.note(log_step::owned, fmt::format("{} ({})", rides_text(order), order.number));
+  tidy_up();
+}
+
+void order_once::tidy_up() {
+  auto const known = with_.so_far();
+  auto const now = with_.time.now();
+  if ((known.asked.empty() && known.waiting.empty()) || now < tidying_.next) {
+    return;
+  }
+  tidying_.put_off(now);
+  if (known.state != job_state::ordered && !known.asked.empty()) {
+    read_orders(known);
+  }
+  if (!known.waiting.empty()) {
+    leave_line(known);
+  }
+}
+
+}  // namespace chepiao::upstream

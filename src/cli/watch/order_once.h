@@ -1,0 +1,100 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "cli/watch/best_seat.h"
+#include "cli/watch/job_means.h"
+#include "cli/watch/wire_order.h"
+
+namespace chepiao::upstream {
+
+// Seats that a job has found, and how the host calls the stations.
+struct found_seats {
+  service_day day;
+  seat_chance what;
+  std::string from;
+  std::string to;
+  std::string rides = {};  // where one gets on and off, when the ticket is for more
+};
+
+// Sees to it that a job gets one order, also where another machine looks for the same. The
+// accounts' orders are read before anything is asked for, and what is asked for is written down; a
+// host that said nothing of an order may still be busy with it for minutes. Two machines may ask at
+// the same moment, by two accounts: of their orders one is given back. A journey with a change is
+// one order; where it holds only some of the trains, it is given back, too. One thread.
+class order_once {
+ public:
+  explicit order_once(job_means const& with) : with_{with}, troubles_{with} {}
+
+  // False: there is an order, or one may still come of what was asked for. `names`: of the stations
+  // as the files call them.
+  bool may_ask(std::map<std::string, std::string> const& names);
+  // Reads the accounts' orders, so that ask() need not within the next seconds.
+  void get_ready();
+  // A train that goes the wanted way, and between which stations, as the host calls them.
+  void know_way(std::string const& train, std::string const& from, std::string const& to);
+  enum class outcome : std::uint8_t { done, refused };
+  outcome ask(found_seats const&);
+  // Where nothing is left: a place in the host's waitlist.
+  void wait_in_line(found_seats const&);
+  // Has this host always sold both trains of a journey with a change, or none?
+  bool may_change_trains() const { return !has_sold_a_part_; }
+  // After the job has ended: what was asked for is found out about, and its place given back.
+  void tidy_up();
+
+ private:
+  // Ever longer between two readings that told nothing.
+  struct patient_time {
+    instant next{};
+    int times = 0;
+    void put_off(instant now);
+  };
+
+  bool orders_nothing() const { return with_.wish.only_tell || with_.wish.is_dry; }
+  bool is_still_wanted();
+  or_trouble<account_orders> orders_of(signed_account&) const;
+  bool read_orders(job_record const&);
+  bool is_settled(job_record const&, bool is_told);
+  std::optional<own_order> wanted_of(account_orders const&,
+                                     std::string const& asked,
+                                     bool is_asked) const;
+  bool is_for_them(own_order const&) const;
+  bool is_wanted(own_order const&) const;
+  std::optional<own_order> another_than(std::string const& number) const;
+  bool is_one_too_many(signed_account&, std::string const& number);
+  void take_found(signed_account&, own_order const&, std::string const& asked, bool is_one_queued);
+  void give_back(signed_account&, own_order const&, std::string const& asked);
+  void look_after_place(job_record const&);
+  void leave_line(job_record const&);
+  or_trouble<std::vector<std::string>> places_of(signed_account&) const;
+  signed_account* named(std::string const& account) const;
+  signed_account* account_for(seat_chance const&);
+  order_wish wish_by(signed_account const&, found_seats const&) const;
+  or_trouble<std::string> place(signed_account&, order_wish const&);
+  outcome take_refusal(signed_account const&, order_wish const&, trouble const&);
+  void ordered(std::string const& number, std::string const& journey, std::string const& people);
+  void owned(own_order const&);
+
+  job_means const& with_;
+  complaints troubles_;
+  std::map<std::string, std::string> names_;
+  std::set<std::string> ways_;  // of the trains that go there: "G1 北京南 深圳北", and "G1"
+  std::map<std::string, instant> busy_until_;  // accounts with another order
+  std::optional<instant> read_at_ = {};        // when an account's orders were
+  instant all_read_at_{};                      // those of all that are signed in
+  std::vector<own_order> theirs_;              // of that reading
+  bool has_sold_a_part_ = false;
+  bool is_part_told_ = false;  // that it could not be given back
+  bool is_line_read_ = false;  // also those of the account that waits in line
+  patient_time reading_;
+  patient_time tidying_;
+  instant line_rests_until_{};
+  std::optional<instant> missing_since_ = {};  // its place in line
+};
+
+}  // namespace chepiao::upstream

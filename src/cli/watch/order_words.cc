@@ -1,0 +1,68 @@
+#include "cli/watch/order_words.h"
+
+#include <algorithm>
+#include <utility>
+
+#include <fmt/format.h>
+
+namespace chepiao::upstream {
+
+std::string names_of(std::vector<listed_person> const& people) {
+  auto out = std::string{};
+  for (auto const& each : people) {
+    out += (out.empty() ? "" : "、") + each.name;
+  }
+  return out;
+}
+
+std::string journey_text(order_wish const& wish) {
+  return fmt::format("{} {} – {}{}, {} {}, {}", wish.train.number, wish.from, wish.to,
+                     wish.rides.empty() ? "" : " (" + wish.rides + ")", to_text(wish.day),
+                     wish.train.leaves_text, wish.seat->chinese);
+}
+
+std::string asked_text(order_wish const& wish) {
+  if (wish.train.parts.empty()) {
+    return wish.train.number + ' ' + to_text(wish.day);
+  }
+  auto out = std::string{};
+  for (auto const& each : wish.train.parts) {
+    out += fmt::format("{}{} {}", out.empty() ? "" : kAnd, each.number, each.day);
+  }
+  return out;
+}
+
+std::vector<std::string> missing_in(own_order const& order, std::string_view asked) {
+  auto out = std::vector<std::string>{};
+  while (!asked.empty()) {
+    auto const end = std::min(asked.find(kAnd), asked.size());
+    auto const train = asked.substr(0, end);
+    if (std::ranges::none_of(order.rides, [&](own_ride const& ride) {
+          return ride.train + ' ' + ride.day() == train;
+        })) {
+      out.emplace_back(train);
+    }
+    asked.remove_prefix(std::min(end + kAnd.size(), asked.size()));
+  }
+  return out;
+}
+
+bool holds_some_of(own_order const& order, std::string const& asked) {
+  auto const trains = std::ranges::count(asked, '+') + 1;
+  return !asked.empty() && std::cmp_less(missing_in(order, asked).size(), trains);
+}
+
+std::string rides_text(own_order const& order) {
+  auto out = std::string{};
+  for (auto const& each : order.rides) {
+    out += fmt::format("{}{} {} – {}, {}", out.empty() ? "" : kAnd, each.train, each.from, each.to,
+                       each.day());
+  }
+  return out;
+}
+
+bool is_among(std::string const& number, std::string const& numbers) {
+  return (' ' + numbers + ' ').contains(' ' + number + ' ');
+}
+
+}  // namespace chepiao::upstream

@@ -1,0 +1,150 @@
+#include "cli/watch/ticket_search.h"
+
+#include <algorithm>
+#include <string_view>
+
+#include "cli/watch/json_parts.h"
+#include "cli/watch/text_parts.h"
+
+namespace chepiao::upstream {
+namespace {
+
+namespace json = boost::json;
+using trouble_kind = trouble::kind;
+
+// "leftTicket/queryG": what a page names is asked for, so it must not lead elsewhere.
+bool is_query(std::string_view name) {
+  return name.starts_with("leftTicket/query") && name.size() < 64 &&
+         std::ranges::all_of(
+             name,
+             [](char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '/'; });
+}
+
+}  // namespace
+
+or_trouble<void> ticket_search::find_query(patience& waiting) {
+  using verb = wire_request::verb;
+  auto const page = line_.page(
+      {.path = "/otn/leftTicket/init", .why = wire_request::errand::step, .how = verb::get},
+      "CLeftTicketUrl", cookies_, waiting);
+  if (!page) {
+    return std::unexpected{page.error()};
+  }
+  auto const named = between(*page, "var CLeftTicketUrl = '", "'");
+  query_ = is_query(named) ? named : "leftTicket/query";
+  return {};
+}
+
+or_trouble<std::vector<train_row>> ticket_search::trains(service_day day,
+                                                         std::string const& from,
+                                                         std::string const& to,
+                                                         patience& waiting) {
+  if (query_.empty()) {
+    if (auto found = find_query(waiting); !found) {
+      return std::unexpected{std::move(found).error()};
+    }
+  }
+  auto const* const purpose = whose_ == quota::students ? "0X00" : "ADULT";
+  auto answer = line_.ask({.path = "/otn/" + query_,
+                           .fields = {{"leftTicketDTO.train_date", to_text(day)},
+                                      {"leftTicketDTO.from_station", from},
+                                      {"leftTicketDTO.to_station", to},
+                                      {"purpose_codes", purpose}},
+                           .why = wire_request::errand::search,
+                           .how = wire_request::verb::get},
+                          cookies_, waiting);
+  if (!answer) {
+    query_.clear();  // perhaps it has another name now
+    return std::unexpected{std::move(answer).error()};
+  }
+  auto const whole = json::value(*std::move(answer));
+  auto const named = text_in(whole, "c_url");
+  if (auto const moved = named.substr(0, named.find('?')); is_query(moved) && moved != query_) {
+    query_ = moved;
+    return in_trouble(trouble_kind::sent_away, moved);
+  }
+  auto const* const data = part(whole, "data");
+  if (data == nullptr || !data->is_object()) {
+    return std::unexpected{trouble_told(whole.get_object())};
+  }
+  auto out = std::vector<train_row>{};
+  for (auto const& each : list_in(*data, "result")) {
+    auto row = each.is_string() ? read_train_row(each.get_string()) : std::nullopt;
+    if (row) {
+      row->purpose = purpose;
+      out.push_back(*std::move(row));
+    }
+  }
+  if (out.empty() && !list_in(*data, "result").empty()) {
+    return in_trouble(trouble_kind::not_understood, "trains");
+  }
+  return out;
+}
+
+or_trouble<std::vector<std::string>> ticket_search::stops(train_row const& train,
+                                                          service_day day,
+                                                          patience& waiting) {
+  auto const told = line_.data({.path = "/otn/czxx/queryByTrainNo",
+                                .fields = {{"train_no", train.id},
+                                           {"from_station_telecode", train.from},
+                                           {"to_station_telecode", train.to},
+                                           {"depart_date", to_text(day)}},
+                                .why = wire_request::errand::search,
+                                .how = wire_request::verb::get},
+                               cookies_, waiting);
+  if (!told) {
+    return std::unexpected{told.error()};
+  }
+  auto out = std::vector<std::string>{};
+  for (auto const& each : list_in(*told, "data")) {
+    auto code = station_code(text_in(each, "station_name"), waiting);
+    if (!code) {
+      return std::unexpected{std::move(code).error()};
+    }
+    out.push_back(*std::move(code));
+  }
+  return out;
+}
+
+or_trouble<void> ticket_search::read_stations(patience& waiting) {
+  auto const script = line_.page(
+      {.path = "/otn/resources/js/framework/station_name.js", .how = wire_request::verb::get},
+      "station_names", cookies_, waiting);
+  if (!script) {
+    return std::unexpected{script.error()};
+  }
+  auto rest = between(*script, "'", "'");
+  while (!rest.empty()) {
+    auto record = next_part(rest, '@');
+    next_part(record, '|');  // its abbreviation
+    auto const name = std::string{next_part(record, '|')};
+    auto const code = std::string{next_part(record, '|')};
+    if (!code.empty()) {
+      codes_.emplace(name, code);
+    }
+  }
+  return codes_.empty() ? in_trouble(trouble_kind::not_understood, "stations") : or_trouble<void>{};
+}
+
+or_trouble<std::string> ticket_search::station_code(std::string const& name, patience& waiting) {
+  if (codes_.empty()) {
+    if (auto read = read_stations(waiting); !read) {
+      return std::unexpected{std::move(read).error()};
+    }
+  }
+  if (auto const found = codes_.find(name); found != codes_.end()) {
+    return found->second;
+  }
+  auto const is_code =
+      std::ranges::any_of(codes_, [&](auto const& each) { return each.second == name; });
+  return is_code ? or_trouble<std::string>{name}
+                 : in_trouble(trouble_kind::refused, "没有这个车站：" + name);
+}
+
+std::string ticket_search::name_of(std::string const& station_code) const {
+  auto const found =
+      std::ranges::find_if(codes_, [&](auto const& each) { return each.second == station_code; });
+  return found == codes_.end() ? station_code : found->first;
+}
+
+}  // namespace chepiao::upstream

@@ -1,0 +1,48 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "cli/watch/cookie_jar.h"
+#include "cli/watch/host_line.h"
+#include "cli/watch/train_row.h"
+#include "platform/base/service_day.h"
+
+namespace chepiao::upstream {
+
+// Looks for trains, as nobody in particular. One thread at a time.
+class ticket_search {
+ public:
+  explicit ticket_search(host_line& line) : line_{line} {}
+
+  // Asks how the search is called now, so that the next one begins with itself.
+  or_trouble<void> get_ready(patience& waiting) { return find_query(waiting); }
+  // Whose seats the next searches are about: a host may keep some for students.
+  enum class quota : std::uint8_t { all, students };
+  void look_for(quota whose) { whose_ = whose; }
+
+  // Stations by code; where the host says so, those of the same city count, too.
+  or_trouble<std::vector<train_row>> trains(service_day,
+                                            std::string const& from,
+                                            std::string const& to,
+                                            patience&);
+  // Codes of all stations where the train calls.
+  or_trouble<std::vector<std::string>> stops(train_row const&, service_day, patience&);
+  // By its name or code, as the host lists them.
+  or_trouble<std::string> station_code(std::string const& name, patience&);
+  std::string name_of(std::string const& station_code) const;
+
+ private:
+  or_trouble<void> find_query(patience&);
+  or_trouble<void> read_stations(patience&);
+
+  host_line& line_;
+  cookie_jar cookies_;
+  quota whose_ = quota::all;
+  std::string query_;  // the host gives it another name now and then; empty: not known
+  std::map<std::string, std::string> codes_;  // by name
+};
+
+}  // namespace chepiao::upstream

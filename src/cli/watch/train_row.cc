@@ -1,0 +1,118 @@
+#include "cli/watch/train_row.h"
+
+#include <algorithm>
+
+#include <boost/url/decode_view.hpp>
+#include <boost/url/pct_string_view.hpp>
+
+#include "cli/watch/text_parts.h"
+
+namespace chepiao::upstream {
+namespace {
+
+constexpr auto kFieldsMin = std::size_t{34};  // clients of 2019 are content with these
+constexpr auto kPricesAt = std::size_t{39};
+constexpr auto kWaitlistAt = std::size_t{37};
+constexpr auto kPriceChars = std::size_t{10};  // O 04940 0005: letter, tenths, seats
+
+std::vector<std::string_view> fields_of(std::string_view line) {
+  auto out = std::vector<std::string_view>{};
+  while (true) {
+    auto const end = line.find('|');
+    out.push_back(line.substr(0, end));
+    if (end == std::string_view::npos) {
+      return out;
+    }
+    line.remove_prefix(end + 1);
+  }
+}
+
+// "08:40", also for journeys of more than a day.
+std::optional<int> minutes_in(std::string_view text) {
+  constexpr auto kHour = 60;
+  auto const colon = text.find(':');
+  if (colon == std::string_view::npos) {
+    return std::nullopt;
+  }
+  auto const hours = number_in(text.substr(0, colon));
+  auto const minutes = number_in(text.substr(colon + 1));
+  return hours && minutes && *hours < 1'000 && *minutes < kHour
+             ? std::optional{*hours * kHour + *minutes}
+             : std::nullopt;
+}
+
+// Anything but a number, "有" or nothing means that there are none, whatever the reason.
+std::optional<int> count_in(std::string_view cell) {
+  if (cell.empty()) {
+    return std::nullopt;  // the train has no such class
+  }
+  return cell == "有" ? kPlenty : number_in(cell).value_or(0);
+}
+
+// Places to stand are listed under the letter of a class, with 3000 and more of them.
+int price_of(std::string_view prices, char letter) {
+  constexpr auto kStanding = 'W';
+  constexpr auto kStandingFrom = 3'000;
+  for (; prices.size() >= kPriceChars; prices.remove_prefix(kPriceChars)) {
+    auto const stands = number_in(prices.substr(6, 4)).value_or(0) >= kStandingFrom;
+    if (letter == kStanding ? stands : !stands && prices.front() == letter) {
+      return number_in(prices.substr(1, 5)).value_or(0);
+    }
+  }
+  return 0;
+}
+
+}  // namespace
+
+std::optional<train_row> read_train_row(std::string_view line) {
+  auto const f = fields_of(line);
+  if (f.size() < kFieldsMin || f[3].empty()) {
+    return std::nullopt;
+  }
+  auto const leaves = minutes_in(f[8]);
+  auto const takes = minutes_in(f[10]);
+  if (!leaves || !takes) {
+    return std::nullopt;
+  }
+  auto out = train_row{.secret = std::string{f[0]},
+                       .id = std::string{f[2]},
+                       .number = std::string{f[3]},
+                       .from = std::string{f[6]},
+                       .to = std::string{f[7]},
+                       .leaves = *leaves,
+                       .takes = *takes,
+                       .leaves_text = std::string{f[8]},
+                       .location = std::string{f[15]},
+                       .is_open = f[11] == "Y" && f[1] == "预订" && !f[0].empty(),
+                       .may_wait = f.size() > kWaitlistAt && f[kWaitlistAt] == "1" && !f[0].empty(),
+                       .why = std::string{f[1]},
+                       .seats = {}};
+  auto const prices = f.size() > kPricesAt ? f[kPricesAt] : std::string_view{};
+  out.seats = read_seats([&](seat_kind const& kind) { return std::string{f[kind.field]}; }, prices);
+  return out;
+}
+
+std::vector<seats_left> read_seats(std::function<std::string(seat_kind const&)> const& told,
+                                   std::string_view prices) {
+  auto out = std::vector<seats_left>{};
+  for (auto const& each : kSeatKinds) {
+    if (auto const count = count_in(told(each))) {
+      out.push_back({&each, *count, price_of(prices, each.letter)});
+    }
+  }
+  return out;
+}
+
+std::string plain_secret(train_row const& row) {
+  auto const view = boost::urls::make_pct_string_view({row.secret.data(), row.secret.size()});
+  if (!view) {
+    return row.secret;
+  }
+  auto out = std::string{};
+  for (auto const c : boost::urls::decode_view{*view}) {
+    out.push_back(c);
+  }
+  return out;
+}
+
+}  // namespace chepiao::upstream

@@ -1,0 +1,69 @@
+#include "cli/watch/watch_console.h"
+
+#include <memory>
+#include <utility>
+
+#include "cli/watch/console_answers.h"
+#include "cli/watch/known_console.h"
+#include "cli/watch/watch_page.h"
+#include "server/common/answers.h"
+
+namespace chepiao::app {
+namespace {
+
+constexpr auto kConsoleBodyMax = std::size_t{4096};
+constexpr auto kJobBytesMax = std::size_t{16'384};
+
+using console_answer = http::response (*)(console_desk&, http::request const&);
+
+template <console_answer Make>
+http::response for_owner(console_desk& at, http::request const& asked) {
+  auto const console = at.whose.plan().console;
+  auto const right = digest_of_sign_in(console.username, console.password);
+  return at.sessions.knows(token_in(asked), right) ? Make(at, asked)
+                                                   : not_told(refusal_code::unauthenticated);
+}
+
+}  // namespace
+
+watch_console console_of(upstream::assistant& whose, clock const& time, rng& chance) {
+  auto const desk = std::make_shared<console_desk>(whose, time, chance);
+  auto const route = [&](char const* method, char const* path, console_answer make,
+                         std::size_t body_max = 0) {
+    auto handle = [&at = *desk, make](http::request asked, std::unique_ptr<http::responder> reply) {
+      api::respond_from(at.hands, urgency::browse, std::move(reply),
+                        [&at, make, asked = std::move(asked)] { return make(at, asked); });
+    };
+    return http::route{
+        .method = method, .pattern = path, .handle = std::move(handle), .body_max = body_max};
+  };
+  return {
+      .desk = desk,
+      .routes = {route("POST", "/login", sign_in_at_console, kConsoleBodyMax),
+                 route("GET", "/user/info", for_owner<console_owner>),
+                 route("GET", "/users", for_owner<console_users>),
+                 route("GET", "/query", for_owner<console_queries>),
+                 route("GET", "/stat/dashboard", for_owner<console_figures>),
+                 route("GET", "/stat/cluster", for_owner<console_cluster>),
+                 route("GET", "/app/menus", for_owner<console_menus>),
+                 route("GET", "/app/actions", for_owner<console_actions>),
+                 route("GET", "/log/output", for_owner<console_log>),
+                 route("GET", "/api/accounts", for_owner<page_accounts>),
+                 route("GET", "/api/jobs", for_owner<page_jobs>),
+                 route("GET", "/api/messages", for_owner<page_messages>),
+                 route("GET", "/api/log", for_owner<page_log>),
+                 route("POST", "/api/jobs", for_owner<add_job_from_page>, kJobBytesMax),
+                 route("PUT", "/api/jobs/{name}", for_owner<change_job_from_page>, kJobBytesMax),
+                 route("DELETE", "/api/jobs/{name}", for_owner<remove_job_from_page>),
+                 route("GET", "/api/channels", for_owner<page_channels>),
+                 route("POST", "/api/channels/{name}/test", for_owner<test_channel_from_page>),
+                 route("POST", "/api/accounts/{name}/sign_in", for_owner<sign_in_from_page>),
+                 route("POST", "/api/jobs/{name}/stop", for_owner<stop_from_page>),
+                 route("POST", "/api/jobs/{name}/restart", for_owner<restart_from_page>),
+                 route("POST", "/api/accounts/{name}/answer", for_owner<answer_from_page>,
+                       kConsoleBodyMax),
+                 route("POST", "/api/sign_out", for_owner<sign_out_of_console>)},
+      .page = watch_page()};
+}
+
+}  // namespace chepiao::app

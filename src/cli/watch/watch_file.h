@@ -1,0 +1,96 @@
+#pragma once
+
+#include <cstddef>
+#include <filesystem>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "notify/push/channel_settings.h"
+#include "platform/base/instant.h"
+#include "platform/base/service_day.h"
+
+// What a person wants of the assistant: the TOML files of a folder, docs/assistant.md.
+
+namespace chepiao::upstream {
+
+struct account_settings {
+  std::string name;  // what its owner calls it
+  enum class sign_in : std::uint8_t { code, password } how = sign_in::code;
+  std::string username;
+  std::string password;
+  std::string document_end;  // last four characters of its owner's identity document
+  std::string solver;        // a URL that answers what hosts ask besides
+  std::string cookies;  // of a browser on this machine: "RAIL_DEVICEID=...; RAIL_EXPIRATION=..."
+};
+
+struct wanted_way {
+  std::string from;  // names of stations, or their codes
+  std::string to;
+};
+
+struct wanted_person {
+  std::string name;
+  std::string ticket;  // "1" adult, "2" child, "3" student; empty: as the host lists them
+};
+
+// A journey that somebody wants, said once.
+struct wanted_journey {
+  std::string name;
+  std::vector<std::string> accounts;  // by whom it may be ordered, best liked first; none: all
+  std::vector<service_day> days;
+  std::vector<wanted_way> ways;
+  bool only_these_stations = false;  // none of the same city
+  std::vector<wanted_person> people;
+  std::size_t fewest = 0;            // buy for the first so many; 0: for all or none
+  std::vector<std::string> classes;  // names of seat kinds, best liked first
+  std::vector<std::string> places;   // "window", "lower" ...: by one after the other
+  std::vector<std::string> trains;   // only these, best liked first; none: any
+  std::vector<std::string> not_trains;
+  int leaves_from = 0;  // minutes of the day
+  int leaves_until = 24 * 60;
+  int minutes_max = 0;            // of the journey; 0: any
+  int tenths_max = 0;             // of a yuan, for an adult; 0: any
+  std::optional<instant> begins;  // by the host's clock: when the sale opens
+  bool only_tell = false;
+  bool is_dry = false;         // goes through everything but the order itself
+  bool may_be_longer = false;  // a ticket for some stops more will do
+  bool may_change = false;     // so will a change of trains, where there is nothing else
+  bool may_wait = false;       // joins the waitlist when there is nothing, and looks on
+  std::string group;           // once one of a group is ordered, the others end
+};
+
+struct console_settings {
+  std::string listen;  // HOST:PORT; empty: none
+  std::string username = "admin";
+  std::string password;
+};
+
+struct watch_plan {
+  std::vector<std::string> hosts;
+  std::filesystem::path trusted;  // certificates of hosts that this machine does not know
+  seconds interval{5};            // between two looks for a journey, at least; varied a little
+  seconds seats_rest{30};         // when they were shown and not there; then ever longer
+  std::vector<account_settings> accounts;
+  std::vector<channels::channel_settings> channels;
+  std::vector<wanted_journey> journeys;
+  console_settings console;
+};
+
+// Throws std::runtime_error: "FILE: job 'home': ... ".
+watch_plan read_watch_folder(std::filesystem::path const&);
+watch_plan read_watch_text(std::string const& text, std::filesystem::path const& file);
+
+// Other files that those of a folder name: passwords, certificates ... They may be missing.
+std::vector<std::filesystem::path> files_named_in(std::filesystem::path const& folder);
+
+// As they are written there: minutes of "08:30"; "2026-12-10 09:00" in China, or RFC 3339.
+std::optional<int> minutes_of_clock(std::string_view);
+std::optional<instant> moment_of_text(std::string const&);
+
+// A file with this job alone; and the same keys as JSON.
+std::string text_of(wanted_journey const&);
+std::string json_of(wanted_journey const&);
+
+}  // namespace chepiao::upstream

@@ -1,0 +1,134 @@
+#include "cli/watch/watch_shift.h"
+
+#include <algorithm>
+#include <exception>
+#include <utility>
+
+#include "cli/watch/journey_watch.h"
+
+namespace chepiao::upstream {
+namespace {
+
+constexpr auto kRestAfterFailure = milliseconds{60'000};
+
+}  // namespace
+
+watch_shift::watch_shift(watch_plan plan,
+                         std::shared_ptr<host_line> line,
+                         assistant::parts const& with,
+                         assistant_records& records,
+                         rests& resting,
+                         std::function<void(channels::notice const&)> tell)
+    : plan_{std::move(plan)},
+      with_{with},
+      records_{records},
+      resting_{resting},
+      tell_{std::move(tell)},
+      line_{std::move(line)} {
+  try {
+    begin_accounts();
+    begin_jobs();
+  } catch (...) {  // no more threads: those that are there wait for their end
+    stop();
+    throw;
+  }
+}
+
+watch_shift::~watch_shift() {
+  stop();
+}
+
+void watch_shift::stop() {
+  waiting_.stop();
+  auto const lock = std::lock_guard{stopping_};
+  threads_.clear();
+}
+
+void watch_shift::begin_accounts() {
+  for (auto const& each : plan_.accounts) {
+    accounts_.push_back(std::make_unique<signed_account>(signed_account::parts{.settings = each,
+                                                                               .line = *line_,
+                                                                               .calls = with_.calls,
+                                                                               .records = records_,
+                                                                               .time = with_.time,
+                                                                               .waiting = waiting_,
+                                                                               .tell = tell_}));
+  }
+  for (auto const& each : accounts_) {
+    begin(each->name(), [&who = *each] { who.keep(); });
+  }
+}
+
+void watch_shift::begin_jobs() {
+  for (auto const& each : plan_.journeys) {
+    auto parts = job_means{.wish = each,
+                           .interval = plan_.interval,
+                           .seats_rest = plan_.seats_rest,
+                           .line = *line_,
+                           .accounts = accounts_for(each),
+                           .records = records_,
+                           .resting = resting_,
+                           .time = with_.time,
+                           .chance = with_.chance,
+                           .waiting = waiting_,
+                           .tell = tell_};
+    begin(each.name, [parts = std::move(parts)] { journey_watch{parts}.run(); });
+  }
+}
+
+std::vector<signed_account*> watch_shift::accounts_for(wanted_journey const& job) const {
+  auto out = std::vector<signed_account*>{};
+  for (auto const& each : accounts_) {
+    if (job.accounts.empty()) {
+      out.push_back(each.get());
+    }
+  }
+  for (auto const& name : job.accounts) {
+    for (auto const& each : accounts_) {
+      if (each->name() == name) {
+        out.push_back(each.get());
+      }
+    }
+  }
+  return out;
+}
+
+// What goes wrong with one, a full disk most of all, leaves the others alone. It is taken up again
+// in a minute.
+void watch_shift::begin(std::string const& name, std::function<void()> work) {
+  threads_.emplace_back([this, name, work = std::move(work)] {
+    while (true) {
+      try {
+        return work();
+      } catch (std::exception const& e) {
+        note_failure(name, e.what());
+        if (!waiting_.wait(kRestAfterFailure)) {
+          return;
+        }
+      }
+    }
+  });
+}
+
+void watch_shift::note_failure(std::string const& name, char const* why) const {
+  try {
+    records_.note(name, log_line::step::trouble, why, with_.time.now());
+  } catch (std::exception const&) {
+    // The disk that has no room for orders has none for this either.
+  }
+}
+
+std::vector<seen_account> watch_shift::accounts() const {
+  auto out = std::vector<seen_account>{};
+  for (auto const& each : accounts_) {
+    auto seen = each->seen();
+    out.push_back({.name = each->name(),
+                   .username = std::move(seen.username),
+                   .is_ready = seen.is_ready,
+                   .why = std::move(seen.why),
+                   .picture = std::move(seen.picture)});
+  }
+  return out;
+}
+
+}  // namespace chepiao::upstream

@@ -1,0 +1,58 @@
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "cli/watch/train_row.h"
+#include "cli/watch/wire_session.h"
+#include "platform/base/service_day.h"
+
+namespace chepiao::upstream {
+
+struct order_wish {
+  train_row train;
+  seat_kind const* seat = nullptr;
+  service_day day;  // on which one gets on
+  std::string from;
+  std::string to;                     // names of the stations
+  std::string rides;                  // as in found_seats; the host need not know
+  std::vector<listed_person> people;  // `ticket`: as what each travels
+  std::vector<std::string> places;    // where they would like to sit or lie: liked_places_of
+  bool is_dry = false;                // everything but the order itself
+};
+
+// Goes the way of a person through the pages, and waits in the host's queue for as long as five
+// minutes; the order's number, nothing for a dry one. `not_known` when the host fell silent after
+// it was asked: then the order may exist.
+// `answers`: where the host shows a picture before an order.
+or_trouble<std::string> place_order(wire_session&, order_wish const&, answerer const&, patience&);
+
+// A train that somebody has a seat on.
+struct own_ride {
+  std::string leaves;  // 2026-12-24 09:00
+  std::string train;
+  std::string from;
+  std::string to;
+  std::string day() const { return leaves.substr(0, leaves.find(' ')); }
+  friend bool operator==(own_ride const&, own_ride const&) = default;
+};
+// An order that the account has, paid or not.
+struct own_order {
+  std::string number;
+  std::vector<own_ride> rides;  // at least one; as they are travelled
+  std::vector<std::string> people;
+  bool is_paid = false;
+};
+struct account_orders {
+  std::vector<own_order> all;
+  bool is_one_queued = false;  // the host is still busy with it
+};
+or_trouble<account_orders> own_orders(wire_session&, service_day today, patience&);
+// One that is not paid for.
+or_trouble<void> cancel_order(wire_session&, std::string const& number, patience&);
+
+// How a seat is ordered on a train: places to stand go under the letter of a class.
+std::string letter_for(seat_kind const&, std::string_view train);
+
+}  // namespace chepiao::upstream

@@ -1,0 +1,121 @@
+#include "cli/watch/wire_waiting.h"
+
+#include <fmt/format.h>
+
+#include "cli/watch/json_parts.h"
+
+namespace chepiao::upstream {
+namespace {
+
+namespace json = boost::json;
+using trouble_kind = trouble::kind;
+
+constexpr auto kBetweenAnswers = milliseconds{2'000};
+constexpr auto kAnswersMax = 30;
+
+or_trouble<void> agreed(or_trouble<json::value> const& answer, char const* name) {
+  if (!answer) {
+    return std::unexpected{answer.error()};
+  }
+  return text_in(*answer, name) == "true"
+             ? or_trouble<void>{}
+             : in_trouble(trouble_kind::refused, text_in(*answer, "msg"));
+}
+
+std::string waiting_people(order_wish const& wish) {
+  auto out = std::string{};
+  for (auto const& p : wish.people) {
+    out += fmt::format("{}#{}#{}#{}#{};", p.ticket, p.name, p.document_kind, p.document, p.secret);
+  }
+  return out;
+}
+
+// "2026-11-30" and "06:00": until when it is worth waiting.
+std::string end_text(json::value const& told) {
+  auto hour = text_in(told, "jzdhHourE");
+  if (auto const colon = hour.find(':'); colon != std::string::npos) {
+    hour[colon] = '#';
+  }
+  return text_in(told, "jzdhDateE") + '#' + hour;
+}
+
+or_trouble<std::string> number_given(wire_session& with, patience& waiting) {
+  for (auto i = 0; i < kAnswersMax && waiting.wait(i == 0 ? milliseconds{0} : kBetweenAnswers);
+       ++i) {
+    auto const answer = with.step("afterNate/queryQueue", {}, waiting);
+    if (!answer) {
+      continue;
+    }
+    if (auto number = text_in(*answer, "reserve_no"); !number.empty()) {
+      return number;
+    }
+    if (text_in(*answer, "status") == "-1") {
+      return in_trouble(trouble_kind::refused, text_in(*answer, "msg"));
+    }
+  }
+  return in_trouble(trouble_kind::not_known);
+}
+
+}  // namespace
+
+or_trouble<std::string> join_waitlist(wire_session& with,
+                                      order_wish const& wish,
+                                      patience& waiting) {
+  auto const letter = letter_for(*wish.seat, wish.train.number);
+  auto const choice = fmt::format("{}#{}|", wish.train.secret, letter);
+  if (auto seen =
+          agreed(with.step("afterNate/chechFace", {{"secretList", choice}}, waiting), "face_flag");
+      !seen) {
+    return std::unexpected{std::move(seen).error()};
+  }
+  if (auto chosen = agreed(
+          with.step("afterNate/submitOrderRequest", {{"secretList", choice}}, waiting), "flag");
+      !chosen) {
+    return std::unexpected{std::move(chosen).error()};
+  }
+  auto const times = with.step("afterNate/passengerInitApi", {}, waiting);
+  if (!times) {
+    return std::unexpected{times.error()};
+  }
+  auto const asked = agreed(with.step("afterNate/confirmHB",
+                                      {{"passengerInfo", waiting_people(wish)},
+                                       {"jzParam", end_text(*times)},
+                                       {"hbTrain", fmt::format("{},{}#", wish.train.id, letter)},
+                                       {"lkParam", ""}},
+                                      waiting),
+                            "flag");
+  if (!asked) {
+    return std::unexpected{asked.error()};
+  }
+  return number_given(with, waiting);
+}
+
+or_trouble<std::vector<std::string>> places_in_line(wire_session& with,
+                                                    service_day from,
+                                                    service_day to,
+                                                    patience& waiting) {
+  auto const answer = with.step(
+      "afterNateOrder/queryUnHonourHOrder",
+      {{"page_no", "0"}, {"query_start_date", to_text(from)}, {"query_end_date", to_text(to)}},
+      waiting);
+  if (!answer) {
+    return std::unexpected{answer.error()};
+  }
+  auto out = std::vector<std::string>{};
+  for (auto const& each : list_in(*answer, "list")) {
+    out.push_back(text_in(each, "reserve_no"));
+  }
+  return out;
+}
+
+// One that is not paid yet is cancelled, a paid one given back.
+or_trouble<void> leave_waitlist(wire_session& with, std::string const& number, patience& waiting) {
+  auto cancelled = agreed(
+      with.step("afterNateOrder/cancelNotComplete", {{"reserve_no", number}}, waiting), "flag");
+  return cancelled || cancelled.error().what != trouble_kind::refused
+             ? cancelled
+             : agreed(with.step("afterNateOrder/reserveReturn", {{"sequence_no", number}}, waiting),
+                      "flag");
+}
+
+}  // namespace chepiao::upstream

@@ -1,2 +1,0 @@
-set(CC)
-set(H command.h reply.h sale_limits.h)

@@ -1,2 +1,0 @@
-set(CC engine.cc keys.cc)
-set(H engine.h keys.h row_queue.h)

@@ -1,0 +1,84 @@
+#include "identity/accounts/access_book.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace chepiao {
+namespace {
+
+bool lasts(std::optional<instant> const& until, instant now) {
+  return !until || now < *until;
+}
+
+// Does what ends at `until` last as long as what is asked for?
+bool outlasts(std::optional<instant> const& until, std::optional<instant> const& asked) {
+  return !until || (asked && *asked <= *until);
+}
+
+}  // namespace
+
+access_book::access_book(std::vector<role> own, std::vector<grant> grants)
+    : grants_{std::move(grants)} {
+  for (auto const& each : standard_roles()) {
+    roles_.emplace(each.name, each);
+  }
+  for (auto& each : own) {
+    auto name = each.name;
+    roles_.emplace(std::move(name), std::move(each));
+  }
+  for (auto const& each : grants_) {
+    if (auto const known = roles_.find(each.role); known != roles_.end()) {
+      held_[each.holder].push_back(
+          {.may = known->second.may, .where = each.where, .until = each.until});
+    }
+  }
+}
+
+grant const* access_book::find(std::uint64_t number) const {
+  auto const at = std::ranges::find(grants_, number, &grant::number);
+  return at == grants_.end() ? nullptr : &*at;
+}
+
+std::vector<access_book::held> const& access_book::held_by(account_id who) const {
+  static auto const kNothing = std::vector<held>{};
+  auto const at = held_.find(who);
+  return at == held_.end() ? kNothing : at->second;
+}
+
+bool access_book::may(account_id who, permission what, scope const& where, instant now) const {
+  return std::ranges::any_of(held_by(who), [&](held const& each) {
+    return each.may[std::to_underlying(what)] && each.where.contains(where) &&
+           lasts(each.until, now);
+  });
+}
+
+bool access_book::may_somewhere(account_id who, permission what, instant now) const {
+  return permissions_of(who, now)[std::to_underlying(what)];
+}
+
+permission_set access_book::permissions_of(account_id who, instant now) const {
+  auto all = permission_set{};
+  for (auto const& each : held_by(who)) {
+    all |= lasts(each.until, now) ? each.may : permission_set{};
+  }
+  return all;
+}
+
+bool access_book::has(account_id who, need const& needed, instant now) const {
+  auto missing = needed.all & ~chepiao::permissions_of(standard_role::customer);
+  for (auto const& each : held_by(who)) {
+    auto const is_enough = lasts(each.until, now) && outlasts(each.until, needed.until) &&
+                           each.where.contains(needed.where);
+    missing &= is_enough ? ~each.may : ~permission_set{};
+  }
+  return missing.none();
+}
+
+bool access_book::has_all_of(account_id who, account_id other, instant now) const {
+  return std::ranges::all_of(held_by(other), [&](held const& each) {
+    return !lasts(each.until, now) ||
+           has(who, {.all = each.may, .where = each.where, .until = each.until}, now);
+  });
+}
+
+}  // namespace chepiao

@@ -1,0 +1,109 @@
+#include "identity/accounts/access_change.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace chepiao {
+namespace {
+
+constexpr auto kRolesMax = std::size_t{256};
+constexpr auto kGrantsPerHolderMax = std::ptrdiff_t{64};
+constexpr auto kAdministrator = std::string_view{"administrator"};
+
+bool is_administrator_for_good(grant const& g) {
+  return g.role == kAdministrator && g.where == scope{} && !g.until;
+}
+
+struct rules {
+  access_book const& book;
+  account_id holder;
+  asking by;
+  instant now;
+
+  result<void> operator()(put_role const& asked) const {
+    if (!is_role_name(asked.name)) return refuse(refusal_code::invalid_field, "name");
+    if (!is_role_title(asked.title)) return refuse(refusal_code::invalid_field, "title");
+    auto const known = book.roles().find(asked.name);
+    auto const is_new = known == book.roles().end();
+    if (is_new && book.roles().size() >= kRolesMax) {
+      return refuse(refusal_code::invalid_field, "name");
+    }
+    if (!is_new && known->second.is_standard) return refuse(refusal_code::not_allowed, "name");
+    // Whoever has the role gains and loses by it.
+    return must_have({.all = asked.may | (is_new ? permission_set{} : known->second.may)},
+                     "permissions");
+  }
+
+  result<void> operator()(drop_role const& asked) const {
+    auto const known = book.roles().find(asked.name);
+    if (known == book.roles().end()) return refuse(refusal_code::unknown_role);
+    if (known->second.is_standard) return refuse(refusal_code::not_allowed, "name");
+    return must_have({.all = known->second.may}, "permissions");
+  }
+
+  result<void> operator()(give_role const& asked) const {
+    auto const known = book.roles().find(asked.role);
+    if (known == book.roles().end()) return refuse(refusal_code::unknown_role, "role");
+    if (asked.until && *asked.until <= now) return refuse(refusal_code::invalid_field, "until");
+    if (by && !book.may(*by, permission_of("giveRole"), asked.where, now)) {
+      return refuse(refusal_code::not_allowed, "scope");
+    }
+    TRY(must_have({.all = known->second.may, .where = asked.where, .until = asked.until}, "role"));
+    auto const is_same = [&](grant const& g) {
+      return g.holder == holder && g.role == asked.role && g.where == asked.where;
+    };
+    auto const old = std::ranges::find_if(book.grants(), is_same);
+    if (old == book.grants().end()) {
+      auto const has = std::ranges::count(book.grants(), holder, &grant::holder);
+      return has < kGrantsPerHolderMax ? result<void>{}
+                                       : refuse(refusal_code::invalid_field, "role");
+    }
+    // What they have may be longer than what they get.
+    TRY(must_have({.all = known->second.may, .where = old->where, .until = old->until}, "role"));
+    return asked.until ? an_administrator_stays(is_same) : result<void>{};
+  }
+
+  result<void> operator()(take_role const& asked) const {
+    auto const* const old = book.find(asked.grant);
+    if (old == nullptr || (by && !book.may(*by, permission_of("takeRole"), old->where, now))) {
+      return refuse(refusal_code::not_found);
+    }
+    auto const known = book.roles().find(old->role);
+    auto const gives = known == book.roles().end() ? permission_set{} : known->second.may;
+    TRY(must_have({.all = gives, .where = old->where, .until = old->until}, "role"));
+    return an_administrator_stays([&](grant const& g) { return g.number == asked.grant; });
+  }
+
+  result<void> operator()(dismiss const&) const {
+    return by ? refuse(refusal_code::not_allowed) : result<void>{};
+  }
+
+ private:
+  result<void> must_have(access_book::need const& needed, std::string_view field) const {
+    return !by || book.has(*by, needed, now)
+               ? result<void>{}
+               : refuse(refusal_code::not_allowed, std::string{field});
+  }
+
+  // At the console somebody can always be appointed.
+  template <typename IsGone>
+  result<void> an_administrator_stays(IsGone const& is_gone) const {
+    auto const stays = [&](grant const& g) { return is_administrator_for_good(g) && !is_gone(g); };
+    auto const goes = [&](grant const& g) { return is_administrator_for_good(g) && is_gone(g); };
+    auto const is_last =
+        std::ranges::any_of(book.grants(), goes) && std::ranges::none_of(book.grants(), stays);
+    return by && is_last ? refuse(refusal_code::not_allowed, "last_administrator") : result<void>{};
+  }
+};
+
+}  // namespace
+
+result<void> check(access_change const& change,
+                   account_id holder,
+                   access_book const& book,
+                   asking by,
+                   instant now) {
+  return std::visit(rules{.book = book, .holder = holder, .by = by, .now = now}, change);
+}
+
+}  // namespace chepiao

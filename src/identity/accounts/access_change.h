@@ -1,0 +1,49 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <variant>
+
+#include "identity/accounts/access_book.h"
+#include "platform/base/ids.h"
+#include "platform/base/instant.h"
+#include "platform/base/result.h"
+
+// What can be asked of roles and grants, and who may ask for it.
+
+namespace chepiao {
+
+struct put_role {  // makes it, or changes it for all who have it
+  std::string name;
+  std::string title;
+  permission_set may;
+};
+struct drop_role {  // nobody has it any longer
+  std::string name;
+};
+struct give_role {  // again: until another day
+  std::string username;
+  std::string role;
+  scope where{};
+  std::optional<instant> until{};
+};
+struct take_role {
+  std::uint64_t grant = 0;
+};
+struct dismiss {  // from everything
+  std::string username;
+};
+using access_change = std::variant<put_role, drop_role, give_role, take_role, dismiss>;
+
+// Who asks: an account, or, when it is nobody, the operator at the console of the machine.
+using asking = std::optional<account_id>;
+
+// May they? Nobody gives, takes or changes more than they have themselves, and the last who is
+// administrator for good stays. `holder`: the account that the change names. Refusals, the first
+// that holds: invalid_field, unknown_role, not_found (no such grant, or none of theirs to see),
+// not_allowed (field "last_administrator" when it is about that one).
+result<void> check(
+    access_change const&, account_id holder, access_book const&, asking by, instant now);
+
+}  // namespace chepiao

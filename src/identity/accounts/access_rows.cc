@@ -1,0 +1,107 @@
+#include "identity/accounts/access_rows.h"
+
+#include <utility>
+
+#include "platform/db/transaction.h"
+
+namespace chepiao {
+namespace {
+
+// By name, each with a blank after it: the table of permissions is another one in each release.
+std::string text_of(permission_set const& all) {
+  auto out = std::string{};
+  for (auto i = std::size_t{0}; i < permission_table().size(); ++i) {
+    if (all[i]) {
+      out += permission_table()[i].name;
+      out += ' ';
+    }
+  }
+  return out;
+}
+
+// What this release does not know is left out.
+permission_set permissions_in(std::string_view text) {
+  auto out = permission_set{};
+  for (auto end = text.find(' '); end != std::string_view::npos; end = text.find(' ')) {
+    if (auto const known = permission_named(text.substr(0, end))) {
+      out.set(std::to_underlying(*known));
+    }
+    text.remove_prefix(end + 1);
+  }
+  return out;
+}
+
+}  // namespace
+
+access_rows::access_rows(sqlite::connection& db)
+    : roles_{db.prepare("SELECT name, title, permissions FROM roles")},
+      put_role_{db.prepare("INSERT OR REPLACE INTO roles (name, title, permissions)"
+                           " VALUES (?, ?, ?)")},
+      drop_role_{db.prepare("DELETE FROM roles WHERE name = ?")},
+      grants_{db.prepare("SELECT number, account, role, scope, until FROM grants ORDER BY number")},
+      give_{db.prepare("INSERT INTO grants (account, role, scope, until) VALUES (?, ?, ?, ?)"
+                       " ON CONFLICT DO UPDATE SET until = excluded.until RETURNING number")},
+      take_{db.prepare("DELETE FROM grants WHERE number = ?")},
+      take_role_from_all_{db.prepare("DELETE FROM grants WHERE role = ?")},
+      take_all_from_{db.prepare("DELETE FROM grants WHERE account = ?")} {}
+
+access_book access_rows::load() {
+  return {roles(), grants()};
+}
+
+std::vector<role> access_rows::roles() {
+  auto const reset = reset_after{roles_};
+  auto out = std::vector<role>{};
+  while (roles_.step()) {
+    auto const title = std::string{roles_.text(1)};
+    out.push_back({.name = std::string{roles_.text(0)},
+                   .title_zh = title,
+                   .title_en = title,
+                   .may = permissions_in(roles_.text(2))});
+  }
+  return out;
+}
+
+std::vector<grant> access_rows::grants() {
+  auto const reset = reset_after{grants_};
+  auto out = std::vector<grant>{};
+  while (grants_.step()) {
+    auto const where = scope::parse(grants_.text(3));
+    if (!where) {
+      continue;  // of nobody's making: worth nothing
+    }
+    out.push_back({.number = static_cast<std::uint64_t>(grants_.integer(0)),
+                   .holder = static_cast<account_id>(grants_.integer(1)),
+                   .role = std::string{grants_.text(2)},
+                   .where = *where,
+                   .until = grants_.is_null(4)
+                                ? std::nullopt
+                                : std::optional{instant{milliseconds{grants_.integer(4)}}}});
+  }
+  return out;
+}
+
+std::uint64_t access_rows::store(access_change const& change, account_id holder) {
+  auto const who = static_cast<std::int64_t>(holder);
+  if (auto const* const put = std::get_if<put_role>(&change)) {
+    auto const all = text_of(put->may);
+    put_role_.bind(1, put->name).bind(2, put->title).bind(3, all).run();
+  } else if (auto const* const drop = std::get_if<drop_role>(&change)) {
+    take_role_from_all_.bind(1, drop->name).run();
+    drop_role_.bind(1, drop->name).run();
+  } else if (auto const* const take = std::get_if<take_role>(&change)) {
+    take_.bind(1, static_cast<std::int64_t>(take->grant)).run();
+  } else if (std::holds_alternative<dismiss>(change)) {
+    take_all_from_.bind(1, who).run();
+  } else {
+    auto const& give = std::get<give_role>(change);
+    auto const reset = reset_after{give_};
+    give_.bind(1, who).bind(2, give.role).bind(3, give.where.text());
+    give.until ? give_.bind(4, std::int64_t{give.until->time_since_epoch().count()})
+               : give_.bind_null(4);
+    return give_.step() ? static_cast<std::uint64_t>(give_.integer(0)) : 0;
+  }
+  return 0;
+}
+
+}  // namespace chepiao

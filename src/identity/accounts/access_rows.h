@@ -1,0 +1,56 @@
+#pragma once
+
+#include <cstdint>
+
+#include "identity/accounts/access_change.h"
+#include "platform/db/sqlite.h"
+
+namespace chepiao {
+
+// The tables of roles and of who has them. One thread at a time; throws sqlite::error.
+class access_rows {
+ public:
+  explicit access_rows(sqlite::connection&);
+
+  access_book load();
+  // Carries out what was allowed; the number of the grant that was given, else 0.
+  std::uint64_t store(access_change const&, account_id holder);
+
+ private:
+  std::vector<role> roles();
+  std::vector<grant> grants();
+
+  sqlite::statement roles_;
+  sqlite::statement put_role_;
+  sqlite::statement drop_role_;
+  sqlite::statement grants_;
+  sqlite::statement give_;
+  sqlite::statement take_;
+  sqlite::statement take_role_from_all_;
+  sqlite::statement take_all_from_;
+};
+
+// Of version 3 of identity.db.
+inline constexpr auto kAccessTables = R"sql(
+CREATE TABLE roles (
+  name         TEXT    NOT NULL PRIMARY KEY,
+  title        TEXT    NOT NULL,
+  permissions  TEXT    NOT NULL
+) STRICT, WITHOUT ROWID;
+CREATE TABLE grants (
+  number       INTEGER PRIMARY KEY AUTOINCREMENT,
+  account      INTEGER NOT NULL,
+  role         TEXT    NOT NULL,
+  scope        TEXT    NOT NULL,
+  until        INTEGER,
+  UNIQUE (account, role, scope)
+) STRICT;
+)sql";
+
+// Whoever was staff before there were roles could do everything.
+inline constexpr auto kStaffBecomesAdministrator = R"sql(
+INSERT INTO grants (account, role, scope) SELECT account, 'administrator', '/' FROM staff;
+DROP TABLE staff;
+)sql";
+
+}  // namespace chepiao

@@ -1,0 +1,378 @@
+#include "identity/accounts/account_desk.h"
+
+#include <algorithm>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "identity/accounts/decision.h"
+#include "identity/accounts/form.h"
+#include "identity/accounts/or_refusal.h"
+#include "platform/base/bytes.h"
+#include "platform/crypto/hash.h"
+
+namespace chepiao {
+namespace {
+
+constexpr auto kMinutes = "30";  // as letter_proofs says
+
+// One who forgot a password asks once or twice; a café full of them a little more.
+constexpr auto kAskers = peer_limit::settings{.burst = 20, .interval = seconds{30}};
+// Nobody's letter box is filled by others.
+constexpr auto kLettersEach = peer_limit::settings{.burst = 3, .interval = seconds{600}};
+
+std::string text_of_id(account_id account) {
+  return fmt::format("{:016x}", std::to_underlying(account));
+}
+
+cell place_of_address(account_id account) {
+  return {"accounts.email", std::to_underlying(account)};
+}
+
+// The clock of the operator's country.
+std::string time_text(instant at) {
+  return to_rfc3339(at, std::chrono::hours{8}).substr(0, 16).replace(10, 1, " ") + " (UTC+8)";
+}
+
+}  // namespace
+
+struct account_desk::outcome {
+  std::vector<digest256> gone;  // tokens
+  letters told;
+};
+
+account_desk::account_desk(identity_means const& with, session_book& sessions)
+    : with_{with}, sessions_{sessions}, proofs_{with}, askers_{kAskers}, readers_{kLettersEach} {
+  add_missing_keys();
+}
+
+void account_desk::send_letters_by(outbound::letter_box& box, std::string address) {
+  box_ = &box;
+  address_ = std::move(address);
+}
+
+// Of accounts from before addresses could be looked for: some at a time, between other changes.
+void account_desk::add_missing_keys() {
+  decide<std::size_t>(
+      with_.writes,
+      [this](identity_db& db) -> result<std::size_t> {
+        auto const keyless = db.contacts.without_key();
+        for (auto const& each : keyless) {
+          db.contacts.set_email(each.account, each.email,
+                                email_key(with_.keys, email_of(each).value_or("")),
+                                each.confirmed_at);
+        }
+        return keyless.size();
+      },
+      [this](result<std::size_t> const& done) {
+        if (done.value_or(0) > 0) {
+          add_missing_keys();
+        }
+      });
+}
+
+std::optional<account_profile> account_desk::profile_of(account_id account) const {
+  auto const found = with_.readers.with([&](identity_db& db) { return db.contacts.find(account); });
+  if (!found) {
+    return std::nullopt;
+  }
+  return account_profile{.username = found->username,
+                         .email = with_.seals.open(found->email, place_of_address(account)),
+                         .is_email_confirmed = found->confirmed_at.has_value(),
+                         .speaks = found->speaks,
+                         .created_at = found->created_at};
+}
+
+void account_desk::set_language(account_id account,
+                                outbound::language speaks,
+                                std::move_only_function<void(result<void>)> answer) {
+  decide<void>(
+      with_.writes,
+      [account, speaks](identity_db& db) -> result<void> {
+        db.contacts.set_language(account, speaks);
+        return {};
+      },
+      std::move(answer));
+}
+
+// On a hashing thread, also `then`.
+void account_desk::with_password(account_id account,
+                                 std::string password,
+                                 visitor const& from,
+                                 std::move_only_function<void(result<account_secret>)> then) {
+  auto const attempt = attempt_limit::key_of(text_of_id(account), from.peer);
+  if (!with_.attempts.admit(attempt, with_.time.now())) {
+    then(refuse(refusal_code::too_many_attempts));
+    return;
+  }
+  auto shared = std::make_shared<decltype(then)>(std::move(then));
+  auto const taken = with_.hashing.post(
+      hashing_kind::sign_in, [this, account, attempt, shared, shown = std::move(password)] {
+        auto const found = or_refusal([&]() -> result<account_secret> {
+          auto const known =
+              with_.readers.with([&](identity_db& db) { return db.accounts.find(account); });
+          return known && with_.hasher.matches(shown, known->password)
+                     ? result<account_secret>{*known}
+                     : refuse(refusal_code::wrong_credentials);
+        });
+        if (found) {
+          with_.attempts.succeeded(attempt);
+        } else if (found.error().code == refusal_code::wrong_credentials) {
+          with_.attempts.failed(attempt, with_.time.now());
+        } else {
+          with_.attempts.withdrawn(attempt);
+        }
+        (*shared)(found);
+      });
+  if (!taken) {
+    with_.attempts.withdrawn(attempt);
+    (*shared)(refuse(refusal_code::overloaded));
+  }
+}
+
+void account_desk::check_password(account_id account,
+                                  std::string password,
+                                  visitor const& from,
+                                  std::move_only_function<void(result<void>)> answer) {
+  with_password(account, std::move(password), from,
+                [answer = std::move(answer)](result<account_secret> const& known) mutable {
+                  answer(known ? result<void>{} : std::unexpected{known.error()});
+                });
+}
+
+void account_desk::change_password(open_session const& by,
+                                   std::string old_password,
+                                   std::string password,
+                                   visitor const& from,
+                                   std::move_only_function<void(result<void>)> answer) {
+  if (auto const shape = chepiao::check_password(password); !shape) {
+    answer(std::unexpected{shape.error()});
+    return;
+  }
+  with_password(by.account, std::move(old_password), from,
+                [this, by, from, fresh = std::move(password),
+                 answer = std::move(answer)](result<account_secret> const& known) mutable {
+                  auto const hashed = known ? or_refusal([&] {
+                    return result<password_hash>{with_.hasher.hash(fresh)};
+                  })
+                                            : std::unexpected{known.error()};
+                  if (!hashed) {
+                    answer(std::unexpected{hashed.error()});
+                    return;
+                  }
+                  decide<outcome>(
+                      with_.writes,
+                      [this, by, from, proof = known->password.salt,
+                       hash = *hashed](identity_db& db) -> result<outcome> {
+                        auto const now = db.accounts.find(by.account);
+                        if (!now || now->password.salt != proof) {  // changed meanwhile
+                          return refuse(refusal_code::wrong_credentials);
+                        }
+                        return renewed(db, by.account, hash, by.session, from);
+                      },
+                      [this, answer = std::move(answer)](result<outcome> done) mutable {
+                        tell(std::move(done), answer);
+                      });
+                });
+}
+
+void account_desk::ask_recovery(std::string name_or_email,
+                                visitor const& from,
+                                std::move_only_function<void(result<letter_receipt>)> answer) {
+  if (!askers_.admit(from.peer, with_.time.now())) {
+    answer(refuse(refusal_code::too_many_attempts));
+    return;
+  }
+  auto const receipt = proofs_.new_receipt();
+  decide<letters>(
+      with_.writes,
+      [this, receipt, who = std::move(name_or_email)](identity_db& db) -> result<letters> {
+        auto out = letters{};
+        for (auto const& each : named(db, who)) {
+          auto const to = email_of(each);
+          if (to && readers_.admit(text_of_id(each.account), with_.time.now())) {
+            auto const said =
+                proofs_.write(db, receipt, proof_purpose::recover_password, each.account, "");
+            out.push_back(
+                proof_letter(outbound::letter_kind::recover_password, each.speaks, *to, said));
+          }
+        }
+        if (out.empty()) {  // the same is written, and waited for
+          proofs_.write(db, receipt, proof_purpose::recover_password, {}, "");
+        }
+        return out;
+      },
+      [this, receipt, answer = std::move(answer)](result<letters> written) mutable {
+        answer(written ? result<letter_receipt>{receipt} : std::unexpected{written.error()});
+        post(std::move(written).value_or(letters{}));
+      });
+}
+
+void account_desk::recover(letter_proof proof,
+                           std::string password,
+                           visitor const& from,
+                           std::move_only_function<void(result<void>)> answer) {
+  if (auto const shape = chepiao::check_password(password); !shape) {
+    answer(std::unexpected{shape.error()});
+    return;
+  }
+  if (!askers_.admit(from.peer, with_.time.now())) {
+    answer(refuse(refusal_code::too_many_attempts));
+    return;
+  }
+  auto shared = std::make_shared<decltype(answer)>(std::move(answer));
+  auto const taken = with_.hashing.post(hashing_kind::sign_up, [this, shared, from,
+                                                                proof = std::move(proof),
+                                                                fresh = std::move(password)] {
+    auto const hashed = or_refusal([&] { return result<password_hash>{with_.hasher.hash(fresh)}; });
+    if (!hashed) {
+      (*shared)(std::unexpected{hashed.error()});
+      return;
+    }
+    decide<outcome>(
+        with_.writes,
+        [this, proof, from, hash = *hashed](identity_db& db) -> result<outcome> {
+          auto const proven = proofs_.take(db, proof, proof_purpose::recover_password);
+          if (!proven) {
+            return refuse(refusal_code::code_invalid);
+          }
+          return renewed(db, proven->account, hash, {}, from);
+        },
+        [this, shared](result<outcome> done) { tell(std::move(done), *shared); });
+  });
+  if (!taken) {
+    (*shared)(refuse(refusal_code::overloaded));
+  }
+}
+
+// What was open with the old password is closed, and what could still change the new one is void.
+account_desk::outcome account_desk::renewed(identity_db& db,
+                                            account_id account,
+                                            password_hash const& hash,
+                                            session_id kept,
+                                            visitor const& from) const {
+  db.accounts.set_password(account, hash);
+  db.proofs.erase_of(account, proof_purpose::recover_password);
+  auto out = outcome{.gone = session_book::erase_others(db, account, kept), .told = {}};
+  auto const reached = db.contacts.find(account);
+  if (auto to = reached ? email_of(*reached) : std::nullopt) {
+    out.told.push_back({.to = *std::move(to),
+                        .in = reached->speaks,
+                        .kind = outbound::letter_kind::password_changed,
+                        .facts = {{"time", time_text(with_.time.now())}, {"peer", from.peer}}});
+  }
+  return out;
+}
+
+void account_desk::tell(result<outcome> done, std::move_only_function<void(result<void>)>& answer) {
+  if (!done) {
+    answer(std::unexpected{done.error()});
+    return;
+  }
+  sessions_.forget(done->gone);
+  answer({});
+  post(std::move(done->told));
+}
+
+void account_desk::welcome(account_id account) {
+  if (box_ != nullptr) {
+    ask_confirmation(account, "", [](result<letter_receipt> const&) {});
+  }
+}
+
+void account_desk::ask_confirmation(account_id account,
+                                    std::string email,
+                                    std::move_only_function<void(result<letter_receipt>)> answer) {
+  if (!email.empty() && !is_email(email)) {
+    answer(refuse(refusal_code::invalid_field, "email"));
+    return;
+  }
+  if (!readers_.admit(text_of_id(account), with_.time.now())) {
+    answer(refuse(refusal_code::too_many_attempts));
+    return;
+  }
+  auto const receipt = proofs_.new_receipt();
+  decide<letters>(
+      with_.writes,
+      [this, receipt, account, email = std::move(email)](identity_db& db) -> result<letters> {
+        auto const known = db.contacts.find(account);
+        auto const to = email.empty() && known ? email_of(*known) : std::optional{email};
+        if (!known || !to) {
+          return refuse(refusal_code::unknown_account);
+        }
+        if (to->empty()) {
+          return refuse(refusal_code::invalid_field, "email");
+        }
+        auto const said = proofs_.write(db, receipt, proof_purpose::confirm_email, account, *to);
+        return letters{
+            proof_letter(outbound::letter_kind::confirm_email, known->speaks, *to, said)};
+      },
+      [this, receipt, answer = std::move(answer)](result<letters> written) mutable {
+        answer(written ? result<letter_receipt>{receipt} : std::unexpected{written.error()});
+        post(std::move(written).value_or(letters{}));
+      });
+}
+
+void account_desk::confirm_email(letter_proof proof,
+                                 std::move_only_function<void(result<void>)> answer) {
+  decide<void>(
+      with_.writes,
+      [this, proof = std::move(proof)](identity_db& db) -> result<void> {
+        auto const proven = proofs_.take(db, proof, proof_purpose::confirm_email);
+        if (!proven) {
+          return refuse(refusal_code::code_invalid);
+        }
+        auto const account = proven->account;
+        auto const email = proofs_.email_in(*proven);
+        db.contacts.set_email(account, with_.seals.seal(email, place_of_address(account)),
+                              email_key(with_.keys, email), with_.time.now());
+        // Letters to the old address open nothing any more.
+        db.proofs.erase_of(account, proof_purpose::recover_password);
+        return {};
+      },
+      std::move(answer));
+}
+
+std::vector<contact_row> account_desk::named(identity_db& db,
+                                             std::string_view name_or_email) const {
+  if (name_or_email.find('@') != std::string_view::npos) {
+    return db.contacts.with_email(email_key(with_.keys, name_or_email));
+  }
+  auto found = db.contacts.find(normal_username(name_or_email));
+  return found ? std::vector{*std::move(found)} : std::vector<contact_row>{};
+}
+
+// Nothing when it was damaged: others who are written to in the same change must not suffer.
+std::optional<std::string> account_desk::email_of(contact_row const& of) const {
+  try {
+    return with_.seals.open(of.email, place_of_address(of.account));
+  } catch (corrupt_bytes const&) {
+    return std::nullopt;
+  }
+}
+
+outbound::letter account_desk::proof_letter(outbound::letter_kind kind,
+                                            outbound::language speaks,
+                                            std::string to,
+                                            letter_proofs::written const& said) const {
+  auto const* page = kind == outbound::letter_kind::recover_password ? "recover" : "confirm-email";
+  // After '#': browsers keep that to themselves, so it is in nobody's log.
+  return {.to = std::move(to),
+          .in = speaks,
+          .kind = kind,
+          .facts = {{"link", fmt::format("{}/{}#{}", address_, page, said.token)},
+                    {"code", said.code},
+                    {"minutes", kMinutes}}};
+}
+
+// A letter that finds no place is asked for again by who waits for it.
+void account_desk::post(letters all) {
+  for (auto& each : all) {
+    // Programs have no address, nor all who came by an identity provider.
+    if (box_ != nullptr && !each.to.empty()) {
+      box_->post(std::move(each), [](result<void> const&) {});
+    }
+  }
+}
+
+}  // namespace chepiao

@@ -1,0 +1,111 @@
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "identity/accounts/contact_rows.h"
+#include "identity/accounts/letter_proofs.h"
+#include "identity/accounts/means.h"
+#include "identity/accounts/session_book.h"
+#include "notify/outbox/letter.h"
+#include "platform/base/ids.h"
+#include "platform/base/result.h"
+#include "platform/runtime/peer_limit.h"
+
+// What people do about their own account: see it, change password and address, get back into it.
+
+namespace chepiao {
+
+struct account_profile {
+  std::string username;
+  std::string email;
+  bool is_email_confirmed = false;
+  outbound::language speaks{};
+  instant created_at{};
+};
+
+// All calls from any thread; callbacks as those of identity.
+class account_desk {
+ public:
+  account_desk(identity_means const&, session_book&);
+
+  // Before anybody asks for one. The address is where people find the service: https://host. The
+  // box outlives identity's threads.
+  void send_letters_by(outbound::letter_box&, std::string address);
+
+  // Reads the database.
+  std::optional<account_profile> profile_of(account_id) const;
+  void set_language(account_id, outbound::language, std::move_only_function<void(result<void>)>);
+
+  // Is it the password of who is signed in? Refusals: wrong_credentials, too_many_attempts,
+  // overloaded.
+  void check_password(account_id,
+                      std::string password,
+                      visitor const&,
+                      std::move_only_function<void(result<void>)>);
+
+  // All other sessions end, and a letter tells. Refusals: as check_password, weak_password,
+  // invalid_field.
+  void change_password(open_session const&,
+                       std::string old_password,
+                       std::string password,
+                       visitor const&,
+                       std::move_only_function<void(result<void>)>);
+
+  // A letter to whoever has this user name or address. Nobody learns whether there is one: answer
+  // and work are the same. Refusals: too_many_attempts, overloaded, storage_full.
+  void ask_recovery(std::string name_or_email,
+                    visitor const&,
+                    std::move_only_function<void(result<letter_receipt>)>);
+  // A new password for who shows what the letter said. All sessions end. Refusals: code_invalid,
+  // weak_password, invalid_field, too_many_attempts, overloaded.
+  void recover(letter_proof,
+               std::string password,
+               visitor const&,
+               std::move_only_function<void(result<void>)>);
+
+  // A new account is asked to confirm its address, if there are letters at all.
+  void welcome(account_id);
+  // A letter to the address, which becomes the account's once confirmed; empty: the one it has.
+  // Whoever calls has asked for the password if it is a new one. Refusals: invalid_field,
+  // too_many_attempts, overloaded.
+  void ask_confirmation(account_id,
+                        std::string email,
+                        std::move_only_function<void(result<letter_receipt>)>);
+  // Refusal: code_invalid.
+  void confirm_email(letter_proof, std::move_only_function<void(result<void>)>);
+
+ private:
+  struct outcome;  // of a new password
+  using letters = std::vector<outbound::letter>;
+
+  void add_missing_keys();
+  void with_password(account_id,
+                     std::string password,
+                     visitor const&,
+                     std::move_only_function<void(result<account_secret>)> then);
+  outcome renewed(
+      identity_db&, account_id, password_hash const&, session_id kept, visitor const&) const;
+  void tell(result<outcome>, std::move_only_function<void(result<void>)>&);
+  std::vector<contact_row> named(identity_db&, std::string_view name_or_email) const;
+  std::optional<std::string> email_of(contact_row const&) const;
+  outbound::letter proof_letter(outbound::letter_kind,
+                                outbound::language,
+                                std::string to,
+                                letter_proofs::written const&) const;
+  void post(letters);
+
+  identity_means const with_;
+  session_book& sessions_;
+  letter_proofs const proofs_;
+  peer_limit askers_;   // by address
+  peer_limit readers_;  // by account
+  outbound::letter_box* box_ = nullptr;
+  std::string address_;
+};
+
+}  // namespace chepiao

@@ -1,0 +1,29 @@
+#pragma once
+
+#include <chrono>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "identity/accounts/identity.h"
+
+namespace chepiao {
+
+// The form in which numbers are compared and stored: upper case, no blanks at the ends.
+std::string normal_number(std::string_view);
+
+// Whether a normal number has the shape of its document; for a resident's card also the check
+// character of GB 11643 and a real birth date from 1800 to `today`.
+bool number_fits(document_type, std::string_view normal, std::chrono::sys_days today);
+
+// The birth date that a resident's card bears; nothing for other documents. Requires number_fits.
+std::optional<std::chrono::year_month_day> birth_date_in(document_type, std::string_view normal);
+
+// In whole years, which are full on the birthday; who was born on 29 February has it on 1 March
+// where there is none.
+int age_on(std::chrono::year_month_day born, std::chrono::sys_days day);
+
+// The number with all but its ends starred out: "1101***********02X", "E1*****78".
+std::string masked(std::string_view normal);
+
+}  // namespace chepiao

@@ -1,0 +1,505 @@
+#include "identity/accounts/identity.h"
+
+#include <algorithm>
+#include <atomic>
+#include <exception>
+#include <mutex>
+#include <new>
+#include <stdexcept>
+#include <utility>
+
+#include "identity/accounts/access_control.h"
+#include "identity/accounts/account_desk.h"
+#include "identity/accounts/api_clients.h"
+#include "identity/accounts/attempt_limit.h"
+#include "identity/accounts/device_sign_ins.h"
+#include "identity/accounts/form.h"
+#include "identity/accounts/hashing_pool.h"
+#include "identity/accounts/identity_jobs.h"
+#include "identity/accounts/invoice_book.h"
+#include "identity/accounts/key_keeper.h"
+#include "identity/accounts/linked_accounts.h"
+#include "identity/accounts/notification_book.h"
+#include "identity/accounts/or_refusal.h"
+#include "identity/accounts/personal_data.h"
+#include "identity/accounts/second_factors.h"
+#include "identity/accounts/session_book.h"
+#include "identity/accounts/token.h"
+#include "identity/accounts/traveller_ids.h"
+#include "platform/base/check.h"
+#include "platform/db/open_database.h"
+#include "platform/db/reader_pool.h"
+#include "platform/db/sqlite.h"
+#include "platform/runtime/peer_limit.h"
+
+namespace chepiao {
+namespace {
+
+constexpr auto kReaders = std::size_t{3};
+constexpr auto kWritesMax = std::size_t{8192};
+constexpr auto kRecentTravellersMax = std::size_t{65'536};
+constexpr auto kTravellersMax = std::size_t{64};  // in one call
+constexpr auto kPasswordBytesMax = std::size_t{128};
+
+// Residents' birth dates are days in China.
+constexpr auto kChinaOffset = std::chrono::hours{8};
+
+std::filesystem::path database_in(std::filesystem::path const& folder) {
+  return folder / "identity.db";
+}
+std::filesystem::path key_in(std::filesystem::path const& folder) {
+  return folder / "identity.key";
+}
+
+// A new key beside an old database would make all of it unreadable for good.
+key_ring keys_in(std::filesystem::path const& folder, io& files, rng& random) {
+  files.create_folders(folder);
+  auto const file = key_in(folder);
+  if (files.read(file, 4096)) {
+    return load_keys(files, file);
+  }
+  if (std::filesystem::exists(database_in(folder))) {
+    throw std::runtime_error{file.string() + " is missing: identity.db cannot be read without it"};
+  }
+  return create_keys(files, random, file);
+}
+
+struct sign_up_request {
+  new_account account;
+  answer_to<account_id> answer;
+};
+
+struct sign_in_request {
+  credentials shown;  // the name in normal form
+  visitor from;
+  bool renewed = false;
+  attempt_limit::pair_key attempt{};
+  answer_to<session> answer;
+};
+
+}  // namespace
+
+struct identity::impl {
+  impl(std::filesystem::path const& data_folder, io& f, clock& c, rng& r, identity_options o)
+      : folder{data_folder},
+        files{f},
+        time{c},
+        random{r},
+        keys{keys_in(data_folder, f, r)},
+        seals{keys.ciphers, r},
+        hasher{keys.password, {o.argon2_memory_kib, o.argon2_passes}, r},
+        attempts{attempt_limit::settings{}},
+        writes{open_identity_writer(database_in(data_folder), keys.fingerprint), kWritesMax},
+        readers{kReaders, [&] { return open_identity_reader(database_in(data_folder)); }},
+        hashing{static_cast<std::size_t>(std::max(o.hashing_threads, 1)), o.hashing_queue_max},
+        sessions{means,
+                 {.plain = o.session_lifetime,
+                  .token = o.token_lifetime,
+                  .idle = o.idle_lifetime,
+                  .longest = o.renewed_lifetime_max}} {}
+
+  ~impl() { stop(); }
+
+  // Hashing first: what is hashed is then written.
+  void stop() {
+    is_stopping = true;
+    std::call_once(stopped, [&] {
+      keeper.stop();
+      hashing.stop();
+      writes.stop();
+    });
+  }
+
+  refusal_code why_not_hashed() const {
+    return is_stopping ? refusal_code::stopping : refusal_code::overloaded;
+  }
+
+  std::chrono::sys_days today() const {
+    return std::chrono::floor<std::chrono::days>(time.now() + kChinaOffset);
+  }
+
+  // On a hashing thread.
+  void sign_up(sign_up_request&);
+  void sign_in(sign_in_request&);
+  void open_linked(linked_person, visitor, answer_to<linked_session>);
+  result<stored_account> new_row(new_account const&);
+  void copy_to(std::filesystem::path const& target) const;
+  result<account_secret> account_with(credentials const&);
+
+  std::filesystem::path const folder;
+  io& files;
+  clock& time;
+  rng& random;
+  key_ring const keys;
+  cipher seals;
+  password_hasher const hasher;
+  attempt_limit attempts;
+  peer_limit sign_ups{peer_limit::settings{}};
+  recent_travellers recent{kRecentTravellersMax};
+  write_queue writes;
+  reader_pool<identity_db> readers;
+  access_control access{readers.with([](identity_db& db) { return db.access.load(); }), writes,
+                        time};
+  hashing_pool hashing;
+  identity_means const means{time, random, keys, seals, writes, readers, hasher, hashing, attempts};
+  api_clients clients{means, access};
+  linked_accounts links{means, access};
+  session_book sessions;
+  second_factors factors{means, sessions};
+  device_sign_ins devices{means, sessions};
+  invoice_book invoices{means};
+  notification_book notifications{means};
+  personal_data personal{means, recent, sessions};
+  key_keeper keeper{key_in(folder), files, seals, means};
+  account_desk accounts{means, sessions};  // the last: it goes to work at once
+  std::atomic<bool> is_stopping = false;
+  std::once_flag stopped;
+};
+
+void identity::impl::sign_up(sign_up_request& request) {
+  auto row = or_refusal([&] { return new_row(request.account); });
+  if (!row) {
+    request.answer(std::unexpected{std::move(row).error()});
+    return;
+  }
+  writes.post(std::make_unique<store_account>(std::move(*row), std::move(request.answer)));
+}
+
+result<stored_account> identity::impl::new_row(new_account const& account) {
+  auto row = stored_account{.id = new_account_id(random),
+                            .username = normal_username(account.username),
+                            .email = {},
+                            .email_key = email_key(keys, account.email),
+                            .speaks = account.speaks,
+                            .password = {},
+                            .created_at = time.now()};
+  // Asked again by the writer; here it saves the hash.
+  if (readers.with([&](identity_db& db) { return db.accounts.find(row.username); })) {
+    return refuse(refusal_code::username_taken, "username");
+  }
+  row.email = seals.seal(account.email, {"accounts.email", std::to_underlying(row.id)});
+  row.password = hasher.hash(account.password);
+  return row;
+}
+
+void identity::impl::sign_in(sign_in_request& request) {
+  auto const account = or_refusal([&] { return account_with(request.shown); });
+  if (!account) {
+    if (account.error().code == refusal_code::wrong_credentials) {
+      attempts.failed(request.attempt, time.now());
+    } else {
+      attempts.withdrawn(request.attempt);
+    }
+    request.answer(std::unexpected{account.error()});
+    return;
+  }
+  attempts.succeeded(request.attempt);
+  // Guesses at codes count wherever they come from: whoever makes them knows the password.
+  auto const guess = attempt_limit::key_of(request.shown.username, "code");
+  if (!attempts.admit(guess, time.now())) {
+    request.answer(refuse(refusal_code::too_many_attempts));
+    return;
+  }
+  sessions.open({.account = account->id,
+                 .from = std::move(request.from),
+                 .renewed = request.renewed,
+                 .still_proven = [this, proof = *account,
+                                  code = request.shown.code](identity_db& db) -> result<void> {
+                   auto const now = db.accounts.find(proof.id);
+                   if (!now || now->password.salt != proof.password.salt) {
+                     return refuse(refusal_code::wrong_credentials);
+                   }
+                   return factors.take(db, proof.id, code);
+                 }},
+                [this, guess, answer = std::move(request.answer)](result<session> opened) mutable {
+                  if (opened) {
+                    attempts.succeeded(guess);
+                  } else if (opened.error().code == refusal_code::code_invalid) {
+                    attempts.failed(guess, time.now());
+                  } else {
+                    attempts.withdrawn(guess);
+                  }
+                  answer(std::move(opened));
+                });
+}
+
+// The provider has asked for what proves who they are.
+void identity::impl::open_linked(linked_person who,
+                                 visitor from,
+                                 answer_to<linked_session> answer) {
+  sessions.open(
+      {.account = who.account,
+       .from = std::move(from),
+       .renewed = true,
+       .still_proven = [account = who.account](identity_db& db) -> result<void> {
+         return db.accounts.find(account) ? result<void>{} : refuse(refusal_code::not_allowed);
+       }},
+      [username = std::move(who.username),
+       answer = std::move(answer)](result<session> opened) mutable {
+        answer(opened ? result<linked_session>{linked_session{.opened = *std::move(opened),
+                                                              .username = std::move(username)}}
+                      : std::unexpected{opened.error()});
+      });
+}
+
+result<account_secret> identity::impl::account_with(credentials const& shown) {
+  auto const found =
+      readers.with([&](identity_db& db) { return db.accounts.find(shown.username); });
+  if (!found) {
+    // The same work as for a wrong password: the time it takes must not tell who has an account.
+    hasher.work_for_nothing(shown.password);
+    return refuse(refusal_code::wrong_credentials);
+  }
+  if (!hasher.matches(shown.password, found->password)) {
+    return refuse(refusal_code::wrong_credentials);
+  }
+  return *found;
+}
+
+identity::identity(std::filesystem::path const& data_folder,
+                   io& files,
+                   clock& time,
+                   rng& random,
+                   identity_options options)
+    : impl_{std::make_unique<impl>(data_folder, files, time, random, options)} {}
+
+identity::~identity() = default;
+
+void identity::stop() {
+  impl_->stop();
+}
+
+void identity::create_account(new_account account, answer_to<account_id> answer) {
+  if (auto const shape = check(account); !shape) {
+    answer(std::unexpected{shape.error()});
+    return;
+  }
+  auto request = std::make_shared<sign_up_request>(std::move(account), std::move(answer));
+  if (!impl_->hashing.post(hashing_kind::sign_up, [this, request] { impl_->sign_up(*request); })) {
+    request->answer(refuse(impl_->why_not_hashed()));
+  }
+}
+
+void identity::create_account(new_account account,
+                              std::string const& peer,
+                              answer_to<account_id> answer) {
+  // What is misspelt costs nothing and is not counted.
+  if (check(account) && !impl_->sign_ups.admit(peer, impl_->time.now())) {
+    answer(refuse(refusal_code::too_many_attempts));
+    return;
+  }
+  create_account(std::move(account), std::move(answer));
+}
+
+void identity::sign_in(credentials shown, visitor from, bool renewed, answer_to<session> answer) {
+  shown.username = normal_username(shown.username);
+  // No password is longer; what is will not match, but it does not hold the memory of a queue
+  // either.
+  shown.password.resize(std::min(shown.password.size(), kPasswordBytesMax + 1));
+  auto const attempt = attempt_limit::key_of(shown.username, from.peer);
+  auto request = std::make_shared<sign_in_request>(std::move(shown), std::move(from), renewed,
+                                                   attempt, std::move(answer));
+  if (!impl_->attempts.admit(request->attempt, impl_->time.now())) {
+    request->answer(refuse(refusal_code::too_many_attempts));
+  } else if (!impl_->hashing.post(hashing_kind::sign_in,
+                                  [this, request] { impl_->sign_in(*request); })) {
+    impl_->attempts.withdrawn(request->attempt);
+    request->answer(refuse(impl_->why_not_hashed()));
+  }
+}
+
+void identity::sign_in(std::string username,
+                       std::string password,
+                       std::string peer,
+                       answer_to<session> answer) {
+  sign_in({std::move(username), std::move(password)}, {.peer = std::move(peer)}, false,
+          std::move(answer));
+}
+
+void identity::sign_in(vouched who,
+                       visitor from,
+                       bool may_sign_up,
+                       answer_to<linked_session> answer) {
+  impl_->links.find(std::move(who), may_sign_up,
+                    [&with = *impl_, from = std::move(from),
+                     answer = std::move(answer)](result<linked_person> known) mutable {
+                      if (!known) {
+                        return answer(std::unexpected{known.error()});
+                      }
+                      with.open_linked(*std::move(known), std::move(from), std::move(answer));
+                    });
+}
+
+void identity::sign_out(std::string_view token, answer_to<void> answer) {
+  impl_->sessions.end(token, std::move(answer));
+}
+
+std::optional<account_id> identity::account_of(std::string_view token) const {
+  if (api_clients::is_token(token)) {
+    return impl_->clients.account_of(token);
+  }
+  auto const found = impl_->sessions.find(token);
+  return found ? std::optional{found->account} : std::nullopt;
+}
+
+account_desk& identity::accounts() const {
+  return impl_->accounts;
+}
+
+second_factors& identity::factors() const {
+  return impl_->factors;
+}
+
+device_sign_ins& identity::devices() const {
+  return impl_->devices;
+}
+
+session_book& identity::sessions() const {
+  return impl_->sessions;
+}
+
+access_control& identity::access() const {
+  return impl_->access;
+}
+
+api_clients& identity::clients() const {
+  return impl_->clients;
+}
+
+result<void> identity::validate(traveller const& t, std::string_view prefix) const {
+  return check(t, prefix, impl_->today());
+}
+
+result<std::vector<known_traveller>> identity::ids_of(
+    account_id account, std::vector<traveller> const& travellers) const {
+  if (travellers.size() > kTravellersMax) {
+    return refuse(refusal_code::too_many_passengers);
+  }
+  auto out = std::vector<known_traveller>{};
+  for (auto const& given : travellers) {
+    TRY(validate(given, "passengers[" + std::to_string(out.size()) + "]"));
+    auto const t = normal_form(given);
+    out.push_back({.passenger = passenger_of(impl_->keys, account, t),
+                   .document_key = document_of(impl_->keys, t)});
+  }
+  return out;
+}
+
+void identity::remember(account_id account,
+                        std::vector<traveller> travellers,
+                        answer_to<std::vector<known_traveller>> answer) {
+  auto known = ids_of(account, travellers);
+  if (!known) {
+    answer(std::move(known));
+    return;
+  }
+  auto const is_new = std::ranges::any_of(
+      *known, [&](known_traveller const& t) { return !impl_->recent.contains(t.passenger); });
+  if (!is_new) {
+    answer(std::move(known));
+    return;
+  }
+  for (auto& t : travellers) {
+    t = normal_form(std::move(t));
+  }
+  impl_->writes.post(std::make_unique<store_travellers>(
+      store_travellers::parts{.account = account,
+                              .travellers = std::move(travellers),
+                              .known = *std::move(known),
+                              .now = impl_->time.now(),
+                              .seals = impl_->seals,
+                              .recent = impl_->recent,
+                              .answer = std::move(answer)}));
+}
+
+std::optional<masked_traveller> identity::find(passenger_id id) const {
+  if (auto known = impl_->recent.find(id)) {
+    return known;
+  }
+  auto const stored =
+      impl_->readers.with([&](identity_db& db) { return db.travellers.find(id, impl_->seals); });
+  if (!stored) {
+    return std::nullopt;
+  }
+  auto shown = masked(*stored);
+  impl_->recent.insert(id, shown);
+  return shown;
+}
+
+bool identity::is_at_hand(passenger_id id) const {
+  return impl_->recent.contains(id);
+}
+
+identity_figures identity::figures() const {
+  return {.sessions_cached = impl_->sessions.cached(), .hashes_waiting = impl_->hashing.waiting()};
+}
+
+void identity::backup_to(std::filesystem::path const& folder) const {
+  impl_->keeper.while_still([&] { impl_->copy_to(folder); });
+}
+
+void identity::impl::copy_to(std::filesystem::path const& target) const {
+  auto source = open_reader(database_in(folder));
+  sqlite::backup(source, database_in(target));
+  std::filesystem::permissions(database_in(target), std::filesystem::perms::owner_read |
+                                                        std::filesystem::perms::owner_write);
+  copy_keys(files, key_in(folder), target);
+}
+
+digest256 const& identity::ticket_seed() const {
+  return impl_->keys.ticket;
+}
+
+digest256 const& identity::logbook_key() const {
+  return impl_->keys.logbook;
+}
+
+digest256 const& identity::outbox_key() const {
+  return impl_->keys.outbox;
+}
+
+invoice_book& identity::invoices() const {
+  return impl_->invoices;
+}
+
+notification_book& identity::notifications() const {
+  return impl_->notifications;
+}
+
+personal_data& identity::personal() const {
+  return impl_->personal;
+}
+
+key_keeper& identity::keys() const {
+  return impl_->keeper;
+}
+
+digest256 const& identity::hall_key() const {
+  return impl_->keys.hall;
+}
+
+digest256 const& identity::agency_key() const {
+  return impl_->keys.agency;
+}
+
+std::optional<instant> identity::joined_at(account_id account) const {
+  return impl_->readers.with([&](identity_db& db) { return db.accounts.joined_at(account); });
+}
+
+std::optional<std::string> identity::username_of(account_id account) const {
+  return impl_->readers.with([&](identity_db& db) { return db.accounts.username_of(account); });
+}
+
+std::optional<account_id> identity::account_named(std::string_view username) const {
+  auto const normal = normal_username(username);
+  return impl_->readers.with([&](identity_db& db) {
+    auto const found = db.accounts.find(normal);
+    return found ? std::optional{found->id} : std::nullopt;
+  });
+}
+
+keyed_hash const& identity::signature() const {
+  return impl_->keys.quote;
+}
+
+}  // namespace chepiao

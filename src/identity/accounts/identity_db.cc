@@ -1,0 +1,101 @@
+#include "identity/accounts/identity_db.h"
+
+#include <array>
+#include <stdexcept>
+#include <string_view>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "platform/crypto/hash.h"
+#include "platform/db/open_database.h"
+
+namespace chepiao {
+namespace {
+
+constexpr auto kStaffTable = "CREATE TABLE staff (account INTEGER PRIMARY KEY) STRICT;";
+
+// What version 3 brings, each a feature of its own.
+constexpr auto kOfVersion3 = std::to_array<std::string_view>(
+    {kAccessTables, kSessionTables, kContactColumns, kProofTables, kFactorTables, kInvoiceTable,
+     kPhoneTable, kClientTables, kLinkTables});
+
+// Version 1; the later ones build on it, in a new file as in an old one.
+constexpr auto kTables = R"sql(
+CREATE TABLE accounts (
+  id          INTEGER PRIMARY KEY,
+  username    TEXT    NOT NULL UNIQUE,
+  email       BLOB    NOT NULL,
+  salt        BLOB    NOT NULL,
+  hash        BLOB    NOT NULL,
+  memory_kib  INTEGER NOT NULL,
+  passes      INTEGER NOT NULL,
+  created_at  INTEGER NOT NULL
+) STRICT;
+CREATE TABLE sessions (
+  token       BLOB    NOT NULL PRIMARY KEY,
+  account     INTEGER NOT NULL,
+  expires_at  INTEGER NOT NULL
+) STRICT, WITHOUT ROWID;
+CREATE INDEX sessions_by_expiry ON sessions (expires_at);
+CREATE INDEX sessions_of_account ON sessions (account, expires_at);
+CREATE TABLE travellers (
+  passenger   INTEGER PRIMARY KEY,
+  account     INTEGER NOT NULL,
+  document    INTEGER NOT NULL,
+  type        INTEGER NOT NULL,
+  name        BLOB    NOT NULL,
+  number      BLOB    NOT NULL,
+  created_at  INTEGER NOT NULL
+) STRICT;
+CREATE INDEX travellers_of_account ON travellers (account);
+CREATE TABLE installation (
+  one         INTEGER PRIMARY KEY CHECK (one = 1),
+  keys        TEXT    NOT NULL
+) STRICT;
+)sql";
+
+schema schema_for(std::string const& fingerprint) {
+  auto const of_version_3 = fmt::format("{}", fmt::join(kOfVersion3, ""));
+  auto const of_version_4 = fmt::format("{}{}", kNotificationTable, kListingColumn);
+  return {.version = 4,
+          .tables = fmt::format("{}{}{}INSERT INTO installation VALUES (1, '{}');", kTables,
+                                of_version_3, of_version_4, fingerprint),
+          .oldest = 1,
+          .upgrades = {kStaffTable, of_version_3 + kStaffBecomesAdministrator, of_version_4}};
+}
+
+}  // namespace
+
+identity_db::identity_db(sqlite::connection db)
+    : connection{std::move(db)},
+      access{connection},
+      accounts{connection},
+      contacts{connection},
+      factors{connection},
+      proofs{connection},
+      invoices{connection},
+      persons{connection},
+      clients{connection},
+      links{connection},
+      notifications{connection},
+      sessions{connection},
+      tokens{connection},
+      travellers{connection} {}
+
+std::unique_ptr<identity_db> open_identity_writer(std::filesystem::path const& path,
+                                                  digest256 const& key_fingerprint) {
+  auto const fingerprint = to_hex(key_fingerprint);
+  auto db = open_writer(path, durability::every_commit, schema_for(fingerprint));
+  db.query_text("PRAGMA secure_delete = ON");  // who was erased is not in free pages either
+  if (db.query_text("SELECT keys FROM installation") != fingerprint) {
+    throw std::runtime_error{path.string() + " was written with another identity.key"};
+  }
+  return std::make_unique<identity_db>(std::move(db));
+}
+
+std::unique_ptr<identity_db> open_identity_reader(std::filesystem::path const& path) {
+  return std::make_unique<identity_db>(open_reader(path));
+}
+
+}  // namespace chepiao

@@ -1,0 +1,48 @@
+#include "identity/accounts/identity_jobs.h"
+
+#include <utility>
+
+#include "identity/accounts/traveller_ids.h"
+
+namespace chepiao {
+
+void store_account::write(identity_db& db) {
+  is_taken_ = db.accounts.find(row_.username).has_value();
+  if (!is_taken_) {
+    db.accounts.insert(row_);
+  }
+}
+
+void store_account::finish(write_outcome outcome) noexcept {
+  if (outcome != write_outcome::durable) {
+    answer_(refuse(refusal_of(outcome)));
+  } else if (is_taken_) {
+    answer_(refuse(refusal_code::username_taken, "username"));
+  } else {
+    answer_(row_.id);
+  }
+}
+
+void store_travellers::write(identity_db& db) {
+  for (auto i = std::size_t{0}; i < parts_.travellers.size(); ++i) {
+    auto const id = parts_.known[i].passenger;
+    if (db.travellers.contains(id)) {
+      db.travellers.move(id, listing::named, listing::bought_for);
+    } else {
+      db.travellers.insert(id, parts_.account, parts_.travellers[i], parts_.now, parts_.seals);
+    }
+  }
+}
+
+void store_travellers::finish(write_outcome outcome) noexcept {
+  if (outcome != write_outcome::durable) {
+    parts_.answer(refuse(refusal_of(outcome)));
+    return;
+  }
+  for (auto i = std::size_t{0}; i < parts_.travellers.size(); ++i) {
+    parts_.recent.insert(parts_.known[i].passenger, masked(parts_.travellers[i]));
+  }
+  parts_.answer(std::move(parts_.known));
+}
+
+}  // namespace chepiao

@@ -1,0 +1,53 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string_view>
+#include <vector>
+
+#include "platform/base/ids.h"
+#include "platform/db/sqlite.h"
+
+namespace chepiao {
+
+// Invoices and credit notes. The number says the year, too: 2026'000000012.
+inline constexpr auto kInvoiceTable = std::string_view{R"sql(
+CREATE TABLE invoices (
+  number      INTEGER PRIMARY KEY,
+  order_id    TEXT    NOT NULL,
+  account     INTEGER NOT NULL,
+  content     BLOB    NOT NULL
+) STRICT;
+CREATE INDEX invoices_of_order ON invoices (order_id, number);
+CREATE INDEX invoices_of_account ON invoices (account, number);
+)sql"};
+
+inline constexpr auto kInvoicesPerYear = std::int64_t{1'000'000'000};
+
+struct invoice_row {
+  std::int64_t number = 0;
+  std::vector<std::byte> content;  // sealed for {"invoices.content", number}
+};
+
+// One thread at a time; throws sqlite::error.
+class invoice_rows {
+ public:
+  explicit invoice_rows(sqlite::connection&);
+
+  // Oldest first.
+  std::vector<invoice_row> of(order_id);
+  std::vector<invoice_row> of(account_id);
+  // The next one of that year, from 1.
+  std::int64_t next_number(int year);
+  void insert(invoice_row const&, order_id, account_id);
+
+ private:
+  static std::vector<invoice_row> all(sqlite::statement&);
+
+  sqlite::statement of_order_;
+  sqlite::statement of_account_;
+  sqlite::statement last_;
+  sqlite::statement insert_;
+};
+
+}  // namespace chepiao

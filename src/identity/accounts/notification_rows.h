@@ -1,0 +1,49 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string_view>
+#include <vector>
+
+#include "platform/base/ids.h"
+#include "platform/db/sqlite.h"
+
+namespace chepiao {
+
+// How people want to be told of things, besides by mail. Numbers are drawn and never used again.
+inline constexpr auto kNotificationTable = std::string_view{R"sql(
+CREATE TABLE notification_channels (
+  id          INTEGER PRIMARY KEY,
+  account     INTEGER NOT NULL,
+  settings    BLOB    NOT NULL
+) STRICT;
+CREATE INDEX notification_channels_of_account ON notification_channels (account, id);
+)sql"};
+
+struct notification_row {
+  std::uint64_t id = 0;
+  account_id account{};
+  std::vector<std::byte> settings;  // sealed for {"notification_channels.settings", id}
+};
+
+// One thread at a time; throws sqlite::error.
+class notification_rows {
+ public:
+  explicit notification_rows(sqlite::connection&);
+
+  std::vector<notification_row> of(account_id);
+  std::optional<notification_row> find(std::uint64_t id);
+  void insert(notification_row const&);
+  void erase(std::uint64_t id);
+
+ private:
+  static std::vector<notification_row> all(sqlite::statement&);
+
+  sqlite::statement of_account_;
+  sqlite::statement find_;
+  sqlite::statement insert_;
+  sqlite::statement erase_;
+};
+
+}  // namespace chepiao

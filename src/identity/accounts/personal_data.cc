@@ -1,0 +1,211 @@
+#include "identity/accounts/personal_data.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "identity/accounts/decision.h"
+#include "identity/accounts/phone_number.h"
+#include "identity/accounts/traveller_ids.h"
+#include "platform/crypto/hash.h"
+
+namespace chepiao {
+namespace {
+
+cell phone_cell(account_id account) {
+  return {"phones.number", std::to_underlying(account)};
+}
+
+using known_person = std::pair<passenger_id, traveller>;
+
+std::vector<known_person> read(identity_db& db,
+                               cipher const& seals,
+                               std::vector<passenger_id> const& ids) {
+  auto out = std::vector<known_person>{};
+  for (auto const id : ids) {
+    if (auto who = db.travellers.find(id, seals)) {
+      out.emplace_back(id, *std::move(who));
+    }
+  }
+  return out;
+}
+
+// Somebody may have travelled as a student and as an adult.
+bool is_same_person(traveller const& one, traveller const& other) {
+  return one.document == other.document && one.document_number == other.document_number;
+}
+
+// What is deleted is overwritten in the file (secure_delete); the log in front of it still has the
+// pages as they were, until it is written over from its start.
+class erasure final : public write_job {
+ public:
+  struct parts {
+    account_id account{};
+    recent_travellers& recent;
+    session_book& sessions;
+    std::move_only_function<void(result<void>)> tell;
+  };
+  explicit erasure(parts p) : parts_{std::move(p)} {}
+
+  void write(identity_db& db) override {
+    works_here_ = std::ranges::count(db.access.load().grants(), parts_.account, &grant::holder) > 0;
+    if (works_here_) {
+      return;
+    }
+    travellers_ = db.persons.travellers_of(parts_.account);
+    tokens_ = session_book::erase_others(db, parts_.account, session_id{});
+    db.persons.erase(parts_.account);
+  }
+  void after_commit(identity_db& db) override {
+    db.connection.query_text("PRAGMA wal_checkpoint(TRUNCATE)");
+  }
+  void finish(write_outcome outcome) noexcept override {
+    if (outcome != write_outcome::durable) {
+      return parts_.tell(refuse(refusal_of(outcome)));
+    }
+    if (works_here_) {
+      return parts_.tell(refuse(refusal_code::not_allowed, "role"));
+    }
+    parts_.sessions.forget(tokens_);
+    parts_.recent.erase(travellers_);
+    parts_.tell({});
+  }
+
+ private:
+  parts parts_;
+  bool works_here_ = false;
+  std::vector<passenger_id> travellers_;
+  std::vector<digest256> tokens_;
+};
+
+}  // namespace
+
+std::optional<personal_record> personal_data::of(account_id account) const {
+  return with_.readers.with([&](identity_db& db) -> std::optional<personal_record> {
+    auto const facts = db.persons.facts_of(account);
+    if (!facts) {
+      return std::nullopt;
+    }
+    auto out = personal_record{
+        .username = facts->username,
+        .email = with_.seals.open(facts->email, {"accounts.email", std::to_underlying(account)}),
+        .phone = {},
+        .created_at = facts->created_at,
+        .travellers = {}};
+    if (auto const phone = db.persons.phone_of(account)) {
+      out.phone = with_.seals.open(*phone, phone_cell(account));
+    }
+    for (auto& [id, who] : read(db, with_.seals, db.persons.travellers_of(account))) {
+      out.travellers.push_back(std::move(who));
+    }
+    return out;
+  });
+}
+
+std::vector<std::pair<passenger_id, traveller>> personal_data::travellers_of(
+    account_id account) const {
+  auto const all = with_.readers.with(
+      [&](identity_db& db) { return read(db, with_.seals, db.travellers.listed(account)); });
+  auto out = std::vector<known_person>{};
+  for (auto const& each : all) {
+    if (std::ranges::none_of(out, [&](known_person const& known) {
+          return is_same_person(known.second, each.second);
+        })) {
+      out.push_back(each);
+    }
+  }
+  return out;
+}
+
+void personal_data::name_traveller(account_id account,
+                                   traveller who,
+                                   std::move_only_function<void(result<passenger_id>)> tell) {
+  who = normal_form(std::move(who));
+  auto const id = passenger_of(with_.keys, account, who);
+  decide<passenger_id>(
+      with_.writes,
+      [this, account, id, who = std::move(who)](identity_db& db) -> result<passenger_id> {
+        if (!db.persons.facts_of(account)) return refuse(refusal_code::unauthenticated);
+        if (db.travellers.contains(id)) {
+          db.travellers.move(id, listing::taken_off, listing::bought_for);
+          return id;
+        }
+        if (db.travellers.named(account) >= kNamedMax) {
+          return refuse(refusal_code::too_many_passengers);
+        }
+        db.travellers.insert(id, account, who, with_.time.now(), with_.seals, listing::named);
+        return id;
+      },
+      std::move(tell));
+}
+
+void personal_data::take_off(account_id account,
+                             passenger_id id,
+                             std::move_only_function<void(result<void>)> tell) {
+  decide<void>(
+      with_.writes,
+      [this, account, id](identity_db& db) -> result<void> {
+        auto const all = read(db, with_.seals, db.travellers.listed(account));
+        auto const gone = std::ranges::find(all, id, &known_person::first);
+        if (gone == all.end()) return refuse(refusal_code::not_found);
+        for (auto const& [each, who] : all) {
+          if (is_same_person(who, gone->second)) {
+            db.travellers.erase_named(each);
+            db.travellers.move(each, listing::bought_for, listing::taken_off);
+          }
+        }
+        return {};
+      },
+      std::move(tell));
+}
+
+std::optional<traveller> personal_data::traveller_of(passenger_id id) const {
+  return with_.readers.with([&](identity_db& db) { return db.travellers.find(id, with_.seals); });
+}
+
+std::optional<std::string> personal_data::phone_of(account_id account) const {
+  auto const sealed =
+      with_.readers.with([&](identity_db& db) { return db.persons.phone_of(account); });
+  return sealed ? std::optional{with_.seals.open(*sealed, phone_cell(account))} : std::nullopt;
+}
+
+std::int64_t personal_data::hash_of(std::string_view normal) const {
+  auto const hash = with_.keys.phone.of(std::as_bytes(std::span{normal.data(), normal.size()}));
+  return static_cast<std::int64_t>(first_u64(hash));
+}
+
+void personal_data::set_phone(account_id account,
+                              std::string_view typed,
+                              std::move_only_function<void(result<void>)> tell) {
+  auto const normal = normal_phone(typed);
+  if (!normal && !typed.empty()) {
+    return tell(refuse(refusal_code::invalid_field, "phone"));
+  }
+  auto row = stored_phone{};
+  if (normal) {
+    row = {.number = with_.seals.seal(*normal, phone_cell(account)), .hash = hash_of(*normal)};
+  }
+  decide<void>(
+      with_.writes,
+      [account, row = std::move(row)](identity_db& db) -> result<void> {
+        if (!db.persons.facts_of(account)) return refuse(refusal_code::unauthenticated);
+        row.number.empty() ? db.persons.erase_phone(account) : db.persons.set_phone(account, row);
+        return {};
+      },
+      std::move(tell));
+}
+
+std::vector<account_id> personal_data::with_phone(std::string_view typed) const {
+  auto const normal = normal_phone(typed);
+  if (!normal) {
+    return {};
+  }
+  return with_.readers.with(
+      [&](identity_db& db) { return db.persons.with_phone(hash_of(*normal)); });
+}
+
+void personal_data::erase(account_id account, std::move_only_function<void(result<void>)> tell) {
+  with_.writes.post(std::make_unique<erasure>(erasure::parts{
+      .account = account, .recent = recent_, .sessions = sessions_, .tell = std::move(tell)}));
+}
+
+}  // namespace chepiao

@@ -1,0 +1,102 @@
+#include "identity/accounts/traveller_rows.h"
+
+#include <utility>
+
+#include "platform/base/bytes.h"
+#include "platform/db/transaction.h"
+
+namespace chepiao {
+namespace {
+
+cell name_cell(passenger_id id) {
+  return {"travellers.name", std::to_underlying(id)};
+}
+cell number_cell(passenger_id id) {
+  return {"travellers.number", std::to_underlying(id)};
+}
+
+// A number that names nothing must not become an enumerator.
+template <typename Enum>
+Enum enumerator(std::int64_t stored, Enum last) {
+  if (stored < 0 || stored > std::to_underlying(last)) {
+    throw corrupt_bytes{"a traveller's row holds an unknown number"};
+  }
+  return static_cast<Enum>(stored);
+}
+
+}  // namespace
+
+traveller_rows::traveller_rows(sqlite::connection& db)
+    : contains_{db.prepare("SELECT 1 FROM travellers WHERE passenger = ?")},
+      insert_{db.prepare("INSERT INTO travellers (passenger, account, document, type, name, number,"
+                         " created_at, listing) VALUES (?, ?, ?, ?, ?, ?, ?, ?)")},
+      find_{db.prepare("SELECT document, type, name, number FROM travellers WHERE passenger = ?")},
+      listed_{db.prepare("SELECT passenger FROM travellers WHERE account = ? AND listing != 2"
+                         " ORDER BY created_at, passenger")},
+      named_{db.prepare("SELECT count(*) FROM travellers WHERE account = ? AND listing = 1")},
+      move_{db.prepare("UPDATE travellers SET listing = ? WHERE passenger = ? AND listing = ?")},
+      erase_named_{db.prepare("DELETE FROM travellers WHERE passenger = ? AND listing = 1")} {}
+
+bool traveller_rows::contains(passenger_id id) {
+  auto const reset = reset_after{contains_};
+  return contains_.bind(1, static_cast<std::int64_t>(id)).step();
+}
+
+void traveller_rows::insert(passenger_id id,
+                            account_id account,
+                            traveller const& t,
+                            instant created_at,
+                            cipher const& seals,
+                            listing known_as) {
+  auto const name = seals.seal(t.name, name_cell(id));
+  auto const number = seals.seal(t.document_number, number_cell(id));
+  insert_.bind(1, static_cast<std::int64_t>(id))
+      .bind(2, static_cast<std::int64_t>(account))
+      .bind(3, std::to_underlying(t.document))
+      .bind(4, std::to_underlying(t.type))
+      .bind_blob(5, name)
+      .bind_blob(6, number)
+      .bind(7, created_at.time_since_epoch().count())
+      .bind(8, std::to_underlying(known_as))
+      .run();
+}
+
+std::vector<passenger_id> traveller_rows::listed(account_id account) {
+  auto const reset = reset_after{listed_};
+  listed_.bind(1, static_cast<std::int64_t>(account));
+  auto out = std::vector<passenger_id>{};
+  while (listed_.step()) {
+    out.push_back(static_cast<passenger_id>(listed_.integer(0)));
+  }
+  return out;
+}
+
+std::size_t traveller_rows::named(account_id account) {
+  auto const reset = reset_after{named_};
+  named_.bind(1, static_cast<std::int64_t>(account)).step();
+  return static_cast<std::size_t>(named_.integer(0));
+}
+
+void traveller_rows::move(passenger_id id, listing from, listing to) {
+  move_.bind(1, std::to_underlying(to))
+      .bind(2, static_cast<std::int64_t>(id))
+      .bind(3, std::to_underlying(from))
+      .run();
+}
+
+void traveller_rows::erase_named(passenger_id id) {
+  erase_named_.bind(1, static_cast<std::int64_t>(id)).run();
+}
+
+std::optional<traveller> traveller_rows::find(passenger_id id, cipher const& seals) {
+  auto const reset = reset_after{find_};
+  if (!find_.bind(1, static_cast<std::int64_t>(id)).step()) {
+    return std::nullopt;
+  }
+  return traveller{.name = seals.open(find_.blob(2), name_cell(id)),
+                   .document = enumerator(find_.integer(0), document_type::foreigner_residence),
+                   .document_number = seals.open(find_.blob(3), number_cell(id)),
+                   .type = enumerator(find_.integer(1), passenger_type::disabled)};
+}
+
+}  // namespace chepiao

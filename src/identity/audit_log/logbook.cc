@@ -1,0 +1,234 @@
+#include "identity/audit_log/logbook.h"
+
+#include <algorithm>
+#include <mutex>
+#include <span>
+#include <stdexcept>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "identity/audit_log/checkpoint.h"
+#include "platform/base/bytes.h"
+#include "platform/base/io.h"
+#include "platform/crypto/hash.h"
+#include "platform/db/open_database.h"
+#include "platform/db/sqlite.h"
+#include "platform/db/transaction.h"
+
+namespace chepiao {
+namespace {
+
+constexpr auto kPageMax = std::size_t{200};
+constexpr auto kDatabase = "logbook.db";
+constexpr auto kEnd = "logbook.end";
+
+constexpr auto kTables = R"sql(
+CREATE TABLE entries (
+  number   INTEGER PRIMARY KEY,
+  at       INTEGER NOT NULL,
+  who      INTEGER NOT NULL,
+  peer     TEXT    NOT NULL,
+  what     TEXT    NOT NULL,
+  asked    TEXT    NOT NULL,
+  status   INTEGER NOT NULL,
+  outcome  TEXT    NOT NULL,
+  seal     BLOB    NOT NULL
+) STRICT;
+)sql";
+
+constexpr auto kColumns = "number, at, who, peer, what, asked, status, outcome, seal";
+
+std::vector<std::byte> file_of(digest256 const& key, book_end const& end) {
+  auto out = byte_writer{};
+  auto const line = checkpoint_of(key, end) + '\n';
+  out.put_bytes(std::as_bytes(std::span{line}));
+  return out.take();
+}
+
+// Empty: there is none.
+std::string read_end(io& files, std::filesystem::path const& file) {
+  auto const bytes = files.read(file, 4096);
+  auto out = std::string{};
+  for (auto const each : bytes.value_or(std::vector<std::byte>{})) {
+    out += static_cast<char>(each);
+  }
+  return out;
+}
+
+logbook_entry entry_in(sqlite::statement const& row) {
+  return {.number = static_cast<std::uint64_t>(row.integer(0)),
+          .at = instant{milliseconds{row.integer(1)}},
+          .who = static_cast<account_id>(row.integer(2)),
+          .peer = std::string{row.text(3)},
+          .what = std::string{row.text(4)},
+          .asked = std::string{row.text(5)},
+          .status = static_cast<int>(row.integer(6)),
+          .outcome = std::string{row.text(7)}};
+}
+
+// Walks the whole chain; `end` is where it leads.
+std::optional<std::string> flaw_in(sqlite::connection& db, digest256 const& key, book_end& end) {
+  auto rows = db.prepare(fmt::format("SELECT {} FROM entries ORDER BY number", kColumns));
+  while (rows.step()) {
+    auto const entry = entry_in(rows);
+    if (entry.number != end.number + 1) {
+      return fmt::format("entry {} is missing", end.number + 1);
+    }
+    auto const seal = seal_of(key, end.seal, entry);
+    if (!std::ranges::equal(seal, rows.blob(8))) {
+      return fmt::format("entry {} was changed", entry.number);
+    }
+    end = {.number = entry.number, .seal = seal};
+  }
+  return std::nullopt;
+}
+
+// Does the book, which is whole as far as it goes, hold what the checkpoint saw? It may be longer.
+std::optional<std::string> flaw_since(std::string_view checkpoint,
+                                      digest256 const& key,
+                                      book_end const& end,
+                                      sqlite::connection& db) {
+  auto const then = read_checkpoint(checkpoint_key(key), checkpoint);
+  if (!then) {
+    return "the checkpoint is of another logbook";
+  }
+  if (then->number > end.number) {
+    return fmt::format("entries {} to {} were taken away", end.number + 1, then->number);
+  }
+  auto const sealed = db.query_text(
+      fmt::format("SELECT lower(hex(seal)) FROM entries WHERE number = {}", then->number));
+  return then->number == 0 || sealed == to_hex(then->seal)
+             ? std::nullopt
+             : std::optional{fmt::format("entries 1 to {} were written anew", then->number)};
+}
+
+// The end is written after the entry: it may lag behind, and the chain tells of the rest.
+std::optional<std::string> flaw_at_end(std::string const& told,
+                                       digest256 const& key,
+                                       book_end const& end,
+                                       sqlite::connection& db) {
+  if (told.empty()) {
+    return end.number <= 1 ? std::nullopt : std::optional<std::string>{"the end was taken away"};
+  }
+  return flaw_since(told, key, end, db);
+}
+
+}  // namespace
+
+struct logbook::impl {
+  impl(std::filesystem::path const& folder, digest256 const& k)
+      : key{k},
+        end_file{folder / kEnd},
+        db{open_writer(
+            folder / kDatabase, durability::every_commit, {.version = 1, .tables = kTables})},
+        insert{db.prepare(
+            fmt::format("INSERT INTO entries ({}) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)", kColumns))},
+        select{db.prepare(fmt::format(
+            "SELECT {} FROM entries WHERE number < ? ORDER BY number DESC LIMIT ?", kColumns))} {
+    auto flaw = flaw_in(db, key, end);
+    flaw = flaw ? flaw : flaw_at_end(read_end(files, end_file), key, end, db);
+    if (flaw) {
+      throw std::runtime_error{"the logbook of staff is not whole: " + *flaw};
+    }
+    files.write_atomic(end_file, file_of(key, end));
+  }
+
+  std::mutex mutex;
+  digest256 const key;
+  std::filesystem::path const end_file;
+  system_io files;
+  sqlite::connection db;
+  sqlite::statement insert;
+  sqlite::statement select;
+  book_end end;
+};
+
+logbook::logbook(std::filesystem::path const& data_folder, digest256 const& key)
+    : impl_{std::make_unique<impl>(data_folder, key)} {}
+
+logbook::~logbook() = default;
+
+void logbook::write(logbook_entry entry) {
+  auto const lock = std::lock_guard{impl_->mutex};
+  entry.number = impl_->end.number + 1;
+  auto const seal = seal_of(impl_->key, impl_->end.seal, entry);
+  impl_->insert.bind(1, static_cast<std::int64_t>(entry.number))
+      .bind(2, std::int64_t{entry.at.time_since_epoch().count()})
+      .bind(3, static_cast<std::int64_t>(entry.who))
+      .bind(4, entry.peer)
+      .bind(5, entry.what)
+      .bind(6, entry.asked)
+      .bind(7, std::int64_t{entry.status})
+      .bind(8, entry.outcome)
+      .bind_blob(9, seal)
+      .run();
+  impl_->end = {.number = entry.number, .seal = seal};
+  impl_->files.write_atomic(impl_->end_file, file_of(impl_->key, impl_->end));
+}
+
+std::string logbook::checkpoint() {
+  auto const lock = std::lock_guard{impl_->mutex};
+  return checkpoint_of(impl_->key, impl_->end);
+}
+
+void logbook::backup_to(std::filesystem::path const& folder) {
+  auto const lock = std::lock_guard{impl_->mutex};
+  copy_logbook(impl_->end_file.parent_path(), folder);
+}
+
+void copy_logbook(std::filesystem::path const& from, std::filesystem::path const& to) {
+  using std::filesystem::perms;
+  if (!std::filesystem::exists(from / kDatabase)) {
+    return;
+  }
+  auto source = open_reader(from / kDatabase);
+  sqlite::backup(source, to / kDatabase);
+  std::filesystem::permissions(to / kDatabase, perms::owner_read | perms::owner_write);
+  auto files = system_io{};
+  if (auto const end = files.read(from / kEnd, 4096)) {
+    files.write_atomic(to / kEnd, *end);
+  }
+}
+
+std::vector<logbook_entry> logbook::read(std::uint64_t before, std::size_t limit) {
+  auto const lock = std::lock_guard{impl_->mutex};
+  auto const reset = reset_after{impl_->select};
+  impl_->select.bind(1, static_cast<std::int64_t>(before))
+      .bind(2, static_cast<std::int64_t>(std::clamp(limit, std::size_t{1}, kPageMax)));
+  auto out = std::vector<logbook_entry>{};
+  while (impl_->select.step()) {
+    out.push_back(entry_in(impl_->select));
+  }
+  return out;
+}
+
+std::optional<std::string> flaw_of_logbook(std::filesystem::path const& data_folder,
+                                           digest256 const& key,
+                                           std::span<std::string const> kept) {
+  auto files = system_io{};
+  auto const told = read_end(files, data_folder / kEnd);
+  if (!std::filesystem::exists(data_folder / kDatabase)) {
+    auto const had_entries = [&](std::string const& line) {
+      auto const end = read_checkpoint(checkpoint_key(key), line);
+      return end && end->number > 0;
+    };
+    return had_entries(told) || std::ranges::any_of(kept, had_entries)
+               ? std::optional<std::string>{"all entries were taken away"}
+               : std::nullopt;
+  }
+  try {
+    auto db = open_reader(data_folder / kDatabase);
+    auto end = book_end{};
+    auto flaw = flaw_in(db, key, end);
+    flaw = flaw ? flaw : flaw_at_end(told, key, end, db);
+    for (auto const& each : kept) {
+      flaw = flaw ? flaw : flaw_since(each, key, end, db);
+    }
+    return flaw;
+  } catch (sqlite::error const& e) {
+    return std::string{"it cannot be read: "} + e.what();
+  }
+}
+
+}  // namespace chepiao

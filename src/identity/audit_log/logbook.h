@@ -1,0 +1,54 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <filesystem>
+#include <memory>
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "identity/audit_log/logbook_chain.h"
+#include "platform/base/ids.h"
+
+namespace chepiao {
+
+// What staff did, in order: DIR/logbook.db. Each entry is sealed with the one before it, and
+// DIR/logbook.end holds a checkpoint of the newest, so that an entry that was changed, taken out or
+// cut off at the end is noticed. Both files put back as they once were, and what is made anew by
+// whoever has the key, is noticed with a checkpoint that was kept elsewhere. Any thread; durable
+// when write() returns.
+class logbook {
+ public:
+  // Creates both. Throws sqlite::error, std::system_error, std::runtime_error when it is not whole:
+  // somebody changed or took entries away, or the key is another. To go on would hide that.
+  logbook(std::filesystem::path const& data_folder, digest256 const& key);
+  ~logbook();
+
+  // Gives the entry its number.
+  void write(logbook_entry);
+  // A consistent copy while others write; the folder exists and has none. Throws sqlite::error,
+  // std::system_error.
+  void backup_to(std::filesystem::path const& folder);
+  // Of the newest entry: logbook/checkpoint.h.
+  std::string checkpoint();
+  // Those below `before`, newest first.
+  std::vector<logbook_entry> read(std::uint64_t before, std::size_t limit);
+
+ private:
+  struct impl;
+  std::unique_ptr<impl> impl_;
+};
+
+// Copies the logbook of a folder nobody writes to, whole or not; nothing when there is none. Throws
+// sqlite::error, std::system_error.
+void copy_logbook(std::filesystem::path const& from, std::filesystem::path const& to);
+
+// What is wrong with the logbook of a folder, with the number of the entry; nothing when all is
+// well or there is none. `kept`: checkpoints that lay elsewhere. Changes nothing.
+std::optional<std::string> flaw_of_logbook(std::filesystem::path const& data_folder,
+                                           digest256 const& key,
+                                           std::span<std::string const> kept = {});
+
+}  // namespace chepiao

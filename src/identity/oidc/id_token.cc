@@ -1,0 +1,161 @@
+#include "identity/oidc/id_token.h"
+
+#include <algorithm>
+#include <array>
+#include <optional>
+#include <utility>
+
+#include <boost/json.hpp>
+
+#include "identity/oidc/text_at.h"
+#include "platform/crypto/hash.h"
+#include "platform/text/base64url.h"
+
+namespace chepiao::oidc {
+namespace {
+
+namespace json = boost::json;
+
+constexpr auto kTokenBytesMax = std::size_t{16'384};
+constexpr auto kSubjectBytesMax = std::size_t{255};
+constexpr auto kGroupsMax = std::size_t{1000};
+constexpr auto kLeeway = std::int64_t{60};  // seconds
+
+struct token_parts {
+  std::string_view header;
+  std::string_view payload;
+  std::string_view signature;
+  std::string_view signed_text;
+};
+
+std::optional<token_parts> parts_of(std::string_view token) {
+  auto const first = token.find('.');
+  auto const second = first == std::string_view::npos ? first : token.find('.', first + 1);
+  if (token.size() > kTokenBytesMax || second == std::string_view::npos ||
+      token.find('.', second + 1) != std::string_view::npos) {
+    return std::nullopt;
+  }
+  return token_parts{.header = token.substr(0, first),
+                     .payload = token.substr(first + 1, second - first - 1),
+                     .signature = token.substr(second + 1),
+                     .signed_text = token.substr(0, second)};
+}
+
+std::optional<std::string> decoded(std::string_view part) {
+  auto const bytes = from_base64url(part);
+  return bytes ? std::optional{std::string{reinterpret_cast<char const*>(bytes->data()),
+                                           bytes->size()}}
+               : std::nullopt;
+}
+
+std::optional<json::object> object_in(std::string_view part) {
+  auto const text = decoded(part);
+  auto failed = json::error_code{};
+  auto value = text ? json::parse(*text, failed) : json::value{};
+  return !failed && value.is_object() ? std::optional{std::move(value.get_object())} : std::nullopt;
+}
+
+std::optional<std::int64_t> seconds_at(json::object const& from, std::string_view name) {
+  auto const* const value = from.if_contains(name);
+  auto const* const number = value != nullptr ? value->if_int64() : nullptr;
+  return number != nullptr ? std::optional{*number} : std::nullopt;
+}
+
+// Which key it must be. The header is looked at before anything is proven: it only chooses among
+// what we trust.
+std::expected<signing_key const*, flaw> key_for(json::object const& header,
+                                                std::span<signing_key const> keys,
+                                                algorithm agreed) {
+  if (text_at(header, "alg") != text_of(agreed)) return std::unexpected{flaw::algorithm};
+  for (auto const* const name : {"jku", "jwk", "x5u", "x5c", "crit"}) {
+    if (header.contains(name)) return std::unexpected{flaw::foreign_key};
+  }
+  auto const id = text_at(header, "kid");
+  auto const fits = [&](signing_key const& each) {
+    return each.signs_with() == agreed && (id.empty() || each.id() == id);
+  };
+  auto const found = std::ranges::find_if(keys, fits);
+  // Without a name it is clear only when there is one.
+  if (found == keys.end() || std::ranges::count_if(keys, fits) != 1) {
+    return std::unexpected{flaw::unknown_key};
+  }
+  return &*found;
+}
+
+bool is_for(json::object const& payload, std::string const& client_id) {
+  auto const* const audience = payload.if_contains("aud");
+  auto const party = text_at(payload, "azp");
+  if (audience == nullptr || (!party.empty() && party != client_id)) {
+    return false;
+  }
+  if (auto const* const several = audience->if_array()) {
+    auto const is_named = std::ranges::find(*several, json::value(client_id)) != several->end();
+    return is_named && (several->size() == 1 || party == client_id);
+  }
+  return audience->is_string() && audience->get_string() == client_id;
+}
+
+bool is_same_secret(std::string_view a, std::string_view b) {
+  return !a.empty() &&
+         equal_in_constant_time(std::as_bytes(std::span{a}), std::as_bytes(std::span{b}));
+}
+
+std::optional<flaw> flaw_in(json::object const& payload, expectation const& e, instant now) {
+  auto const today = std::chrono::floor<seconds>(now).time_since_epoch().count();
+  if (text_at(payload, "iss") != e.issuer) return flaw::issuer;
+  if (!is_for(payload, e.client_id)) return flaw::audience;
+  auto const expires = seconds_at(payload, "exp");
+  auto const issued = seconds_at(payload, "iat");
+  if (!expires || !issued) return flaw::malformed;
+  if (*expires <= today - kLeeway) return flaw::expired;
+  if (*issued > today + kLeeway) return flaw::not_yet;
+  if (payload.contains("nbf") &&
+      seconds_at(payload, "nbf").value_or(today + kLeeway + 1) > today + kLeeway) {
+    return flaw::not_yet;
+  }
+  if (!is_same_secret(text_at(payload, "nonce"), e.nonce)) return flaw::nonce;
+  auto const subject = text_at(payload, "sub");
+  if (subject.empty() || subject.size() > kSubjectBytesMax) return flaw::malformed;
+  return std::nullopt;
+}
+
+std::vector<std::string> groups_in(json::object const& payload, std::string const& claim) {
+  auto out = std::vector<std::string>{};
+  auto const* const value = claim.empty() ? nullptr : payload.if_contains(claim);
+  if (value != nullptr && value->is_string()) {
+    out.emplace_back(value->get_string());
+  } else if (value != nullptr && value->is_array()) {
+    for (auto const& each : value->get_array()) {
+      if (each.is_string() && out.size() < kGroupsMax) {
+        out.emplace_back(each.get_string());
+      }
+    }
+  }
+  return out;
+}
+
+}  // namespace
+
+std::expected<claims, flaw> read_id_token(std::string_view token,
+                                          std::span<signing_key const> keys,
+                                          expectation const& expected,
+                                          instant now) {
+  auto const parts = parts_of(token);
+  auto const header = parts ? object_in(parts->header) : std::nullopt;
+  auto const signature = parts ? decoded(parts->signature) : std::nullopt;
+  if (!header || !signature) return std::unexpected{flaw::malformed};
+  auto const key = key_for(*header, keys, expected.signed_with);
+  if (!key) return std::unexpected{key.error()};
+  if (!(*key)->signed_this(parts->signed_text, *signature)) return std::unexpected{flaw::signature};
+  auto const payload = object_in(parts->payload);
+  if (!payload) return std::unexpected{flaw::malformed};
+  if (auto const wrong = flaw_in(*payload, expected, now)) return std::unexpected{*wrong};
+  auto const* const confirmed = payload->if_contains("email_verified");
+  auto const is_confirmed = confirmed != nullptr && confirmed->is_bool() && confirmed->get_bool();
+  return claims{.subject = text_at(*payload, "sub"),
+                .username = text_at(*payload, "preferred_username"),
+                .email = is_confirmed ? text_at(*payload, "email") : std::string{},
+                .groups = groups_in(*payload, expected.role_claim)};
+}
+
+}  // namespace chepiao::oidc

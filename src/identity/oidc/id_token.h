@@ -1,0 +1,52 @@
+#pragma once
+
+#include <cstdint>
+#include <expected>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "identity/oidc/signing_key.h"
+#include "platform/base/instant.h"
+
+// OpenID Connect Core 1.0, 3.1.3.7: what a provider says about who signed in.
+
+namespace chepiao::oidc {
+
+// Who it is, as the provider knows them.
+struct claims {
+  std::string subject;  // never given to another one there
+  std::string username;
+  std::string email;                // empty unless the provider confirmed it
+  std::vector<std::string> groups;  // what the role claim lists
+};
+
+enum class flaw : std::uint8_t {
+  malformed,
+  algorithm,    // another one than was agreed; "none" is no other
+  foreign_key,  // brings a key of its own, or says where to get one
+  unknown_key,  // perhaps a new one
+  signature,
+  issuer,
+  audience,
+  expired,
+  not_yet,
+  nonce,
+};
+
+struct expectation {
+  std::string issuer;
+  std::string client_id;
+  std::string nonce;
+  algorithm signed_with = algorithm::rs256;
+  std::string role_claim;
+};
+
+// Clocks may differ by a minute.
+std::expected<claims, flaw> read_id_token(std::string_view token,
+                                          std::span<signing_key const>,
+                                          expectation const&,
+                                          instant now);
+
+}  // namespace chepiao::oidc

@@ -1,0 +1,48 @@
+#include "identity/oidc/provider_facts.h"
+
+#include <boost/json.hpp>
+
+#include "identity/oidc/text_at.h"
+
+namespace chepiao::oidc {
+namespace {
+
+constexpr auto kSecure = std::string_view{"https://"};
+
+std::string address_at(boost::json::object const& from,
+                       std::string_view name,
+                       std::string_view issuer) {
+  auto address = text_at(from, name);
+  auto const is_safe = address.starts_with(kSecure) ||
+                       (!issuer.starts_with(kSecure) && address.starts_with("http://"));
+  return is_safe ? address : std::string{};
+}
+
+}  // namespace
+
+std::string discovery_url(std::string_view issuer) {
+  auto out = std::string{issuer};
+  if (out.ends_with('/')) {
+    out.pop_back();
+  }
+  return out + "/.well-known/openid-configuration";
+}
+
+std::optional<provider_facts> read_facts(std::string_view text, std::string_view issuer) {
+  auto failed = boost::json::error_code{};
+  auto const value = boost::json::parse(text, failed);
+  auto const* const object = failed ? nullptr : value.if_object();
+  auto const* const name = object != nullptr ? object->if_contains("issuer") : nullptr;
+  if (name == nullptr || !name->is_string() || name->get_string() != issuer) {
+    return std::nullopt;
+  }
+  auto facts = provider_facts{
+      .authorization_endpoint = address_at(*object, "authorization_endpoint", issuer),
+      .token_endpoint = address_at(*object, "token_endpoint", issuer),
+      .jwks_uri = address_at(*object, "jwks_uri", issuer)};
+  auto const is_whole = !facts.authorization_endpoint.empty() && !facts.token_endpoint.empty() &&
+                        !facts.jwks_uri.empty();
+  return is_whole ? std::optional{std::move(facts)} : std::nullopt;
+}
+
+}  // namespace chepiao::oidc

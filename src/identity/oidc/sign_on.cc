@@ -1,0 +1,253 @@
+#include "identity/oidc/sign_on.h"
+
+#include <array>
+#include <chrono>
+#include <mutex>
+#include <optional>
+#include <span>
+#include <utility>
+#include <vector>
+
+#include <boost/json.hpp>
+
+#include "identity/oidc/form_text.h"
+#include "identity/oidc/pending_sign_ins.h"
+#include "identity/oidc/provider_facts.h"
+#include "platform/crypto/hash.h"
+#include "platform/text/base64url.h"
+#include "platform/text/form.h"
+
+namespace chepiao::oidc {
+namespace {
+
+constexpr auto kPendingMax = std::size_t{10'000};
+constexpr auto kTimeToSignIn = std::chrono::minutes{10};
+constexpr auto kFactsLast = std::chrono::hours{1};
+// A token signed with a key that we do not know makes us look for new ones, but not each time.
+constexpr auto kKeysLastAtLeast = std::chrono::minutes{1};
+
+template <typename Value>
+using on_done = std::move_only_function<void(result<Value>)>;
+
+std::string random_text(rng& chance) {
+  auto bytes = std::array<std::byte, 32>{};
+  chance.fill(bytes);
+  return to_base64url(bytes);
+}
+
+std::string challenge_of(std::string_view verifier) {
+  return to_base64url(sha256{}.update(verifier).finish());
+}
+
+std::string id_token_in(std::string const& body) {
+  auto failed = boost::json::error_code{};
+  auto const value = boost::json::parse(body, failed);
+  auto const* const object = failed ? nullptr : value.if_object();
+  auto const* const token = object != nullptr ? object->if_contains("id_token") : nullptr;
+  return token != nullptr && token->is_string() ? std::string{token->get_string()} : std::string{};
+}
+
+}  // namespace
+
+struct sign_on::impl : std::enable_shared_from_this<impl> {
+  impl(settings s, outbound::caller& c, clock const& t, rng& r)
+      : with{std::move(s)}, out{c}, time{t}, chance{r} {}
+
+  struct known_keys {
+    std::vector<signing_key> keys;
+    instant read_at{};
+  };
+
+  // Gives the body of a 200 that `read` understands.
+  template <typename Value, typename Read>
+  void fetch(std::string url, Read read, on_done<Value> done) {
+    out.send({.url = std::move(url), .headers = {{"Accept", "application/json"}}},
+             [read = std::move(read), done = std::move(done)](auto answer) mutable {
+               auto value = answer && answer->status == 200 ? read(answer->body) : std::nullopt;
+               done(value ? result<Value>{*std::move(value)}
+                          : refuse(refusal_code::identity_provider_failed));
+             });
+  }
+
+  void find_facts(on_done<provider_facts> done) {
+    if (auto known = facts_at_hand()) {
+      return done(*std::move(known));
+    }
+    fetch<provider_facts>(
+        discovery_url(with.issuer),
+        [self = shared_from_this()](std::string const& body) {
+          auto read = read_facts(body, self->with.issuer);
+          if (read) {
+            auto const lock = std::lock_guard{self->mutex};
+            self->facts = {*read, self->time.now()};
+          }
+          return read;
+        },
+        std::move(done));
+  }
+
+  std::optional<provider_facts> facts_at_hand() {
+    auto const lock = std::lock_guard{mutex};
+    auto const is_fresh = facts && time.now() < facts->second + kFactsLast;
+    return is_fresh ? std::optional{facts->first} : std::nullopt;
+  }
+
+  void find_keys(provider_facts const& from, on_done<known_keys> done) {
+    fetch<known_keys>(
+        from.jwks_uri,
+        [self = shared_from_this()](std::string const& body) -> std::optional<known_keys> {
+          auto read = read_keys(body);
+          if (!read) {
+            return std::nullopt;
+          }
+          auto const lock = std::lock_guard{self->mutex};
+          self->keys = {std::move(*read), self->time.now()};
+          return self->keys;
+        },
+        std::move(done));
+  }
+
+  known_keys keys_at_hand() {
+    auto const lock = std::lock_guard{mutex};
+    return keys;
+  }
+
+  beginning send_away(provider_facts const& to) {
+    auto const state = random_text(chance);
+    auto const secret = random_text(chance);
+    auto const one = pending_sign_in{.nonce = random_text(chance),
+                                     .verifier = random_text(chance),
+                                     .browser = sha256{}.update(secret).finish(),
+                                     .until = time.now() + kTimeToSignIn};
+    auto const query = form_text({{"response_type", "code"},
+                                  {"client_id", with.client_id},
+                                  {"redirect_uri", with.redirect_uri},
+                                  {"scope", with.scope},
+                                  {"state", state},
+                                  {"nonce", one.nonce},
+                                  {"code_challenge", challenge_of(one.verifier)},
+                                  {"code_challenge_method", "S256"}});
+    pending.insert(state, one);
+    auto const& at = to.authorization_endpoint;
+    return {.url = at + (at.find('?') == std::string::npos ? '?' : '&') + query, .secret = secret};
+  }
+
+  outbound::call exchange(provider_facts const& with_whom,
+                          std::string const& code,
+                          std::string const& verifier) const {
+    auto const is_known_by_secret = !with.client_secret.empty();
+    auto asked = outbound::call{
+        .method = "POST",
+        .url = with_whom.token_endpoint,
+        .headers = {{"Accept", "application/json"},
+                    {"Content-Type", "application/x-www-form-urlencoded"}},
+        .body =
+            form_text({{"grant_type", "authorization_code"},
+                       {"code", code},
+                       {"redirect_uri", with.redirect_uri},
+                       {"code_verifier", verifier},
+                       {"client_id", is_known_by_secret ? std::string_view{} : with.client_id}})};
+    if (is_known_by_secret) {  // RFC 6749, 2.3.1: escaped first, then in base64
+      auto const pair = escaped(with.client_id) + ':' + escaped(with.client_secret);
+      asked.headers.emplace_back("Authorization", "Basic " + to_base64(pair));
+    }
+    return asked;
+  }
+
+  void redeem(pending_sign_in one, std::string const& code, on_done<claims> done) {
+    find_facts([self = shared_from_this(), one = std::move(one), code,
+                done = std::move(done)](result<provider_facts> found) mutable {
+      if (!found) {
+        return done(std::unexpected{found.error()});
+      }
+      auto asked = self->exchange(*found, code, one.verifier);
+      self->out.send(std::move(asked), [self, one = std::move(one), from = *std::move(found),
+                                        done = std::move(done)](auto answer) mutable {
+        if (answer && answer->status == 400) {  // invalid_grant: not its code, or used
+          return done(refuse(refusal_code::code_invalid));
+        }
+        auto const token = answer && answer->status == 200 ? id_token_in(answer->body) : "";
+        if (token.empty()) {
+          return done(refuse(refusal_code::identity_provider_failed));
+        }
+        self->believe(from, token, one.nonce, std::move(done));
+      });
+    });
+  }
+
+  void believe(provider_facts const& from,
+               std::string const& token,
+               std::string const& nonce,
+               on_done<claims> done) {
+    auto const known = keys_at_hand();
+    auto who = read(token, nonce, known);
+    auto const may_be_new =
+        !who && who.error() == flaw::unknown_key && time.now() >= known.read_at + kKeysLastAtLeast;
+    if (!may_be_new) {
+      return done(told(std::move(who)));
+    }
+    find_keys(from, [self = shared_from_this(), token, nonce,
+                     done = std::move(done)](result<known_keys> fresh) mutable {
+      done(fresh ? told(self->read(token, nonce, *fresh)) : std::unexpected{fresh.error()});
+    });
+  }
+
+  std::expected<claims, flaw> read(std::string const& token,
+                                   std::string const& nonce,
+                                   known_keys const& by) const {
+    return read_id_token(token, by.keys,
+                         {.issuer = with.issuer,
+                          .client_id = with.client_id,
+                          .nonce = nonce,
+                          .signed_with = with.signed_with,
+                          .role_claim = with.role_claim},
+                         time.now());
+  }
+
+  static result<claims> told(std::expected<claims, flaw> who) {
+    return who ? result<claims>{*std::move(who)} : refuse(refusal_code::identity_provider_failed);
+  }
+
+  static std::string to_base64(std::string_view text) {
+    auto out = to_base64url(std::as_bytes(std::span{text}));
+    for (auto& c : out) {
+      c = c == '-' ? '+' : c == '_' ? '/' : c;
+    }
+    out.append((4 - out.size() % 4) % 4, '=');
+    return out;
+  }
+
+  settings const with;
+  outbound::caller& out;
+  clock const& time;
+  rng& chance;
+  pending_sign_ins pending{kPendingMax};
+  std::mutex mutex;
+  std::optional<std::pair<provider_facts, instant>> facts;
+  known_keys keys;
+};
+
+sign_on::sign_on(settings with, outbound::caller& out, clock const& time, rng& chance)
+    : impl_{std::make_shared<impl>(std::move(with), out, time, chance)} {}
+
+sign_on::~sign_on() = default;
+
+settings const& sign_on::with() const {
+  return impl_->with;
+}
+
+void sign_on::begin(on_done<beginning> done) {
+  impl_->find_facts([self = impl_, done = std::move(done)](result<provider_facts> found) mutable {
+    done(found ? result<beginning>{self->send_away(*found)} : std::unexpected{found.error()});
+  });
+}
+
+void sign_on::finish(return_ticket back, on_done<claims> done) {
+  auto one = impl_->pending.take(back.state, impl_->time.now());
+  if (!one || !equal_in_constant_time(one->browser, sha256{}.update(back.secret).finish())) {
+    return done(refuse(refusal_code::unknown_sign_in));
+  }
+  impl_->redeem(*std::move(one), back.code, std::move(done));
+}
+
+}  // namespace chepiao::oidc

@@ -1,2 +1,0 @@
-set(CC ledger.cc)
-set(H ledger.h)

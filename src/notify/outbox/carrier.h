@@ -1,0 +1,37 @@
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <string>
+
+#include "notify/outbox/letter.h"
+
+namespace chepiao::outbound {
+
+struct mail {
+  std::string from;  // addresses alone
+  std::string to;
+  std::string message;  // mail_message()
+  // What it says, for carriers that say it in words of their own.
+  std::string id = {};  // of letters and digits; the same when it is sent again
+  letter about = {};
+};
+
+// What came of one attempt.
+struct receipt {
+  enum class outcome : std::uint8_t { taken, try_again, refused };
+  outcome is{};
+  std::string said;  // the server's last words, or what went wrong; may name the address
+};
+
+// Who takes letters away.
+class carrier {
+ public:
+  using on_receipt = std::move_only_function<void(receipt)>;
+  virtual ~carrier() = default;
+  // The callback runs exactly once, perhaps within the call, on any thread; it must not block or
+  // throw.
+  virtual void carry(mail, on_receipt) = 0;
+};
+
+}  // namespace chepiao::outbound

@@ -1,0 +1,52 @@
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <string>
+
+#include "platform/base/instant.h"
+#include "platform/base/result.h"
+
+// E-mail that the program writes.
+
+namespace chepiao::outbound {
+
+enum class language : std::uint8_t { zh, en };
+
+// Each has a template in both languages, which names the facts it wants.
+enum class letter_kind : std::uint8_t {
+  confirm_email,     // link, code, minutes
+  recover_password,  // link, code, minutes
+  password_changed,  // time, peer
+  new_sign_in,       // time, peer, device
+  order_ticketed,    // order, journey, total
+  order_refunded,    // order, amount, fee
+  order_moved,       // order, journey: the operator moved it to another train
+  seats_found,       // order, journey: of the waitlist
+  train_cancelled,   // journey, amount
+  money_returned,    // amount: it came too late for its order
+  waitlist_ended,    // order, amount: nothing was found
+  seats_held,        // order, journey, until: by a watch job, to be paid
+  seats_seen,        // journey: by a watch job that orders nothing
+  waitlist_joined,   // order, journey, until: by a watch job, the deposit to be paid
+};
+
+struct letter {
+  std::string to;  // an address, with or without a name
+  language in = language::zh;
+  letter_kind kind{};
+  std::map<std::string, std::string> facts = {};
+  instant deadline = {};  // of what it asks them to do, if it is known; looked at when it is posted
+};
+
+// Any thread.
+class letter_box {
+ public:
+  virtual ~letter_box() = default;
+  // The callback runs once the letter cannot get lost any more; it is sent later, and again until
+  // somebody took it. Refusals: overloaded, storage_full, stopping.
+  virtual void post(letter, std::move_only_function<void(result<void>)>) = 0;
+};
+
+}  // namespace chepiao::outbound

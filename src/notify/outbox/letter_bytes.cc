@@ -1,0 +1,64 @@
+#include "notify/outbox/letter_bytes.h"
+
+#include <span>
+
+#include "platform/base/bytes.h"
+
+namespace chepiao::outbound {
+namespace {
+
+std::string as_text(byte_writer const& out) {
+  auto const bytes = out.bytes();
+  return {reinterpret_cast<char const*>(bytes.data()), bytes.size()};
+}
+
+byte_reader reader_of(std::string_view bytes) {
+  return byte_reader{std::as_bytes(std::span{bytes})};
+}
+
+}  // namespace
+
+std::string bytes_of(letter const& about) {
+  auto out = byte_writer{};
+  out.put(about.kind);
+  out.put(about.in);
+  out.put_text(about.to);
+  for (auto const& [name, fact] : about.facts) {
+    out.put_text(name);
+    out.put_text(fact);
+  }
+  return as_text(out);
+}
+
+letter letter_in(std::string_view bytes) {
+  auto in = reader_of(bytes);
+  auto out = letter{};
+  out.kind = in.get<letter_kind>();
+  out.in = in.get<language>();
+  out.to = in.get_text();
+  while (!in.at_end()) {
+    auto const name = std::string{in.get_text()};
+    out.facts[name] = in.get_text();
+  }
+  if (out.kind > letter_kind::waitlist_joined || out.in > language::en) {
+    throw corrupt_bytes{"a letter of another release"};
+  }
+  return out;
+}
+
+std::string bytes_of(letter_trace const& left) {
+  auto out = byte_writer{};
+  out.put_text(left.to);
+  out.put_text(left.said);
+  return as_text(out);
+}
+
+letter_trace trace_in(std::string_view bytes) {
+  auto in = reader_of(bytes);
+  auto out = letter_trace{};
+  out.to = in.get_text();
+  out.said = in.get_text();
+  return out;
+}
+
+}  // namespace chepiao::outbound

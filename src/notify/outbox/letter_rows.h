@@ -1,0 +1,71 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <filesystem>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "notify/outbox/letter.h"
+#include "platform/base/instant.h"
+#include "platform/db/sqlite.h"
+
+namespace chepiao::outbound {
+
+enum class letter_state : std::uint8_t { waiting, sent, failed };
+
+// A letter as outbox.db has it. What it says, to whom, and what the server said are sealed.
+struct letter_row {
+  std::uint64_t id = 0;
+  letter_kind kind{};
+  letter_state state{};
+  std::uint8_t rank = 0;  // lower ones are sent first
+  instant posted_at{};
+  instant next_at{};  // when it is tried next; or when it ended
+  instant give_up_at{};
+  std::uint32_t attempts = 0;
+  std::vector<std::byte> content{};  // empty once nobody will send it again
+  std::vector<std::byte> trace{};
+};
+
+// The tables of outbox.db, on one connection. One thread at a time. Throws sqlite::error.
+class letter_rows {
+ public:
+  explicit letter_rows(sqlite::connection);
+
+  void put(letter_row const&);  // new, or in place of the old one
+  void remove(std::uint64_t id);
+  void remove_ended(letter_state, instant before);
+  std::optional<letter_row> find(std::uint64_t id);
+  // Those that may be sent, without their contents: first by rank, then by time.
+  std::vector<std::uint64_t> due(instant now, std::size_t limit);
+  // When the next one of the others may be.
+  std::optional<instant> next_after(instant now);
+  // Those below `before`, newest first.
+  std::vector<letter_row> page(letter_state, std::uint64_t before, std::size_t limit);
+  std::uint64_t last_id();
+  std::uint64_t count(letter_state);
+
+  // Up to which row of the journal letters were written; nothing when none ever were.
+  std::optional<std::uint64_t> position();
+  void set_position(std::uint64_t);
+
+  sqlite::connection& connection() { return db_; }
+
+ private:
+  sqlite::connection db_;
+  sqlite::statement put_;
+  sqlite::statement remove_;
+  sqlite::statement remove_ended_;
+  sqlite::statement find_;
+  sqlite::statement due_;
+  sqlite::statement next_;
+  sqlite::statement page_;
+};
+
+// Throws unusable_database, sqlite::error.
+letter_rows open_letter_writer(std::filesystem::path const&);
+letter_rows open_letter_reader(std::filesystem::path const&);
+
+}  // namespace chepiao::outbound

@@ -1,0 +1,50 @@
+#include "notify/outbox/letter_schedule.h"
+
+#include <algorithm>
+#include <charconv>
+#include <chrono>
+
+namespace chepiao::outbound {
+namespace {
+
+constexpr auto kFirstPause = seconds{15};
+constexpr auto kLongestPause = std::chrono::hours{4};
+constexpr auto kPatience = std::chrono::days{3};
+constexpr auto kSeatsLast = std::chrono::minutes{30};
+
+bool has_code(letter_kind kind) {
+  return kind == letter_kind::confirm_email || kind == letter_kind::recover_password;
+}
+
+bool is_of_watch_job(letter_kind kind) {
+  return kind == letter_kind::seats_held || kind == letter_kind::seats_seen ||
+         kind == letter_kind::waitlist_joined;
+}
+
+}  // namespace
+
+bool is_urgent(letter_kind kind) {
+  return kind <= letter_kind::new_sign_in || is_of_watch_job(kind);
+}
+
+milliseconds pause_after(std::uint32_t attempts) {
+  auto pause = milliseconds{kFirstPause};
+  for (auto i = std::uint32_t{1}; i < attempts && pause < kLongestPause; ++i) {
+    pause *= 4;
+  }
+  return std::min(pause, milliseconds{kLongestPause});
+}
+
+instant worth_until(letter const& about, instant now) {
+  if (is_of_watch_job(about.kind)) {
+    return std::max(about.deadline, instant{now + kSeatsLast});
+  }
+  auto const at = about.facts.find("minutes");
+  auto minutes = 0;
+  if (has_code(about.kind) && at != about.facts.end()) {
+    std::from_chars(at->second.data(), at->second.data() + at->second.size(), minutes);
+  }
+  return minutes > 0 ? now + std::chrono::minutes{minutes} : now + kPatience;
+}
+
+}  // namespace chepiao::outbound

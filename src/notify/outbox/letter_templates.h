@@ -1,0 +1,21 @@
+#pragma once
+
+#include <string_view>
+
+#include "notify/outbox/letter.h"
+
+namespace chepiao::outbound {
+
+// Paragraphs are parted by an empty line, {name} stands for a fact. A paragraph of its own may be
+// "[words](link)", a link to press, or "*code*", something to read off.
+struct letter_template {
+  std::string_view subject;
+  std::string_view body;
+};
+
+letter_template template_of(letter_kind, language);
+
+// The last lines of every letter.
+std::string_view letter_end(language);
+
+}  // namespace chepiao::outbound

@@ -1,0 +1,180 @@
+#include "notify/outbox/letter_text.h"
+
+#include <vector>
+
+#include <fmt/format.h>
+
+#include "notify/outbox/letter_templates.h"
+
+namespace chepiao::outbound {
+namespace {
+
+constexpr auto kSender = std::string_view{"sender"};
+
+enum class markup : std::uint8_t { none, html };
+
+// Control characters would break a subject's line, and mean nothing in a fact.
+std::string written(std::string_view fact, markup as) {
+  auto out = std::string{};
+  for (auto const c : fact) {
+    if (static_cast<unsigned char>(c) < ' ' || c == '\x7f') {
+      out += ' ';
+    } else if (as == markup::none) {
+      out += c;
+    } else if (c == '&') {
+      out += "&amp;";
+    } else if (c == '<') {
+      out += "&lt;";
+    } else if (c == '>') {
+      out += "&gt;";
+    } else if (c == '"') {
+      out += "&quot;";
+    } else if (c == '\'') {
+      out += "&#39;";
+    } else {
+      out += c;
+    }
+  }
+  return out;
+}
+
+// Calls `on_text` and `on_fact` in the order of the template.
+template <typename OnText, typename OnFact>
+void walk(std::string_view text, OnText on_text, OnFact on_fact) {
+  while (!text.empty()) {
+    auto const open = text.find('{');
+    on_text(text.substr(0, open));
+    if (open == std::string_view::npos) {
+      return;
+    }
+    auto const close = text.find('}', open);
+    on_fact(text.substr(open + 1, close - open - 1));
+    text.remove_prefix(close + 1);
+  }
+}
+
+// One letter being written.
+class pen {
+ public:
+  pen(letter const& about, std::string_view sender) : about_{about}, sender_{sender} {}
+
+  std::string fill(std::string_view text, markup as) const {
+    auto out = std::string{};
+    walk(
+        text,
+        [&](std::string_view words) { out += as == markup::html ? written(words, as) : words; },
+        [&](std::string_view name) { out += written(fact(name), as); });
+    return out;
+  }
+
+ private:
+  std::string_view fact(std::string_view name) const {
+    return name == kSender ? sender_ : std::string_view{about_.facts.at(std::string{name})};
+  }
+
+  letter const& about_;
+  std::string_view sender_;
+};
+
+struct paragraph {
+  enum class form : std::uint8_t { words, link, code };
+  form is{};
+  std::string_view text;
+  std::string_view target = {};  // of a link
+};
+
+paragraph paragraph_in(std::string_view text) {
+  if (text.starts_with('[') && text.ends_with(')')) {
+    auto const middle = text.find("](");
+    return {.is = paragraph::form::link,
+            .text = text.substr(1, middle - 1),
+            .target = text.substr(middle + 2, text.size() - middle - 3)};
+  }
+  if (text.starts_with('*') && text.ends_with('*')) {
+    return {.is = paragraph::form::code, .text = text.substr(1, text.size() - 2)};
+  }
+  return {.is = paragraph::form::words, .text = text};
+}
+
+std::vector<paragraph> paragraphs_of(std::string_view body) {
+  auto out = std::vector<paragraph>{};
+  while (!body.empty()) {
+    auto const end = body.find("\n\n");
+    out.push_back(paragraph_in(body.substr(0, end)));
+    body.remove_prefix(end == std::string_view::npos ? body.size() : end + 2);
+  }
+  return out;
+}
+
+std::string plain(paragraph const& p, pen const& with) {
+  auto const words = with.fill(p.text, markup::none);
+  switch (p.is) {
+    case paragraph::form::link:
+      return words + ":\n" + with.fill(p.target, markup::none);
+    case paragraph::form::code:
+      return "    " + words;
+    case paragraph::form::words:
+      break;
+  }
+  return words;
+}
+
+std::string html(paragraph const& p, pen const& with) {
+  auto const words = with.fill(p.text, markup::html);
+  switch (p.is) {
+    case paragraph::form::link: {
+      auto const target = with.fill(p.target, markup::html);
+      return fmt::format(
+          R"(<p style="margin:24px 0"><a href="{0}" style="background:#1d4ed8;color:#fff;padding:12px 20px;border-radius:6px;text-decoration:none;font-weight:600">{1}</a></p><p style="font-size:13px;color:#475569;word-break:break-all">{0}</p>)",
+          target, words);
+    }
+    case paragraph::form::code:
+      return fmt::format(R"(<p style="font-size:20px;font-weight:600;margin:20px 0">{}</p>)",
+                         words);
+    case paragraph::form::words:
+      break;
+  }
+  return fmt::format("<p>{}</p>", words);
+}
+
+constexpr auto kPage =
+    R"(<!doctype html><html lang="{lang}"><head><meta charset="utf-8"><title>{subject}</title></head><body style="margin:0;background:#f1f5f9"><div style="max-width:560px;margin:0 auto;padding:24px;background:#fff;color:#0f172a;font:16px/1.6 system-ui,'PingFang SC','Microsoft YaHei',sans-serif"><p style="font-weight:700;color:#1d4ed8">{sender}</p>{body}<p style="font-size:13px;color:#475569;border-top:1px solid #e2e8f0;padding-top:16px;margin-top:32px">{end}</p></div></body></html>
+)";
+
+}  // namespace
+
+std::optional<std::string> missing_fact(letter const& about) {
+  auto const wanted = template_of(about.kind, about.in);
+  auto missing = std::optional<std::string>{};
+  for (auto const text : {wanted.subject, wanted.body}) {
+    walk(
+        text, [](std::string_view) {},
+        [&](std::string_view name) {
+          if (name != kSender && !about.facts.contains(std::string{name})) {
+            missing = name;
+          }
+        });
+  }
+  return missing;
+}
+
+letter_text text_of(letter const& about, std::string_view sender) {
+  auto const wanted = template_of(about.kind, about.in);
+  auto const with = pen{about, sender};
+  auto out =
+      letter_text{.subject = with.fill(wanted.subject, markup::none), .plain = {}, .html = {}};
+  auto body = std::string{};
+  for (auto const& p : paragraphs_of(wanted.body)) {
+    out.plain += plain(p, with) + "\n\n";
+    body += html(p, with);
+  }
+  out.plain += fmt::format("-- \n{}\n{}\n", written(sender, markup::none), letter_end(about.in));
+  out.html =
+      fmt::format(fmt::runtime(kPage), fmt::arg("lang", about.in == language::zh ? "zh-CN" : "en"),
+                  fmt::arg("subject", written(out.subject, markup::html)),
+                  fmt::arg("sender", written(sender, markup::html)), fmt::arg("body", body),
+                  fmt::arg("end", letter_end(about.in)));
+  return out;
+}
+
+}  // namespace chepiao::outbound

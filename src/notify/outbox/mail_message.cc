@@ -1,0 +1,108 @@
+#include "notify/outbox/mail_message.h"
+
+#include <algorithm>
+#include <chrono>
+#include <vector>
+
+#include <fmt/chrono.h>
+#include <fmt/format.h>
+#include <openssl/evp.h>
+
+namespace chepiao::outbound {
+namespace {
+
+constexpr auto kLine = std::size_t{76};
+// 39 bytes are 52 letters of base64; with what stands around them, and "Subject: ", they stay below
+// 76.
+constexpr auto kWordBytes = std::size_t{39};
+
+std::string in_base64(std::string_view bytes) {
+  auto out = std::string((bytes.size() + 2) / 3 * 4 + 1, '\0');
+  auto const size = EVP_EncodeBlock(reinterpret_cast<unsigned char*>(out.data()),
+                                    reinterpret_cast<unsigned char const*>(bytes.data()),
+                                    static_cast<int>(bytes.size()));
+  out.resize(static_cast<std::size_t>(size));
+  return out;
+}
+
+std::string in_lines(std::string const& text) {
+  auto out = std::string{};
+  for (auto at = std::size_t{0}; at < text.size(); at += kLine) {
+    out += text.substr(at, kLine) + "\r\n";
+  }
+  return out;
+}
+
+bool is_inside_letter(char c) {
+  return (static_cast<unsigned char>(c) & 0xC0U) == 0x80U;
+}
+
+// As much as fits into one word without cutting a letter.
+std::size_t word_size(std::string_view text) {
+  auto size = std::min(text.size(), kWordBytes);
+  while (size > 1 && size < text.size() && is_inside_letter(text[size])) {
+    --size;
+  }
+  return size;
+}
+
+std::string in_header(mail_address const& who) {
+  return who.name.empty() ? who.address : encoded_header(who.name) + " <" + who.address + ">";
+}
+
+std::string part(std::string_view boundary, std::string_view type, std::string_view text) {
+  return fmt::format(
+      "--{}\r\nContent-Type: {}; charset=utf-8\r\nContent-Transfer-Encoding: base64\r\n\r\n{}",
+      boundary, type, in_lines(in_base64(text)));
+}
+
+std::string with_picture(std::string const& boundary,
+                         std::string_view words,
+                         std::string_view picture) {
+  return fmt::format(
+      "Content-Type: multipart/mixed; boundary=\"{0}\"\r\n\r\n--{0}\r\n{1}--{0}\r\n"
+      "Content-Type: image/png\r\nContent-Transfer-Encoding: base64\r\n"
+      "Content-Disposition: inline; filename=\"picture.png\"\r\n\r\n{2}--{0}--\r\n",
+      boundary, words, in_lines(in_base64(picture)));
+}
+
+std::string with_crlf(std::string_view text) {
+  auto out = std::string{};
+  for (auto const c : text) {
+    out += c == '\n' ? "\r\n" : std::string_view{&c, 1};
+  }
+  return out;
+}
+
+}  // namespace
+
+// Always encoded: one rule for all texts, and nothing in them can mean anything in a header.
+std::string encoded_header(std::string_view text) {
+  auto out = std::string{};
+  while (!text.empty()) {
+    auto const size = word_size(text);
+    out +=
+        (out.empty() ? "=?UTF-8?B?" : "\r\n =?UTF-8?B?") + in_base64(text.substr(0, size)) + "?=";
+    text.remove_prefix(size);
+  }
+  return out;
+}
+
+std::string mail_message(mail_head const& head, letter_text const& text) {
+  auto const domain = head.from.address.substr(head.from.address.find('@') + 1);
+  auto const boundary = "=_" + head.id;  // no line of base64 begins like that
+  auto const words =
+      fmt::format("Content-Type: multipart/alternative; boundary=\"{0}\"\r\n\r\n{1}{2}--{0}--\r\n",
+                  boundary, part(boundary, "text/plain", with_crlf(text.plain)),
+                  part(boundary, "text/html", with_crlf(text.html)));
+  auto const date = std::chrono::floor<seconds>(head.at);
+  return fmt::format(
+      "Date: {:%a, %d %b %Y %H:%M:%S} +0000\r\nFrom: {}\r\nTo: {}\r\nSubject: {}\r\n"
+      "Message-ID: <{}@{}>\r\nAuto-Submitted: auto-generated\r\nContent-Language: {}\r\n"
+      "MIME-Version: 1.0\r\n{}",
+      date, in_header(head.from), in_header(head.to), encoded_header(text.subject), head.id, domain,
+      head.in == language::zh ? "zh-CN" : "en",
+      text.picture.empty() ? words : with_picture("=+" + head.id, words, text.picture));
+}
+
+}  // namespace chepiao::outbound

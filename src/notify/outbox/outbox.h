@@ -1,0 +1,96 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <filesystem>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "notify/outbox/carrier.h"
+#include "notify/outbox/letter.h"
+#include "notify/outbox/letter_book.h"
+#include "notify/outbox/letter_rows.h"
+#include "notify/outbox/mail_address.h"
+#include "platform/base/clock.h"
+#include "platform/base/instant.h"
+#include "platform/base/result.h"
+
+namespace chepiao::outbound {
+
+// One letter as staff sees it.
+struct sent_letter {
+  std::uint64_t id = 0;
+  letter_kind kind{};
+  letter_state state{};
+  std::string to;    // masked
+  std::string said;  // by the mail server, the last time; empty before
+  std::uint32_t attempts = 0;
+  instant posted_at{};
+  instant next_at{};       // as in letter_row
+  bool can_retry = false;  // its text is still there
+};
+
+struct outbox_figures {
+  std::uint64_t waiting = 0;
+  std::uint64_t under_way = 0;
+  std::uint64_t sent = 0;       // since the start, like the rest
+  std::uint64_t postponed = 0;  // attempts that failed for now
+  std::uint64_t failed = 0;
+};
+
+struct outbox_options {
+  mail_address from;                  // its name is what letters are signed with
+  std::size_t waiting_max = 200'000;  // letters about orders get half of the places
+  std::size_t under_way_max = 16;  // one for each address; not urgent ones get half of the places
+  milliseconds patience_at_the_end{5000};  // for those under way when it stops
+};
+
+// DIR/outbox.db: letters that wait, and what became of the others. A letter is tried again after 15
+// seconds, then after four times as long each time, at most four hours, for three days; one with a
+// code only as long as that is good for anything. It is sent at least once: should the program die
+// between the server's word and ours, again. What was sent is remembered for three days without its
+// text, what failed for 14 days.
+class outbox final : public letter_box {
+ public:
+  // What it is given outlives it, but for the carrier's answers, which may come later. Throws
+  // unusable_database, sqlite::error.
+  outbox(std::filesystem::path const& data_folder, outbox_options, letter_seal, carrier&, clock&);
+  ~outbox() override;  // stop()
+
+  // Further refusal: invalid_field, naming "to" when that is no address, or the fact that is
+  // missing.
+  void post(letter, std::move_only_function<void(result<void>)>) override;
+
+  // Letters that follow from the journal up to `seq`, all of them and that number, or nothing.
+  // Those that cannot be sent (no address) are left out.
+  void post_all(std::vector<letter>,
+                std::uint64_t seq,
+                std::move_only_function<void(result<void>)>);
+  // The newest such number; nothing when there never was one. Reads the disk.
+  std::optional<std::uint64_t> position();
+
+  // Those below `before`, newest first. Reads the disk.
+  std::vector<sent_letter> list(letter_state, std::uint64_t before, std::size_t limit);
+  // Sends it at once, also one that failed. Refusals: unknown_message, storage_full, stopping.
+  void retry(std::uint64_t id, std::move_only_function<void(result<void>)>);
+  // Never sends it. Refusals likewise.
+  void drop(std::uint64_t id, std::move_only_function<void(result<void>)>);
+
+  // Never sends any that is left for this address, "lina@example.org"; what it did send stays
+  // listed under the masked one for three days. Refusals: storage_full, stopping, overloaded.
+  void forget(std::string address, std::move_only_function<void(result<void>)>);
+
+  outbox_figures figures() const;
+  void wake();  // looks at the clock again: for clocks that are moved by hand
+  // Begins no more letters, waits a little for those under way. Idempotent.
+  void stop();
+
+ private:
+  struct impl;
+  std::unique_ptr<impl> impl_;
+};
+
+}  // namespace chepiao::outbound

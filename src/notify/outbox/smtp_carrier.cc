@@ -1,0 +1,149 @@
+#include "notify/outbox/smtp_carrier.h"
+
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <cstring>
+#include <stdexcept>
+#include <string_view>
+#include <utility>
+
+#include <curl/curl.h>
+
+#include "platform/http_client/curl_pointers.h"
+
+namespace chepiao::outbound {
+namespace {
+
+constexpr auto kSmtpTimeout = seconds{60};
+constexpr auto kLinesBytesMax = std::size_t{65'536};
+constexpr auto kSaidBytesMax = std::size_t{400};
+
+std::string_view reason(no_answer why) {
+  switch (why) {
+    case no_answer::not_allowed:
+      return "the mail server's address is not allowed";
+    case no_answer::too_many:
+      return "too many calls at once";
+    case no_answer::unreachable:
+      return "the mail server cannot be reached";
+    case no_answer::timed_out:
+      return "the mail server took too long";
+    case no_answer::too_long:
+      return "the mail server said too much";
+    case no_answer::stopping:
+      return "the program was stopped";
+  }
+  std::unreachable();
+}
+
+class handing_over final : public transfer {
+ public:
+  handing_over(std::shared_ptr<smtp_server const> server, mail what, carrier::on_receipt tell)
+      : server_{std::move(server)},
+        url_{server_->url + "/" + what.from.substr(what.from.find('@') + 1)},
+        mail_{std::move(what)},
+        tell_{std::move(tell)} {}
+
+  std::string const& url() const override { return url_; }
+  seconds timeout() const override { return kSmtpTimeout; }
+  void set_up(curl_handle) override;
+  void done(std::expected<int, no_answer>) noexcept override;
+
+ private:
+  static std::size_t give(char*, std::size_t, std::size_t, void*);
+  static std::size_t hear(char*, std::size_t, std::size_t, void*);
+  receipt judge(std::expected<int, no_answer>) const;
+
+  std::shared_ptr<smtp_server const> server_;
+  std::string url_;  // its path is what we call ourselves
+  mail mail_;
+  carrier::on_receipt tell_;
+  std::size_t given_ = 0;
+  std::size_t heard_ = 0;
+  bool is_welcome_ = false;  // the server began with 220
+  std::string last_line_;    // but for its farewell
+  curl_list to_;
+  std::array<char, CURL_ERROR_SIZE> trouble_{};
+};
+
+void handing_over::set_up(curl_handle handle) {
+  append(to_, "<" + mail_.to + ">");
+  curl_easy_setopt(handle, CURLOPT_MAIL_FROM, ("<" + mail_.from + ">").c_str());
+  curl_easy_setopt(handle, CURLOPT_MAIL_RCPT, to_.get());
+  curl_easy_setopt(handle, CURLOPT_UPLOAD, 1L);
+  curl_easy_setopt(handle, CURLOPT_READFUNCTION, &give);
+  curl_easy_setopt(handle, CURLOPT_READDATA, this);
+  curl_easy_setopt(handle, CURLOPT_HEADERFUNCTION, &hear);
+  curl_easy_setopt(handle, CURLOPT_HEADERDATA, this);
+  curl_easy_setopt(handle, CURLOPT_ERRORBUFFER, trouble_.data());
+  curl_easy_setopt(handle, CURLOPT_USE_SSL,
+                   static_cast<long>(server_->without_tls ? CURLUSESSL_NONE : CURLUSESSL_ALL));
+  if (!server_->user.empty()) {
+    curl_easy_setopt(handle, CURLOPT_USERNAME, server_->user.c_str());
+    curl_easy_setopt(handle, CURLOPT_PASSWORD, server_->password.c_str());
+  }
+}
+
+std::size_t handing_over::give(char* to, std::size_t, std::size_t size, void* self) {
+  auto& one = *static_cast<handing_over*>(self);
+  auto const next = std::string_view{one.mail_.message}.substr(one.given_, size);
+  std::memcpy(to, next.data(), next.size());
+  one.given_ += next.size();
+  return next.size();
+}
+
+std::size_t handing_over::hear(char* bytes, std::size_t, std::size_t size, void* self) {
+  auto& one = *static_cast<handing_over*>(self);
+  auto const line = std::string_view{bytes, size};
+  if (one.heard_ == 0) {
+    one.is_welcome_ = line.starts_with("220");
+  }
+  one.heard_ += size;
+  if (!line.starts_with("221")) {
+    one.last_line_ = line.substr(0, std::min(line.find_last_not_of("\r\n") + 1, kSaidBytesMax));
+  }
+  return one.heard_ > kLinesBytesMax ? 0 : size;
+}
+
+// 55x speaks of this letter, unless it is said to whoever comes; all else (busy, no trust, wrong
+// password) may be mended.
+receipt handing_over::judge(std::expected<int, no_answer> outcome) const {
+  if (outcome) {
+    return {.is = receipt::outcome::taken, .said = last_line_};
+  }
+  auto const is_no = last_line_.starts_with('4') || last_line_.starts_with('5');
+  auto said = is_no ? last_line_ : std::string{trouble_.data()};
+  if (said.empty()) {
+    said = reason(outcome.error());
+  }
+  auto const is_final = is_welcome_ && last_line_.starts_with("55");
+  return {.is = is_final ? receipt::outcome::refused : receipt::outcome::try_again,
+          .said = std::move(said)};
+}
+
+void handing_over::done(std::expected<int, no_answer> outcome) noexcept {
+  tell_(judge(outcome));
+}
+
+}  // namespace
+
+smtp_carrier::smtp_carrier(smtp_server server, dialer& way) : way_{way} {
+  while (server.url.ends_with('/')) {
+    server.url.pop_back();
+  }
+  auto const to = destination_in(server.url);
+  if (!to || (to->scheme != "smtp" && to->scheme != "smtps")) {
+    throw std::invalid_argument{server.url + " is no mail server: smtp://HOST or smtps://HOST"};
+  }
+  if (server.without_tls && (to->scheme == "smtps" || !server.user.empty())) {
+    throw std::invalid_argument{"a password for the mail server goes over TLS only"};
+  }
+  server_ = std::make_shared<smtp_server const>(std::move(server));
+}
+
+void smtp_carrier::carry(mail what, on_receipt tell) {
+  way_.run(std::make_unique<handing_over>(server_, std::move(what), std::move(tell)));
+}
+
+}  // namespace chepiao::outbound

@@ -1,0 +1,114 @@
+#include <array>
+#include <chrono>
+#include <span>
+
+#include <fmt/format.h>
+#include <openssl/evp.h>
+
+#include "notify/push/kind.h"
+#include "notify/push/text.h"
+#include "platform/crypto/hash.h"
+#include "platform/text/base64url.h"
+#include "platform/text/form.h"
+
+// Robots that speak in a group. All of them send plain text: facts may hold characters that mean
+// something in Markdown, and WeChat shows none of it.
+
+namespace chepiao::channels {
+namespace {
+
+namespace json = boost::json;
+
+constexpr auto kDingtalkBytesMax = std::size_t{18'000};  // of 20,000 for all of the body
+constexpr auto kWecomBytesMax = std::size_t{2048};
+constexpr auto kFeishuBytesMax = std::size_t{16'000};  // of 20 KB for all of the body
+
+std::string hmac_in_base64(std::string_view key, std::string_view text) {
+  return to_base64(hmac_sha256(bytes_of(key), bytes_of(text)));
+}
+
+// https://open.dingtalk.com/document/robots/custom-robot-access and, for the signature,
+// .../robots/customize-robot-security-settings: milliseconds, and the secret also as the key.
+std::vector<outbound::call> to_dingtalk(message const& m, values const& with, tools const& by) {
+  auto url = with.at("url");
+  if (auto const secret = value_or(with, "secret", ""); !secret.empty()) {
+    auto const now = std::to_string(by.time.now().time_since_epoch().count());
+    url += fmt::format("{}timestamp={}&sign={}", url.contains('?') ? '&' : '?', now,
+                       escaped(hmac_in_base64(secret, now + "\n" + secret)));
+  }
+  auto const text = shortened(title_and_text(m), kDingtalkBytesMax);
+  return {
+      json_call(std::move(url), {{"msgtype", "text"}, {"text", json::object{{"content", text}}}})};
+}
+
+std::string md5_in_hex(std::span<std::byte const> bytes) {
+  auto out = std::array<std::byte, 16>{};
+  EVP_Digest(bytes.data(), bytes.size(), reinterpret_cast<unsigned char*>(out.data()), nullptr,
+             EVP_md5(), nullptr);
+  return to_hex(out);
+}
+
+// https://developer.work.weixin.qq.com/document/path/91770. A picture is a message of its own.
+std::vector<outbound::call> to_wecom(message const& m, values const& with, tools const&) {
+  auto out = std::vector<outbound::call>{};
+  if (!m.picture.empty()) {
+    auto const image =
+        json::object{{"base64", to_base64(m.picture)}, {"md5", md5_in_hex(m.picture)}};
+    out.push_back(json_call(with.at("url"), {{"msgtype", "image"}, {"image", image}}));
+  }
+  auto const text = shortened(title_and_text(m), kWecomBytesMax);
+  out.push_back(
+      json_call(with.at("url"), {{"msgtype", "text"}, {"text", json::object{{"content", text}}}}));
+  return out;
+}
+
+// https://open.feishu.cn/document/client-docs/bot-v3/add-custom-bot. Seconds; what looks like the
+// text to sign is the key, and nothing is signed with it. Pictures would need an app of one's own.
+std::vector<outbound::call> to_feishu(message const& m, values const& with, tools const& by) {
+  auto const text = shortened(title_and_text(m), kFeishuBytesMax);
+  auto body = json::object{{"msg_type", "text"}, {"content", json::object{{"text", text}}}};
+  if (auto const secret = value_or(with, "secret", ""); !secret.empty()) {
+    auto const now =
+        std::to_string(std::chrono::floor<seconds>(by.time.now()).time_since_epoch().count());
+    body["timestamp"] = now;
+    body["sign"] = hmac_in_base64(now + "\n" + secret, "");
+  }
+  return {json_call(with.at("url"), body)};
+}
+
+}  // namespace
+
+kind dingtalk() {
+  return {.name = "dingtalk",
+          .settings = {{.name = "url", .is_required = true, .is_url = true},
+                       {.name = "secret", .is_secret = true}},
+          // -1: busy; the others: more than 20 messages in a minute.
+          .replies = {.code = "errcode",
+                      .fine = "0",
+                      .words = "errmsg",
+                      .busy = {"-1", "90030", "130101", "410100"}},
+          .calls = to_dingtalk};
+}
+
+kind wecom() {
+  return {.name = "wecom",
+          .settings = {{.name = "url", .is_required = true, .is_url = true}},
+          // https://developer.work.weixin.qq.com/document/path/90313
+          .replies = {.code = "errcode",
+                      .fine = "0",
+                      .words = "errmsg",
+                      .busy = {"-1", "45009", "45033"}},
+          .calls = to_wecom,
+          .shows_pictures = true};
+}
+
+kind feishu() {
+  return {.name = "feishu",
+          .settings = {{.name = "url", .is_required = true, .is_url = true},
+                       {.name = "secret", .is_secret = true}},
+          // 2200: an error of theirs; 11232: more than 100 messages in a minute.
+          .replies = {.code = "code", .fine = "0", .words = "msg", .busy = {"2200", "11232"}},
+          .calls = to_feishu};
+}
+
+}  // namespace chepiao::channels

@@ -1,0 +1,176 @@
+#include "notify/push/words.h"
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <optional>
+#include <string_view>
+#include <utility>
+
+#include "notify/push/text.h"
+
+namespace chepiao::channels {
+namespace {
+
+constexpr auto kFactShownMax = std::size_t{400};
+constexpr auto kPicture = "picture";
+
+// A line may have several wordings, with | between them: the first one counts whose facts are all
+// there. Without such a wording the line is left out.
+struct phrases {
+  std::string_view title;
+  std::string_view lines;
+};
+
+struct wording {
+  phrases zh;
+  phrases en;
+};
+
+// In the order of `event`.
+constexpr auto kWordings = std::array<wording, 7>{{
+    {.zh = {"抢到票了，请尽快支付",
+            "{journey}\n"
+            "乘车人：{people}\n"
+            "订单号：{order}\n"
+            "请在 {until} 前到 {host} 支付，逾期座位会被收回。|"
+            "请在 {until} 前支付，逾期座位会被收回。|"
+            "请尽快支付，逾期座位会被收回。"},
+     .en = {"Seats are held: please pay",
+            "{journey}\n"
+            "For: {people}\n"
+            "Order: {order}\n"
+            "Pay at {host} by {until}, or the seats go back.|"
+            "Pay by {until}, or the seats go back.|"
+            "Pay soon, or the seats go back."}},
+    {.zh = {"候补已提交",
+            "{journey}\n"
+            "乘车人：{people}\n"
+            "订单号：{order}\n"
+            "请在 {until} 前到 {host} 支付预付款，候补才会生效。|"
+            "请在 {until} 前支付预付款，候补才会生效。|"
+            "请尽快支付预付款，候补才会生效。"},
+     .en = {"You are on the waiting list",
+            "{journey}\n"
+            "For: {people}\n"
+            "Order: {order}\n"
+            "Pay the deposit at {host} by {until}: only then does your place count.|"
+            "Pay the deposit by {until}: only then does your place count.|"
+            "Pay the deposit soon: only then does your place count."}},
+    {.zh = {"有余票了",
+            "{journey}\n"
+            "余票：{number}\n"
+            "这个任务只提醒、不下单，要买请尽快到 {host} 下单。|"
+            "这个任务只提醒、不下单，要买请尽快下单。"},
+     .en = {"There are seats",
+            "{journey}\n"
+            "Seats: {number}\n"
+            "This job only watches. If you want them, buy soon at {host}.|"
+            "This job only watches. If you want them, buy soon."}},
+    {.zh = {"需要重新登录",
+            "{host} 账号 {account} 的登录已失效，抢票已暂停。|"
+            "账号 {account} 的登录已失效，抢票已暂停。|"
+            "登录已失效，抢票已暂停。\n"
+            "请用手机客户端扫描{picture}登录，二维码几分钟后失效。|"
+            "{why}|"
+            "请回到运行 chepiao 的地方重新登录。\n"
+            "确认登录时请核对数字：{number}"},
+     .en = {"Please sign in again",
+            "{host} has signed out {account}: its jobs are paused.|"
+            "{account} was signed out: its jobs are paused.|"
+            "The account was signed out: its jobs are paused.\n"
+            "Scan {picture} with the phone app; it is good for a few minutes.|"
+            "{why}|"
+            "Sign in again where chepiao runs.\n"
+            "Both sides must show the number {number}."}},
+    {.zh = {"抢票任务遇到问题",
+            "任务：{job}\n"
+            "{journey}\n"
+            "原因：{why}\n"
+            "任务会继续重试；如果反复出现，请检查任务设置。"},
+     .en = {"A job is in trouble",
+            "Job: {job}\n"
+            "{journey}\n"
+            "Why: {why}\n"
+            "It tries again. If this keeps happening, check the job's settings."}},
+    {.zh = {"抢票任务已结束",
+            "任务：{job}\n"
+            "{journey}\n"
+            "原因：{why}\n"
+            "如果还要买票，请新建任务。"},
+     .en = {"A job has ended",
+            "Job: {job}\n"
+            "{journey}\n"
+            "Why: {why}\n"
+            "If you still want tickets, make a new job."}},
+    {.zh = {"测试消息", "收到这条消息，说明通知已经设置好，不用再做什么。"},
+     .en = {"Test message", "This channel works. There is nothing to do."}},
+}};
+static_assert(kWordings.size() == std::to_underlying(event::test) + std::size_t{1});
+
+using fact_list = std::map<std::string, std::string>;
+
+std::string_view next_part(std::string_view& text, char separator) {
+  auto const end = std::min(text.find(separator), text.size());
+  auto const part = text.substr(0, end);
+  text.remove_prefix(std::min(end + 1, text.size()));
+  return part;
+}
+
+// Nothing when a fact is missing.
+std::optional<std::string> filled(std::string_view wanted, fact_list const& facts) {
+  auto out = std::string{};
+  while (!wanted.empty()) {
+    out += next_part(wanted, '{');
+    if (wanted.empty()) {
+      break;
+    }
+    auto const at = facts.find(std::string{next_part(wanted, '}')});
+    if (at == facts.end() || at->second.empty()) {
+      return std::nullopt;
+    }
+    out += at->second;
+  }
+  return out;
+}
+
+std::string lines_of(std::string_view lines, fact_list const& facts) {
+  auto out = std::string{};
+  while (!lines.empty()) {
+    auto wordings = next_part(lines, '\n');
+    auto line = std::optional<std::string>{};
+    while (!line && !wordings.empty()) {
+      line = filled(next_part(wordings, '|'), facts);
+    }
+    if (line) {
+      out += (out.empty() ? "" : "\n") + *line;
+    }
+  }
+  return out;
+}
+
+// One line each, and not too long: they may come from far away.
+fact_list tidied(fact_list facts) {
+  for (auto& [name, fact] : facts) {
+    std::ranges::replace_if(
+        fact, [](char c) { return static_cast<unsigned char>(c) < ' ' || c == '\x7f'; }, ' ');
+    fact = shortened(fact, kFactShownMax);
+  }
+  return facts;
+}
+
+}  // namespace
+
+words words_of(notice const& about, outbound::language in, bool with_picture) {
+  auto const is_chinese = in == outbound::language::zh;
+  auto const& both = kWordings.at(std::to_underlying(about.what));
+  auto const& said = is_chinese ? both.zh : both.en;
+  auto facts = tidied(about.facts);
+  facts.erase(kPicture);
+  if (with_picture) {
+    facts[kPicture] = is_chinese ? "图中的二维码" : "the QR code in the picture";
+  }
+  return {.title = std::string{said.title}, .text = lines_of(said.lines, facts)};
+}
+
+}  // namespace chepiao::channels

@@ -1,0 +1,18 @@
+#pragma once
+
+#include <string>
+
+#include "notify/outbox/letter.h"
+#include "notify/push/notice.h"
+
+namespace chepiao::channels {
+
+struct words {
+  std::string title;  // at most 32 bytes: the shortest that a service takes
+  std::string text;   // lines
+};
+
+// `with_picture`: it is shown beside them.
+words words_of(notice const&, outbound::language, bool with_picture);
+
+}  // namespace chepiao::channels

@@ -1,0 +1,54 @@
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <string>
+#include <string_view>
+
+#include <pango/pangocairo.h>
+
+#include "platform/render/page_font.h"
+
+namespace chepiao {
+
+// A4 in points, 72 to an inch.
+inline constexpr auto kPageWidth = 595.0;
+inline constexpr auto kPageHeight = 842.0;
+
+struct text_style {
+  double size = 10;
+  bool bold = false;
+  double grey = 0.1;  // 0: black
+};
+
+// Draws on the pages of one PDF. Places are the upper left corner, in points.
+class page_pen {
+ public:
+  explicit page_pen(cairo_surface_t* on) : cairo_{cairo_create(on), cairo_destroy} {}
+
+  // Cut with an ellipsis where it is wider than `width`.
+  void text(double x, double y, std::string_view what, text_style, double width = -1);
+  // Ends at `x`.
+  void text_before(double x, double y, std::string_view what, text_style);
+  void frame(double x, double y, double width, double height);
+  void line(double x, double y, double width);
+  // Black squares, all drawn at once.
+  void add_square(double x, double y, double side);
+  void fill_squares();
+  void next_page();
+
+ private:
+  using layout = std::unique_ptr<PangoLayout, decltype(&g_object_unref)>;
+
+  layout laid_out(std::string_view what, text_style);
+  void show(layout const&, double x, double y, text_style);
+
+  page_font font_;
+  std::unique_ptr<cairo_t, decltype(&cairo_destroy)> cairo_;
+};
+
+// A PDF of at least one page. Texts are set with what fonts the machine has: for Chinese it needs
+// some (fonts-noto-cjk). Throws std::runtime_error.
+std::string pdf_drawn(char const* title, std::function<void(page_pen&)> const& draw);
+
+}  // namespace chepiao

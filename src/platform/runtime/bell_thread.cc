@@ -1,0 +1,51 @@
+#include "platform/runtime/bell_thread.h"
+
+#include <algorithm>
+#include <utility>
+
+#include <pthread.h>
+
+namespace chepiao {
+
+bell_thread::~bell_thread() {
+  stop();
+}
+
+void bell_thread::start(std::function<milliseconds()> work) {
+  work_ = std::move(work);
+  thread_ = std::thread{[this] { run(); }};
+  ::pthread_setname_np(thread_.native_handle(), name_);
+}
+
+void bell_thread::ring() {
+  {
+    auto const lock = std::lock_guard{mutex_};
+    has_rung_ = true;
+  }
+  bell_.notify_one();
+}
+
+void bell_thread::stop() {
+  {
+    auto const lock = std::lock_guard{mutex_};
+    is_stopping_ = true;
+  }
+  bell_.notify_one();
+  if (thread_.joinable()) {
+    thread_.join();
+  }
+}
+
+void bell_thread::run() {
+  auto lock = std::unique_lock{mutex_};
+  while (!is_stopping_) {
+    has_rung_ = false;
+    lock.unlock();
+    auto const nothing_for = std::clamp(work_(), milliseconds{0}, pace_.sleep_max);
+    lock.lock();
+    bell_.wait_for(lock, pace_.pause, [this] { return is_stopping_; });
+    bell_.wait_for(lock, nothing_for, [this] { return has_rung_ || is_stopping_; });
+  }
+}
+
+}  // namespace chepiao

@@ -1,0 +1,161 @@
+#include "platform/runtime/job_board.h"
+
+#include <algorithm>
+#include <exception>
+#include <system_error>
+#include <utility>
+
+#include "platform/base/bytes.h"
+#include "platform/runtime/job_record.h"
+
+namespace chepiao {
+namespace {
+
+constexpr auto kFileBytesMax = std::uint64_t{1} << 20U;
+constexpr auto kSaidBytesMax = std::size_t{1'000};
+
+std::map<std::string, job_history> read(io& files, std::filesystem::path const& file) {
+  auto const bytes = files.read(file, kFileBytesMax);
+  try {
+    return bytes ? histories_in(*bytes) : std::map<std::string, job_history>{};
+  } catch (corrupt_bytes const&) {
+    return {};
+  }
+}
+
+}  // namespace
+
+job_board::job_board(
+    std::vector<job> jobs, std::filesystem::path file, io& files, clock& time, midnight begins)
+    : file_{std::move(file)}, files_{files}, time_{time}, midnight_{std::move(begins)} {
+  auto known = read(files_, file_);
+  for (auto& one : jobs) {
+    auto history = known[one.name];
+    entries_.push_back({.what = std::move(one), .history = std::move(history)});
+  }
+}
+
+// The newest time at which it was to be run, where it was not; else the next one.
+instant job_board::due_at(entry const& e, instant now) const {
+  auto const today = midnight_(now, 0) + e.what.at;
+  auto const last = today <= now ? today : midnight_(now, -1) + e.what.at;
+  if (e.history.started_at < last) {
+    return last;
+  }
+  return today > now ? today : midnight_(now, 1) + e.what.at;
+}
+
+job_view job_board::view(entry const& e) const {
+  return {.name = e.what.name,
+          .text_zh = e.what.text_zh,
+          .text_en = e.what.text_en,
+          .at = e.what.at,
+          .is_running = e.is_running || e.is_asked_for,
+          .next = due_at(e, time_.now()),
+          .history = e.history};
+}
+
+std::vector<job_view> job_board::list() const {
+  auto const lock = std::lock_guard{mutex_};
+  auto out = std::vector<job_view>{};
+  for (auto const& e : entries_) {
+    out.push_back(view(e));
+  }
+  return out;
+}
+
+job_board::entry* job_board::find(std::string_view name) {
+  auto const at =
+      std::ranges::find_if(entries_, [&](auto const& e) { return e.what.name == name; });
+  return at == entries_.end() ? nullptr : &*at;
+}
+
+result<job_view> job_board::ask_for(std::string_view name) {
+  auto const lock = std::lock_guard{mutex_};
+  auto* const e = find(name);
+  if (e == nullptr) return refuse(refusal_code::unknown_job);
+  if (e->is_running || e->is_asked_for) return refuse(refusal_code::job_running);
+  e->is_asked_for = true;
+  return view(*e);
+}
+
+result<job_view> job_board::set_paused(std::string_view name, bool is_paused) {
+  auto const lock = std::lock_guard{mutex_};
+  auto* const e = find(name);
+  if (e == nullptr) return refuse(refusal_code::unknown_job);
+  auto const before = std::exchange(e->history.is_paused, is_paused);
+  try {
+    save();
+  } catch (std::system_error const&) {  // after a restart nobody would know of it
+    e->history.is_paused = before;
+    return refuse(refusal_code::storage_full);
+  }
+  return view(*e);
+}
+
+result<job_view> job_board::pause(std::string_view name) {
+  return set_paused(name, true);
+}
+
+result<job_view> job_board::resume(std::string_view name) {
+  return set_paused(name, false);
+}
+
+void job_board::save() const {
+  auto all = std::map<std::string, job_history>{};
+  for (auto const& e : entries_) {
+    all.emplace(e.what.name, e.history);
+  }
+  files_.write_atomic(file_, to_bytes(all));
+}
+
+bool job_board::run_next() {
+  auto lock = std::unique_lock{mutex_};
+  auto const now = time_.now();
+  auto const next = std::ranges::find_if(entries_, [&](entry const& e) {
+    return e.is_asked_for || (!e.history.is_paused && due_at(e, now) <= now);
+  });
+  if (next == entries_.end()) {
+    return false;
+  }
+  next->is_asked_for = false;
+  next->is_running = true;
+  next->history.started_at = now;
+  lock.unlock();
+  auto outcome = job_outcome::done;
+  auto said = std::string{};
+  try {
+    said = next->what.work();
+  } catch (std::exception const& e) {
+    outcome = job_outcome::failed;
+    said = e.what();
+  }
+  said.resize(std::min(said.size(), kSaidBytesMax));
+  lock.lock();
+  next->is_running = false;
+  next->history.ended_at = time_.now();
+  next->history.outcome = outcome;
+  next->history.said = std::move(said);
+  try {
+    save();
+  } catch (std::system_error const&) {  // a full disk: it is done again after a restart, no harm
+  }
+  return true;
+}
+
+std::optional<instant> job_board::next_due() const {
+  auto const lock = std::lock_guard{mutex_};
+  auto const now = time_.now();
+  auto next = std::optional<instant>{};
+  for (auto const& e : entries_) {
+    if (e.is_asked_for) {
+      return now;
+    }
+    if (!e.history.is_paused) {
+      next = std::min(next.value_or(instant::max()), due_at(e, now));
+    }
+  }
+  return next;
+}
+
+}  // namespace chepiao

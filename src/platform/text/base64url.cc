@@ -1,0 +1,73 @@
+#include "platform/text/base64url.h"
+
+#include <algorithm>
+#include <cstdint>
+
+namespace chepiao {
+namespace {
+
+constexpr auto kAlphabet =
+    std::string_view{"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_"};
+
+}  // namespace
+
+std::string to_base64url(std::span<std::byte const> bytes) {
+  auto text = std::string{};
+  text.reserve((bytes.size() * 8 + 5) / 6);
+  auto bits = std::uint32_t{0};
+  auto waiting = 0;
+  for (auto const b : bytes) {
+    bits = bits << 8U | std::to_integer<std::uint32_t>(b);
+    waiting += 8;
+    while (waiting >= 6) {
+      waiting -= 6;
+      text += kAlphabet[bits >> waiting & 63U];
+    }
+  }
+  if (waiting > 0) {
+    text += kAlphabet[bits << (6 - waiting) & 63U];
+  }
+  return text;
+}
+
+std::optional<std::vector<std::byte>> from_base64url(std::string_view text) {
+  auto out = std::vector<std::byte>{};
+  out.reserve(text.size() * 6 / 8);
+  auto bits = std::uint32_t{0};
+  auto waiting = 0;
+  for (auto const c : text) {
+    auto const value = kAlphabet.find(c);
+    if (value == std::string_view::npos) {
+      return std::nullopt;
+    }
+    bits = bits << 6U | static_cast<std::uint32_t>(value);
+    waiting += 6;
+    if (waiting >= 8) {
+      waiting -= 8;
+      out.push_back(static_cast<std::byte>(bits >> waiting & 0xFFU));
+    }
+  }
+  // What is left are the zeros that filled up the last character.
+  auto const rest = bits & ((1U << waiting) - 1U);
+  return waiting < 6 && rest == 0 ? std::optional{std::move(out)} : std::nullopt;
+}
+
+std::string to_base64(std::span<std::byte const> bytes) {
+  auto text = to_base64url(bytes);
+  std::ranges::replace(text, '-', '+');
+  std::ranges::replace(text, '_', '/');
+  text.append((4 - text.size() % 4) % 4, '=');
+  return text;
+}
+
+std::optional<std::vector<std::byte>> from_base64(std::string_view text) {
+  if (text.size() % 4 != 0 || text.find_first_of("-_") != std::string_view::npos) {
+    return std::nullopt;
+  }
+  auto url = std::string{text.substr(0, text.find_last_not_of('=') + 1)};
+  std::ranges::replace(url, '+', '-');
+  std::ranges::replace(url, '/', '_');
+  return text.size() - url.size() <= 2 ? from_base64url(url) : std::nullopt;
+}
+
+}  // namespace chepiao

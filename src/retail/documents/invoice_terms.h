@@ -1,0 +1,30 @@
+#pragma once
+
+#include <cstdint>
+#include <filesystem>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "retail/documents/paper_invoice.h"
+
+namespace chepiao {
+
+// Who sells, and what part of a price is tax: DIR/invoices.toml (docs/invoices.md).
+struct invoice_terms {
+  struct rate {
+    std::string from;  // day, 2026-01-01
+    std::int32_t permille = 0;
+  };
+  invoice_party seller;
+  std::vector<rate> taxes;  // by day
+
+  // Throws std::runtime_error with the reason and where it stands.
+  static invoice_terms parse(std::string_view text, std::string const& name);
+  static invoice_terms load(std::filesystem::path const&);
+
+  // Days as texts: 2026-11-23.
+  std::int32_t permille_on(std::string_view day) const;
+};
+
+}  // namespace chepiao

@@ -1,0 +1,106 @@
+#include "retail/documents/paper_invoice.h"
+
+#include <algorithm>
+
+#include "platform/base/bytes.h"
+
+namespace chepiao {
+namespace {
+
+constexpr auto kVersion = std::uint8_t{1};
+
+void put_party(byte_writer& out, invoice_party const& p) {
+  for (auto const* text : {&p.name, &p.tax_number, &p.address, &p.country}) {
+    out.put_text(*text);
+  }
+}
+
+invoice_party get_party(byte_reader& in) {
+  auto out = invoice_party{};
+  for (auto* text : {&out.name, &out.tax_number, &out.address, &out.country}) {
+    *text = in.get_text();
+  }
+  return out;
+}
+
+minor_units without_tax(minor_units gross, std::int32_t permille) {
+  auto const divisor = std::int64_t{1000} + permille;
+  return minor_units{(count(gross) * 1000 + divisor / 2) / divisor};
+}
+
+}  // namespace
+
+minor_units paper_invoice::gross() const {
+  auto sum = minor_units{};
+  for (auto const& l : lines) {
+    sum += l.gross;
+  }
+  return sum;
+}
+
+minor_units paper_invoice::net() const {
+  auto sum = minor_units{};
+  for (auto const& l : lines) {
+    sum += l.net;
+  }
+  return sum;
+}
+
+void take_tax_out(paper_invoice& of) {
+  auto gross = minor_units{};
+  auto net = minor_units{};
+  for (auto& l : of.lines) {
+    gross += l.gross;
+    l.net = without_tax(gross, of.tax_permille) - net;
+    net += l.net;
+  }
+}
+
+std::vector<std::byte> to_bytes(paper_invoice const& i) {
+  auto out = byte_writer{};
+  out.put(kVersion);
+  out.put(i.what);
+  for (auto const* text : {&i.corrects, &i.date, &i.order}) {
+    out.put_text(*text);
+  }
+  put_party(out, i.seller);
+  put_party(out, i.buyer);
+  out.put_text(i.money.text());
+  out.put(i.tax_permille);
+  out.put(static_cast<std::uint32_t>(i.lines.size()));
+  for (auto const& l : i.lines) {
+    out.put_text(l.text);
+    out.put(l.gross);
+    out.put(l.net);
+  }
+  return out.take();
+}
+
+paper_invoice invoice_in(std::span<std::byte const> bytes) {
+  auto in = byte_reader{bytes};
+  auto out = paper_invoice{};
+  if (in.get<std::uint8_t>() != kVersion) {
+    throw corrupt_bytes{"an invoice of another release"};
+  }
+  out.what = in.get<paper_invoice::kind>();
+  for (auto* text : {&out.corrects, &out.date, &out.order}) {
+    *text = in.get_text();
+  }
+  out.seller = get_party(in);
+  out.buyer = get_party(in);
+  auto const money = in.get_text();
+  if (money.size() != out.money.code.size()) {
+    throw corrupt_bytes{"an invoice in no currency"};
+  }
+  std::ranges::copy(money, out.money.code.begin());
+  out.tax_permille = in.get<std::int32_t>();
+  for (auto left = in.get<std::uint32_t>(); left > 0; --left) {
+    auto line = invoice_line{.text = std::string{in.get_text()}};
+    line.gross = in.get<minor_units>();
+    line.net = in.get<minor_units>();
+    out.lines.push_back(std::move(line));
+  }
+  return out;
+}
+
+}  // namespace chepiao

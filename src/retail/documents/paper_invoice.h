@@ -1,0 +1,56 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "platform/base/money.h"
+
+namespace chepiao {
+
+struct invoice_party {
+  std::string name = {};
+  std::string tax_number = {};
+  std::string address = {};
+  std::string country = "CN";  // ISO 3166-1, two letters
+  friend bool operator==(invoice_party const&, invoice_party const&) = default;
+};
+
+struct invoice_line {
+  std::string text = {};
+  minor_units gross{};  // with tax, as it was paid
+  minor_units net{};    // without
+  friend bool operator==(invoice_line const&, invoice_line const&) = default;
+};
+
+// An invoice, or the credit note that takes a part of one back; its amounts are positive, too.
+struct paper_invoice {
+  enum class kind : std::uint8_t { invoice, credit_note };
+
+  std::string number = {};  // "2026-000012"
+  kind what{};
+  std::string corrects = {};  // number of the invoice that a credit note belongs to
+  std::string date = {};      // 2026-11-23
+  std::string order = {};
+  invoice_party seller = {};
+  invoice_party buyer = {};
+  currency money = {};
+  std::int32_t tax_permille = 0;  // contained in what was paid; 0: not taxed
+  std::vector<invoice_line> lines = {};
+
+  minor_units gross() const;
+  minor_units net() const;
+  friend bool operator==(paper_invoice const&, paper_invoice const&) = default;
+};
+
+// Sets what each line is without tax. The whole is rounded once, half up, and the lines add up to
+// it.
+void take_tax_out(paper_invoice&);
+
+// All but the number, which is given when it is kept. invoice_in() throws corrupt_bytes.
+std::vector<std::byte> to_bytes(paper_invoice const&);
+paper_invoice invoice_in(std::span<std::byte const>);
+
+}  // namespace chepiao

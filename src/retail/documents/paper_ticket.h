@@ -1,0 +1,39 @@
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "platform/base/instant.h"
+
+namespace chepiao {
+
+enum class paper_language : std::uint8_t { zh, en };
+
+// A ticket as it is printed: texts in the reader's language.
+struct paper_ticket {
+  std::string number;   // of the ticket
+  std::string service;  // "G1"
+  std::string from;
+  std::string to;
+  std::string date;  // of getting on
+  std::string departs;
+  std::string arrives;
+  std::string place_class;
+  std::string place;  // "05 12F", or that one stands
+  std::string passenger;
+  std::string document;  // masked
+  std::string price;
+  std::string barcode;  // what it says
+  // For calendars.
+  instant departs_at{};
+  instant arrives_at{};
+};
+
+struct paper_order {
+  std::string number;
+  std::string operator_name;
+  std::vector<paper_ticket> tickets;  // those that can be used
+};
+
+}  // namespace chepiao

@@ -1,0 +1,40 @@
+#pragma once
+
+#include <array>
+#include <cstddef>
+#include <memory>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+
+#include "platform/base/ids.h"
+#include "retail/documents/ticket_claims.h"
+
+namespace chepiao {
+
+using public_ticket_key = std::array<std::byte, 32>;  // Ed25519, RFC 8032
+
+// Signs what barcodes say, so that a gate can tell a ticket from a drawing with nothing but the
+// public key. Any thread.
+class ticket_seal {
+ public:
+  explicit ticket_seal(digest256 const& seed);
+  ~ticket_seal();
+  ticket_seal(ticket_seal&&) noexcept;
+
+  // The text of the barcode: "CP1" and the signed bytes in base64url.
+  std::string seal(ticket_claims const&) const;
+  public_ticket_key const& public_key() const { return public_key_; }
+
+ private:
+  struct key;
+  std::unique_ptr<key> key_;
+  public_ticket_key public_key_{};
+};
+
+// What a barcode says, if it was sealed with the private half of this key; nothing for anything
+// else.
+std::optional<ticket_claims> open_seal(public_ticket_key const&, std::string_view barcode);
+
+}  // namespace chepiao

@@ -1,0 +1,271 @@
+#include "retail/order_notices/order_letters.h"
+
+#include <algorithm>
+#include <condition_variable>
+#include <deque>
+#include <exception>
+#include <future>
+#include <iterator>
+#include <mutex>
+#include <optional>
+#include <thread>
+#include <utility>
+#include <vector>
+
+#include <pthread.h>
+
+#include "platform/base/bytes.h"
+#include "retail/order_notices/order_news.h"
+#include "retail/order_notices/order_words.h"
+#include "sales/read_model/begun_payments.h"
+
+namespace chepiao {
+namespace {
+
+using outbound::letter;
+using outbound::letter_kind;
+
+constexpr auto kNewsMax = std::size_t{262'144};  // some 13 MB
+constexpr auto kNewsAtOnce = std::size_t{256};
+constexpr auto kRowsUntold = std::uint64_t{4096};
+// The order store waits for more to come, too; to ask it to hurry would cost the sale.
+constexpr auto kLookAgain = milliseconds{100};
+constexpr auto kPauseAfterRefusal = milliseconds{1000};
+constexpr auto kRoomWithin = seconds{10};  // a sale does not wait for a mail server
+
+letter letter_about(timetable const& schedule,
+                    order_news const& news,
+                    stored_order const& order,
+                    recipient const& to) {
+  auto const amount = news.kind == letter_kind::waitlist_ended ? order.returned : news.amount;
+  return {.to = to.address,
+          .in = to.speaks,
+          .kind = news.kind,
+          .facts = {{"order", to_text(order.order)},
+                    {"journey", journey_of(schedule, order, news.tickets)},
+                    {"until", deadline_of(schedule, order)},
+                    {"total", words_of(order.total, order.money)},
+                    {"amount", words_of(amount, order.money)},
+                    {"fee", words_of(news.fee, order.money)}},
+          .deadline = order.expires_at};
+}
+
+}  // namespace
+
+// News of one row of the journal, which is told as a whole.
+struct row_of_news {
+  std::uint64_t seq = 0;
+  std::vector<order_news> news;
+};
+
+struct order_letters::impl {
+  impl(parts p, std::uint64_t begins_after)
+      : with{std::move(p)},
+        payments{with.data_folder},
+        seen{begins_after},
+        queued_up_to{begins_after} {
+    thread = std::thread{[this] { run(); }};
+    ::pthread_setname_np(thread.native_handle(), "letters");
+  }
+
+  bool is_full() const { return queued >= kNewsMax; }
+  void run();
+  std::vector<row_of_news> take();
+  bool tell(std::vector<row_of_news> const&);
+  std::vector<letter> write(std::vector<row_of_news> const&);
+  void write(order_news, std::vector<letter>&);
+  bool is_worth_a_letter(order_news const&, stored_order const&) const;
+  bool is_to_be_paid(stored_order const&) const;
+  bool post(std::vector<letter> const&, std::uint64_t seq);
+  bool pause(milliseconds);
+
+  parts const with;
+  begun_payments payments;  // read by the thread only
+  mutable std::mutex mutex;
+  std::condition_variable work;
+  std::condition_variable room;
+  std::deque<row_of_news> queue;
+  std::size_t queued = 0;          // news in it
+  std::uint64_t seen = 0;          // the newest row
+  std::uint64_t queued_up_to = 0;  // the newest that was put in the queue
+  bool has_started = false;
+  bool has_given_up = false;
+  bool is_stopping = false;
+  std::thread thread;
+};
+
+void order_letters::impl::run() {
+  auto lock = std::unique_lock{mutex};
+  auto is_told = true;
+  while (is_told) {
+    work.wait(lock, [&] { return is_stopping || !queue.empty(); });
+    if (is_stopping) {
+      break;
+    }
+    auto const taken = take();
+    lock.unlock();
+    is_told = tell(taken);
+    lock.lock();
+  }
+  // Rows without news behind the last letters need not be read again.
+  if (is_told && queue.empty() && !has_given_up) {
+    auto const end = seen;
+    lock.unlock();
+    post({}, end);
+  }
+}
+
+std::vector<row_of_news> order_letters::impl::take() {
+  auto taken = std::vector<row_of_news>{};
+  for (auto count = std::size_t{0}; !queue.empty() && count < kNewsAtOnce;) {
+    count += queue.front().news.size();
+    queued -= queue.front().news.size();
+    taken.push_back(std::move(queue.front()));
+    queue.pop_front();
+  }
+  room.notify_all();
+  return taken;
+}
+
+// False when it is time to stop first.
+bool order_letters::impl::tell(std::vector<row_of_news> const& rows) {
+  auto const seq = rows.back().seq;
+  while (with.projected.applied_seq() < seq) {
+    if (!pause(kLookAgain)) {
+      return false;
+    }
+  }
+  while (true) {
+    try {
+      if (post(write(rows), seq)) {
+        return true;
+      }
+    } catch (std::exception const&) {  // a disk that does not read: perhaps it does later
+    }
+    if (!pause(kPauseAfterRefusal)) {
+      return false;
+    }
+  }
+}
+
+std::vector<letter> order_letters::impl::write(std::vector<row_of_news> const& rows) {
+  auto out = std::vector<letter>{};
+  for (auto const& row : rows) {
+    for (auto const& news : row.news) {
+      write(news, out);
+    }
+  }
+  return out;
+}
+
+void order_letters::impl::write(order_news news, std::vector<letter>& out) {
+  if (news.payment) {
+    auto const begun = payments.find(*news.payment);
+    if (!begun) {
+      return;
+    }
+    news.order = begun->order;
+    news.amount = begun->amount;
+  }
+  auto const order = with.orders.find(news.order);
+  if (!order || !is_worth_a_letter(news, *order)) {
+    return;
+  }
+  try {
+    for (auto const& to : with.who(order->account, news.kind)) {
+      out.push_back(letter_about(with.schedule, news, *order, to));
+    }
+  } catch (corrupt_bytes const&) {
+    // What is kept of one account is damaged: the letters of all others go on.
+  }
+}
+
+bool order_letters::impl::is_worth_a_letter(order_news const& news,
+                                            stored_order const& order) const {
+  if (news.job) {
+    auto const job = with.jobs.find(*news.job);
+    return job && job->account == order.account && is_to_be_paid(order);
+  }
+  return news.kind != letter_kind::waitlist_ended ||
+         (order.waits_for && order.returned > minor_units{});
+}
+
+bool order_letters::impl::is_to_be_paid(stored_order const& order) const {
+  return (order.status == order_status::reserved || order.status == order_status::init) &&
+         order.expires_at > with.time.now();
+}
+
+bool order_letters::impl::post(std::vector<letter> const& letters, std::uint64_t seq) {
+  auto stored = std::promise<bool>{};
+  with.box.post_all(letters, seq,
+                    [&](result<void> outcome) { stored.set_value(outcome.has_value()); });
+  return stored.get_future().get();
+}
+
+// False when it is time to stop.
+bool order_letters::impl::pause(milliseconds time) {
+  auto lock = std::unique_lock{mutex};
+  return !work.wait_for(lock, time, [this] { return is_stopping; });
+}
+
+order_letters::order_letters(parts with, std::uint64_t begins_after)
+    : impl_{std::make_unique<impl>(std::move(with), begins_after)} {}
+
+order_letters::~order_letters() {
+  stop();
+}
+
+void order_letters::on_durable(std::uint64_t seq, shared_records const& records) {
+  auto news = std::vector<order_news>{};
+  for (auto const& each : *records) {
+    std::ranges::move(news_in(each), std::back_inserter(news));
+  }
+  if (impl_->with.only_of_jobs) {
+    std::erase_if(news, [](order_news const& each) { return !each.job; });
+  }
+  auto lock = std::unique_lock{impl_->mutex};
+  impl_->room.wait_for(lock, kRoomWithin, [this] {
+    return !impl_->is_full() || impl_->has_started || impl_->has_given_up || impl_->is_stopping;
+  });
+  if (!impl_->has_given_up && impl_->is_full()) {
+    impl_->has_given_up = true;
+    if (impl_->with.on_given_up) {
+      impl_->with.on_given_up();
+    }
+  }
+  if (impl_->has_given_up) {
+    return;
+  }
+  impl_->seen = seq;
+  // A start reads what comes after the newest row that was told: it is to be little.
+  if (!news.empty() || seq - impl_->queued_up_to >= kRowsUntold) {
+    impl_->queued_up_to = seq;
+    impl_->queued += news.size();
+    impl_->queue.push_back({.seq = seq, .news = std::move(news)});
+    impl_->work.notify_one();
+  }
+}
+
+void order_letters::has_started() {
+  auto const guard = std::lock_guard{impl_->mutex};
+  impl_->has_started = true;
+}
+
+bool order_letters::has_given_up() const {
+  auto const guard = std::lock_guard{impl_->mutex};
+  return impl_->has_given_up;
+}
+
+void order_letters::stop() {
+  {
+    auto const guard = std::lock_guard{impl_->mutex};
+    impl_->is_stopping = true;
+  }
+  impl_->work.notify_all();
+  impl_->room.notify_all();
+  if (impl_->thread.joinable()) {
+    impl_->thread.join();
+  }
+}
+
+}  // namespace chepiao

@@ -1,0 +1,85 @@
+#include "retail/order_notices/order_news.h"
+
+#include <algorithm>
+#include <variant>
+
+#include "retail/watch/watch_order.h"
+
+namespace chepiao {
+namespace {
+
+using outbound::letter_kind;
+
+std::uint64_t mask_of(std::vector<std::uint8_t> const& tickets) {
+  auto mask = std::uint64_t{0};
+  for (auto const index : tickets) {
+    mask |= std::uint64_t{1} << index;
+  }
+  return mask;
+}
+
+class reader_of_news {
+ public:
+  std::vector<order_news> take() { return std::move(news_); }
+
+  // Who orders sees until when to pay; who has a job that orders is told.
+  void operator()(order_reserved const& e) {
+    if (auto const job = job_of_order(e.order)) {
+      news_.push_back({.kind = letter_kind::seats_held, .order = e.order, .job = job});
+    }
+  }
+  void operator()(order_waitlisted const& e) {
+    if (auto const job = job_of_waiting_order(e.order)) {
+      news_.push_back({.kind = letter_kind::waitlist_joined, .order = e.order, .job = job});
+    }
+  }
+  void operator()(order_ticketed const& e) {
+    // Somebody who was moved hears of that, in the same record.
+    auto const says_so = [&](order_news const& n) {
+      return n.kind == letter_kind::order_moved && n.order == e.order;
+    };
+    if (std::ranges::none_of(news_, says_so)) {
+      news_.push_back({.kind = letter_kind::order_ticketed, .order = e.order});
+    }
+  }
+  void operator()(tickets_changed const& e) {
+    if (e.cause == refund_cause::disruption) {
+      news_.push_back({.kind = letter_kind::order_moved, .order = e.order, .amount = e.returned});
+    }
+  }
+  void operator()(order_granted const& e) {
+    news_.push_back({.kind = letter_kind::seats_found, .order = e.order, .amount = e.returned});
+  }
+  void operator()(tickets_refunded const& e) {
+    news_.push_back({.kind = e.cause == refund_cause::disruption ? letter_kind::train_cancelled
+                                                                 : letter_kind::order_refunded,
+                     .order = e.order,
+                     .tickets = mask_of(e.tickets),
+                     .amount = e.amount,
+                     .fee = e.fee});
+  }
+  void operator()(order_expired const& e) {
+    news_.push_back({.kind = letter_kind::waitlist_ended, .order = e.order});
+  }
+  void operator()(payment_received const& e) {
+    if (!e.pays_for) {
+      news_.push_back({.kind = letter_kind::money_returned, .order = {}, .payment = e.payment});
+    }
+  }
+  void operator()(auto const&) {}
+
+ private:
+  std::vector<order_news> news_;
+};
+
+}  // namespace
+
+std::vector<order_news> news_in(record const& decided) {
+  auto reader = reader_of_news{};
+  for (auto const& each : decided.events) {
+    std::visit(reader, each);
+  }
+  return reader.take();
+}
+
+}  // namespace chepiao

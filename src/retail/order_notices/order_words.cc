@@ -1,0 +1,96 @@
+#include "retail/order_notices/order_words.h"
+
+#include <algorithm>
+#include <array>
+#include <string_view>
+
+#include <fmt/format.h>
+
+namespace chepiao {
+namespace {
+
+struct travelled_way {
+  departure_id departure;
+  stop_index from{};
+  stop_index to{};
+};
+
+std::string clock_of(instant when, seconds utc_offset) {
+  constexpr auto kMinutes = std::size_t{16};  // of 2026-11-23T07:00:00+08:00
+  auto text = to_rfc3339(when, utc_offset).substr(0, kMinutes);
+  std::ranges::replace(text, 'T', ' ');
+  return text;
+}
+
+// Null where the timetable does not know it any more.
+service const* run_of(timetable const& schedule, travelled_way const& way) {
+  auto const* const run = schedule.find(way.departure.service);
+  return run != nullptr && std::to_underlying(way.to) < run->calls.size() ? run : nullptr;
+}
+
+std::vector<travelled_way> ways_of(stored_order const& order, std::uint64_t tickets) {
+  auto out = std::vector<travelled_way>{};
+  for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
+    if ((tickets >> i & 1U) != 0) {
+      auto const& t = order.tickets[i];
+      out.push_back({t.departure, t.from, t.to});
+    }
+  }
+  if (order.tickets.empty() && order.waits_for && !order.waits_for->wishes.empty()) {
+    auto const& best = order.waits_for->wishes.front();
+    out.push_back({best.departure, best.from, best.to});
+  }
+  return out;
+}
+
+}  // namespace
+
+std::string journey_of(timetable const& schedule,
+                       departure_id departure,
+                       stop_index from,
+                       stop_index to) {
+  auto const* const run = run_of(schedule, {departure, from, to});
+  if (run == nullptr) {
+    return to_text(departure.day);
+  }
+  auto const begins = run->calls[std::to_underlying(from)].at;
+  auto const ends = run->calls[std::to_underlying(to)].at;
+  auto const departs = schedule.departs_at(*run, departure.day, from);
+  return fmt::format("{} {} – {}, {}", run->numbers.front(), schedule.find(begins)->name,
+                     schedule.find(ends)->name,
+                     clock_of(departs, schedule.utc_offset(begins, departs)));
+}
+
+std::string words_of(minor_units amount, currency const& money) {
+  // Those of ISO 4217 that have no smaller unit and are likely here; all others have hundredths.
+  constexpr auto kWhole = std::array<std::string_view, 4>{"JPY", "KRW", "VND", "CLP"};
+  if (std::ranges::find(kWhole, money.text()) != kWhole.end()) {
+    return fmt::format("{} {}", money.text(), count(amount));
+  }
+  return fmt::format("{} {}.{:02}", money.text(), count(amount) / 100, count(amount) % 100);
+}
+
+std::string journey_of(timetable const& schedule,
+                       stored_order const& order,
+                       std::uint64_t tickets) {
+  auto legs = std::vector<std::string>{};
+  for (auto const& way : ways_of(order, tickets)) {
+    auto leg = journey_of(schedule, way.departure, way.from, way.to);
+    if (std::ranges::find(legs, leg) == legs.end()) {  // one for all passengers
+      legs.push_back(std::move(leg));
+    }
+  }
+  return fmt::format("{}", fmt::join(legs, "; "));
+}
+
+std::string deadline_of(timetable const& schedule, stored_order const& order) {
+  auto const ways = ways_of(order, ~std::uint64_t{0});
+  auto const* const run = ways.empty() ? nullptr : run_of(schedule, ways.front());
+  auto const until = order.expires_at;
+  return clock_of(until, run == nullptr
+                             ? schedule.operator_offset(until)
+                             : schedule.utc_offset(
+                                   run->calls[std::to_underlying(ways.front().from)].at, until));
+}
+
+}  // namespace chepiao

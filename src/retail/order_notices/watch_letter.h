@@ -1,0 +1,13 @@
+#pragma once
+
+#include "catalog/timetable/timetable.h"
+#include "notify/outbox/letter.h"
+#include "retail/order_notices/order_letters.h"
+#include "retail/watch/watchman.h"
+
+namespace chepiao {
+
+// There are seats, and nothing was ordered: for the owner of a watch job that only tells.
+outbound::letter letter_about(timetable const&, watch_find const&, recipient const&);
+
+}  // namespace chepiao

@@ -1,0 +1,240 @@
+#include "retail/payment/alipay.h"
+
+#include <algorithm>
+#include <array>
+#include <map>
+
+#include "platform/text/form.h"
+#include "retail/payment/alipay_text.h"
+#include "retail/payment/chinese.h"
+#include "retail/payment/json_parts.h"
+#include "retail/payment/troubles.h"
+
+namespace chepiao::payment {
+namespace {
+
+namespace json = boost::json;
+
+// A trade that does not exist may still be opened until its time is up, by Alipay's clock.
+constexpr auto kClocksDiffer = seconds{300};
+constexpr auto kBillBytesMax = std::size_t{64} << 20U;
+
+// https://opendocs.alipay.com/open/common/105806
+constexpr auto kDone = std::string_view{"10000"};
+
+std::string code_of(json::object const& said) {
+  auto const detail = text_in(said, "sub_code");
+  return std::string{text_in(said, "code")} + " " +
+         std::string{detail.empty() ? text_in(said, "msg") : detail} + " " +
+         std::string{text_in(said, "sub_msg")};
+}
+
+std::expected<standing, trouble> standing_in(json::object const& said, charge const& of) {
+  using state = standing::state;
+  auto const status = text_in(said, "trade_status");
+  if (text_in(said, "out_trade_no") != to_text(of.id)) {
+    return silence("Alipay answered of another trade");
+  }
+  if (status == "WAIT_BUYER_PAY") return standing{.is = state::open};
+  // Not paid in time, closed by us, or paid and given back as a whole: no money either way.
+  if (status == "TRADE_CLOSED") return standing{.is = state::closed};
+  auto const amount = from_yuan(text_in(said, "total_amount"));
+  auto const number = text_in(said, "trade_no");
+  if ((status != "TRADE_SUCCESS" && status != "TRADE_FINISHED") || !amount || number.empty()) {
+    return silence("Alipay answered with a status that is not known");
+  }
+  return standing{.is = state::paid,
+                  .seen = {.amount = *amount, .money = kYuan, .reference = std::string{number}}};
+}
+
+}  // namespace
+
+struct alipay::reply {
+  json::object said;
+  bool is_done() const { return text_in(said, "code") == kDone; }
+};
+
+alipay::alipay(alipay_settings settings,
+               shop_front front,
+               outbound::caller& caller,
+               clock const& time)
+    : settings_{std::move(settings)}, front_{std::move(front)}, caller_{caller}, time_{time} {}
+
+bool alipay::takes(currency money) const {
+  return money == kYuan;
+}
+
+std::string alipay::signed_url(std::string_view method,
+                               std::string const& content,
+                               fields extra) const {
+  auto all = std::map<std::string, std::string>{
+      {"app_id", settings_.app_id}, {"method", std::string{method}},
+      {"format", "JSON"},           {"charset", "utf-8"},
+      {"sign_type", "RSA2"},        {"timestamp", to_beijing_time(time_.now())},
+      {"version", "1.0"},           {"biz_content", content}};
+  all.insert(extra.begin(), extra.end());
+  auto const signature = settings_.ours.sign(alipay_signed_text(all));
+  all.erase("biz_content");
+  auto query = fields{all.begin(), all.end()};
+  query.emplace_back("sign", signature);
+  return settings_.gateway + "?" + to_form(query);
+}
+
+void alipay::ask(std::string_view method, std::string const& content, told<reply> tell) {
+  auto extra = fields{};
+  if (method == "alipay.trade.precreate") {
+    extra.emplace_back("notify_url", front_.notices(brand::alipay));
+  }
+  auto name = std::string{method} + "_response";
+  std::ranges::replace(name, '.', '_');
+  caller_.send(
+      {.method = "POST",
+       .url = signed_url(method, content, std::move(extra)),
+       .headers = {{"Content-Type", "application/x-www-form-urlencoded;charset=utf-8"}},
+       .body = "biz_content=" + escaped(content)},
+      [this, name = std::move(name),
+       tell = std::move(tell)](std::expected<outbound::answer, outbound::no_answer> got) mutable {
+        if (!got) {
+          return tell(silence(got.error()));
+        }
+        auto const part = alipay_signed_part(got->body, name);
+        auto const whole = object_of(got->body);
+        // What is wrong with the request itself is told without a signature.
+        if (got->status != 200 || !whole || part.empty() ||
+            !settings_.theirs.holds(part, text_in(*whole, "sign"))) {
+          return tell(silence("Alipay's answer is not signed: " +
+                              (whole ? code_of(object_in(*whole, "error_response")) : "")));
+        }
+        auto said = object_of(part);
+        said ? tell(reply{*std::move(said)}) : tell(silence("Alipay's answer is no JSON"));
+      });
+}
+
+void alipay::create(charge const& c, buyer const& who, told<way_to_pay> tell) {
+  auto what = json::object{{"out_trade_no", to_text(c.id)},
+                           {"total_amount", to_yuan(c.amount)},
+                           {"subject", front_.subject(c)},
+                           {"time_expire", to_beijing_time(last_moment(c))}};
+  if (who.on == buyer::device::phone) {
+    // https://opendocs.alipay.com/open/02ivbs: the phone opens the signed request itself.
+    what["product_code"] = "QUICK_WAP_WAY";
+    what["quit_url"] = front_.order_page(c.order);
+    auto const content = json::serialize(what);
+    return tell(way_to_pay{way_to_pay::form::page,
+                           signed_url("alipay.trade.wap.pay", content,
+                                      {{"notify_url", front_.notices(brand::alipay)},
+                                       {"return_url", front_.order_page(c.order)}}) +
+                               "&biz_content=" + escaped(content)});
+  }
+  ask("alipay.trade.precreate", json::serialize(what),
+      [tell = std::move(tell)](std::expected<reply, trouble> got) mutable {
+        if (!got) return tell(std::unexpected{std::move(got).error()});
+        auto const code = text_in(got->said, "qr_code");
+        if (!got->is_done() || code.empty()) return tell(refusal_of(code_of(got->said)));
+        tell(way_to_pay{way_to_pay::form::qr_text, std::string{code}});
+      });
+}
+
+void alipay::query(charge const& c, told<standing> tell) {
+  ask("alipay.trade.query", json::serialize(json::object{{"out_trade_no", to_text(c.id)}}),
+      [this, c, tell = std::move(tell)](std::expected<reply, trouble> got) mutable {
+        if (!got) return tell(std::unexpected{std::move(got).error()});
+        if (text_in(got->said, "sub_code") == "ACQ.TRADE_NOT_EXIST") {
+          auto const is_late = time_.now() > c.begun_at + kTimeToPay + kClocksDiffer;
+          return tell(standing{.is = is_late ? standing::state::closed : standing::state::open,
+                               .seen = {}});
+        }
+        if (!got->is_done()) return tell(refusal_of(code_of(got->said)));
+        tell(standing_in(got->said, c));
+      });
+}
+
+void alipay::close(charge const& c, told<standing> tell) {
+  ask("alipay.trade.close", json::serialize(json::object{{"out_trade_no", to_text(c.id)}}),
+      [this, c, tell = std::move(tell)](std::expected<reply, trouble> got) mutable {
+        if (!got) return tell(std::unexpected{std::move(got).error()});
+        if (got->is_done()) return tell(standing{.is = standing::state::closed, .seen = {}});
+        query(c, std::move(tell));  // paid, closed already, or never opened
+      });
+}
+
+void alipay::refund(payout const& p, told<payout_standing> tell) {
+  ask("alipay.trade.refund",
+      json::serialize(json::object{{"out_trade_no", to_text(p.payment)},
+                                   {"refund_amount", to_yuan(p.amount)},
+                                   {"out_request_no", name_of(p)}}),
+      [this, p, tell = std::move(tell)](std::expected<reply, trouble> got) mutable {
+        if (!got) return tell(std::unexpected{std::move(got).error()});
+        if (!got->is_done()) return tell(refusal_of(code_of(got->said)));
+        // https://opendocs.alipay.com/open/02ekfk: "N" means that this call moved nothing, as one
+        // that was repeated.
+        if (text_in(got->said, "fund_change") != "Y") return find_refund(p, std::move(tell));
+        tell(payout_standing{.is_done = true, .reference = name_of(p)});
+      });
+}
+
+void alipay::find_refund(payout const& p, told<payout_standing> tell) {
+  ask("alipay.trade.fastpay.refund.query",
+      json::serialize(
+          json::object{{"out_trade_no", to_text(p.payment)}, {"out_request_no", name_of(p)}}),
+      [p, tell = std::move(tell)](std::expected<reply, trouble> got) mutable {
+        if (!got) return tell(std::unexpected{std::move(got).error()});
+        if (!got->is_done()) return tell(refusal_of(code_of(got->said)));
+        if (text_in(got->said, "refund_status") != "REFUND_SUCCESS") {
+          return tell(payout_standing{});
+        }
+        if (from_yuan(text_in(got->said, "refund_amount")) != p.amount) {
+          return tell(refusal_of("Alipay gave another amount back under this number"));
+        }
+        tell(payout_standing{.is_done = true, .reference = name_of(p)});
+      });
+}
+
+// https://opendocs.alipay.com/open/270/105902
+result<std::optional<receipt>> alipay::read(incoming const& notice) {
+  auto said = from_form(notice.body);
+  if (!said) return refuse(refusal_code::notice_invalid);
+  auto const type = std::exchange((*said)["sign_type"], "");
+  said->erase("sign_type");
+  auto const is_ours = [&](char const* name, std::string const& value) {
+    auto const found = said->find(name);
+    return found != said->end() && found->second == value;
+  };
+  if (type != "RSA2" || !settings_.theirs.holds(alipay_signed_text(*said), (*said)["sign"]) ||
+      !is_ours("app_id", settings_.app_id) || !is_ours("seller_id", settings_.seller_id)) {
+    return refuse(refusal_code::notice_invalid);
+  }
+  auto const& status = (*said)["trade_status"];
+  auto const payment = parse_payment_id((*said)["out_trade_no"]);
+  auto const amount = from_yuan((*said)["total_amount"]);
+  if ((status != "TRADE_SUCCESS" && status != "TRADE_FINISHED") || !payment || !amount) {
+    return std::nullopt;
+  }
+  return receipt{.payment = *payment,
+                 .seen = {.amount = *amount, .money = kYuan, .reference = (*said)["trade_no"]}};
+}
+
+notice_answer alipay::answer(bool is_taken) const {
+  return {.status = is_taken ? 200 : 500, .body = is_taken ? "success" : "failure"};
+}
+
+// https://opendocs.alipay.com/open/02e7gt. The address is good for 30 seconds.
+void alipay::bill(service_day day, told<std::vector<bill_line>> tell) {
+  ask("alipay.data.dataservice.bill.downloadurl.query",
+      json::serialize(json::object{{"bill_type", "trade"}, {"bill_date", to_text(day)}}),
+      [this, tell = std::move(tell)](std::expected<reply, trouble> got) mutable {
+        if (!got) return tell(std::unexpected{std::move(got).error()});
+        auto const where = text_in(got->said, "bill_download_url");
+        if (!got->is_done() || where.empty()) return tell(refusal_of(code_of(got->said)));
+        caller_.send(
+            {.url = std::string{where}, .timeout = seconds{60}, .answer_bytes_max = kBillBytesMax},
+            [tell = std::move(tell)](
+                std::expected<outbound::answer, outbound::no_answer> file) mutable {
+              if (!file) return tell(silence(file.error()));
+              auto lines = alipay_bill(file->body);
+              lines ? tell(*std::move(lines)) : tell(silence("Alipay's bill is no bill"));
+            });
+      });
+}
+
+}  // namespace chepiao::payment

@@ -1,0 +1,55 @@
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "platform/base/clock.h"
+#include "platform/crypto/rsa.h"
+#include "platform/http_client/caller.h"
+#include "retail/payment/provider.h"
+#include "retail/payment/shop_front.h"
+
+namespace chepiao::payment {
+
+struct alipay_settings {
+  std::string app_id;
+  std::string seller_id;  // "2088...", 16 digits
+  signing_key ours;
+  checking_key theirs;
+  std::string gateway = "https://openapi.alipay.com/gateway.do";
+};
+
+// Alipay's open platform, RSA2 with keys (https://opendocs.alipay.com/open/):
+// alipay.trade.precreate for computers, alipay.trade.wap.pay on phones, .query, .close, .refund,
+// .fastpay.refund.query. A trade begins to exist when the buyer opens it, not when we ask for it.
+class alipay final : public provider {
+ public:
+  alipay(alipay_settings, shop_front, outbound::caller&, clock const&);
+
+  bool takes(currency) const override;
+  void create(charge const&, buyer const&, told<way_to_pay>) override;
+  void query(charge const&, told<standing>) override;
+  void close(charge const&, told<standing>) override;
+  void refund(payout const&, told<payout_standing>) override;
+  result<std::optional<receipt>> read(incoming const&) override;
+  notice_answer answer(bool is_taken) const override;
+  void bill(service_day, told<std::vector<bill_line>>) override;
+
+ private:
+  using fields = std::vector<std::pair<std::string, std::string>>;
+  struct reply;  // a signed one
+
+  // A URL that carries the whole signed request but for the content, which is signed, too.
+  std::string signed_url(std::string_view method, std::string const& content, fields extra) const;
+  void ask(std::string_view method, std::string const& content, told<reply>);
+  void find_refund(payout const&, told<payout_standing>);
+
+  alipay_settings settings_;
+  shop_front front_;
+  outbound::caller& caller_;
+  clock const& time_;
+};
+
+}  // namespace chepiao::payment

@@ -1,0 +1,126 @@
+#include "retail/payment/bill_check.h"
+
+#include <algorithm>
+#include <chrono>
+#include <future>
+#include <iterator>
+#include <stdexcept>
+#include <utility>
+#include <vector>
+
+#include <fmt/format.h>
+
+#include "retail/payment/compare.h"
+#include "retail/payment/payment_counter.h"
+
+namespace chepiao::app {
+namespace {
+
+using payment::bill_line;
+using payment::difference;
+using bill = std::expected<std::vector<bill_line>, payment::trouble>;
+
+constexpr auto kShown = std::size_t{10};
+// We may hear of money a day after it was moved, and an hour.
+constexpr auto kEarlierBills = 2;
+
+// Days on the bills of Chinese providers are Beijing's, on Stripe's UTC's.
+instant start_of(payment::brand by, service_day day) {
+  auto const zone = by == payment::brand::stripe ? seconds{0} : seconds{8 * 3600};
+  return instant{std::chrono::days{day.days}} - zone;
+}
+
+service_day yesterday(payment::brand by, instant now) {
+  auto const epoch = start_of(by, service_day{0});
+  return service_day{static_cast<std::int32_t>(
+             std::chrono::floor<std::chrono::days>(now - epoch).count())} +
+         -1;
+}
+
+bill fetch(payment::provider& from, service_day day) {
+  auto told = std::promise<bill>{};
+  from.bill(day, [&](bill lines) { told.set_value(std::move(lines)); });
+  return told.get_future().get();
+}
+
+std::vector<bill_line> lines_of(std::vector<provider_move> const& moves) {
+  auto out = std::vector<bill_line>{};
+  out.reserve(moves.size());
+  for (auto const& each : moves) {
+    out.push_back({.payment = each.payment,
+                   .payout = each.payout,
+                   .amount = each.amount,
+                   .money = each.money,
+                   .reference = {}});
+  }
+  return out;
+}
+
+struct verdict {
+  bool is_good = false;
+  std::string text;
+};
+
+verdict told(std::size_t lines, std::vector<difference> const& all) {
+  if (all.empty()) {
+    return {.is_good = true, .text = fmt::format("{} lines, all agree", lines)};
+  }
+  auto out = fmt::format("{} lines, {} differ", lines, all.size());
+  for (auto i = std::size_t{0}; i < std::min(all.size(), kShown); ++i) {
+    out += (i == 0 ? ": " : "; ") + to_text(all[i]);
+  }
+  return {.is_good = false, .text = out + (all.size() > kShown ? " ..." : "")};
+}
+
+// What the provider moved that day we know by now; what we learned of that day stands on its bill,
+// or on one of the days before.
+verdict compare(bill_check const& with, payment::brand by, service_day day) {
+  auto& from = *with.providers[std::to_underlying(by)];
+  auto const method = api::method_of(by);
+  auto const start = start_of(by, day);
+  auto theirs = fetch(from, day);
+  if (!theirs) {
+    return {.is_good = false, .text = "no bill: " + theirs.error().said};
+  }
+  auto const lines = theirs->size();
+  auto out = differences(lines_of(with.books.moved_by(method, start, with.time.now())), *theirs);
+  std::erase_if(out, [](difference const& d) { return d.is == difference::kind::only_here; });
+  for (auto back = 1; back <= kEarlierBills; ++back) {
+    auto earlier = fetch(from, day + -back);
+    if (!earlier) {
+      return {.is_good = false, .text = "no bill: " + earlier.error().said};
+    }
+    std::ranges::move(*earlier, std::back_inserter(*theirs));
+  }
+  auto const ours = lines_of(with.books.moved_by(method, start, start_of(by, day + 1)));
+  for (auto& each : differences(ours, std::move(*theirs))) {
+    if (each.is == difference::kind::only_here) {
+      out.push_back(std::move(each));
+    }
+  }
+  return told(lines, out);
+}
+
+}  // namespace
+
+std::string bill_check::run() const {
+  auto text = std::string{};
+  auto is_good = true;
+  for (auto i = std::size_t{0}; i < payment::kBrands; ++i) {
+    if (!providers[i]) {
+      continue;
+    }
+    auto const by = static_cast<payment::brand>(i);
+    auto const day = yesterday(by, time.now());
+    auto const found = compare(*this, by, day);
+    is_good = is_good && found.is_good;
+    text +=
+        fmt::format("{}{} {}: {}", text.empty() ? "" : "; ", name_of(by), to_text(day), found.text);
+  }
+  if (!is_good) {
+    throw std::runtime_error{text};
+  }
+  return text;
+}
+
+}  // namespace chepiao::app

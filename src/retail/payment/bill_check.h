@@ -1,0 +1,23 @@
+#pragma once
+
+#include <string>
+
+#include "platform/base/clock.h"
+#include "retail/payment/cashier.h"
+#include "sales/read_model/order_store.h"
+
+namespace chepiao::app {
+
+// What is compared each day; all of it outlives the check.
+struct bill_check {
+  payment::providers const& providers;
+  order_store& books;
+  clock const& time;
+
+  // Yesterday's bill of each provider against our books: "alipay 2026-12-17: 812 lines, all agree".
+  // Waits for the providers. Throws std::runtime_error with the same text when something differs or
+  // a bill is not to be had.
+  std::string run() const;
+};
+
+}  // namespace chepiao::app

@@ -1,0 +1,50 @@
+#pragma once
+
+#include <condition_variable>
+#include <filesystem>
+#include <mutex>
+#include <thread>
+
+#include "platform/base/clock.h"
+#include "platform/base/io.h"
+#include "platform/base/rng.h"
+#include "platform/http_client/dialer.h"
+#include "platform/http_client/resolver.h"
+#include "retail/payment/cashier.h"
+#include "retail/payment/payment_counter.h"
+#include "retail/payment/pipeline_till.h"
+
+namespace chepiao::app {
+
+// Payment providers of a server, its way to them, and a cashier on a thread of its own. All that it
+// is given outlives it.
+class payment_office {
+ public:
+  // Throws std::runtime_error for settings that are wrong (payment/set_up.h).
+  payment_office(std::filesystem::path const& settings, pipeline&, io&, clock const&, rng&);
+  ~payment_office();  // stop()
+
+  payment::providers const& providers() const { return providers_; }
+  payment::cashier& cashier() { return cashier_; }
+  // While the pipeline still answers, and before what calls answer to ends. What is under way is
+  // taken up after the next start.
+  void stop();
+
+ private:
+  void run();
+  void wake();
+
+  clock const& time_;
+  outbound::system_resolver names_;
+  outbound::dialer way_out_;
+  payment::providers providers_;
+  api::pipeline_till till_;
+  payment::cashier cashier_;
+  std::mutex mutex_;
+  std::condition_variable bell_;
+  bool is_woken_ = false;
+  bool is_stopping_ = false;
+  std::thread thread_;
+};
+
+}  // namespace chepiao::app

@@ -1,0 +1,165 @@
+#pragma once
+
+#include <cstdint>
+#include <expected>
+#include <functional>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "platform/base/ids.h"
+#include "platform/base/instant.h"
+#include "platform/base/money.h"
+#include "platform/base/result.h"
+#include "platform/base/service_day.h"
+
+// Who takes the buyer's money for us: Alipay, WeChat Pay, Stripe. Each knows a payment by our
+// payment_id, so that whatever is asked twice happens once.
+
+namespace chepiao::payment {
+
+enum class brand : std::uint8_t { alipay, wechat_pay, stripe };
+inline constexpr auto kBrands = std::size_t{3};
+std::string_view name_of(brand);  // "wechat_pay": in URLs, settings and logs
+std::optional<brand> brand_named(std::string_view);
+
+// What somebody is to pay. But for `until` always told the same of the same payment: providers
+// compare.
+struct charge {
+  payment_id id;
+  order_id order;
+  minor_units amount{};
+  currency money;
+  instant begun_at{};
+  instant until{};  // the order waits for it; 1970: no longer
+};
+// No provider takes money for a payment that is older. Whoever wants to pay later begins another.
+inline constexpr auto kTimeToPay = seconds{30 * 60};
+
+struct buyer {
+  enum class device : std::uint8_t { computer, phone };
+  device on = device::computer;
+  std::string address = {};  // as the server sees it; WeChat Pay asks for it, on phones
+};
+
+// Where the buyer goes on.
+struct way_to_pay {
+  enum class form : std::uint8_t {
+    page,     // a URL to open
+    qr_text,  // to be shown as a QR code, for the provider's own application
+  };
+  form is{};
+  std::string text;
+};
+
+struct money_seen {
+  minor_units amount{};
+  currency money;
+  std::string reference;  // the provider's number of the transaction, at most 64 bytes
+  friend bool operator==(money_seen const&, money_seen const&) = default;
+};
+
+struct standing {
+  enum class state : std::uint8_t {
+    open,    // may still be paid
+    paid,    // `seen` tells what
+    closed,  // nothing was paid, and nothing will be
+  };
+  state is{};
+  money_seen seen = {};
+};
+
+// Money that is due back. The number tells it from others of the same payment.
+struct payout {
+  payment_id payment;
+  std::uint32_t number = 0;  // from 1
+  minor_units amount{};
+  currency money;
+  minor_units paid{};     // all of the payment
+  std::string reference;  // of the payment, as it was seen
+};
+// "<payment>-<number>", how providers know it.
+std::string name_of(payout const&);
+
+struct payout_standing {
+  bool is_done = false;   // else it is under way: ask again with the same payout
+  std::string reference;  // the provider's number of it, where it has one
+};
+
+// Why there is no outcome.
+struct trouble {
+  enum class kind : std::uint8_t {
+    silence,  // no answer, or none to be trusted: it may have been done
+    refusal,  // the provider says no
+  };
+  kind is{};
+  std::string said;  // for staff: in the provider's words where it had some; nothing personal
+};
+
+template <typename T>
+using told = std::move_only_function<void(std::expected<T, trouble>)>;
+
+// What came in on a provider's notice address; headers with names in lower case.
+struct incoming {
+  std::vector<std::pair<std::string, std::string>> const& headers;
+  std::string_view body;
+
+  std::string_view header(std::string_view name) const;  // empty: there is none
+};
+
+// That somebody paid, and which payment.
+struct receipt {
+  payment_id payment;
+  money_seen seen;
+  friend bool operator==(receipt const&, receipt const&) = default;
+};
+
+// What the provider takes for an answer to its notice.
+struct notice_answer {
+  int status = 200;
+  std::string_view content_type = "text/plain; charset=utf-8";
+  std::string body = {};
+};
+
+// One line of what the provider says that it did on a day.
+struct bill_line {
+  payment_id payment;
+  std::uint32_t payout = 0;  // 0: money that came in
+  minor_units amount{};
+  currency money;
+  std::string reference;
+  friend bool operator==(bill_line const&, bill_line const&) = default;
+};
+
+// Any thread. Signs, which takes up to a millisecond: not for threads that must not block. Never
+// waits for the provider; callbacks run exactly once, perhaps within the call, and must not throw.
+// Ends after the outbound::caller that it was given has stopped.
+class provider {
+ public:
+  virtual ~provider() = default;
+
+  // Fetches what its signatures are checked with. At the start, and every few hours.
+  virtual void renew_keys() {}
+
+  virtual bool takes(currency) const = 0;
+  // Twice for the same charge: the same payment. The device may be another one.
+  virtual void create(charge const&, buyer const&, told<way_to_pay>) = 0;
+  virtual void query(charge const&, told<standing>) = 0;
+  // Closes what is open; tells how it stands then, which may be paid.
+  virtual void close(charge const&, told<standing>) = 0;
+  // Until it is done: may be asked any number of times, the buyer gets it once.
+  virtual void refund(payout const&, told<payout_standing>) = 0;
+
+  // Nothing for a genuine notice of something else. Refusal: notice_invalid. Looks at nothing that
+  // is not covered by a signature; the amount is for the caller to compare.
+  virtual result<std::optional<receipt>> read(incoming const&) = 0;
+  virtual notice_answer answer(bool is_taken) const = 0;
+
+  // What it did on that day of its own calendar; only our payments. A day is ready by the next
+  // noon.
+  virtual void bill(service_day, told<std::vector<bill_line>>) = 0;
+};
+
+}  // namespace chepiao::payment

@@ -1,0 +1,28 @@
+#pragma once
+
+#include <algorithm>
+#include <string>
+
+#include "retail/payment/provider.h"
+
+namespace chepiao::payment {
+
+// How buyers and providers find us.
+struct shop_front {
+  std::string name;     // what buyers read beside the amount
+  std::string address;  // "https://tickets.example.org", without a slash at its end
+
+  std::string notices(brand by) const {
+    return address + "/api/v1/payment-notices/" + std::string{name_of(by)};
+  }
+  std::string order_page(order_id order) const { return address + "/orders/" + to_text(order); }
+  // Says nothing of the journey or of who travels. The same each time.
+  std::string subject(charge const& c) const { return name + " " + to_text(c.order).substr(0, 8); }
+};
+
+// When the provider stops taking money for it.
+inline instant last_moment(charge const& c) {
+  return std::min(c.until, c.begun_at + kTimeToPay);
+}
+
+}  // namespace chepiao::payment

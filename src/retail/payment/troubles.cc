@@ -1,0 +1,72 @@
+#include "retail/payment/troubles.h"
+
+#include <algorithm>
+#include <cstddef>
+
+namespace chepiao::payment {
+namespace {
+
+constexpr auto kSaidMax = std::size_t{300};
+
+// Cut between two characters.
+std::string shown(std::string_view said) {
+  auto size = std::min(said.size(), kSaidMax);
+  while (size < said.size() && size > 0 &&
+         (static_cast<unsigned char>(said[size]) & 0xC0U) == 0x80) {
+    --size;
+  }
+  auto out = std::string{said.substr(0, size)};
+  std::ranges::replace_if(
+      out, [](char c) { return static_cast<unsigned char>(c) < 0x20 || c == 0x7F; }, ' ');
+  return out;
+}
+
+std::string_view text_of(outbound::no_answer why) {
+  using enum outbound::no_answer;
+  switch (why) {
+    case not_allowed:
+      return "the address of the provider is not allowed";
+    case too_many:
+      return "too many calls are waiting";
+    case unreachable:
+      return "the provider cannot be reached";
+    case timed_out:
+      return "the provider did not answer in time";
+    case too_long:
+      return "the provider's answer is too long";
+    case stopping:
+      return "stopping";
+  }
+  return "no answer";
+}
+
+}  // namespace
+
+std::unexpected<trouble> silence(std::string_view said) {
+  return std::unexpected{trouble{trouble::kind::silence, shown(said)}};
+}
+
+std::unexpected<trouble> refusal_of(std::string_view said) {
+  return std::unexpected{trouble{trouble::kind::refusal, shown(said)}};
+}
+
+std::unexpected<trouble> silence(outbound::no_answer why) {
+  return silence(text_of(why));
+}
+
+std::optional<currency> currency_of(std::string_view code) {
+  auto out = currency{};
+  if (code.size() != out.code.size()) {
+    return std::nullopt;
+  }
+  for (auto i = std::size_t{0}; i < code.size(); ++i) {
+    auto const upper = code[i] >= 'a' && code[i] <= 'z' ? static_cast<char>(code[i] - 32) : code[i];
+    if (upper < 'A' || upper > 'Z') {
+      return std::nullopt;
+    }
+    out.code[i] = upper;
+  }
+  return out;
+}
+
+}  // namespace chepiao::payment

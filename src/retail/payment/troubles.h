@@ -1,0 +1,23 @@
+#pragma once
+
+#include <expected>
+#include <string>
+#include <string_view>
+
+#include "platform/base/money.h"
+#include "platform/http_client/caller.h"
+#include "retail/payment/provider.h"
+
+// Private to this room.
+
+namespace chepiao::payment {
+
+// At most 300 bytes of what was said, without control characters.
+std::unexpected<trouble> silence(std::string_view said);
+std::unexpected<trouble> refusal_of(std::string_view said);
+std::unexpected<trouble> silence(outbound::no_answer);
+
+// "CNY" of "cny" and "CNY"; nothing for what is no currency.
+std::optional<currency> currency_of(std::string_view code);
+
+}  // namespace chepiao::payment

@@ -1,0 +1,69 @@
+#include "retail/payment/wechat_bill.h"
+
+#include <array>
+#include <cstddef>
+#include <optional>
+
+#include <openssl/evp.h>
+
+#include "platform/base/check.h"
+#include "platform/crypto/hash.h"
+#include "retail/payment/bill_text.h"
+#include "retail/payment/chinese.h"
+#include "retail/payment/troubles.h"
+
+namespace chepiao::payment {
+namespace {
+
+// Columns, from 0. Each cell begins with a '`'.
+enum column : std::size_t {
+  kTransaction = 5,
+  kOutTradeNo = 6,
+  kTradeState = 9,
+  kCurrency = 11,
+  kRefundId = 14,
+  kOutRefundNo = 15,
+  kOrderAmount = 24,  // 订单金额
+  kRefundAsked = 25,  // 申请退款金额
+  kAllColumns = 27,
+};
+
+std::optional<bill_line> row_in(std::vector<std::string_view> const& cells) {
+  auto const payment = parse_payment_id(cells[kOutTradeNo]);
+  auto const is_refund = cells[kTradeState] == "REFUND";
+  auto const amount = from_yuan(cells[is_refund ? kRefundAsked : kOrderAmount]);
+  auto const money = currency_of(cells[kCurrency]);
+  if (!payment || !amount || !money || (!is_refund && cells[kTradeState] != "SUCCESS")) {
+    return std::nullopt;
+  }
+  return bill_line{.payment = *payment,
+                   .payout = is_refund ? payout_number(cells[kOutRefundNo], *payment) : 0,
+                   .amount = *amount,
+                   .money = *money,
+                   .reference = std::string{cells[is_refund ? kRefundId : kTransaction]}};
+}
+
+}  // namespace
+
+std::vector<bill_line> wechat_bill_lines(std::string_view csv) {
+  auto out = std::vector<bill_line>{};
+  for_each_line(csv, [&](std::string_view line) {
+    auto const cells = cells_of(line, "`");
+    if (cells.size() == kAllColumns) {
+      if (auto found = row_in(cells)) {
+        out.push_back(*std::move(found));
+      }
+    }
+  });
+  return out;
+}
+
+std::string sha1_hex(std::string_view text) {
+  auto out = std::array<std::byte, 20>{};
+  auto size = 0U;
+  CHECK(EVP_Digest(text.data(), text.size(), reinterpret_cast<unsigned char*>(out.data()), &size,
+                   EVP_sha1(), nullptr) == 1);
+  return to_hex(out);
+}
+
+}  // namespace chepiao::payment

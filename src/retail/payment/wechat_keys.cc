@@ -1,0 +1,70 @@
+#include "retail/payment/wechat_keys.h"
+
+#include <stdexcept>
+
+#include "retail/payment/json_parts.h"
+#include "retail/payment/wechat_cipher.h"
+
+namespace chepiao::payment {
+namespace {
+
+constexpr auto kCertificatesMax = std::size_t{16};
+
+std::optional<checking_key> certificate_in(std::string_view pem) {
+  try {
+    return checking_key{pem};
+  } catch (std::runtime_error const&) {
+    return std::nullopt;
+  }
+}
+
+}  // namespace
+
+std::optional<checking_key> wechat_keys::find(std::string_view serial) const {
+  auto const name = std::string{serial};
+  if (auto const found = given_.find(name); found != given_.end()) {
+    return found->second;
+  }
+  auto const lock = std::lock_guard{mutex_};
+  auto const found = fetched_.find(name);
+  return found == fetched_.end() ? std::nullopt : std::optional{found->second};
+}
+
+bool wechat_keys::knows(std::string_view serial) const {
+  return find(serial).has_value();
+}
+
+bool wechat_keys::holds(std::string_view serial,
+                        std::string_view text,
+                        std::string_view signature) const {
+  auto const key = find(serial);
+  return key && key->holds(text, signature);
+}
+
+bool wechat_keys::learn(std::string_view answer, std::string_view api_key) {
+  auto const said = object_of(answer);
+  if (!said) {
+    return false;
+  }
+  auto fresh = std::map<std::string, checking_key>{};
+  for (auto const& each : list_in(*said, "data")) {
+    if (!each.is_object() || fresh.size() == kCertificatesMax) {
+      return false;
+    }
+    auto const pem = open_resource(api_key, object_in(each.get_object(), "encrypt_certificate"));
+    auto key = pem ? certificate_in(*pem) : std::nullopt;
+    if (!key || key->serial() != text_in(each.get_object(), "serial_no")) {
+      return false;
+    }
+    auto const serial = key->serial();
+    fresh.insert_or_assign(serial, *std::move(key));
+  }
+  if (fresh.empty()) {
+    return false;
+  }
+  auto const lock = std::lock_guard{mutex_};
+  fetched_ = std::move(fresh);
+  return true;
+}
+
+}  // namespace chepiao::payment

@@ -1,0 +1,77 @@
+#include "retail/waiting_room/hall_records.h"
+
+#include <utility>
+
+#include "platform/db/open_database.h"
+#include "platform/db/transaction.h"
+
+namespace chepiao {
+namespace {
+
+constexpr auto kDatabase = "hall.db";
+
+constexpr auto kTables = R"sql(
+CREATE TABLE pages (
+  sale INTEGER NOT NULL,
+  page INTEGER NOT NULL,
+  text TEXT    NOT NULL,
+  UNIQUE (sale, page)
+) STRICT;
+)sql";
+
+}  // namespace
+
+hall_database::hall_database(std::filesystem::path const& data_folder)
+    : writer_{open_writer(
+          data_folder / kDatabase, durability::every_commit, {.version = 1, .tables = kTables})},
+      insert_{writer_.prepare("INSERT INTO pages (sale, page, text) VALUES (?, ?, ?)")},
+      reader_{open_reader(data_folder / kDatabase)} {}
+
+void hall_database::append(sale_id sale, std::uint32_t page, std::string_view text) {
+  auto const reset = reset_after{insert_};
+  insert_.bind(1, static_cast<std::int64_t>(sale))
+      .bind(2, std::int64_t{page})
+      .bind_in_place(3, text)
+      .run();
+}
+
+std::vector<sale_id> hall_database::sales() const {
+  auto const lock = std::lock_guard{mutex_};
+  auto rows = reader_.prepare("SELECT DISTINCT sale FROM pages ORDER BY sale");
+  auto out = std::vector<sale_id>{};
+  while (rows.step()) {
+    out.push_back(sale_id{static_cast<std::uint64_t>(rows.integer(0))});
+  }
+  return out;
+}
+
+std::string hall_database::read_after(sale_id sale,
+                                      std::uint32_t& page,
+                                      std::size_t bytes_max) const {
+  auto const lock = std::lock_guard{mutex_};
+  auto rows =
+      reader_.prepare("SELECT page, text FROM pages WHERE sale = ? AND page > ? ORDER BY page");
+  rows.bind(1, static_cast<std::int64_t>(sale)).bind(2, std::int64_t{page});
+  auto out = std::string{};
+  while (out.size() < bytes_max && rows.step()) {
+    page = static_cast<std::uint32_t>(rows.integer(0));
+    out += rows.text(1);
+  }
+  return out;
+}
+
+std::string hall_database::read(sale_id sale, std::uint32_t page) const {
+  auto const lock = std::lock_guard{mutex_};
+  auto rows = reader_.prepare("SELECT text FROM pages WHERE sale = ? AND page = ?");
+  rows.bind(1, static_cast<std::int64_t>(sale)).bind(2, std::int64_t{page});
+  return rows.step() ? std::string{rows.text(0)} : std::string{};
+}
+
+void hall_database::backup_to(std::filesystem::path const& folder) const {
+  using std::filesystem::perms;
+  auto const lock = std::lock_guard{mutex_};
+  sqlite::backup(reader_, folder / kDatabase);
+  std::filesystem::permissions(folder / kDatabase, perms::owner_read | perms::owner_write);
+}
+
+}  // namespace chepiao

@@ -1,0 +1,25 @@
+#include "retail/watch/order_step.h"
+
+#include <variant>
+
+namespace chepiao {
+namespace {
+
+struct step_reader {
+  using step = std::optional<order_step>;
+  step operator()(order_reserved const& e) const { return {{e.order, order_status::reserved}}; }
+  step operator()(order_waitlisted const& e) const { return {{e.order, order_status::init}}; }
+  step operator()(payment_captured const& e) const { return {{e.order, order_status::paid}}; }
+  step operator()(order_granted const& e) const { return {{e.order, order_status::ticketed}}; }
+  step operator()(order_expired const& e) const { return {{e.order, order_status::expired}}; }
+  step operator()(order_cancelled const& e) const { return {{e.order, order_status::cancelled}}; }
+  step operator()(auto const&) const { return std::nullopt; }
+};
+
+}  // namespace
+
+std::optional<order_step> order_step::in(event const& happened) {
+  return std::visit(step_reader{}, happened);
+}
+
+}  // namespace chepiao

@@ -1,0 +1,228 @@
+#include "retail/watch/seat_finder.h"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "sales/availability/coaches_run.h"
+#include "sales/availability/live_fare.h"
+#include "sales/inventory/relay.h"
+
+namespace chepiao {
+namespace {
+
+// How people would travel on one train.
+struct leg_fit {
+  minor_units price{};  // of an adult
+  bool relay = false;
+};
+
+// One train of an option, as it is now.
+class leg_room {
+ public:
+  leg_room(seat_finder const& by, watch_wish const& wish, watch_leg const& leg)
+      : by_{by},
+        way_{leg.way},
+        run_{*by.places.schedule.find(way_.departure.service)},
+        counts_{by.seats.find(way_.departure)},
+        of_{coaches_run(by.places.schedule, run_, counts_).find(leg.place_class)},
+        left_{by.places.of(run_, way_.departure, counts_)},
+        may_relay_{wish.relay && counts_ != nullptr && counts_->segments() == run_.segments()} {
+    if (of_ != nullptr) {
+      seated_ = left_.available(run_, *of_, way_.from, way_.to);
+      standing_ = wish.standing ? left_.standing(*of_, way_.from, way_.to) : 0;
+    }
+  }
+
+  bool has_quota() const { return left_.policy != nullptr; }
+
+  // The most that could find room, at a first look.
+  std::size_t most(std::size_t people) const {
+    return of_ == nullptr ? 0 : may_relay_ ? people : std::min(people, seated_ + standing_);
+  }
+
+  // None left for all, and it runs there.
+  bool may_be_waited_for(std::size_t people, minor_units price_max) const {
+    auto const runs = counts_ == nullptr || (counts_->runs().from <= way_.from &&  //
+                                             way_.to <= counts_->runs().to);
+    if (!runs || of_ == nullptr || seated_ + standing_ >= people || of_->seats.size() < people) {
+      return false;
+    }
+    auto const price = price_of({way_.from, way_.to});
+    return price && (price_max == minor_units{} || *price <= price_max);
+  }
+
+  // In the order in which the engine looks: seats all the way, seats that are changed, places to
+  // stand.
+  std::optional<leg_fit> fit(std::size_t people, minor_units price_max) const {
+    if (seated_ < people && may_relay_) {
+      auto const price = relay_price(people);
+      if (price && (price_max == minor_units{} || *price <= price_max)) {
+        return leg_fit{.price = *price, .relay = true};
+      }
+    }
+    auto const price =
+        seated_ + standing_ >= people ? price_of({way_.from, way_.to}) : std::nullopt;
+    return price ? std::optional{leg_fit{.price = *price}} : std::nullopt;
+  }
+
+ private:
+  std::optional<minor_units> price_of(stretch part) const {
+    auto way = way_;
+    way.from = part.from;
+    way.to = part.to;
+    auto const price =
+        live_fare(by_.prices, by_.places.schedule, run_, way, *of_, counts_, by_.places.now);
+    return price ? std::optional{price->to_pay} : std::nullopt;
+  }
+
+  // Nothing where it takes too many parts, or a quota keeps one of them for others. Seats that are
+  // free all the way and kept for others are not to be had in parts, either.
+  std::optional<minor_units> relay_price(std::size_t people) const {
+    auto const parts = relay_split(counts_view{*counts_, of_->place_class}, {way_.from, way_.to},
+                                   {.people = people, .parts_max = kWatchRelayParts});
+    if (parts.size() < 2) {
+      return std::nullopt;
+    }
+    auto sum = minor_units{};
+    for (auto const& part : parts) {
+      auto const price =
+          left_.available(run_, *of_, part.from, part.to) >= people ? price_of(part) : std::nullopt;
+      if (!price) {
+        return std::nullopt;
+      }
+      sum += *price;
+    }
+    return sum;
+  }
+
+  seat_finder const& by_;
+  direct_journey const& way_;
+  service const& run_;
+  free_counts const* counts_;
+  class_seats const* of_;  // null: it runs without the class
+  place_counts left_;
+  bool may_relay_;
+  std::size_t seated_ = 0;
+  std::size_t standing_ = 0;
+};
+
+// Of all its departures; another one when any of them changes.
+std::uint64_t version_of(availability const& seats, watch_option const& option) {
+  auto sum = std::uint64_t{0};
+  for (auto const& leg : option.legs) {
+    sum += seats.version(leg.way.departure);
+  }
+  return sum;
+}
+
+// What one request on the waitlist may name.
+class waiting_choice {
+ public:
+  explicit waiting_choice(waitlist_limits const& limits) : limits_{limits} {}
+
+  bool has_room_for(wish_request const& wish) const {
+    auto const is_new = [&](auto const& known, auto const& each) { return !known.contains(each); };
+    auto const days = days_.size() + (is_new(days_, wish.departure.day) ? 1 : 0);
+    auto const services = services_.size() + (is_new(services_, wish.departure.service) ? 1 : 0);
+    return std::cmp_less(wishes_.size(), limits_.wishes_per_request_max) &&
+           std::cmp_less_equal(days, limits_.dates_per_request_max) &&
+           std::cmp_less_equal(services, limits_.services_per_request_max) &&
+           std::ranges::none_of(wishes_, [&](wish_request const& each) {  // two ways may overlap
+             return each.departure == wish.departure && each.place_class == wish.place_class &&
+                    each.from == wish.from && each.to == wish.to;
+           });
+  }
+  void add(wish_request const& wish) {
+    days_.insert(wish.departure.day);
+    services_.insert(wish.departure.service);
+    wishes_.push_back(wish);
+  }
+  std::vector<wish_request> take() { return std::move(wishes_); }
+
+ private:
+  waitlist_limits const& limits_;
+  std::set<service_day> days_;
+  std::set<service_id> services_;
+  std::vector<wish_request> wishes_;
+};
+
+// For as many as can be, `enough` at least.
+std::optional<watch_chance> chance_of(seat_finder const& by,
+                                      watch_wish const& wish,
+                                      watch_option const& option,
+                                      std::size_t enough) {
+  auto rooms = boost::container::static_vector<leg_room, kWatchLegsMax>{};
+  auto people = wish.passengers.size();
+  for (auto const& leg : option.legs) {
+    auto const& room = rooms.emplace_back(by, wish, leg);
+    // More of a way never has more seats; a quota may keep them for those who go far.
+    people = option.is_longer && !room.has_quota() ? 0 : room.most(people);
+    if (people < enough) {
+      return std::nullopt;
+    }
+  }
+  for (; people >= enough; --people) {
+    auto out = watch_chance{.people = people};
+    auto price = minor_units{};
+    auto fits = true;
+    for (auto i = std::size_t{0}; fits && i < rooms.size(); ++i) {
+      auto const found = rooms[i].fit(people, wish.price_max);
+      fits = found.has_value();
+      price += found ? found->price : minor_units{};
+      out.relay[i] = found && found->relay;
+    }
+    if (fits && (wish.price_max == minor_units{} || price <= wish.price_max)) {
+      return out;
+    }
+  }
+  return std::nullopt;
+}
+
+}  // namespace
+
+std::optional<watch_chance> seat_finder::operator()(watch_wish const& wish,
+                                                    std::span<watch_option const> options) const {
+  auto const all = wish.passengers.size();
+  auto const enough =
+      std::max<std::size_t>(wish.fewest == 0 ? all : std::min<std::size_t>(wish.fewest, all), 1);
+  for (auto i = std::size_t{0}; i < options.size(); ++i) {
+    auto const& option = options[i];
+    auto const version = version_of(seats, option);
+    auto const is_sold = option.not_before <= places.now && places.now < option.departs();
+    if (!is_sold || option.refused_at == version + 1) {
+      continue;
+    }
+    if (auto chance = chance_of(*this, wish, option, enough)) {
+      chance->option = i;
+      chance->version = version;
+      return chance;
+    }
+  }
+  return std::nullopt;
+}
+
+std::vector<wish_request> seat_finder::to_wait_for(watch_wish const& wish,
+                                                   std::span<watch_option const> options) const {
+  auto const& limits = places.limits.waitlist;
+  auto out = waiting_choice{limits};
+  for (auto const& option : options) {
+    auto const& [way, place_class] = option.legs.front();
+    auto const is_exact = option.legs.size() == 1 && !option.is_longer;
+    auto const is_open =
+        option.not_before <= places.now && places.now < option.departs() - limits.cut_offs.front();
+    auto const asked = wish_request{.departure = way.departure,
+                                    .from = way.from,
+                                    .to = way.to,
+                                    .place_class = place_class,
+                                    .standing = wish.standing};
+    if (is_exact && is_open && out.has_room_for(asked) &&
+        leg_room{*this, wish, option.legs.front()}.may_be_waited_for(wish.passengers.size(),
+                                                                     wish.price_max)) {
+      out.add(asked);
+    }
+  }
+  return out.take();
+}
+
+}  // namespace chepiao

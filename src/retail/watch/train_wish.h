@@ -1,0 +1,32 @@
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <vector>
+
+#include "catalog/timetable/timetable.h"
+#include "retail/watch/watch_job.h"
+
+namespace chepiao {
+
+// What a wish says of single trains.
+struct train_wish {
+  timetable const& schedule;
+  watch_wish const& wish;
+
+  struct liked_class {
+    std::size_t rank = 0;  // among the wish's; 0: liked best
+    place_class_id place_class{};
+  };
+
+  // By its numbers.
+  bool may_be(service const&) const;
+  // By the clock where one gets on.
+  bool leaves_in_time(service const&, departure_id, stop_index from) const;
+  // Among `services`, 0 is liked best; as many as there are for any other.
+  std::size_t rank_of(service const&) const;
+  // Those classes of the wish that the train has.
+  std::vector<liked_class> classes_of(service const&) const;
+};
+
+}  // namespace chepiao

@@ -1,0 +1,92 @@
+#include "retail/watch/trip_search.h"
+
+#include <algorithm>
+#include <chrono>
+#include <utility>
+
+#include "retail/watch/train_wish.h"
+
+namespace chepiao {
+namespace {
+
+bool is_one_of(std::vector<station_id> const& all, call const& stop) {
+  return std::ranges::find(all, stop.at) != all.end();
+}
+
+// The trains that go all the way are watched anyway. They would hide all trips that are slower.
+struct trip_legs {
+  train_wish trains;
+  std::vector<station_id> const& from;
+  std::vector<station_id> const& to;
+
+  bool operator()(departure_id id, stop_index gets_on, stop_index gets_off) const {
+    auto const& run = *trains.schedule.find(id.service);
+    auto const on = std::to_underlying(gets_on);
+    auto const off = std::to_underlying(gets_off);
+    auto const begins = is_one_of(from, run.calls[on]);
+    auto const ends = is_one_of(to, run.calls[off]);
+    auto const is_through = begins && ends;
+    return !is_through && !passes_the_end(run, on, off) && trains.may_be(run) &&
+           !trains.classes_of(run).empty() && (!begins || trains.leaves_in_time(run, id, gets_on));
+  }
+
+ private:
+  // Nobody rides on to come back.
+  bool passes_the_end(service const& run, std::size_t on, std::size_t off) const {
+    for (auto i = on + 1; i < off; ++i) {
+      if (is_one_of(to, run.calls[i])) {
+        return true;
+      }
+    }
+    return false;
+  }
+};
+
+bool is_wanted(watch_wish const& wish, planned_journey const& way) {
+  auto const takes = way.arrives() - way.departs();
+  return way.changes() == 1 && way.legs[0].departure != way.legs[1].departure &&
+         (wish.minutes_max == 0 || takes <= std::chrono::minutes{wish.minutes_max});
+}
+
+watched_leg leg_of(timetable const& schedule, direct_journey const& way) {
+  auto const& calls = schedule.find(way.departure.service)->calls;
+  return {.departure = way.departure,
+          .from = schedule.find(calls[std::to_underlying(way.from)].at)->code,
+          .to = schedule.find(calls[std::to_underlying(way.to)].at)->code};
+}
+
+}  // namespace
+
+std::vector<watched_trip> trips_of(planner const& plan,
+                                   timetable const& schedule,
+                                   watch_wish const& wish,
+                                   instant now) {
+  auto out = std::vector<watched_trip>{};
+  auto asked = std::size_t{0};
+  for (auto const& between : wish.ways) {
+    auto const from = resolve_place(schedule, between.from);
+    auto const to = resolve_place(schedule, between.to);
+    for (auto const day : wish.days) {
+      if (asked++ == kTripQuestionsMax) {
+        return out;
+      }
+      auto found = plan({.from = from,
+                         .to = to,
+                         .date = day,
+                         .not_before = now + milliseconds{1},
+                         .changes_max = 1},
+                        trip_legs{.trains = {schedule, wish}, .from = from, .to = to});
+      std::erase_if(found, [&](planned_journey const& each) { return !is_wanted(wish, each); });
+      std::ranges::stable_sort(
+          found, {}, [](planned_journey const& each) { return each.arrives() - each.departs(); });
+      found.resize(std::min(found.size(), kTripsOfDayMax));
+      for (auto const& each : found) {
+        out.push_back(
+            {.first = leg_of(schedule, each.legs[0]), .then = leg_of(schedule, each.legs[1])});
+      }
+    }
+  }
+  return out;
+}
+
+}  // namespace chepiao

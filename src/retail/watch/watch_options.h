@@ -1,0 +1,53 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include <boost/container/static_vector.hpp>
+
+#include "catalog/timetable/search.h"
+#include "catalog/timetable/timetable.h"
+#include "platform/base/instant.h"
+#include "platform/base/refusal.h"
+#include "retail/watch/watch_job.h"
+#include "sales/command/sale_limits.h"
+
+namespace chepiao {
+
+// One train and class.
+struct watch_leg {
+  direct_journey way;
+  place_class_id place_class{};
+};
+inline constexpr auto kWatchLegsMax = std::size_t{2};
+
+// One journey that would do.
+struct watch_option {
+  boost::container::static_vector<watch_leg, kWatchLegsMax> legs;  // in order of travel, never none
+  bool is_longer = false;                                          // than the way that was wished
+  // When it goes on sale, or the wish begins; later where a refusal will last.
+  instant not_before{};
+  std::optional<refusal_code> refused{};  // what was told of it last
+  std::uint64_t refused_at = 0;  // one more than the counts' version when it was not to be had
+
+  instant departs() const { return legs.front().way.departs; }
+};
+
+// All of them, best liked first: trains that go just as wished, then tickets for a longer way on
+// these, then trips with a change. At most kWatchOptionsMax. None where no train runs so, or it has
+// left.
+std::vector<watch_option> options_of(timetable const&,
+                                     sale_limits const&,
+                                     watch_wish const&,
+                                     instant now);
+inline constexpr auto kWatchOptionsMax = std::size_t{500};
+// Of those, where they are wished.
+inline constexpr auto kLongerOptionsMax = std::size_t{150};
+inline constexpr auto kTripOptionsMax = std::size_t{100};
+static_assert(kLongerOptionsMax + kTripOptionsMax < kWatchOptionsMax);
+// So many stops earlier or later a longer way may begin or end.
+inline constexpr auto kLongerStopsMax = 3;
+
+}  // namespace chepiao

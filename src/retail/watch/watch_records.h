@@ -1,0 +1,53 @@
+#pragma once
+
+#include <cstddef>
+#include <filesystem>
+#include <mutex>
+#include <optional>
+#include <span>
+#include <vector>
+
+#include "platform/db/sqlite.h"
+#include "retail/watch/watch_job.h"
+
+namespace chepiao {
+
+// Watch jobs on the disk: DIR/watch.db. What a call wrote is durable when it returns; all throw
+// sqlite::error. Any thread.
+class watch_records {
+ public:
+  explicit watch_records(std::filesystem::path const& data_folder);
+
+  // With its news. Of the account's jobs that are over the latest kEndedKept stay.
+  void add(watch_job const&);
+  static constexpr auto kEndedKept = std::size_t{50};
+
+  // What became of a job, all or nothing.
+  struct change {
+    watch_id job{};
+    watch_state state{};
+    std::optional<order_id> order = {};
+    std::optional<watch_news> news = {};
+    std::optional<watch_waiting> waits = {};  // none: as before
+  };
+  void write(std::span<change const>);
+  // The account is erased.
+  void forget(account_id);
+
+  std::vector<watch_job> watching() const;  // of everybody, the oldest first; without their news
+  std::optional<watch_job> find(watch_id) const;
+  // The newest first; each with its latest kNewsShown news.
+  std::vector<watch_job> of(account_id, std::size_t limit) const;
+  static constexpr auto kNewsShown = std::size_t{20};
+
+  void backup_to(std::filesystem::path const& folder) const;
+
+ private:
+  void add_news(watch_id, watch_news const&);
+  void forget_ended(account_id);
+
+  mutable std::mutex mutex_;
+  mutable sqlite::connection db_;  // reading prepares statements
+};
+
+}  // namespace chepiao

@@ -1,0 +1,473 @@
+#include "retail/watch/watchman.h"
+
+#include <algorithm>
+#include <array>
+
+#include "platform/crypto/hash.h"
+#include "retail/watch/watch_order.h"
+#include "sales/inventory/seat_wish.h"
+
+namespace chepiao {
+namespace {
+
+constexpr auto kSleepMax = milliseconds{1'000};  // the wall clock may be set
+constexpr auto kShortRest = seconds{1};
+constexpr auto kLongRest = seconds{30};
+// Quotas let go of seats, and fares change, by the clock alone.
+constexpr auto kLookAgain = seconds{60};
+// One seat comes back and thousands want it: the first of them ask, the others look again when
+// those have their answers. People who buy are to find room in the queue.
+constexpr auto kAskingMax = std::size_t{64};
+
+// Refusals that last until somebody does something: that say there is no room on the train, and
+// that say the house cannot answer now. All others are the buyer's affair.
+constexpr auto kNoRoom = std::to_array<refusal_code>(
+    {refusal_code::sold_out, refusal_code::seat_taken, refusal_code::wish_not_met});
+constexpr auto kNoAnswer = std::to_array<refusal_code>(
+    {refusal_code::overloaded, refusal_code::stopping, refusal_code::storage_full});
+constexpr auto kOfAllTrains =
+    std::to_array<refusal_code>({refusal_code::unpaid_order_exists, refusal_code::too_many_orders,
+                                 refusal_code::too_many_cancellations});
+// The deposit of the order on the waitlist is paid, or its owner is about to: no news of the job.
+constexpr auto kPaysToWait =
+    std::to_array<refusal_code>({refusal_code::not_cancellable, refusal_code::payment_pending});
+
+template <typename List>
+bool is_in(List const& list, refusal_code code) {
+  return std::ranges::find(list, code) != list.end();
+}
+
+// The job under whose key this one asks.
+watch_id asks_as(watch_job const& job) {
+  return job.wish.asks_as == watch_id{} ? job.id : job.wish.asks_as;
+}
+
+// The same for every order that a job asks for, and for all of its group.
+command_identity identity_of(watch_job const& job) {
+  auto text = std::string{"watch job "};
+  append_hex(text, std::to_underlying(job.account));
+  text += ' ' + to_text(asks_as(job));
+  auto const hash = first_half(sha256{}.update(text).finish());
+  return {.id = {hash}, .digest = hash};
+}
+
+watch_state state_after(watch_news::step what) {
+  switch (what) {
+    case watch_news::step::ordered:
+      return watch_state::ordered;
+    case watch_news::step::told:
+    case watch_news::step::tried:
+      return watch_state::told;
+    case watch_news::step::stopped:
+    case watch_news::step::superseded:
+    case watch_news::step::left_waiting:
+      return watch_state::stopped;
+    case watch_news::step::over:
+      return watch_state::over;
+    case watch_news::step::begun:
+    case watch_news::step::refused:
+    case watch_news::step::joined:
+    case watch_news::step::waited:
+      return watch_state::watching;
+  }
+  std::unreachable();
+}
+
+watch_find find_of(watch_job const& job, watch_option const& option) {
+  auto out = watch_find{.account = job.account, .way = option.legs.front().way};
+  if (option.legs.size() > 1) {
+    out.then = option.legs.back().way;
+  }
+  return out;
+}
+
+std::vector<leg_request> legs_of(watch_option const& option,
+                                 watch_chance const& chance,
+                                 watch_wish const& wish) {
+  auto const liked = parse_seat_wish(wish.seats).value_or(seat_wish{});  // read when it was made
+  auto out = std::vector<leg_request>{};
+  for (auto const& leg : option.legs) {
+    auto& asked = out.emplace_back(leg_request{.departure = leg.way.departure,
+                                               .from = leg.way.from,
+                                               .to = leg.way.to,
+                                               .place_class = leg.place_class,
+                                               .seats = {},
+                                               .wish = liked});
+    asked.standing = wish.standing ? standing_choice::if_no_seat : standing_choice::never;
+    asked.relay_parts_max = chance.relay[out.size() - 1] ? kWatchRelayParts : std::uint8_t{1};
+  }
+  return out;
+}
+
+}  // namespace
+
+watchman::watchman(parts with) : with_{std::move(with)} {}
+
+void watchman::begin(std::function<found_out(account_id, watch_id)> const& find_out) {
+  auto left = with_.records.watching();
+  auto const lock = std::lock_guard{mutex_};
+  auto ordered = std::vector<order_step>{};
+  auto waiting = std::vector<std::pair<place_in_line, std::optional<order_view>>>{};
+  for (auto const& each : left) {  // what is ordered elsewhere while it asks is heard of
+    inbox_.listen_for(each.id);
+  }
+  for (auto& each : left) {
+    auto now = find_out(each.account, each.id);
+    if (now.is_account_gone) {
+      with_.records.forget(each.account);
+      inbox_.ignore(each.id);
+      continue;
+    }
+    auto options = options_of(with_.schedule, with_.limits, each.wish, with_.time.now());
+    waiting.emplace_back(place_of(each), std::move(now.waiting));
+    take_in(std::move(each), std::move(options));
+    if (now.order) {
+      ordered.push_back({*now.order, order_status::reserved});
+    }
+  }
+  std::ranges::for_each(ordered, [this](order_step const& each) { hear(each); });
+  for (auto const& [place, order] : waiting) {
+    find_again(place, order);
+  }
+  write_changes();
+}
+
+bool watchman::waits_for_its_group(watch_job const& job) const {
+  return std::ranges::any_of(groups_.others_of(job), [this](place_in_line const& each) {
+    auto const& other = jobs_.at(each);
+    return other.is_asking || other.is_deposit_paid;
+  });
+}
+
+void watchman::look_after_all_of(place_in_line place, live_job const& job) {
+  to_look_after_.insert(place);
+  auto const others = groups_.others_of(job.what);
+  to_look_after_.insert(others.begin(), others.end());
+}
+
+void watchman::take_in(watch_job job, std::vector<watch_option> options) {
+  auto const place = place_of(job);
+  inbox_.listen_for(job.id);
+  departures_.insert(place, options);
+  groups_.insert(job);
+  job.wish.trips = std::vector<watched_trip>{};  // they are among the options
+  places_.insert_or_assign(place.second, place);
+  jobs_.insert_or_assign(place, live_job{.what = std::move(job), .options = std::move(options)});
+  to_look_after_.insert(place);
+}
+
+void watchman::take_out(place_in_line place) {
+  auto const found = jobs_.find(place);
+  departures_.erase(place, found->second.options);
+  groups_.erase(found->second.what);
+  due_.erase({found->second.due, place});
+  jobs_.erase(found);
+  places_.erase(place.second);
+  inbox_.ignore(place.second);
+  to_look_after_.erase(place);
+}
+
+void watchman::end(place_in_line place, watch_news why, std::optional<order_id> order) {
+  auto const is_served =
+      why.what == watch_news::step::ordered || why.what == watch_news::step::told;
+  auto const others = groups_.others_of(jobs_.at(place).what);
+  auto const now = why.at;
+  auto waits = leave_waitlist(jobs_.at(place), why, order);
+  take_out(place);
+  auto const state = state_after(why.what);
+  changes_.push_back({.job = place.second,
+                      .state = state,
+                      .order = order,
+                      .news = std::move(why),
+                      .waits = waits});
+  if (!is_served) {  // they may have waited for what comes of it
+    to_look_after_.insert(others.begin(), others.end());
+    return;
+  }
+  for (auto const& each : others) {
+    end(each, {.at = now, .what = watch_news::step::superseded});
+  }
+}
+
+result<watch_job> watchman::add(account_id account, watch_id id, watch_wish wish) {
+  auto const now = with_.time.now();
+  auto job = watch_job{.id = id,
+                       .account = account,
+                       .wish = std::move(wish),
+                       .created_at = now,
+                       .news = {{.at = now, .what = watch_news::step::begun}}};
+  auto options = options_of(with_.schedule, with_.limits, job.wish, now);  // may take a while
+  auto const lock = std::lock_guard{mutex_};
+  if (auto const known = with_.records.find(id)) {
+    return known->account == account ? result<watch_job>{*known}
+                                     : refuse(refusal_code::idempotency_key_reused);
+  }
+  if (options.empty()) {
+    return refuse(refusal_code::not_served);
+  }
+  auto const his = std::ranges::count_if(
+      jobs_, [account](auto const& each) { return each.second.what.account == account; });
+  if (std::cmp_greater_equal(his, kJobsPerAccountMax)) {
+    return refuse(refusal_code::too_many_waiting);
+  }
+  if (auto const others = groups_.others_of(job); !others.empty()) {
+    job.wish.asks_as = asks_as(jobs_.at(others.front()).what);
+  }
+  with_.records.add(job);
+  take_in(job, std::move(options));
+  wake_();
+  return job;
+}
+
+result<void> watchman::stop(account_id account, watch_id id) {
+  auto const lock = std::lock_guard{mutex_};
+  take_answers();  // its deposit may have been paid a moment ago
+  auto const found = places_.find(id);
+  if (found == places_.end() || jobs_.at(found->second).what.account != account) {
+    return refuse(refusal_code::not_found);
+  }
+  if (jobs_.at(found->second).is_asking) {
+    return refuse(refusal_code::overloaded);  // what comes of it is known in a moment
+  }
+  end(found->second, {.at = with_.time.now(), .what = watch_news::step::stopped});
+  write_changes();
+  wake_();
+  return {};
+}
+
+void watchman::forget(account_id account) {
+  auto const lock = std::lock_guard{mutex_};
+  auto his = std::vector<place_in_line>{};
+  for (auto const& [place, job] : jobs_) {
+    if (job.what.account == account) {
+      his.push_back(place);
+    }
+  }
+  for (auto const& place : his) {
+    end(place, {.at = with_.time.now(), .what = watch_news::step::stopped});
+  }
+  with_.records.forget(account);
+  write_changes();
+}
+
+std::vector<watch_job> watchman::jobs_of(account_id account) const {
+  return with_.records.of(account, kJobsShownMax);
+}
+
+std::size_t watchman::watching() const {
+  auto const lock = std::lock_guard{mutex_};
+  return jobs_.size();
+}
+
+void watchman::on_durable(std::uint64_t, shared_records const& records) {
+  if (inbox_.is_listening() && !records->empty()) {  // a sale without jobs pays nothing for them
+    inbox_.put(*records);
+    wake_();
+  }
+}
+
+milliseconds watchman::work() {
+  auto const lock = std::lock_guard{mutex_};
+  take_answers();
+  departures_.add_changed(with_.sales.seats(), to_look_after_);
+  auto const now = with_.time.now();
+  while (!due_.empty() && due_.begin()->first <= now) {
+    to_look_after_.insert(due_.begin()->second);
+    due_.erase(due_.begin());
+  }
+  while (!to_look_after_.empty() && asking_ < kAskingMax) {
+    auto const place = *to_look_after_.begin();
+    to_look_after_.erase(to_look_after_.begin());
+    if (auto const found = jobs_.find(place); found != jobs_.end()) {
+      look_after(place, found->second);
+    }
+  }
+  try {
+    write_changes();
+  } catch (sqlite::error const&) {
+    return kShortRest;  // a full disk, most of all: what is known is written when there is room
+  }
+  ask_to_join();
+  return due_.empty()
+             ? kSleepMax
+             : std::clamp(due_.begin()->first - with_.time.now(), milliseconds{0}, kSleepMax);
+}
+
+void watchman::look_after(place_in_line place, live_job& job) {
+  auto const now = with_.time.now();
+  if (job.is_asking || job.is_deposit_paid || waits_for_its_group(job.what)) {
+    return;  // what comes of it is looked after
+  }
+  auto const leaves = [now](watch_option const& each) { return each.departs() > now; };
+  if (std::ranges::none_of(job.options, leaves)) {
+    return end(place, {.at = now, .what = watch_news::step::over});
+  }
+  if (job.rests_until <= now) {
+    auto const find = seat_finder{
+        {with_.schedule, with_.limits, with_.quotas, now}, with_.prices, with_.sales.seats()};
+    if (auto const chance = find(job.what.wish, job.options)) {
+      if (job.what.wish.only_tell) {
+        if (with_.tell && !with_.tell(find_of(job.what, job.options[chance->option]))) {
+          job.rests_until = now + kShortRest;
+          return remember_when_due(place, job);
+        }
+        return end(place, news(watch_news::step::told, job.options[chance->option]));
+      }
+      return job.what.wish.dry ? try_out(place, job, *chance) : order(place, job, *chance);
+    }
+    if (may_join(job)) {
+      if (auto wishes = find.to_wait_for(job.what.wish, job.options); !wishes.empty()) {
+        return join(place, job, std::move(wishes));
+      }
+    }
+  }
+  remember_when_due(place, job);
+}
+
+void watchman::remember_when_due(place_in_line place, live_job& job) {
+  auto const now = with_.time.now();
+  auto next = now + kLookAgain;
+  if (job.rests_until > now) {
+    next = std::min(next, job.rests_until);
+  }
+  for (auto const& each : job.options) {
+    if (each.not_before > now) {
+      next = std::min(next, each.not_before);
+    }
+  }
+  due_.erase({job.due, place});
+  job.due = next;
+  due_.emplace(next, place);
+}
+
+hold_seats watchman::order_for(watch_job const& job,
+                               watch_option const& option,
+                               watch_chance const& chance) const {
+  auto const& people = job.wish.passengers;
+  return {
+      .order = order_id_for(job.id, with_.time.now()),
+      .account = job.account,
+      .legs = legs_of(option, chance, job.wish),
+      .passengers = {people.begin(), people.begin() + static_cast<std::ptrdiff_t>(chance.people)},
+      .instead_of = waiting_order_of(job)};
+}
+
+void watchman::order(place_in_line place, live_job& job, watch_chance const& chance) {
+  job.is_asking = true;
+  ++asking_;
+  with_.sales.submit({.identity = identity_of(job.what),
+                      .body = order_for(job.what, job.options[chance.option], chance)},
+                     [this, place, chance](result<reply> told) {
+                       inbox_.put({.job = place, .to = chance, .told = std::move(told)});
+                       wake_();
+                     });
+}
+
+void watchman::try_out(place_in_line place, live_job& job, watch_chance const& chance) {
+  job.is_asking = true;
+  ++asking_;
+  with_.sales.quote(order_for(job.what, job.options[chance.option], chance),
+                    [this, place, chance](result<quote_view> const& cost) {
+                      auto told = cost ? result<reply>{} : std::unexpected{cost.error()};
+                      inbox_.put({.job = place,
+                                  .to = chance,
+                                  .told = std::move(told),
+                                  .is_joining = false,
+                                  .is_trial = true});
+                      wake_();
+                    });
+}
+
+void watchman::hear(order_step const& step) {
+  if (step.status == order_status::reserved) {
+    if (auto const found = places_.find(watch_id{step.order.low}); found != places_.end()) {
+      end(found->second, {.at = with_.time.now(), .what = watch_news::step::ordered}, step.order);
+    }
+  } else if (auto const waits = places_.find(watch_id{~step.order.low}); waits != places_.end()) {
+    hear_waiting(waits->second, jobs_.at(waits->second), step);
+  }
+}
+
+void watchman::take_answers() {
+  auto told = inbox_.take();
+  asking_ -= told.answers.size();
+  for (auto const& each : told.answers) {
+    auto const found = jobs_.find(each.job);
+    if (found == jobs_.end()) {
+      continue;  // its account was erased meanwhile, or another node was first
+    }
+    auto& job = found->second;
+    job.is_asking = false;
+    if (each.is_joining && each.told) {
+      take_joined(job, each.told->order, !each.told->replayed);
+      look_after_all_of(each.job, job);
+    } else if (each.is_trial && each.told) {
+      end(each.job, news(watch_news::step::tried, job.options[each.to.option]));
+    } else if (each.told) {
+      take_order(each.job, job, each.to, each.told->order);
+    } else {
+      each.is_joining ? take_not_joined(job, each.told.error())
+                      : take_refusal(job, each.to, each.told.error());
+      look_after_all_of(each.job, job);
+    }
+  }
+  // What is left of new orders is another node's. They end jobs, so that nothing else is news of
+  // these: not what an order on the waitlist made room for.
+  std::ranges::stable_partition(
+      told.steps, [](order_step const& each) { return each.status == order_status::reserved; });
+  std::ranges::for_each(told.steps, [this](order_step const& each) { hear(each); });
+}
+
+void watchman::take_order(place_in_line place,
+                          live_job& job,
+                          watch_chance const& to,
+                          order_view const& made) {
+  if (!job.what.wish.group.empty() && !is_order_of(made.order, job.what.id)) {
+    // Another node was first, with another job of the group.
+    return end(place, {.at = with_.time.now(), .what = watch_news::step::superseded});
+  }
+  end(place, news(watch_news::step::ordered, job.options[to.option]), made.order);
+}
+
+void watchman::take_refusal(live_job& job, watch_chance const& to, refusal const& why) {
+  auto const now = with_.time.now();
+  if (is_in(kNoAnswer, why.code)) {
+    job.rests_until = now + kShortRest;
+    return;
+  }
+  if (is_in(kPaysToWait, why.code)) {
+    job.rests_until = now + kLongRest;
+    return;
+  }
+  auto& option = job.options[to.option];
+  if (is_in(kNoRoom, why.code)) {
+    option.refused_at = to.version + 1;
+  } else if (is_in(kOfAllTrains, why.code)) {
+    job.rests_until = now + kLongRest;
+  } else {
+    option.not_before = now + kLongRest;
+  }
+  if (std::exchange(option.refused, why.code) != why.code) {
+    changes_.push_back(
+        {.job = job.what.id,
+         .state = watch_state::watching,
+         .order = {},
+         .news = news(watch_news::step::refused, option, std::string{row_of(why.code).wire_code})});
+  }
+}
+
+watch_news watchman::news(watch_news::step what, watch_option const& of, std::string why) const {
+  auto const& first = of.legs.front();
+  return {.at = with_.time.now(),
+          .what = what,
+          .why = std::move(why),
+          .departure = first.way.departure,
+          .place_class = with_.schedule.place_classes[std::to_underlying(first.place_class)].code};
+}
+
+void watchman::write_changes() {
+  with_.records.write(changes_);
+  changes_.clear();
+}
+
+}  // namespace chepiao

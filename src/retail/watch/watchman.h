@@ -1,0 +1,159 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <mutex>
+#include <optional>
+#include <set>
+#include <string>
+#include <unordered_map>
+#include <utility>
+#include <vector>
+
+#include "catalog/fare/tariff.h"
+#include "catalog/timetable/timetable.h"
+#include "platform/base/clock.h"
+#include "platform/base/result.h"
+#include "retail/watch/seat_finder.h"
+#include "retail/watch/watch_groups.h"
+#include "retail/watch/watch_inbox.h"
+#include "retail/watch/watch_job.h"
+#include "retail/watch/watch_options.h"
+#include "retail/watch/watch_records.h"
+#include "retail/watch/watched_departures.h"
+#include "sales/pipeline/pipeline.h"
+#include "sales/quota/quota_policies.h"
+
+namespace chepiao {
+
+// Seats that were seen for a job that only tells.
+struct watch_find {
+  account_id account{};
+  direct_journey way;
+  std::optional<direct_journey> then = {};  // after a change of train
+};
+
+// Buys for people who wait for a seat. It asks nobody: when something was sold, given back or put
+// on sale it looks at the counts of those departures that somebody watches, and orders at once, for
+// who asked earlier first. (Whoever is on the waitlist is served before, by the engine.)
+//
+// A job orders once. Its order is asked for under a key that is the job's own, whatever train it is
+// for, so that the engine answers a second time with the first order: after a crash, and for
+// another node with the same jobs. And an order's id says which job it is of (watch_order.h), for
+// when the engine has forgotten the key: whatever another node orders is heard of through the
+// journal. Letters about orders follow from the journal, too, and are none of its affair.
+//
+// Of a group of jobs one orders. They share the key of the first of them and ask one at a time.
+//
+// A job may join the waitlist where nothing is to be had, and looks on until the deposit is paid:
+// what it orders then comes instead of its place there, by one decision of the engine. Once it is
+// paid neither the job nor its group orders anything else.
+class watchman final : public durable_listener {
+ public:
+  struct parts {
+    timetable const& schedule;
+    tariff const& prices;
+    sale_limits const& limits;
+    quota_policies const* quotas = nullptr;  // null: whoever comes first has what is free
+    pipeline& sales;                         // stops before this ends
+    watch_records& records;
+    clock const& time;
+    // Seats were seen. Called by work(), which waits for it; must not throw. False: it could not be
+    // written down, so it is said again a little later. Empty: nobody is told.
+    std::function<bool(watch_find const&)> tell = {};
+  };
+  explicit watchman(parts);
+
+  // What may have happened to a job before a sudden end without being written down here.
+  struct found_out {
+    bool is_account_gone = false;
+    std::optional<order_id> order = {};      // the job's among its account's, by is_order_of()
+    std::optional<order_view> waiting = {};  // the latest by is_waiting_order_of()
+  };
+  // Takes up the jobs that were left. After the pipeline has started, before anything else here.
+  void begin(std::function<found_out(account_id, watch_id)> const& find_out);
+
+  // Any thread; blocks on the disk, and throws sqlite::error. The caller draws the id; asked again
+  // with the same one, it is the same job. Refusals: not_served (no train runs like this, or none
+  // will), too_many_waiting, idempotency_key_reused (somebody else has that id).
+  result<watch_job> add(account_id, watch_id, watch_wish);
+  // Its order on the waitlist is cancelled, unless it is paid. Refusals: not_found, also for one
+  // that watches no longer; overloaded while its order is under way.
+  result<void> stop(account_id, watch_id);
+  // The account is erased: likewise blocks and throws.
+  void forget(account_id);
+  std::vector<watch_job> jobs_of(account_id) const;
+  static constexpr auto kJobsPerAccountMax = std::size_t{20};
+  static constexpr auto kJobsShownMax = std::size_t{50};
+
+  // Does what there is to do; for how long there will be nothing else unless it is woken. One
+  // thread.
+  milliseconds work();
+  // `wake` is called when there is work, on any thread. Before the pipeline starts.
+  void on_work(std::function<void()> wake) { wake_ = std::move(wake); }
+  void on_durable(std::uint64_t seq, shared_records const&) override;
+
+  std::size_t watching() const;  // for /metrics
+
+ private:
+  struct live_job {
+    watch_job what;
+    std::vector<watch_option> options;
+    instant rests_until{};                        // after a refusal that is no train's fault
+    instant due{};                                // when it is looked after though nothing changes
+    bool is_asking = false;                       // an order is under way
+    bool is_deposit_paid = false;                 // of its order on the waitlist
+    std::optional<refusal_code> not_joined = {};  // why it was not let on it last
+  };
+
+  bool waits_for_its_group(watch_job const&) const;
+  void take_in(watch_job, std::vector<watch_option>);
+  void take_out(place_in_line);
+  // With its group, if it has what was wanted.
+  void end(place_in_line, watch_news, std::optional<order_id> = {});
+  void hear(order_step const&);  // of whichever job it is
+  void take_answers();
+  void take_order(place_in_line, live_job&, watch_chance const&, order_view const&);
+  void take_refusal(live_job&, watch_chance const&, refusal const&);
+  void look_after(place_in_line, live_job&);
+  hold_seats order_for(watch_job const&, watch_option const&, watch_chance const&) const;
+  void order(place_in_line, live_job&, watch_chance const&);
+  void try_out(place_in_line, live_job&, watch_chance const&);
+  void remember_when_due(place_in_line, live_job&);
+  void look_after_all_of(place_in_line, live_job const&);  // its group
+
+  // watchman_waits.cc
+  std::optional<order_id> waiting_order_of(watch_job const&) const;  // or of its group
+  bool may_join(live_job const&) const;
+  void join(place_in_line, live_job&, std::vector<wish_request>);
+  void ask_to_join();  // once that is written down
+  void take_joined(live_job&, order_view const&, bool is_news);
+  void take_not_joined(live_job&, refusal const&);
+  void hear_waiting(place_in_line, live_job&, order_step const&);
+  void find_again(place_in_line, std::optional<order_view> const&);
+  std::optional<watch_waiting> leave_waitlist(live_job const&,
+                                              watch_news& why,
+                                              std::optional<order_id> got);
+  void write_down(live_job const&, std::optional<watch_news> = {});
+
+  watch_news news(watch_news::step, watch_option const&, std::string why = {}) const;
+  void write_changes();
+
+  parts with_;
+  std::function<void()> wake_;
+  mutable std::mutex mutex_;
+  std::map<place_in_line, live_job> jobs_;
+  std::unordered_map<watch_id, place_in_line> places_;  // of all jobs_
+  watch_groups groups_;                                 // likewise
+  watched_departures departures_;
+  std::set<place_in_line> to_look_after_;
+  std::set<std::pair<instant, place_in_line>> due_;
+  std::size_t asking_ = 0;                                        // orders under way
+  std::vector<watch_records::change> changes_;                    // not written yet
+  std::vector<std::pair<place_in_line, join_waitlist>> joining_;  // when changes_ are written
+  watch_inbox inbox_;
+};
+
+}  // namespace chepiao

@@ -1,0 +1,201 @@
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "platform/crypto/hash.h"
+#include "retail/watch/watch_order.h"
+#include "retail/watch/watchman.h"
+
+// A job and the waitlist. Its order there is found by its id, which holds the job's turned about:
+// what becomes of it is heard of through the journal.
+//
+//   watches -- nothing to be had --> asks (the id is written down before) --> waits
+//   waits -- paid, and seats -------> ordered
+//   waits -- unpaid, seats elsewhere > ordered; that order comes instead of this one
+//   waits -- unpaid, time over -----> watches; joins again after kJoinsAgain
+//   waits -- cancelled by its owner > watches; joins no more
+
+namespace chepiao {
+namespace {
+
+constexpr auto kJoinsAgain = std::chrono::minutes{10};
+constexpr auto kAsksAgain = seconds{30};
+constexpr auto kNever = instant::max();
+// Another moment may be better.
+constexpr auto kNotNow =
+    std::to_array<refusal_code>({refusal_code::seats_available, refusal_code::overloaded,
+                                 refusal_code::stopping, refusal_code::storage_full});
+
+// One for each request: the same when it is asked for again after a crash, or by another node.
+command_identity waiting_key(watch_job const& job,
+                             std::string_view what,
+                             std::optional<order_id> const& order) {
+  auto text = std::string{"watch job "};
+  text += what;
+  text += ' ';
+  append_hex(text, std::to_underlying(job.account));
+  text += ' ' + to_text(job.id) + ' ' + to_text(order.value_or(order_id{}));
+  auto const hash = first_half(sha256{}.update(text).finish());
+  return {.id = {hash}, .digest = hash};
+}
+
+}  // namespace
+
+std::optional<order_id> watchman::waiting_order_of(watch_job const& job) const {
+  auto out = job.waits.order;
+  for (auto const& each : groups_.others_of(job)) {
+    out = out ? out : jobs_.at(each).what.waits.order;
+  }
+  return out;
+}
+
+bool watchman::may_join(live_job const& job) const {
+  return job.what.wish.waitlist && !job.what.wish.only_tell && !job.what.wish.dry &&
+         job.what.waits.not_before <= with_.time.now() && !waiting_order_of(job.what);
+}
+
+void watchman::join(place_in_line place, live_job& job, std::vector<wish_request> wishes) {
+  auto const id = waiting_order_id_for(job.what.id, with_.time.now());
+  job.is_asking = true;
+  ++asking_;
+  job.what.waits.order = id;
+  write_down(job);
+  joining_.emplace_back(place,
+                        join_waitlist{.order = id,
+                                      .account = job.what.account,
+                                      .wishes = std::move(wishes),
+                                      .passengers = job.what.wish.passengers,
+                                      .until = {.before = with_.limits.waitlist.cut_offs.front()}});
+}
+
+void watchman::ask_to_join() {
+  for (auto& [place, asked] : std::exchange(joining_, {})) {
+    auto const found = jobs_.find(place);
+    if (found == jobs_.end()) {  // its account was erased meanwhile, or another node was first
+      --asking_;
+      continue;
+    }
+    auto const& job = found->second.what;
+    with_.sales.submit(
+        {.identity = waiting_key(job, "waits after", job.waits.last), .body = std::move(asked)},
+        [this, whose = place](result<reply> told) {
+          inbox_.put({.job = whose, .to = {}, .told = std::move(told), .is_joining = true});
+          wake_();
+        });
+  }
+}
+
+void watchman::take_joined(live_job& job, order_view const& made, bool is_news) {
+  job.what.waits.order = made.order;
+  job.not_joined.reset();
+  if (!is_news || !made.waits_for) {
+    return write_down(job);  // another node asked
+  }
+  auto const& best = made.waits_for->wishes.front();
+  write_down(
+      job, watch_news{.at = with_.time.now(),
+                      .what = watch_news::step::joined,
+                      .departure = best.departure,
+                      .place_class =
+                          with_.schedule.place_classes[std::to_underlying(best.place_class)].code});
+}
+
+void watchman::take_not_joined(live_job& job, refusal const& why) {
+  auto const now = with_.time.now();
+  auto const is_soon = std::ranges::find(kNotNow, why.code) != kNotNow.end();
+  job.what.waits.order.reset();
+  job.what.waits.not_before = now + (is_soon ? milliseconds{kAsksAgain} : kJoinsAgain);
+  auto news = std::optional<watch_news>{};
+  if (!is_soon && std::exchange(job.not_joined, why.code) != why.code) {
+    news = {.at = now,
+            .what = watch_news::step::refused,
+            .why = std::string{row_of(why.code).wire_code}};
+  }
+  write_down(job, std::move(news));
+}
+
+void watchman::hear_waiting(place_in_line place, live_job& job, order_step const& step) {
+  auto& waits = job.what.waits;
+  if (step.order == waits.last) {
+    return;  // that it ended is known
+  }
+  auto const now = with_.time.now();
+  switch (step.status) {
+    case order_status::init:
+    case order_status::paid:
+      job.is_deposit_paid = step.status == order_status::paid;
+      if (waits.order != step.order) {  // another node's
+        waits.order = step.order;
+        write_down(job);
+      }
+      return;
+    case order_status::expired:
+    case order_status::cancelled:
+      waits = {.order = {},
+               .last = step.order,
+               .not_before = step.status == order_status::expired ? now + kJoinsAgain : kNever};
+      job.is_deposit_paid = false;
+      write_down(job, watch_news{.at = now, .what = watch_news::step::waited});
+      return look_after_all_of(place, job);
+    case order_status::reserved:
+    case order_status::ticketed:
+    case order_status::refunded:
+    case order_status::changed:
+      return end(place, {.at = now, .what = watch_news::step::ordered}, step.order);
+  }
+}
+
+// After a start: `made` is what there is of it, whatever was written down here.
+void watchman::find_again(place_in_line place, std::optional<order_view> const& made) {
+  auto const found = jobs_.find(place);
+  if (found == jobs_.end()) {
+    return;  // it has ordered, or its group
+  }
+  auto& job = found->second;
+  auto& waits = job.what.waits;
+  if (!made || made->order == waits.last) {
+    if (std::exchange(waits.order, std::nullopt)) {  // never made: asked for again, with that key
+      write_down(job);
+    }
+    return;
+  }
+  if (made->status == order_status::init) {
+    auto const kept = with_.records.find(job.what.id);
+    auto const is_known =
+        kept && !kept->news.empty() && kept->news.back().what == watch_news::step::joined;
+    take_joined(job, *made, !is_known);
+  }
+  hear_waiting(place, job, {made->order, made->status});
+}
+
+// Nobody gets seats twice: an order that came instead of this one has ended it already, and others
+// end it now. But who only stops a job keeps a place that is paid for.
+std::optional<watch_waiting> watchman::leave_waitlist(live_job const& job,
+                                                      watch_news& why,
+                                                      std::optional<order_id> got) {
+  auto out = job.what.waits;
+  if (!out.order) {
+    return std::nullopt;
+  }
+  if (why.what == watch_news::step::stopped && job.is_deposit_paid) {
+    why.what = watch_news::step::left_waiting;
+    return out;
+  }
+  if (out.order != got) {
+    with_.sales.submit({.identity = waiting_key(job.what, "waits no more", out.order),
+                        .body = cancel_order{*out.order, job.what.account}},
+                       [](result<reply> const&) {});
+  }
+  out.order.reset();
+  return out;
+}
+
+void watchman::write_down(live_job const& job, std::optional<watch_news> news) {
+  changes_.push_back({.job = job.what.id,
+                      .state = watch_state::watching,
+                      .order = {},
+                      .news = std::move(news),
+                      .waits = job.what.waits});
+}
+
+}  // namespace chepiao

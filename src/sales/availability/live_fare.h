@@ -1,0 +1,34 @@
+#pragma once
+
+#include "catalog/fare/fare_of.h"
+#include "catalog/timetable/search.h"
+#include "platform/base/instant.h"
+#include "sales/availability/free_seats.h"
+#include "sales/inventory/availability.h"
+
+namespace chepiao {
+
+// What an adult would be asked for at this moment, as the sale would be: some fares rise with what
+// is sold. `counts` as free_seats() takes them.
+inline result<fare_answer> live_fare(tariff const& prices,
+                                     timetable const& schedule,
+                                     service const& run,
+                                     direct_journey const& way,
+                                     class_seats const& of,
+                                     free_counts const* counts,
+                                     instant now) {
+  auto const seats = std::max(static_cast<std::int32_t>(of.seats.size()), 1);
+  auto const free = free_seats(counts, of, way.from, way.to);
+  return fare_of(prices, schedule,
+                 {.run = run,
+                  .day = way.departure.day,
+                  .from = way.from,
+                  .to = way.to,
+                  .place_class = of.place_class,
+                  .passenger = passenger_type::adult,
+                  .sold_at = now,
+                  .load_permille = (seats - free) * 1000 / seats,
+                  .berth = std::nullopt});
+}
+
+}  // namespace chepiao

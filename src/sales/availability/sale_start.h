@@ -1,0 +1,31 @@
+#pragma once
+
+#include <optional>
+
+#include "catalog/timetable/boarding_day.h"
+#include "catalog/timetable/timetable.h"
+#include "platform/base/ids.h"
+#include "platform/base/instant.h"
+#include "platform/base/service_day.h"
+#include "sales/command/sale_limits.h"
+
+namespace chepiao {
+
+// The last day of the presale window goes on sale at a time of its own for each station.
+class sale_start {
+ public:
+  sale_start(timetable const&, sale_limits const&, instant now);
+
+  // When who gets on there may buy; nothing where that time has come, or the day is not the last.
+  std::optional<instant> operator()(service const&, departure_id, stop_index from) const;
+  // The last day on which people may get on with what is on sale.
+  service_day last_day() const { return last_day_; }
+
+ private:
+  sale_limits const* limits_;
+  instant now_;
+  instant midnight_;
+  service_day last_day_;
+};
+
+}  // namespace chepiao

@@ -1,0 +1,95 @@
+#include "platform/base/check.h"
+#include "sales/booking/book.h"
+#include "sales/booking/closing.h"
+#include "sales/booking/money_source.h"
+
+// What happens to money beside orders: payments by providers, payouts, balances.
+
+namespace chepiao {
+
+// What goes back to the buyer goes where it came from.
+void book::pay_back(std::uint32_t slot, ledger_account from, minor_units amount, instant at) {
+  auto const& o = orders_[slot];
+  auto const back = till_.give_back(o.id, amount, at);
+  if (back.to_balance > minor_units{}) {
+    ledger_.transfer(money(o), from, ledger_account::balances, back.to_balance);
+  }
+  if (back.due > minor_units{}) {
+    ledger_.transfer(money(o), from, ledger_account::payouts, back.due);
+  }
+  ledger_.transfer(money(o), from, ledger_account::sandbox, back.rest);
+}
+
+void book::apply(payment_begun const& e, instant at) {
+  till_.apply(e, at);
+  if (e.method == payment_method::balance) {
+    till_.change_balance(e.account, e.money, minor_units{} - e.amount);
+  }
+}
+
+void book::apply(payment_received const& e, instant at) {
+  till_.apply(e, at);
+  if (!e.pays_for) {
+    auto const& row = *till_.find(e.payment);
+    ledger_.transfer(row.money, source_of(row.method), ledger_account::payouts, row.amount);
+  }
+}
+
+void book::apply(payment_ended const& e, instant at) {
+  till_.apply(e, at);
+}
+
+void book::apply(payout_settled const& e, instant at) {
+  till_.apply(e, at);
+  auto const& row = *till_.find(e.payment);
+  ledger_.transfer(row.money, ledger_account::payouts, source_of(row.method), e.amount);
+}
+
+void book::apply(payments_forgotten const& e, instant) {
+  till_.apply(e);
+}
+
+void book::apply(balance_changed const& e, instant) {
+  till_.change_balance(e.account, e.money, e.amount);
+  if (e.amount > minor_units{}) {
+    ledger_.transfer(e.money, ledger_account::counter, ledger_account::balances, e.amount);
+  } else {
+    ledger_.transfer(e.money, ledger_account::balances, ledger_account::counter,
+                     minor_units{} - e.amount);
+  }
+}
+
+void book::note_transfers(instant at) {
+  if (transfers_seen_ != ledger_.transfers()) {
+    transfers_seen_ = ledger_.transfers();
+    unclosed_since_ = unclosed_since_.value_or(at);
+  }
+}
+
+void book::apply(day_closed const& e, instant) {
+  CHECK(e == closing_of(ledger_, e.day));
+  unclosed_since_.reset();
+}
+
+void book::apply(hall_opened const& e, instant) {
+  halls_.apply(e);
+}
+
+void book::apply(hall_closed const& e, instant) {
+  halls_.apply(e);
+}
+
+void book::save_added(byte_writer& out) const {
+  till_.save(out);
+  halls_.save(out);
+  out.put(unclosed_since_.value_or(instant{}).time_since_epoch().count());
+}
+
+void book::load_added(byte_reader& in) {
+  till_.load(in);
+  halls_.load(in);
+  auto const since = instant{milliseconds{in.get<milliseconds::rep>()}};
+  unclosed_since_ = since == instant{} ? std::nullopt : std::optional{since};
+}
+
+}  // namespace chepiao

@@ -1,0 +1,96 @@
+#include "sales/booking/bought_again.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "platform/base/bytes.h"
+#include "platform/crypto/hash.h"
+#include "sales/booking/decide.h"
+
+namespace chepiao {
+namespace {
+
+// Nobody draws it, and nobody guesses it who does not know the payment's.
+order_id second_id(order_id old, payment_id payment) {
+  auto text = byte_writer{};
+  text.put(old.high);
+  text.put(old.low);
+  text.put(payment.high);
+  text.put(payment.low);
+  auto const digest = sha256_of(text.bytes());
+  auto in = byte_reader{digest};
+  auto const high = in.get<std::uint64_t>();
+  return {high, in.get<std::uint64_t>()};
+}
+
+passenger_ref traveller_of(held_ticket const& t) {
+  return {.passenger = t.passenger,
+          .document = t.document,
+          .type = t.type,
+          .on_lap = t.place == ticket_place::lap};
+}
+
+// Nothing for who stood or changed seats on the way: that is more than the same seats.
+std::optional<hold_seats> same_wish(order_view const& old) {
+  auto wish = hold_seats{.order = {}, .account = old.account, .legs = {}, .passengers = {}};
+  for (auto const& t : old.tickets) {
+    if (t.place != ticket_place::seat && t.place != ticket_place::lap) {
+      return std::nullopt;
+    }
+    if (t.leg == wish.legs.size()) {
+      wish.legs.push_back({.departure = t.departure,
+                           .from = t.from,
+                           .to = t.to,
+                           .place_class = t.place_class,
+                           .seats = {}});
+    }
+    auto& leg = wish.legs.back();
+    auto const belongs = t.leg + 1U == wish.legs.size() && t.departure == leg.departure &&
+                         t.from == leg.from && t.to == leg.to && t.place_class == leg.place_class;
+    if (!belongs) {
+      return std::nullopt;
+    }
+    if (t.place == ticket_place::seat) {
+      leg.seats.push_back({.coach = t.coach, .label = t.label});
+    }
+    if (t.leg == 0) {
+      wish.passengers.push_back(traveller_of(t));
+    }
+  }
+  auto const all = wish.legs.size() * wish.passengers.size();
+  return all == old.tickets.size() ? std::optional{std::move(wish)} : std::nullopt;
+}
+
+}  // namespace
+
+std::optional<second_purchase> bought_again(book const& b,
+                                            sale const& s,
+                                            std::uint32_t slot,
+                                            payment_id payment,
+                                            minor_units paid,
+                                            instant now) {
+  auto const& o = b.order(slot);
+  if (o.status != order_status::expired || o.tickets == 0 || b.changes().find(slot) != nullptr) {
+    return std::nullopt;
+  }
+  auto wish = same_wish(b.view(slot, order_status{o.status}, 0));
+  if (!wish) {
+    return std::nullopt;
+  }
+  wish->order = second_id(o.id, payment);
+  auto held = hold_again(b, s, *wish, now);
+  if (!held) {
+    return std::nullopt;
+  }
+  auto const& made = std::get<order_reserved>(held->events.back());
+  auto price = minor_units{};
+  for (auto const& t : made.tickets) {
+    price += t.price;
+  }
+  if (price != paid) {
+    return std::nullopt;
+  }
+  return second_purchase{.order = wish->order, .events = std::move(held->events)};
+}
+
+}  // namespace chepiao

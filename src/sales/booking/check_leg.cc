@@ -1,0 +1,87 @@
+#include "sales/booking/check_leg.h"
+
+#include <utility>
+
+namespace chepiao {
+namespace {
+
+bool carries(service const& train, stretch s) {
+  auto const from = std::to_underlying(s.from);
+  auto const to = std::to_underlying(s.to);
+  return from < to && to < train.calls.size() && train.calls[from].boards &&
+         train.calls[to].alights;
+}
+
+}  // namespace
+
+std::optional<std::uint32_t> formation_run(timetable const& schedule,
+                                           service const& train,
+                                           departure_row const* row) {
+  if (row == nullptr || !row->stock || row->stock->formation().empty()) {
+    return train.formation;
+  }
+  return schedule.formation_called(row->stock->formation());
+}
+
+bool is_as_opened(timetable const& schedule, service const& train, departure_row const& row) {
+  auto const coaches = formation_run(schedule, train, &row);
+  return coaches && schedule.layout_hash(train, *coaches) == row.layout;
+}
+
+result<leg_place> check_leg(book const& b,
+                            sale const& s,
+                            departure_id id,
+                            stretch stops,
+                            place_class_id wanted,
+                            instant now,
+                            leg_field field) {
+  auto const& schedule = s.rules.schedule;
+  auto const* const train = schedule.find(id.service);
+  if (train == nullptr || !schedule.runs(id)) {
+    return refuse(refusal_code::unknown_departure, field("departure_id"));
+  }
+  if (!carries(*train, stops)) return refuse(refusal_code::not_served, field("from"));
+  auto const days_ahead = boarding_day(*train, id, stops.from) - schedule.today(now);
+  if (days_ahead < 0) return refuse(refusal_code::past_date, field("departure_id"));
+  if (days_ahead >= s.rules.limits.presale_days) {
+    return refuse(refusal_code::not_on_sale, field("departure_id"));
+  }
+  if (days_ahead + 1 == s.rules.limits.presale_days) {
+    auto const time = sale_time(s.rules.limits, train->calls[std::to_underlying(stops.from)].at);
+    if (now < schedule.day_start(schedule.today(now)) + time) {
+      return refuse(refusal_code::not_on_sale_yet, field("departure_id"));
+    }
+  }
+  if (schedule.departs_at(*train, id.day, stops.from) <= now) {
+    return refuse(refusal_code::departed, field("departure_id"));
+  }
+  auto const* opened = b.find(id);
+  auto const is_stale =
+      opened != nullptr && opened->stock && !is_as_opened(schedule, *train, *opened);
+  auto const coaches = is_stale ? train->formation : *formation_run(schedule, *train, opened);
+  auto const* const seats = schedule.formations[coaches].find(wanted);
+  if (seats == nullptr) return refuse(refusal_code::unknown_class, field("class"));
+  // A timetable that moved a run's end past its closing does not bring it back.
+  if (opened != nullptr && !opened->stock) {
+    return refuse(refusal_code::departed, field("departure_id"));
+  }
+  if (opened != nullptr && opened->is_cancelled()) {
+    return refuse(refusal_code::departure_cancelled, field("departure_id"));
+  }
+  if (is_stale) {
+    // A seat's number may mean another printed seat by now, even where the counts are the same.
+    if (opened->live_tickets > 0) return refuse(refusal_code::not_on_sale, field("departure_id"));
+    opened = nullptr;
+  }
+  if (opened != nullptr && !opened->carries(stops.from, stops.to)) {
+    return refuse(refusal_code::not_served, field("from"));
+  }
+  return leg_place{.id = id,
+                   .stops = stops,
+                   .train = train,
+                   .coaches = coaches,
+                   .seats = seats,
+                   .opened = opened};
+}
+
+}  // namespace chepiao

@@ -1,0 +1,34 @@
+#pragma once
+
+#include <optional>
+#include <span>
+
+#include <boost/container/static_vector.hpp>
+
+#include "platform/base/result.h"
+#include "sales/booking/book.h"
+#include "sales/booking/check_leg.h"
+#include "sales/booking/sale.h"
+#include "sales/command/command.h"
+#include "sales/inventory/party.h"
+
+namespace chepiao {
+
+// Who travels together, as places are given to them.
+using travel_party = boost::container::static_vector<passenger_ref, kTogetherMax>;
+
+// The passengers of an order: each adult has at most one child on the lap; further ones get a place
+// of their own and pay for it. Refusals: invalid_field (nobody, legs), too_many_passengers,
+// duplicate_passenger.
+result<travel_party> check_party(hold_seats const&, sale_limits const&);
+
+// Has each child an adult who travels in the same class of the same departures, and as far? Of the
+// party, or of an order of the account that they accompany. Refusals: child_alone, unknown_order.
+result<void> check_company(book const&,
+                           sale const&,
+                           account_id,
+                           std::span<passenger_ref const>,
+                           std::span<leg_place const>,
+                           std::optional<order_id> accompanies);
+
+}  // namespace chepiao

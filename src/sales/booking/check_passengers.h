@@ -1,0 +1,40 @@
+#pragma once
+
+#include <cstdint>
+#include <span>
+
+#include "platform/base/result.h"
+#include "sales/booking/book.h"
+#include "sales/booking/check_leg.h"
+#include "sales/booking/sale.h"
+#include "sales/command/command.h"
+
+namespace chepiao {
+
+// Neighbouring tickets, by slot, that count as not there: what is asked for replaces them.
+struct overlooked_tickets {
+  std::uint32_t first = 0;
+  std::uint64_t mask = 0;  // bit i: ticket first + i
+
+  bool contains(std::uint32_t slot) const {
+    return slot >= first && slot - first < 64 && (mask >> (slot - first) & 1U) != 0;
+  }
+};
+
+// Would these journeys be more than a student may make in a year?
+bool are_trips_used_up(book const&,
+                       selling_rules const&,
+                       document_hash,
+                       std::span<leg_place const>,
+                       overlooked_tickets);
+
+// May each of them make these journeys beside those that their documents have tickets for, whoever
+// bought those? Refusals: ticket_exists, journey_conflict, student_trips_used_up. Nothing is told
+// of the other order.
+result<void> check_passengers(book const&,
+                              sale const&,
+                              std::span<passenger_ref const>,
+                              std::span<leg_place const>,
+                              overlooked_tickets);
+
+}  // namespace chepiao

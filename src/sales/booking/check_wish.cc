@@ -1,0 +1,137 @@
+#include "sales/booking/check_wish.h"
+
+#include <algorithm>
+#include <array>
+#include <optional>
+#include <span>
+#include <string>
+#include <utility>
+
+#include "sales/booking/check_passengers.h"
+#include "sales/booking/leg_fares.h"
+#include "sales/booking/ticket_terms.h"
+
+namespace chepiao {
+namespace {
+
+// A moment may be named instead of a time before getting on; it counts where it comes first.
+result<instant> end_of(waiting_limit until, instant boards, waitlist_limits const& limits) {
+  if (until.moment != instant{}) {
+    return std::min(until.moment, boards - limits.cut_offs.front());
+  }
+  if (std::ranges::find(limits.cut_offs, until.before) == limits.cut_offs.end()) {
+    return refuse(refusal_code::invalid_field, "cut_off");
+  }
+  return boards - until.before;
+}
+
+struct party_fare {
+  minor_units public_price{};
+  std::vector<minor_units> prices;
+  friend bool operator==(party_fare const&, party_fare const&) = default;
+};
+
+// As they would pay now; without a berth, for the dearest.
+result<party_fare> fare_of_party(moment_of_sale const& at,
+                                 std::vector<passenger_ref> const& people,
+                                 std::optional<seat_position> berth) {
+  auto out = party_fare{};
+  out.prices.reserve(people.size());
+  auto const load = load_permille(at.place, at.place.stops);
+  for (auto const& who : people) {
+    auto const fare = TRY(leg_fare(at, at.place.stops, who.type, load, berth));
+    out.public_price = fare.public_price;
+    out.prices.push_back(fare.to_pay);
+  }
+  return out;
+}
+
+struct berth_kind {
+  seat_position position;
+  berth_level level;
+};
+constexpr auto kBerths = std::to_array<berth_kind>({
+    {seat_position::lower_berth, berth_level::lower},
+    {seat_position::middle_berth, berth_level::middle},
+    {seat_position::upper_berth, berth_level::upper},
+});
+
+// Nothing where all berths of the class cost the same, or it has none.
+result<std::vector<berth_fare>> fares_by_berth(moment_of_sale const& at,
+                                               std::vector<passenger_ref> const& people,
+                                               party_fare const& dearest) {
+  auto out = std::vector<berth_fare>{};
+  auto differ = false;
+  for (auto const& kind : kBerths) {
+    if (std::ranges::find(at.place.seats->seats, kind.position, &seat::position) ==
+        at.place.seats->seats.end()) {
+      continue;
+    }
+    auto fare = TRY(fare_of_party(at, people, kind.position));
+    differ = differ || fare != dearest;
+    out.push_back(
+        {.level = kind.level, .public_price = fare.public_price, .prices = std::move(fare.prices)});
+  }
+  return differ ? out : std::vector<berth_fare>{};
+}
+
+result<void> check_trips(book const& b,
+                         sale const& s,
+                         std::vector<passenger_ref> const& people,
+                         leg_place const& leg) {
+  for (auto i = std::size_t{0}; i < people.size(); ++i) {
+    if (people[i].type == passenger_type::student &&
+        are_trips_used_up(b, s.rules, people[i].document, std::span{&leg, 1}, {})) {
+      return refuse(refusal_code::student_trips_used_up,
+                    "passengers[" + std::to_string(i) + "].type");
+    }
+  }
+  return {};
+}
+
+}  // namespace
+
+result<checked_wish> check_wish(book const& b,
+                                sale const& s,
+                                wish_request const& wanted,
+                                std::vector<passenger_ref> const& people,
+                                waiting_limit until,
+                                instant now,
+                                leg_field field) {
+  auto const& limits = s.rules.limits.waitlist;
+  auto const place = TRY(
+      check_leg(b, s, wanted.departure, {wanted.from, wanted.to}, wanted.place_class, now, field));
+  auto const boards = s.rules.schedule.departs_at(*place.train, wanted.departure.day, wanted.from);
+  auto const closes_at = TRY(end_of(until, boards, limits));
+  if (closes_at <= now) return refuse(refusal_code::waitlist_closed, field("departure_id"));
+  if (people.size() > place.seats->seats.size()) {
+    return refuse(refusal_code::too_many_passengers, field("class"));
+  }
+  TRY(check_trips(b, s, people, place));
+  auto const terms = terms_of(s.rules, place, now);
+  auto const sale = moment_of_sale{.rules = s.rules, .place = place, .now = now, .field = field};
+  auto fare = TRY(fare_of_party(sale, people, std::nullopt));
+  auto berths = TRY(fares_by_berth(sale, people, fare));
+  return checked_wish{.place = place,
+                      .wish = {.departure = wanted.departure,
+                               .place_class = wanted.place_class,
+                               .from = wanted.from,
+                               .to = wanted.to,
+                               .standing = wanted.standing,
+                               .closes_at = closes_at,
+                               .prices = std::move(fare.prices),
+                               .boards_after = terms.boards_after,
+                               .rules = terms.rules,
+                               .public_price = fare.public_price,
+                               .berths = std::move(berths)}};
+}
+
+minor_units price_of_party(waiting_wish const& wish) {
+  auto sum = minor_units{};
+  for (auto const price : wish.prices) {
+    sum += price;
+  }
+  return sum;
+}
+
+}  // namespace chepiao

@@ -1,0 +1,90 @@
+#pragma once
+
+#include "platform/base/instant.h"
+#include "platform/base/result.h"
+#include "sales/booking/book.h"
+#include "sales/booking/sale.h"
+#include "sales/command/command.h"
+
+// The rules, one file per command. Each looks at the book and says what would happen; nothing
+// changes. The checks of a command stand in the order in which they are reported.
+
+namespace chepiao {
+
+result<outcome> decide(book const&, sale const&, hold_seats const&, instant now);
+result<outcome> decide(book const&, sale const&, pay_order const&, instant now);
+result<outcome> decide(book const&, sale const&, cancel_order const&, instant now);
+result<outcome> decide(book const&, sale const&, begin_payment const&, instant now);
+result<outcome> decide(book const&, sale const&, take_payment const&, instant now);
+result<outcome> decide(book const&, sale const&, end_payment const&, instant now);
+result<outcome> decide(book const&, sale const&, settle_payout const&, instant now);
+result<outcome> decide(book const&, sale const&, change_balance const&, instant now);
+result<outcome> decide(book const&, sale const&, refund_tickets const&, instant now);
+result<outcome> decide(book const&, sale const&, change_tickets const&, instant now);
+
+// For who had these seats, was let in to their sale, and paid a little late.
+result<outcome> hold_again(book const&, sale const&, hold_seats const&, instant now);
+
+// What it would cost; the refusals of the decision.
+result<quote_view> quote(book const&, sale const&, hold_seats const&, instant now);
+result<quote_view> quote(book const&, sale const&, refund_tickets const&, instant now);
+result<quote_view> quote(book const&, sale const&, change_tickets const&, instant now);
+
+// Waits for seats that are not free: an order that is INIT until its deposit is paid.
+result<outcome> decide(book const&, sale const&, join_waitlist const&, instant now);
+// Gives seats to whoever is next in line for one of the departures that got some back, else for the
+// one that was released, or says that nobody there fits; no events when there is no such departure.
+// One request a record: the next looks at what is left. What it costs grows with the kinds of
+// requests, not with their number.
+result<outcome> decide(book const&, sale const&, serve_waitlist const&, instant now);
+
+// Adds what came into the timetable meanwhile to the wishes of one request that takes that: the
+// same stations, class and day of getting on, at no more than its deposit. No events when there is
+// none to look at.
+result<outcome> decide(book const&, sale const&, widen_waitlist const&, instant now);
+
+// Ends at most `kExpiredPerRecordMax` holds, and orders that wait, whose deadline has come; no
+// events when there are none.
+constexpr auto kExpiredPerRecordMax = std::size_t{256};
+result<outcome> decide(book const&, sale const&, expire_holds const&, instant now);
+
+// Closes departures whose run is over for good, and lets orders go of which nothing can be asked
+// any more. Some at a time; no events when there are none.
+constexpr auto kClosedPerRecordMax = std::size_t{64};
+constexpr auto kSettledPerRecordMax = std::size_t{4096};
+result<outcome> decide(book const&, sale const&, close_departures const&, instant now);
+result<outcome> decide(book const&, sale const&, settle_orders const&, instant now);
+
+// Lets payments go of which nothing was heard for long. Some at a time; no events when there are
+// none.
+constexpr auto kForgottenPaymentsMax = std::size_t{1024};
+result<outcome> decide(book const&, sale const&, forget_payments const&, instant now);
+
+// Writes down how the books stood when the day ended; no events when nothing moved or it has not.
+result<outcome> decide(book const&, sale const&, close_day const&, instant now);
+
+// Sales with a waiting room. The last ends one whose time has come; no events when there is none.
+result<outcome> decide(book const&, sale const&, open_hall const&, instant now);
+result<outcome> decide(book const&, sale const&, close_hall const&, instant now);
+result<outcome> decide(book const&, sale const&, end_halls const&, instant now);
+
+// The operator does not run a departure, or not all of it. Refusals: unknown_departure, departed
+// (its run is over), not_served (what is to be run is not a part of what is run),
+// already_cancelled, invalid_field.
+result<outcome> decide(book const&, sale const&, cancel_departure const&, instant now);
+result<outcome> decide(book const&, sale const&, shorten_departure const&, instant now);
+// Somebody may board with the ticket, once, from 24 hours before getting on until six hours after
+// the run's last arrival: not with yesterday's or tomorrow's ticket for the same train.
+// Refusals: unknown_order, unknown_ticket, already_refunded, already_checked_in, change_pending,
+// check_in_closed, departure_cancelled, invalid_field (seen in the future).
+result<outcome> decide(book const&, sale const&, check_in const&, instant now);
+// It runs with other coaches: everybody who can keeps the seat, by its name, or gets another of the
+// class. Also unknown_formation, same_formation.
+result<outcome> decide(book const&, sale const&, restock_departure const&, instant now);
+
+// Moves or refunds what was sold of departures that are not run, who bought first first: one order
+// that is moved, or some that are refunded.
+constexpr auto kRefundedPerRecordMax = std::size_t{64};
+result<outcome> decide(book const&, sale const&, serve_disruptions const&, instant now);
+
+}  // namespace chepiao

@@ -1,0 +1,68 @@
+#include <chrono>
+
+#include "sales/booking/decide.h"
+#include "sales/booking/linked_tickets.h"
+#include "sales/booking/own_order.h"
+#include "sales/booking/wanted_tickets.h"
+
+namespace chepiao {
+namespace {
+
+// Before getting on: who comes for the same train a day early comes before that.
+constexpr auto kOpens = std::chrono::hours{24};
+// After the run's last arrival: trains are late.
+constexpr auto kLate = std::chrono::hours{6};
+
+// Does the run still have a place for it?
+bool is_carried(departure_row const& d, ticket_row const& t) {
+  return d.carries(t.from, t.to) && t.place != ticket_place::none;
+}
+
+// Can it have been this departure that somebody went to? Yes where the timetable cannot tell.
+bool is_time_to_board(timetable const& schedule, departure_id id, ticket_row const& t, instant at) {
+  auto const* const train = schedule.find(id.service);
+  if (train == nullptr || std::to_underlying(t.to) >= train->calls.size()) {
+    return true;
+  }
+  return schedule.departs_at(*train, id.day, t.from) - kOpens <= at &&
+         at < schedule.arrives_at(*train, id.day, stop_index{train->segments()}) + kLate;
+}
+
+}  // namespace
+
+result<outcome> decide(book const& b, sale const& s, check_in const& asked, instant now) {
+  auto const slot = TRY(any_order(b, asked.order));
+  auto const& o = b.order(slot);
+  if (asked.ticket >= o.tickets) return refuse(refusal_code::unknown_ticket);
+  auto const gone = b.refunded(slot);
+  if ((gone >> asked.ticket & 1U) != 0) return refuse(refusal_code::already_refunded);
+  if (o.status != order_status::ticketed) return refuse(refusal_code::unknown_ticket);
+  // Who changes seats on the way has a ticket for each part, and is one passenger.
+  auto const parts = with_linked(b, o, std::uint64_t{1} << asked.ticket) & ~gone;
+  if ((b.checked_in(slot) & parts) != 0) return refuse(refusal_code::already_checked_in);
+  if (b.changes().is_changing(slot) &&
+      (b.changes().find(b.changes().changing_to(slot))->tickets & parts) != 0) {
+    return refuse(refusal_code::change_pending);
+  }
+  auto const& t = b.ticket(o, asked.ticket);
+  auto const& d = b.departure(t);
+  if (!d.stock) return refuse(refusal_code::check_in_closed);
+  if (!is_carried(d, t)) return refuse(refusal_code::departure_cancelled);
+  auto const seen_at = asked.seen_at == instant{} ? now : asked.seen_at;
+  if (seen_at > now) return refuse(refusal_code::invalid_field, "seen_at");
+  if (!is_time_to_board(s.rules.schedule, d.id, t, seen_at)) {
+    return refuse(refusal_code::check_in_closed);
+  }
+  auto out = outcome{
+      .events = {}, .answer = recorded_result{.order = o.id, .status = o.status, .refunded = gone}};
+  visit_tickets(parts, [&](std::uint8_t ticket) {
+    out.events.emplace_back(ticket_checked_in{.departure = d.id,
+                                              .order = o.id,
+                                              .ticket = ticket,
+                                              .seen_at = seen_at,
+                                              .staff = asked.staff});
+  });
+  return out;
+}
+
+}  // namespace chepiao

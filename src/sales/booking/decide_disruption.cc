@@ -1,0 +1,345 @@
+#include <algorithm>
+#include <bit>
+#include <utility>
+#include <vector>
+
+#include "platform/base/bytes.h"
+#include "platform/crypto/hash.h"
+#include "sales/booking/check_leg.h"
+#include "sales/booking/check_operation.h"
+#include "sales/booking/decide.h"
+#include "sales/booking/find_seats.h"
+#include "sales/booking/linked_tickets.h"
+#include "sales/booking/opening.h"
+
+namespace chepiao {
+namespace {
+
+std::uint64_t bit(std::size_t index) {
+  return std::uint64_t{1} << index;
+}
+
+// Do all grown-ups of the leg lose their places, of those who still travel?
+bool is_left_by_all(book const& b, std::uint32_t slot, std::uint8_t leg, std::uint64_t lost) {
+  auto const& o = b.order(slot);
+  auto const gone = b.refunded(slot);
+  auto leaves = false;
+  for (auto i = std::size_t{0}; i < o.tickets; ++i) {
+    auto const& t = b.ticket(o, i);
+    if ((gone & bit(i)) == 0 && t.leg == leg && t.type != passenger_type::child) {
+      if ((lost & bit(i)) == 0) {
+        return false;
+      }
+      leaves = true;
+    }
+  }
+  return leaves;
+}
+
+// Children go with those who bring them: none travels on alone.
+std::uint64_t with_children(book const& b, std::uint32_t slot, std::uint64_t lost) {
+  auto const& o = b.order(slot);
+  auto const gone = b.refunded(slot);
+  auto all = lost;
+  for (auto i = std::size_t{0}; lost != 0 && i < o.tickets; ++i) {
+    auto const& t = b.ticket(o, i);
+    if (t.type == passenger_type::child && ((gone | all) & bit(i)) == 0 &&
+        is_left_by_all(b, slot, t.leg, lost)) {
+      all |= bit(i);
+    }
+  }
+  return all;
+}
+
+// Tickets of the order that are there and cannot be travelled with.
+std::uint64_t affected(book const& b, std::uint32_t slot, departure_row const& row) {
+  auto const& o = b.order(slot);
+  auto const live = o.status == order_status::reserved || o.status == order_status::ticketed;
+  auto const gone = b.refunded(slot);
+  auto mask = std::uint64_t{0};
+  for (auto i = std::size_t{0}; live && i < o.tickets; ++i) {
+    auto const& t = b.ticket(o, i);
+    auto const kept = t.place != ticket_place::none && row.carries(t.from, t.to);
+    if ((gone & bit(i)) == 0 && b.departure(t).id == row.id && !kept) {
+      mask |= bit(i);
+    }
+  }
+  return with_children(b, slot, with_linked(b, o, mask));
+}
+
+// The orders with such tickets: who bought first comes first.
+std::vector<std::uint32_t> affected_orders(book const& b, departure_row const& row) {
+  auto slots = std::vector<std::uint32_t>{};
+  for (auto const slot : row.orders) {
+    if (b.is_order(slot) && affected(b, slot, row) != 0) {
+      slots.push_back(slot);
+    }
+  }
+  std::ranges::sort(slots, {}, [&](std::uint32_t slot) {
+    return std::pair{b.order(slot).created_at(), b.order(slot).id};
+  });
+  slots.erase(std::ranges::unique(slots).begin(), slots.end());
+  return slots;
+}
+
+// Nobody draws it, and nobody guesses it who does not know the old order's. Of the same order other
+// tickets may follow to the same departure when this one is over.
+order_id moved_id(order_id old, std::uint64_t tickets, departure_id to) {
+  auto text = byte_writer{};
+  text.put(old.high);
+  text.put(old.low);
+  text.put(tickets);
+  text.put(to.service);
+  text.put(to.day.days);
+  auto const digest = sha256_of(text.bytes());
+  auto in = byte_reader{digest};
+  auto const high = in.get<std::uint64_t>();
+  return {high, in.get<std::uint64_t>()};
+}
+
+// Where the other departure calls at these stations, in this order.
+std::optional<stretch> same_way(timetable const& schedule,
+                                departure_id old,
+                                stretch way,
+                                departure_id other) {
+  auto const* const from = schedule.find(old.service);
+  auto const* const to = schedule.find(other.service);
+  if (from == nullptr || to == nullptr || std::to_underlying(way.to) >= from->calls.size()) {
+    return std::nullopt;
+  }
+  auto const boards = from->calls[std::to_underlying(way.from)].at;
+  auto const alights = from->calls[std::to_underlying(way.to)].at;
+  for (auto i = std::size_t{0}; i < to->calls.size(); ++i) {
+    for (auto j = i + 1; to->calls[i].at == boards && j < to->calls.size(); ++j) {
+      if (to->calls[j].at == alights) {
+        return stretch{stop_index{static_cast<std::uint16_t>(i)},
+                       stop_index{static_cast<std::uint16_t>(j)}};
+      }
+    }
+  }
+  return std::nullopt;
+}
+
+bool travels_there(book const& b, document_hash who, departure_id there) {
+  auto found = false;
+  b.visit_tickets_of(who, [&](std::uint32_t, ticket_row const& t) {
+    found = b.departure(t).id == there;
+    return !found;
+  });
+  return found;
+}
+
+// The tickets as they would be on another departure: the same people, class and price. Nothing when
+// one of them finds no seat there.
+struct moved {
+  std::vector<held_ticket> tickets;
+  std::vector<event> openings;
+};
+
+std::optional<moved> move_to(book const& b,
+                             sale const& s,
+                             std::uint32_t slot,
+                             std::uint64_t mask,
+                             departure_id other,
+                             instant now) {
+  auto const& o = b.order(slot);
+  auto const old = b.view(slot, o.status, b.refunded(slot)).tickets;
+  auto const first = static_cast<std::size_t>(std::countr_zero(mask));
+  auto const way =
+      same_way(s.rules.schedule, old[first].departure, {old[first].from, old[first].to}, other);
+  if (!way) {
+    return std::nullopt;
+  }
+  auto const place = check_leg(b, s, other, *way, old[first].place_class, now, {});
+  if (!place) {
+    return std::nullopt;
+  }
+  auto people = std::vector<held_ticket>{};
+  for (auto left = mask; left != 0; left &= left - 1) {
+    auto const& t = old[static_cast<std::size_t>(std::countr_zero(left))];
+    // Who changed seats on the way, or went another one, is not moved as a party.
+    auto const together = t.from == old[first].from && t.to == old[first].to &&
+                          t.place_class == old[first].place_class;
+    if (!together || travels_there(b, t.document, other)) {
+      return std::nullopt;
+    }
+    people.push_back(t);
+  }
+  auto const seated = static_cast<std::size_t>(std::ranges::count_if(
+      people, [](held_ticket const& t) { return t.place != ticket_place::lap; }));
+  if (seated == 0 || seated > kTogetherMax) {
+    return std::nullopt;
+  }
+  auto const found = find_seats(s, *place, leg_request{}, {.people = seated}, {});
+  if (!found) {
+    return std::nullopt;
+  }
+  auto const& seats = found->front().seats;
+  auto out = moved{};
+  if (place->opened == nullptr) {
+    out.openings.emplace_back(opening_of(s.rules, *place));
+  }
+  auto const& made_up = s.rules.schedule.formations[place->coaches];
+  auto next = seats.begin();
+  for (auto& t : people) {
+    t.departure = other;
+    t.from = way->from;
+    t.to = way->to;
+    t.boards_after = static_cast<std::uint8_t>(
+        s.rules.schedule.today(s.rules.schedule.departs_at(*place->train, other.day, way->from)) -
+        other.day);
+    if (t.place != ticket_place::lap) {
+      auto const& seat = place->seats->seats[std::to_underlying(*next)];
+      t.place = ticket_place::seat;
+      t.seat = *next++;
+      t.coach = made_up.coaches[seat.coach].number;
+      t.label = seat.label;
+    }
+  }
+  out.tickets = std::move(people);
+  return out;
+}
+
+// The order for the moved tickets, in exchange for the old ones, worth the same.
+void add_move(book const& b,
+              sale const& s,
+              std::uint32_t slot,
+              std::uint64_t mask,
+              moved&& to,
+              instant now,
+              std::vector<event>& events) {
+  auto const& o = b.order(slot);
+  auto change = exchange{.order = o.id, .tickets = {}};
+  auto credit = minor_units{};
+  for (auto left = mask; left != 0; left &= left - 1) {
+    auto const index = static_cast<std::uint8_t>(std::countr_zero(left));
+    change.tickets.push_back(index);
+    credit += b.ticket(o, index).price();
+  }
+  auto const id = moved_id(o.id, mask, to.tickets.front().departure);
+  std::ranges::move(to.openings, std::back_inserter(events));
+  events.emplace_back(order_reserved{.order = id,
+                                     .account = b.owner(o),
+                                     .money = b.money(o),
+                                     .expires_at = now + s.rules.limits.hold_time,
+                                     .tickets = std::move(to.tickets),
+                                     .replaces = std::move(change)});
+  events.emplace_back(tickets_changed{.order = id,
+                                      .credit = credit,
+                                      .returned = {},
+                                      .cause = refund_cause::disruption,
+                                      .old_order = o.id});
+  events.emplace_back(order_ticketed{id});
+}
+
+void add_refund(book const& b, std::uint32_t slot, std::uint64_t mask, std::vector<event>& events) {
+  auto const& o = b.order(slot);
+  auto back = tickets_refunded{
+      .order = o.id, .tickets = {}, .amount = {}, .fee = {}, .cause = refund_cause::disruption};
+  for (auto left = mask; left != 0; left &= left - 1) {
+    auto const index = static_cast<std::uint8_t>(std::countr_zero(left));
+    back.tickets.push_back(index);
+    back.amount += b.ticket(o, index).price();
+  }
+  events.emplace_back(std::move(back));
+}
+
+// Writes down what becomes of orders, one after the other.
+class settlement {
+ public:
+  settlement(book const& b, sale const& s, instant now) : book_{b}, sale_{s}, now_{now} {}
+
+  // False when the rest has to wait for the next record: where people can be moved rests on what
+  // was decided here.
+  bool add(std::uint32_t slot, departure_row const& row) {
+    auto const mask = affected(book_, slot, row);
+    auto const& replacements = book_.disrupted().replacements(row.id);
+    if (book_.order(slot).status == order_status::reserved) {
+      cancel(slot);
+      return replacements.empty();
+    }
+    if (book_.changes().is_changing(slot)) {  // nothing can be changed for them any more
+      cancel(book_.changes().changing_to(slot));
+      if (!replacements.empty()) {
+        return false;
+      }
+    }
+    for (auto const other : replacements) {
+      if (auto to = move_to(book_, sale_, slot, mask, other, now_)) {
+        if (!events_.empty()) {
+          return false;
+        }
+        add_move(book_, sale_, slot, mask, *std::move(to), now_, events_);
+        moved_ = true;
+        return true;
+      }
+    }
+    add_refund(book_, slot, mask, events_);
+    return true;
+  }
+  bool full(std::size_t orders) const { return moved_ || orders >= kRefundedPerRecordMax; }
+  std::vector<event> take() { return std::move(events_); }
+
+ private:
+  void cancel(std::uint32_t slot) {
+    if (std::ranges::find(cancelled_, slot) == cancelled_.end()) {
+      cancelled_.push_back(slot);
+      events_.emplace_back(order_cancelled{.order = book_.order(slot).id,
+                                           .counted_on = {},
+                                           .fifths = 0,
+                                           .cause = refund_cause::disruption});
+    }
+  }
+
+  book const& book_;
+  sale const& sale_;
+  instant now_;
+  bool moved_ = false;
+  std::vector<event> events_;
+  std::vector<std::uint32_t> cancelled_;
+};
+
+}  // namespace
+
+result<outcome> decide(book const& b, sale const& s, cancel_departure const& asked, instant now) {
+  auto there = TRY(check_operation(b, s, asked.departure, asked.replacements, now));
+  there.events.emplace_back(departure_cancelled{asked.departure, asked.replacements});
+  return outcome{.events = std::move(there.events), .answer = {}};
+}
+
+result<outcome> decide(book const& b, sale const& s, shorten_departure const& asked, instant now) {
+  auto there = TRY(check_operation(b, s, asked.departure, asked.replacements, now));
+  if (there.is_outdated) return refuse(refusal_code::not_on_sale, "departure_id");
+  auto const part =
+      asked.from < asked.to && there.runs_from <= asked.from && asked.to <= there.runs_to;
+  auto const whole = asked.from == there.runs_from && asked.to == there.runs_to;
+  if (!part || whole) return refuse(refusal_code::not_served, "from");
+  there.events.emplace_back(
+      departure_shortened{asked.departure, asked.from, asked.to, asked.replacements});
+  return outcome{.events = std::move(there.events), .answer = {}};
+}
+
+result<outcome> decide(book const& b, sale const& s, serve_disruptions const&, instant now) {
+  auto const id = b.disrupted().to_serve();
+  if (!id) {
+    return outcome{};
+  }
+  auto done = settlement{b, s, now};
+  auto orders = std::size_t{0};
+  auto const* const row = b.find(*id);
+  if (row != nullptr && row->stock) {
+    for (auto const slot : affected_orders(b, *row)) {
+      if (done.full(orders) || !done.add(slot, *row)) {
+        break;
+      }
+      ++orders;
+    }
+  }
+  auto events = done.take();
+  if (events.empty()) {
+    events.emplace_back(disruption_served{*id});
+  }
+  return outcome{.events = std::move(events), .answer = {}};
+}
+
+}  // namespace chepiao

@@ -1,0 +1,162 @@
+#include <algorithm>
+#include <span>
+#include <string>
+#include <utility>
+
+#include <boost/container/small_vector.hpp>
+
+#include "sales/booking/check_account.h"
+#include "sales/booking/check_leg.h"
+#include "sales/booking/check_party.h"
+#include "sales/booking/check_passengers.h"
+#include "sales/booking/decide.h"
+#include "sales/booking/leg_tickets.h"
+#include "sales/booking/opening.h"
+#include "sales/booking/own_order.h"
+#include "sales/booking/wanted_tickets.h"
+
+namespace chepiao {
+namespace {
+
+// Most orders have one leg; more than these are possible.
+using leg_places = boost::container::small_vector<leg_place, 4>;
+
+// Nobody sits in two places at once.
+bool overlap(timetable const& schedule, leg_place const& a, leg_place const& b) {
+  if (a.id == b.id) {
+    return a.stops.from < b.stops.to && b.stops.from < a.stops.to;
+  }
+  return schedule.departs_at(*a.train, a.id.day, a.stops.from) <
+             schedule.arrives_at(*b.train, b.id.day, b.stops.to) &&
+         schedule.departs_at(*b.train, b.id.day, b.stops.from) <
+             schedule.arrives_at(*a.train, a.id.day, a.stops.to);
+}
+
+result<leg_places> check_legs(book const& b, sale const& s, hold_seats const& asked, instant now) {
+  auto places = leg_places{};
+  places.reserve(asked.legs.size());
+  for (auto i = std::size_t{0}; i < asked.legs.size(); ++i) {
+    auto const& leg = asked.legs[i];
+    places.push_back(TRY(
+        check_leg(b, s, leg.departure, {leg.from, leg.to}, leg.place_class, now, leg_field{i})));
+  }
+  for (auto i = std::size_t{1}; i < places.size(); ++i) {
+    for (auto j = std::size_t{0}; j < i; ++j) {
+      if (overlap(s.rules.schedule, places[j], places[i])) {
+        return refuse(refusal_code::overlapping_legs, "legs[" + std::to_string(i) + "]");
+      }
+    }
+  }
+  return places;
+}
+
+// Departures without stock, or with empty stock of another layout, get theirs first.
+void add_openings(selling_rules const& rules,
+                  leg_places const& places,
+                  std::vector<event>& events) {
+  for (auto i = std::size_t{0}; i < places.size(); ++i) {
+    auto const before = std::span{places}.first(i);
+    if (places[i].opened == nullptr &&
+        std::ranges::find(before, places[i].id, &leg_place::id) == before.end()) {
+      events.emplace_back(opening_of(rules, places[i]));
+    }
+  }
+}
+
+// One line a ticket.
+quote_view cost_of(order_reserved const& made, instant now) {
+  auto cost =
+      quote_view{.order = made.order, .money = made.money, .lines = {}, .tickets = made.tickets};
+  cost.asked_at = now;
+  for (auto i = std::size_t{0}; i < made.tickets.size(); ++i) {
+    auto const price = made.tickets[i].price;
+    cost.lines.push_back({.tickets = std::uint64_t{1} << i, .price = price, .new_price = price});
+    cost.to_pay += price;
+  }
+  return cost;
+}
+
+// What else the passengers travel on is looked at for an order only: a price is told to anybody who
+// names a document, and leaves no trace.
+enum class purpose : std::uint8_t { order, price, once_more };
+
+result<void> check_admission(book const& b, hold_seats const& asked, instant now) {
+  for (auto const& leg : asked.legs) {
+    TRY(b.halls().admits(leg.departure, asked.admitted, now));
+  }
+  return {};
+}
+
+// The order that makes room for this one, where it has not ended by itself.
+result<std::optional<order_cancelled>> ended_by(book const& b, hold_seats const& asked) {
+  if (!asked.instead_of) {
+    return std::nullopt;
+  }
+  auto const& o = b.order(TRY(own_order(b, *asked.instead_of, asked.account)));
+  if (o.status == order_status::expired || o.status == order_status::cancelled) {
+    return std::nullopt;
+  }
+  if (o.status != order_status::init) return refuse(refusal_code::not_cancellable, "instead_of");
+  // Once it is paid it has seats before anybody else.
+  if (b.payments().open_for(o.id) > 0) return refuse(refusal_code::payment_pending, "instead_of");
+  return order_cancelled{.order = o.id};
+}
+
+result<outcome> hold(
+    book const& b, sale const& s, hold_seats const& asked, instant now, purpose what_for) {
+  if (asked.quoted && now >= asked.quoted->valid_until) return refuse(refusal_code::quote_expired);
+  auto const party = TRY(check_party(asked, s.rules.limits));
+  auto const places = TRY(check_legs(b, s, asked, now));
+  if (what_for == purpose::order) {
+    TRY(check_admission(b, asked, now));
+  }
+  auto const ended = TRY(ended_by(b, asked));
+  TRY(check_account(b, s, asked.account, asked.channel, now, ended ? 1 : 0));
+  if (b.slot_of(asked.order) != book::kNone) return refuse(refusal_code::invalid_field, "order");
+  TRY(check_company(b, s, asked.account, party, places, asked.accompanies));
+  if (what_for != purpose::price) {
+    TRY(check_passengers(b, s, party, places, overlooked_tickets{}));
+  }
+
+  auto reserved = order_reserved{.order = asked.order,
+                                 .account = asked.account,
+                                 .money = s.rules.schedule.money,
+                                 .expires_at = now + s.rules.limits.hold_time,
+                                 .tickets = {},
+                                 .channel = asked.channel,
+                                 .admitted = asked.admitted};
+  reserved.tickets.reserve(asked.legs.size() * asked.passengers.size());
+  for (auto i = std::size_t{0}; i < places.size(); ++i) {
+    TRY(add_tickets(s, places[i], party, asked.legs[i], static_cast<std::uint8_t>(i), leg_field{i},
+                    now, reserved.tickets, asked.channel));
+  }
+  if (asked.quoted) {
+    TRY(check_quoted(asked.quoted, cost_of(reserved, now)));
+  }
+  auto out =
+      outcome{.events = {},
+              .answer = recorded_result{.order = asked.order, .status = order_status::reserved}};
+  if (ended) {
+    out.events.emplace_back(*ended);
+  }
+  add_openings(s.rules, places, out.events);
+  out.events.emplace_back(std::move(reserved));
+  return out;
+}
+
+}  // namespace
+
+result<quote_view> quote(book const& b, sale const& s, hold_seats const& asked, instant now) {
+  auto const held = TRY(hold(b, s, asked, now, purpose::price));
+  return cost_of(std::get<order_reserved>(held.events.back()), now);
+}
+
+result<outcome> decide(book const& b, sale const& s, hold_seats const& asked, instant now) {
+  return hold(b, s, asked, now, purpose::order);
+}
+
+result<outcome> hold_again(book const& b, sale const& s, hold_seats const& asked, instant now) {
+  return hold(b, s, asked, now, purpose::once_more);
+}
+
+}  // namespace chepiao

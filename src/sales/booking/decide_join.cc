@@ -1,0 +1,161 @@
+#include <algorithm>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "sales/booking/check_account.h"
+#include "sales/booking/check_leg.h"
+#include "sales/booking/check_party.h"
+#include "sales/booking/check_wish.h"
+#include "sales/booking/decide.h"
+#include "sales/booking/leg_fares.h"
+#include "sales/booking/opening.h"
+#include "sales/booking/quota_question.h"
+#include "sales/booking/waiting_seats.h"
+
+namespace chepiao {
+namespace {
+
+leg_field field_of(std::size_t wish) {
+  return {.leg = wish, .list = "wishes"};
+}
+
+result<void> check_travellers(join_waitlist const& asked, waitlist_limits const& limits) {
+  auto const people = asked.passengers.size();
+  if (people == 0) return refuse(refusal_code::invalid_field, "passengers");
+  if (std::cmp_greater(people, std::min(limits.passengers_max, static_cast<int>(kTogetherMax)))) {
+    return refuse(refusal_code::too_many_passengers, "passengers");
+  }
+  for (auto i = std::size_t{1}; i < people; ++i) {
+    for (auto j = std::size_t{0}; j < i; ++j) {
+      if (asked.passengers[i].document == asked.passengers[j].document) {
+        return refuse(refusal_code::duplicate_passenger,
+                      "passengers[" + std::to_string(i) + "].document_number");
+      }
+    }
+  }
+  return {};
+}
+
+bool same_seats(wish_request const& a, wish_request const& b) {
+  return a.departure == b.departure && a.place_class == b.place_class && a.from == b.from &&
+         a.to == b.to;
+}
+
+result<void> check_wishes(std::vector<wish_request> const& wishes, waitlist_limits const& limits) {
+  if (wishes.empty()) return refuse(refusal_code::invalid_field, "wishes");
+  auto dates = std::set<service_day>{};
+  auto services = std::set<service_id>{};
+  for (auto const& wish : wishes) {
+    dates.insert(wish.departure.day);
+    services.insert(wish.departure.service);
+  }
+  if (std::cmp_greater(wishes.size(), limits.wishes_per_request_max) ||
+      std::cmp_greater(dates.size(), limits.dates_per_request_max) ||
+      std::cmp_greater(services.size(), limits.services_per_request_max)) {
+    return refuse(refusal_code::too_many_wishes, "wishes");
+  }
+  for (auto i = std::size_t{1}; i < wishes.size(); ++i) {
+    for (auto j = std::size_t{0}; j < i; ++j) {
+      if (same_seats(wishes[j], wishes[i])) {
+        return refuse(refusal_code::duplicate_wish, "wishes[" + std::to_string(i) + "]");
+      }
+    }
+  }
+  return {};
+}
+
+result<void> check_waiting_account(book const& b, sale const& s, account_id account, instant now) {
+  TRY(check_account(b, s, account, sales_channel::web, now));
+  if (std::cmp_greater_equal(b.account(account).waiting,
+                             s.rules.limits.waitlist.requests_per_account_max)) {
+    return refuse(refusal_code::too_many_waiting);
+  }
+  return {};
+}
+
+// Nobody ever held there: only a quota can be in the way.
+bool is_untouched_to_be_had(moment_of_sale const& at, std::size_t people) {
+  auto const& place = at.place;
+  auto quota = quota_for(at.rules, *place.train, place.id, sales_channel::web, at.now);
+  if (quota.policy == nullptr) {
+    return true;
+  }
+  auto const fare = leg_fare(at, place.stops, passenger_type::adult, 0, std::nullopt);
+  quota.sale.stops = place.stops;
+  quota.sale.fare = fare ? fare->executed : minor_units{};
+  auto const all = untouched_view{place.train->segments(),
+                                  static_cast<std::uint16_t>(place.seats->seats.size())};
+  return quota.policy->admitted(all, place.seats->place_class, quota.sale) >= people;
+}
+
+// Whoever can buy need not wait.
+bool is_to_be_had(moment_of_sale const& at, waiting_wish const& wish, std::size_t people) {
+  auto const& place = at.place;
+  if (place.opened == nullptr) {
+    return is_untouched_to_be_had(at, people);
+  }
+  return place_for({.rules = at.rules, .train = *place.train, .at = *place.opened, .now = at.now},
+                   wish, people)
+      .has_value();
+}
+
+}  // namespace
+
+result<outcome> decide(book const& b, sale const& s, join_waitlist const& asked, instant now) {
+  auto const& limits = s.rules.limits.waitlist;
+  TRY(check_travellers(asked, limits));
+  TRY(check_wishes(asked.wishes, limits));
+  TRY(check_company(b, s, asked.account, asked.passengers, {}, std::nullopt));
+  auto wishes = std::vector<checked_wish>{};
+  wishes.reserve(asked.wishes.size());
+  for (auto i = std::size_t{0}; i < asked.wishes.size(); ++i) {
+    wishes.push_back(
+        TRY(check_wish(b, s, asked.wishes[i], asked.passengers, asked.until, now, field_of(i))));
+  }
+  TRY(check_waiting_account(b, s, asked.account, now));
+  if (b.slot_of(asked.order) != book::kNone) return refuse(refusal_code::invalid_field, "order");
+
+  for (auto const& wish : asked.wishes) {
+    TRY(b.halls().admits(wish.departure, asked.admitted, now));
+  }
+
+  auto joined = order_waitlisted{.order = asked.order,
+                                 .account = asked.account,
+                                 .money = s.rules.schedule.money,
+                                 .passengers = {},
+                                 .wishes = {},
+                                 .admitted = asked.admitted};
+  if (asked.added_trains) {
+    joined.added =
+        added_trains{.known = static_cast<std::uint32_t>(s.rules.schedule.services.size()),
+                     .before = asked.until.before,
+                     .moment = asked.until.moment};
+  }
+  auto out = outcome{.events = {},
+                     .answer = recorded_result{.order = asked.order, .status = order_status::init}};
+  auto opened = std::set<departure_id>{};
+  for (auto i = std::size_t{0}; i < wishes.size(); ++i) {
+    auto& [place, wish] = wishes[i];
+    auto const sale =
+        moment_of_sale{.rules = s.rules, .place = place, .now = now, .field = field_of(i)};
+    if (is_to_be_had(sale, wish, asked.passengers.size())) {
+      return refuse(refusal_code::seats_available, field_of(i)("class"));
+    }
+    if (place.opened == nullptr && opened.insert(place.id).second) {
+      out.events.emplace_back(opening_of(s.rules, place));
+    }
+    joined.deposit = std::max(joined.deposit, price_of_party(wish));
+    joined.ends_at = std::max(joined.ends_at, wish.closes_at);
+    joined.wishes.push_back(std::move(wish));
+  }
+  joined.pay_by = std::min(now + limits.pay_within, joined.ends_at);
+  for (auto const& who : asked.passengers) {
+    joined.passengers.push_back({who.passenger, who.document, who.type});
+  }
+  out.events.emplace_back(std::move(joined));
+  return out;
+}
+
+}  // namespace chepiao

@@ -1,0 +1,144 @@
+#include "sales/booking/leg_tickets.h"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+#include <boost/container/static_vector.hpp>
+
+#include "sales/booking/find_seats.h"
+#include "sales/booking/leg_fares.h"
+#include "sales/booking/ticket_terms.h"
+
+namespace chepiao {
+namespace {
+
+using party_fares = boost::container::static_vector<fare_answer, kTogetherMax>;
+
+// Who sits on a lap pays nothing.
+result<party_fares> fares_of(moment_of_sale const& at,
+                             stretch stops,
+                             std::span<passenger_ref const> party) {
+  auto fares = party_fares{};
+  auto const load = load_permille(at.place, stops);
+  for (auto const& who : party) {
+    fares.push_back(who.on_lap ? fare_answer{}
+                               : TRY(leg_fare(at, stops, who.type, load, std::nullopt)));
+  }
+  return fares;
+}
+
+place_seekers seekers_of(moment_of_sale const& at,
+                         std::span<passenger_ref const> party,
+                         party_fares const& fares,
+                         sales_channel channel) {
+  auto out = place_seekers{.people = 0};
+  out.quota = quota_for(at.rules, *at.place.train, at.place.id, channel, at.now);
+  out.quota.sale.fare = fares.front().executed;
+  for (auto const& who : party) {
+    if (!who.on_lap) {
+      out.children[out.people++] = who.type == passenger_type::child;
+    }
+  }
+  return out;
+}
+
+// Makes the tickets of one leg.
+class ticket_maker {
+ public:
+  ticket_maker(sale const& s, leg_place const& place, std::uint8_t leg, instant now)
+      : place_{place},
+        leg_{leg},
+        terms_{terms_of(s.rules, place, now)},
+        made_up_{s.rules.schedule.formations[place.coaches]} {}
+
+  held_ticket seated(passenger_ref const& who,
+                     stretch stops,
+                     seat_index seat,
+                     fare_answer const& fare) const {
+    auto out = without_seat(who, stops, fare, ticket_place::seat);
+    auto const& printed = place_.seats->seats[std::to_underlying(seat)];
+    out.seat = seat;
+    out.coach = made_up_.coaches[printed.coach].number;
+    out.label = printed.label;
+    return out;
+  }
+
+  held_ticket without_seat(passenger_ref const& who,
+                           stretch stops,
+                           fare_answer const& fare,
+                           ticket_place place) const {
+    return {.passenger = who.passenger,
+            .document = who.document,
+            .type = who.type,
+            .leg = leg_,
+            .departure = place_.id,
+            .place_class = place_.seats->place_class,
+            .from = stops.from,
+            .to = stops.to,
+            .seat = {},
+            .price = fare.to_pay,
+            .coach = {},
+            .label = {},
+            .place = place,
+            .boards_after = boards_after(stops.from),
+            .public_price = fare.public_price,
+            .rules = terms_.rules};
+  }
+
+ private:
+  std::uint8_t boards_after(stop_index from) const {
+    return from == place_.stops.from
+               ? terms_.boards_after
+               : static_cast<std::uint8_t>(boarding_day(*place_.train, place_.id, from) -
+                                           place_.id.day);
+  }
+
+  leg_place const& place_;
+  std::uint8_t leg_;
+  sale_terms terms_;
+  formation const& made_up_;
+};
+
+}  // namespace
+
+result<void> add_tickets(sale const& s,
+                         leg_place const& place,
+                         std::span<passenger_ref const> party,
+                         leg_request const& asked,
+                         std::uint8_t leg,
+                         leg_field field,
+                         instant now,
+                         std::vector<held_ticket>& tickets,
+                         sales_channel channel) {
+  auto const at = moment_of_sale{.rules = s.rules, .place = place, .now = now, .field = field};
+  auto fares = TRY(fares_of(at, place.stops, party));
+  auto const parts = TRY(find_seats(s, place, asked, seekers_of(at, party, fares, channel), field));
+  auto const make = ticket_maker{s, place, leg, now};
+  for (auto const& part : parts) {
+    auto const first = part.stops.from == place.stops.from;
+    if (parts.size() > 1) {
+      fares = TRY(fares_of(at, part.stops, party));
+    }
+    auto seated = std::size_t{0};
+    for (auto i = std::size_t{0}; i < party.size(); ++i) {
+      if (party[i].on_lap && first) {
+        tickets.push_back(make.without_seat(party[i], place.stops, fares[i], ticket_place::lap));
+      } else if (!party[i].on_lap && seated < part.seats.size()) {
+        auto const seat = part.seats[seated++];
+        auto const position = place.seats->seats[std::to_underlying(seat)].position;
+        if (is_berth(position)) {
+          fares[i] = TRY(
+              leg_fare(at, part.stops, party[i].type, load_permille(place, part.stops), position));
+        }
+        tickets.push_back(make.seated(party[i], part.stops, seat, fares[i]));
+      } else if (!party[i].on_lap) {
+        tickets.push_back(
+            make.without_seat(party[i], part.stops, fares[i], ticket_place::standing));
+      }
+    }
+  }
+  return {};
+}
+
+}  // namespace chepiao

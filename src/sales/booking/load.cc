@@ -1,0 +1,321 @@
+#include <algorithm>
+#include <bit>
+#include <string>
+
+#include "sales/booking/book.h"
+#include "sales/booking/hashes.h"
+#include "sales/booking/packed_row.h"
+
+namespace chepiao {
+namespace {
+
+// The timetable has no longer runs; damage should not cost gigabytes.
+constexpr auto kStopsMax = 1'024;
+
+void require(bool holds, char const* what) {
+  if (!holds) {
+    throw corrupt_bytes{std::string{"booking: "} + what};
+  }
+}
+
+template <typename Row, typename Enum>
+Enum get_enum(Row& in, Enum last) {
+  auto const value = in.template get<std::underlying_type_t<Enum>>();
+  require(value <= std::to_underlying(last), "unknown enumerator");
+  return static_cast<Enum>(value);
+}
+
+template <typename Row>
+instant get_instant(Row& in) {
+  return instant{milliseconds{in.template get<milliseconds::rep>()}};
+}
+
+bool holds_seats(order_status status) {
+  switch (status) {
+    case order_status::reserved:
+    case order_status::paid:
+    case order_status::ticketed:
+      return true;
+    case order_status::init:
+    case order_status::cancelled:
+    case order_status::expired:
+    case order_status::refunded:
+    case order_status::changed:
+      return false;
+  }
+  return false;
+}
+
+}  // namespace
+
+void book::load_departures(byte_reader& in) {
+  auto const slots = in.get<std::uint32_t>();
+  require(slots <= in.left(), "fewer departures than it says");
+  for (auto slot = std::uint32_t{0}; slot < slots; ++slot) {
+    auto const stops = in.get<std::uint16_t>();
+    if (stops == 0) {
+      departures_.load_row({});
+      continue;
+    }
+    require(stops >= 2 && stops <= kStopsMax, "a departure of too few or too many stops");
+    auto opened = departure_opened{};
+    opened.stops = stops;
+    opened.departure.service = service_id{in.get<std::uint32_t>()};
+    opened.departure.day.days = in.get<std::int32_t>();
+    opened.layout = in.get<std::uint64_t>();
+    opened.closes_at = get_instant(in);
+    auto const runs_from = stop_index{in.get<std::uint16_t>()};
+    auto const runs_to = stop_index{in.get<std::uint16_t>()};
+    require(runs_from <= runs_to && std::to_underlying(runs_to) < stops, "it runs too far");
+    auto const open = in.get<std::uint8_t>();
+    require(open <= 1, "a departure neither open nor closed");
+    auto formation = std::string{in.get_text()};
+    for (auto classes = in.get<std::uint16_t>(); classes > 0; --classes) {
+      auto const place_class = place_class_id{in.get<std::uint8_t>()};
+      auto const seats = in.get<std::uint16_t>();
+      opened.classes.push_back({place_class, seats, in.get<std::uint16_t>()});
+    }
+    require(open == 1 || opened.classes.empty(), "a closed departure with stock");
+    require(slot_of(opened.departure) == kNone, "a departure twice");
+    departures_.load_row(row_of(opened, std::move(formation)));
+    index_departure(slot);
+    departures_[slot].runs_from = runs_from;
+    departures_[slot].runs_to = runs_to;
+    departures_[slot].stock->run_only({runs_from, runs_to});
+    if (open == 0) {
+      departures_[slot].stock.reset();
+    } else if (opened.closes_at != instant{}) {
+      closings_.emplace(opened.closes_at, slot);
+    }
+  }
+  departures_.load_free(in, [](departure_row const& d) { return d.stops == 0; });
+}
+
+void book::load_accounts(byte_reader& in) {
+  auto const slots = in.get<std::uint32_t>();
+  require(slots <= in.left(), "fewer accounts than it says");
+  for (auto slot = std::uint32_t{0}; slot < slots; ++slot) {
+    auto const id = account_id{in.get<std::uint64_t>()};
+    auto const orders = in.get<std::uint32_t>();
+    require(orders != 0 || id == account_id{}, "a slot that is half free");
+    accounts_.load_row({.id = id, .orders = orders});
+    if (orders != 0) {
+      require(
+          account_slots_.find(
+              hash_of(id), [&](std::uint32_t other) { return accounts_[other].id == id; }) == kNone,
+          "an account twice");
+      account_slots_.insert(slot, [this](std::uint32_t s) { return hash_of(accounts_[s].id); });
+    }
+  }
+  accounts_.load_free(in, [](account_row const& a) { return a.orders == 0; });
+}
+
+void book::load_refunds(byte_reader& in) {
+  for (auto left = in.get<std::uint32_t>(); left > 0; --left) {
+    auto& refunds = refunds_[in.get<std::uint32_t>()];
+    require(refunds.empty(), "refunds of an order twice");
+    for (auto steps = in.get<std::uint8_t>(); steps > 0; --steps) {
+      auto const tickets = in.get<std::uint64_t>();
+      auto const amount = minor_units{in.get<std::int64_t>()};
+      auto const changed = in.get<std::uint8_t>();
+      require(changed <= 1, "neither refunded nor changed");
+      refunds.push_back({.tickets = tickets, .amount = amount, .changed = changed == 1});
+    }
+    require(!refunds.empty(), "no refunds of an order");
+  }
+}
+
+ticket_row book::load_ticket(byte_reader& bytes) const {
+  auto in = row_unpacker<kTicketBytes>{bytes};
+  auto t = ticket_row{};
+  t.passenger = in.get<passenger_id>();
+  t.document = in.get<document_hash>();
+  auto const price = minor_units{in.get<std::int64_t>()};
+  t.departure = in.get<std::uint32_t>();
+  auto const printed = in.get<std::uint32_t>();
+  t.from = in.get<stop_index>();
+  t.to = in.get<stop_index>();
+  t.seat = in.get<seat_index>();
+  t.place_class = in.get<place_class_id>();
+  t.type = get_enum(in, passenger_type::disabled);
+  t.leg = in.get<std::uint8_t>();
+  t.place = get_enum(in, ticket_place::none);
+  auto const boards = in.get<std::uint8_t>();
+  t.boards_after = boards & 0x7FU;
+  t.checked_in = (boards & 0x80U) != 0;
+  auto const public_price = minor_units{in.get<std::int64_t>()};
+  auto const rules = in.get<rule_set_id>();
+  require(t.departure < departures_.slots() && departures_[t.departure].stops != 0,
+          "a ticket of no departure");
+  require(printed < printed_.size(), "a ticket without a seat name");
+  require(price >= minor_units{} && price <= ticket_row::kPriceMax, "a price out of range");
+  require(public_price >= minor_units{} && public_price <= ticket_row::kPriceMax,
+          "a public price out of range");
+  t.set(price, printed);
+  t.set_terms(public_price, rules, in.get<std::uint8_t>());
+  return t;
+}
+
+// May the ticket have its place?
+bool book::fits(ticket_row const& t) const {
+  auto const& stock = departures_[t.departure].stock;
+  if (!stock || !takes_room(t.place)) {
+    return true;
+  }
+  auto const position = stock->class_position(t.place_class);
+  if (!position || t.from >= t.to || std::to_underlying(t.to) > stock->segments()) {
+    return false;
+  }
+  auto const stops = stretch{t.from, t.to};
+  return t.place == ticket_place::standing
+             ? stock->stand_free(*position, stops) > 0
+             : std::to_underlying(t.seat) < stock->seats_in(*position) &&
+                   stock->is_free(*position, t.seat, stops);
+}
+
+void book::load_tickets(byte_reader& bytes, std::uint32_t slot, std::vector<bool>& used) {
+  auto const& o = orders_[slot];
+  auto const live = holds_seats(o.status) ? ~refunded(slot) : 0;
+  for (auto i = std::uint32_t{0}; i < o.tickets; ++i) {
+    auto const t = load_ticket(bytes);
+    auto const at = o.first_ticket + i;
+    require(at < tickets_.slots() && used[at], "a ticket twice, or where none is");
+    used[at] = false;
+    tickets_[at] = t;
+    auto& d = departures_[t.departure];
+    if ((live >> i & 1U) != 0) {
+      require(fits(t), "a seat sold twice, or that is not there");
+      if (d.stock) {
+        take(at);
+      } else {
+        documents_.insert(at, [this](std::uint32_t s) { return hash_of(tickets_[s].document); });
+        ++d.live_tickets;
+        ++live_tickets_;
+      }
+    }
+    ++d.tickets;
+    if (d.stock) {
+      add_order_to(t.departure, slot);
+    }
+  }
+}
+
+void book::load_orders(byte_reader& bytes) {
+  auto used = std::vector<bool>{};
+  tickets_.load(bytes, used);
+  load_refunds(bytes);
+  auto const slots = bytes.get<std::uint32_t>();
+  require(slots <= bytes.left() / kOrderBytes, "fewer orders than it says");
+  order_slots_.reserve(slots);
+  auto held = std::vector<hold_queue::entry>{};
+  auto of_account = std::vector<std::uint32_t>(accounts_.slots());
+  for (auto slot = std::uint32_t{0}; slot < slots; ++slot) {
+    auto const raw = bytes.get_bytes(kOrderBytes);
+    auto row = byte_reader{raw};
+    auto in = row_unpacker<kOrderBytes>{row};
+    auto o = order_row{};
+    o.id.high = in.get<std::uint64_t>();
+    o.id.low = in.get<std::uint64_t>();
+    auto const created_at = get_instant(in);
+    auto const expires_at = get_instant(in);
+    o.account = in.get<std::uint32_t>();
+    o.first_ticket = in.get<std::uint32_t>();
+    o.tickets = in.get<std::uint8_t>();
+    auto const money = in.get<std::uint8_t>();
+    o.status = get_enum(in, order_status::changed);
+    o.method = get_enum(in, payment_method::balance);
+    o.used = std::ranges::count(raw, std::byte{0}) != std::ssize(raw);
+    if (!o.used) {
+      require(refunds(slot) == 0, "a refund of no order");
+      orders_.load_row({});
+      continue;
+    }
+    require(order_row::can_keep(created_at, expires_at), "times out of range");
+    o.set_times(created_at, expires_at);
+    require(slot_of(o.id) == kNone, "an order twice");
+    require(o.account < accounts_.slots() && accounts_[o.account].orders != 0,
+            "an order of no account");
+    require(money < currencies_.size(), "an order without a currency");
+    require(o.tickets <= kTicketsPerOrderMax, "an order of too many tickets");
+    require(o.tickets > 0 || refunds(slot) == 0, "a refund of no ticket");
+    o.money = money & 0x7FU;
+    orders_.load_row(o);
+    index_order(slot);
+    load_tickets(bytes, slot, used);
+    auto& account = accounts_[o.account];
+    ++of_account[o.account];
+    if (o.status == order_status::reserved || o.status == order_status::init) {
+      held.push_back({expires_at, slot});
+      ++account.unpaid;
+    }
+    account.open += holds_seats(o.status) || o.status == order_status::init ? 1 : 0;
+  }
+  orders_.load_free(bytes, [](order_row const& o) { return !o.used; });
+  require(refunds_.empty() || refunds_.rbegin()->first < slots, "a refund of no order");
+  require(std::ranges::find(used, true) == used.end(), "tickets of no order");
+  for (auto slot = std::size_t{0}; slot < accounts_.slots(); ++slot) {
+    require(accounts_[slot].orders == of_account[slot], "an account's orders miscounted");
+  }
+  std::ranges::sort(held);
+  for (auto const& one : held) {
+    unpaid_.add(one);
+  }
+}
+
+void book::seek_over() {
+  for (auto slot = std::uint32_t{0}; slot < orders_.slots(); ++slot) {
+    note_if_over(slot, over_since_);
+  }
+}
+
+// What belongs to some orders only.
+void book::load_side_tables(byte_reader& in) {
+  waiting_.load(in);
+  exchanges_.load(in);
+  conduct_.load(in);
+  disruptions_.load(in);
+  for (auto const id : disruptions_.departures()) {
+    require(find(id) != nullptr, "a disruption of no departure");
+  }
+  for (auto slot = std::uint32_t{0}; slot < orders_.slots(); ++slot) {
+    auto const& o = orders_[slot];
+    auto const* const waits = waiting_.find(slot);
+    require(o.used || (waits == nullptr && exchanges_.find(slot) == nullptr),
+            "something of no order");
+    require(!o.used || o.tickets > 0 || waits != nullptr, "an order of nothing");
+    auto const queued = waits != nullptr && waits->queued;
+    require(queued == (o.status == order_status::paid && o.used), "a place in the queue amiss");
+    require(o.status != order_status::init || !o.used || waits != nullptr, "waits for nothing");
+    if (o.used && (queued || o.status == order_status::init)) {
+      ++accounts_[o.account].waiting;
+    }
+    if (auto const* const change = exchanges_.find(slot); change != nullptr && change->pending) {
+      auto const old = change->old_slot;
+      require(is_order(old) && orders_[old].id == change->old_order &&
+                  orders_[old].status == order_status::ticketed &&
+                  o.status == order_status::reserved && (change->tickets & refunded(old)) == 0 &&
+                  std::bit_width(change->tickets) <= orders_[old].tickets,
+              "a change of tickets that cannot be");
+    }
+  }
+}
+
+void book::load(byte_reader& in) {
+  printed_.load(in);
+  auto const currencies = in.get<std::uint32_t>();
+  require(currencies <= 128, "too many currencies");
+  currencies_.resize(currencies);
+  for (auto& money : currencies_) {
+    for (auto& letter : money.code) {
+      letter = in.get<char>();
+    }
+  }
+  load_departures(in);
+  load_accounts(in);
+  load_orders(in);
+  load_side_tables(in);
+  over_since_ = get_instant(in);
+  ledger_.load(in);
+}
+
+}  // namespace chepiao

@@ -1,0 +1,82 @@
+#include "sales/booking/money_views.h"
+
+namespace chepiao {
+namespace {
+
+instant payable_until(book const& b, order_id order) {
+  auto const slot = b.slot_of(order);
+  if (slot == book::kNone) {
+    return {};
+  }
+  auto const& o = b.order(slot);
+  auto const waits = o.status == order_status::reserved || o.status == order_status::init;
+  return waits ? o.expires_at() : instant{};
+}
+
+payment_outcome outcome_of(payment_row const& row) {
+  switch (row.state) {
+    case payment_state::open:
+      return payment_outcome::open;
+    case payment_state::ended:
+      return payment_outcome::ended;
+    case payment_state::received:
+      break;
+  }
+  return row.pays_for ? payment_outcome::paid : payment_outcome::returned;
+}
+
+}  // namespace
+
+payment_view view_of(book const& b, payment_id id, payment_row const& row) {
+  auto out = payment_view{.payment = id,
+                          .method = row.method,
+                          .money = row.money,
+                          .amount = row.amount,
+                          .outcome = outcome_of(row),
+                          .order = row.pays_for.value_or(row.order)};
+  for (auto const& payout : row.payouts) {
+    out.due_back += payout.settled ? minor_units{} : payout.amount;
+  }
+  if (row.state == payment_state::open) {
+    out.payable_until = payable_until(b, row.order);
+  }
+  return out;
+}
+
+money_under_way money_from(book const& b, payment_id from, std::size_t max) {
+  auto out = money_under_way{};
+  auto const& ids = b.payments().under_way();
+  auto seen = std::size_t{0};
+  for (auto at = ids.lower_bound(from); at != ids.end(); ++at, ++seen) {
+    if (seen == max) {
+      out.next = *at;
+      break;
+    }
+    auto const& row = *b.payments().find(*at);
+    if (row.state == payment_state::open) {
+      out.open.push_back({.payment = *at,
+                          .order = row.order,
+                          .method = row.method,
+                          .money = row.money,
+                          .amount = row.amount,
+                          .begun_at = row.begun_at,
+                          .payable_until = payable_until(b, row.order)});
+    }
+    for (auto i = std::size_t{0}; i < row.payouts.size(); ++i) {
+      if (!row.payouts[i].settled) {
+        out.due.push_back({.payment = *at,
+                           .number = static_cast<std::uint16_t>(i + 1),
+                           .method = row.method,
+                           .money = row.money,
+                           .amount = row.payouts[i].amount,
+                           .paid = row.amount,
+                           .reference = row.reference,
+                           .order = row.pays_for.value_or(row.order),
+                           .since = row.payouts[i].since});
+      }
+    }
+  }
+  return out;
+}
+
+}  // namespace chepiao

@@ -1,0 +1,36 @@
+#include "sales/booking/opening.h"
+
+#include <utility>
+
+namespace chepiao {
+
+std::uint16_t standing_places(selling_rules const& rules, class_seats const& of) {
+  auto const n = std::to_underlying(of.place_class);
+  auto const& classes = rules.schedule.place_classes;
+  return n < classes.size()
+             ? standing_cap(rules.limits, of.seats.size(), classes[n].standing_percent)
+             : std::uint16_t{0};
+}
+
+std::vector<departure_opened::class_stock> stock_of(selling_rules const& rules,
+                                                    formation const& made_up) {
+  auto out = std::vector<departure_opened::class_stock>{};
+  for (auto const& c : made_up.classes) {
+    out.push_back(
+        {c.place_class, static_cast<std::uint16_t>(c.seats.size()), standing_places(rules, c)});
+  }
+  return out;
+}
+
+departure_opened opening_of(selling_rules const& rules, leg_place const& place) {
+  auto const& schedule = rules.schedule;
+  auto const last_stop = stop_index{place.train->segments()};
+  return {.departure = place.id,
+          .stops = static_cast<std::uint16_t>(place.train->calls.size()),
+          .layout = schedule.layout_hash(*place.train),
+          .classes = stock_of(rules, schedule.formation_of(*place.train)),
+          .closes_at = schedule.arrives_at(*place.train, place.id.day, last_stop) +
+                       rules.limits.close_after};
+}
+
+}  // namespace chepiao

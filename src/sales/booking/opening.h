@@ -1,0 +1,21 @@
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+#include "sales/booking/check_leg.h"
+#include "sales/booking/rules.h"
+#include "sales/event/event.h"
+
+namespace chepiao {
+
+// How many may stand in the class at once, as long as nobody held from the departure.
+std::uint16_t standing_places(selling_rules const&, class_seats const&);
+
+// What of each class the formation has to sell.
+std::vector<departure_opened::class_stock> stock_of(selling_rules const&, formation const&);
+
+// How the departure gets its stock, by the timetable of this moment.
+departure_opened opening_of(selling_rules const&, leg_place const&);
+
+}  // namespace chepiao

@@ -1,0 +1,27 @@
+#include "sales/booking/paid_order.h"
+
+namespace chepiao {
+
+void add_paid(book const& b,
+              std::uint32_t slot,
+              payment_method method,
+              std::vector<event>& events) {
+  auto const& o = b.order(slot);
+  events.emplace_back(payment_captured{.order = o.id, .method = method, .amount = b.due(slot)});
+  if (o.status == order_status::init) {
+    return;
+  }
+  if (auto const* const change = b.changes().find(slot)) {
+    events.emplace_back(tickets_changed{.order = o.id,
+                                        .credit = change->credit,
+                                        .returned = change->left_over(b.total(o)),
+                                        .old_order = change->old_order});
+  }
+  events.emplace_back(order_ticketed{o.id});
+}
+
+order_status status_once_paid(book const& b, std::uint32_t slot) {
+  return b.order(slot).status == order_status::init ? order_status::paid : order_status::ticketed;
+}
+
+}  // namespace chepiao

@@ -1,0 +1,73 @@
+#include "sales/booking/ticket_terms.h"
+
+#include <chrono>
+#include <utility>
+
+#include "catalog/timetable/boarding_day.h"
+#include "platform/base/check.h"
+
+namespace chepiao {
+namespace {
+
+using std::chrono::days;
+
+// No run in a timetable takes longer (timetable_builder::kLatestTimeS).
+constexpr auto kLongestRunDays = 14;
+
+// 24:00 of the day by the clock on the wall of the station. The offset may change in that night.
+instant end_of_day(timetable const& schedule, station_id at, service_day day) {
+  auto const midnight = instant{days{day.days + 1}};
+  auto const guess = midnight - schedule.utc_offset(at, midnight);
+  return midnight - schedule.utc_offset(at, guess);
+}
+
+}  // namespace
+
+sale_terms terms_of(selling_rules const& rules, leg_place const& place, instant sold_at) {
+  auto const& train = *place.train;
+  auto out =
+      sale_terms{.boards_after = static_cast<std::uint8_t>(boarding_days(train, place.stops.from))};
+  if (rules.after_sale != nullptr) {
+    auto const station = [&](stop_index at) { return train.calls[std::to_underlying(at)].at; };
+    out.rules = rules.after_sale
+                    ->choose(train, station(place.stops.from), station(place.stops.to),
+                             rules.schedule.today(sold_at), rules.schedule)
+                    .id;
+  }
+  return out;
+}
+
+ticket_terms terms_of(timetable const& schedule,
+                      departure_id id,
+                      stretch stops,
+                      std::uint8_t boards_after,
+                      minor_units price,
+                      std::uint8_t marks) {
+  auto const known = marks_of(marks);
+  CHECK(known.has_value());
+  auto out = ticket_terms{.price = price,
+                          .departs = schedule.day_start(id.day + (kLongestRunDays + 1)),
+                          .travel_day_ends = schedule.day_start(id.day + (kLongestRunDays + 1)),
+                          .travel_day = id.day + boards_after,
+                          .marks = *known};
+  auto const* const train = schedule.find(id.service);
+  if (train == nullptr || std::to_underlying(stops.to) >= train->calls.size()) {
+    return out;
+  }
+  out.from = train->calls[std::to_underlying(stops.from)].at;
+  out.to = train->calls[std::to_underlying(stops.to)].at;
+  out.departs = schedule.departs_at(*train, id.day, stops.from);
+  out.travel_day_ends = end_of_day(schedule, out.from, out.travel_day);
+  return out;
+}
+
+ticket_terms terms_of(timetable const& schedule, book const& b, ticket_row const& t) {
+  return terms_of(schedule, b.departure(t).id, {t.from, t.to}, t.boards_after, t.price(),
+                  t.marks());
+}
+
+after_sale_rules const* rules_of(selling_rules const& rules, ticket_row const& t) {
+  return rules.after_sale == nullptr ? nullptr : rules.after_sale->find(t.rules());
+}
+
+}  // namespace chepiao

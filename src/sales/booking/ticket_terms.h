@@ -1,0 +1,35 @@
+#pragma once
+
+#include <cstdint>
+
+#include "catalog/fare/after_sale.h"
+#include "platform/base/ids.h"
+#include "platform/base/instant.h"
+#include "platform/base/result.h"
+#include "sales/booking/book.h"
+#include "sales/booking/check_leg.h"
+#include "sales/booking/sale.h"
+
+namespace chepiao {
+
+// What a ticket keeps of the moment it is sold.
+struct sale_terms {
+  rule_set_id rules{};            // the set that is for this sale; 0: there are none
+  std::uint8_t boards_after = 0;  // days from the departure's day to that of getting on
+};
+sale_terms terms_of(selling_rules const&, leg_place const&, instant sold_at);
+
+// A journey as after-sale rules look at it. Where the timetable does not know it any more it
+// departs when every run of its day has ended.
+ticket_terms terms_of(timetable const&,
+                      departure_id,
+                      stretch,
+                      std::uint8_t boards_after,
+                      minor_units price,
+                      std::uint8_t marks);
+ticket_terms terms_of(timetable const&, book const&, ticket_row const&);
+
+// The rules that the ticket was sold under; null: under none.
+after_sale_rules const* rules_of(selling_rules const&, ticket_row const&);
+
+}  // namespace chepiao

@@ -1,0 +1,148 @@
+#include "platform/base/bytes.h"
+#include "sales/booking/snapshot_fields.h"
+#include "sales/booking/till.h"
+
+// The till in a snapshot.
+
+namespace chepiao {
+namespace {
+
+void put(byte_writer& out, payment_id id) {
+  out.put(id.high);
+  out.put(id.low);
+}
+void put(byte_writer& out, order_id id) {
+  out.put(id.high);
+  out.put(id.low);
+}
+void put(byte_writer& out, currency money) {
+  for (auto const letter : money.code) {
+    out.put(letter);
+  }
+}
+
+template <typename Id>
+Id get_id(byte_reader& in) {
+  auto const high = in.get<std::uint64_t>();
+  return {high, in.get<std::uint64_t>()};
+}
+currency get_currency(byte_reader& in) {
+  auto money = currency{};
+  for (auto& letter : money.code) {
+    letter = in.get<char>();
+  }
+  return money;
+}
+minor_units get_amount(byte_reader& in) {
+  auto const amount = minor_units{in.get<std::int64_t>()};
+  require_intact(amount >= minor_units{}, "till: less than nothing");
+  return amount;
+}
+
+}  // namespace
+
+void till::save(byte_writer& out) const {
+  out.put(static_cast<std::uint32_t>(rows_.size()));
+  for (auto const& [id, row] : rows_) {
+    put(out, id);
+    put(out, row.order);
+    out.put(row.account);
+    out.put(row.method);
+    put(out, row.money);
+    out.put(count(row.amount));
+    put(out, row.begun_at);
+    put(out, row.last_at);
+    out.put(row.state);
+    out.put(static_cast<std::uint8_t>(row.pays_for ? 1 : 0));
+    put(out, row.pays_for.value_or(order_id{}));
+    out.put_text(row.reference);
+    out.put(static_cast<std::uint16_t>(row.payouts.size()));
+    for (auto const& payout : row.payouts) {
+      out.put(count(payout.amount));
+      put(out, payout.since);
+      out.put(static_cast<std::uint8_t>(payout.settled ? 1 : 0));
+    }
+  }
+  out.put(static_cast<std::uint32_t>(funding_.size()));
+  for (auto const& [order, parts] : funding_) {
+    put(out, order);
+    out.put(static_cast<std::uint32_t>(parts.size()));
+    for (auto const& one : parts) {
+      put(out, one.payment);
+      out.put(count(one.left));
+    }
+  }
+  out.put(static_cast<std::uint32_t>(balances_.size()));
+  for (auto const& [key, amount] : balances_) {
+    out.put(key.first);
+    put(out, key.second);
+    out.put(count(amount));
+  }
+}
+
+void till::load_row(byte_reader& in) {
+  auto const id = get_id<payment_id>(in);
+  auto row = payment_row{};
+  row.order = get_id<order_id>(in);
+  row.account = account_id{in.get<std::uint64_t>()};
+  auto const method = in.get<std::uint8_t>();
+  require_intact(method <= std::to_underlying(payment_method::balance), "till: unknown method");
+  row.method = payment_method{method};
+  row.money = get_currency(in);
+  row.amount = get_amount(in);
+  row.begun_at = get_instant(in);
+  row.last_at = get_instant(in);
+  auto const state = in.get<std::uint8_t>();
+  require_intact(state <= std::to_underlying(payment_state::ended), "till: unknown state");
+  row.state = payment_state{state};
+  auto const pays = in.get<std::uint8_t>();
+  auto const order = get_id<order_id>(in);
+  require_intact(pays <= 1, "till: neither paid nor not");
+  row.pays_for = pays == 1 ? std::optional{order} : std::nullopt;
+  row.reference = in.get_text();
+  for (auto left = in.get<std::uint16_t>(); left > 0; --left) {
+    auto payout = payout_row{.amount = get_amount(in), .since = get_instant(in)};
+    auto const settled = in.get<std::uint8_t>();
+    require_intact(settled <= 1, "till: neither settled nor due");
+    payout.settled = settled == 1;
+    row.payouts.push_back(payout);
+  }
+  require_intact(rows_.emplace(id, std::move(row)).second, "till: a payment twice");
+}
+
+void till::load_funding(byte_reader& in) {
+  auto& parts = funding_[get_id<order_id>(in)];
+  require_intact(parts.empty(), "till: an order twice");
+  for (auto left = in.get<std::uint32_t>(); left > 0; --left) {
+    auto const payment = get_id<payment_id>(in);
+    require_intact(rows_.contains(payment), "till: an order paid with no payment");
+    parts.push_back({payment, get_amount(in)});
+    ++used_by_[payment];
+  }
+  require_intact(!parts.empty(), "till: an order paid with nothing");
+}
+
+void till::load(byte_reader& in) {
+  for (auto left = in.get<std::uint32_t>(); left > 0; --left) {
+    load_row(in);
+  }
+  for (auto left = in.get<std::uint32_t>(); left > 0; --left) {
+    load_funding(in);
+  }
+  for (auto left = in.get<std::uint32_t>(); left > 0; --left) {
+    auto const account = account_id{in.get<std::uint64_t>()};
+    auto const money = get_currency(in);
+    auto const amount = get_amount(in);
+    require_intact(
+        amount > minor_units{} && balances_.emplace(std::pair{account, money}, amount).second,
+        "till: a balance twice, or of nothing");
+  }
+  for (auto const& [id, row] : rows_) {
+    if (row.state == payment_state::open) {
+      ++open_of_[row.order];
+    }
+    note(id, row);
+  }
+}
+
+}  // namespace chepiao

@@ -1,0 +1,187 @@
+#include "sales/booking/waiting_seats.h"
+
+#include <algorithm>
+#include <limits>
+#include <utility>
+
+#include "platform/base/check.h"
+#include "sales/booking/check_passengers.h"
+#include "sales/booking/leg_fares.h"
+#include "sales/booking/quota_question.h"
+
+namespace chepiao {
+namespace {
+
+constexpr auto kNobody = std::numeric_limits<std::uint64_t>::max();
+
+// How many may sit, and stand, on a stretch; none where the departure has no such class or stops.
+struct room {
+  std::uint16_t seats = 0;
+  std::uint16_t standing = 0;
+
+  std::optional<ticket_place> place_for(std::size_t people, bool may_stand) const {
+    if (people <= seats) return ticket_place::seat;
+    if (may_stand && people <= standing) return ticket_place::standing;
+    return std::nullopt;
+  }
+};
+
+leg_place leg_on(awaited_departure const& d, place_class_id place_class, stretch on) {
+  auto const coaches = *formation_run(d.rules.schedule, d.train, &d.at);
+  return {.id = d.at.id,
+          .stops = on,
+          .train = &d.train,
+          .coaches = coaches,
+          .seats = d.rules.schedule.formations[coaches].find(place_class),
+          .opened = &d.at};
+}
+
+std::uint16_t admitted_to(awaited_departure const& d,
+                          free_counts const& counts,
+                          place_class_id place_class,
+                          stretch on) {
+  auto const free = counts.free(place_class, on.from, on.to).value_or(0);
+  auto quota = quota_for(d.rules, d.train, d.at.id, sales_channel::web, d.now);
+  if (quota.policy == nullptr || free == 0) {
+    return free;
+  }
+  auto const leg = leg_on(d, place_class, on);
+  CHECK(leg.seats != nullptr);
+  auto const fare = leg_fare({.rules = d.rules, .place = leg, .now = d.now, .field = {}}, on,
+                             passenger_type::adult, load_permille(leg, on), std::nullopt);
+  quota.sale.stops = on;
+  quota.sale.fare = fare ? fare->executed : minor_units{};
+  return std::min(
+      free, quota.policy->admitted(counts_view{counts, place_class}, place_class, quota.sale));
+}
+
+room room_on(awaited_departure const& d,
+             free_counts const& counts,
+             place_class_id place_class,
+             stretch on) {
+  return {.seats = admitted_to(d, counts, place_class, on),
+          .standing = counts.standing(place_class, on.from, on.to).value_or(0)};
+}
+
+struct ride {
+  departure_id departure;
+  stop_index from{};
+  stop_index to{};
+};
+
+// Nobody travels twice at once on one departure, whatever the operator says about others.
+bool conflicts(selling_rules const& rules, ride const& a, ride const& b) {
+  if (a.departure == b.departure) {
+    return a.from < b.to && b.from < a.to;
+  }
+  if (rules.limits.waitlist.on_conflict == conflict_rule::fill) {
+    return false;
+  }
+  auto const& schedule = rules.schedule;
+  auto const* const train_a = schedule.find(a.departure.service);
+  auto const* const train_b = schedule.find(b.departure.service);
+  if (train_a == nullptr || train_b == nullptr ||
+      std::to_underlying(b.to) >= train_b->calls.size()) {
+    return false;
+  }
+  return schedule.departs_at(*train_a, a.departure.day, a.from) <
+             schedule.arrives_at(*train_b, b.departure.day, b.to) &&
+         schedule.departs_at(*train_b, b.departure.day, b.from) <
+             schedule.arrives_at(*train_a, a.departure.day, a.to);
+}
+
+bool has_trips_left(book const& b,
+                    awaited_departure const& d,
+                    waiting_passenger const& who,
+                    waiting_wish const& wish) {
+  if (who.type != passenger_type::student) {
+    return true;
+  }
+  auto const leg = leg_on(d, wish.place_class, {wish.from, wish.to});
+  return !are_trips_used_up(b, d.rules, who.document, std::span{&leg, 1}, {});
+}
+
+bool may_travel(book const& b,
+                awaited_departure const& d,
+                waiting_row const& row,
+                waiting_wish const& wish) {
+  auto const wanted = ride{d.at.id, wish.from, wish.to};
+  return std::ranges::all_of(row.passengers, [&](waiting_passenger const& who) {
+    auto free = has_trips_left(b, d, who, wish);
+    b.visit_tickets_of(who.document, [&](std::uint32_t, ticket_row const& t) {
+      free = free && !conflicts(d.rules, wanted, {b.departure(t).id, t.from, t.to});
+      return free;
+    });
+    return free;
+  });
+}
+
+waiting_wish on_stretch(departure_id id, wished_stretch const& where) {
+  auto out = waiting_wish{};
+  out.departure = id;
+  out.place_class = where.place_class;
+  out.from = where.from;
+  out.to = where.to;
+  return out;
+}
+
+}  // namespace
+
+std::optional<ticket_place> place_for(awaited_departure const& d,
+                                      waiting_wish const& wish,
+                                      std::size_t people) {
+  return room_on(d, *d.at.stock->counts(), wish.place_class, {wish.from, wish.to})
+      .place_for(people, wish.standing);
+}
+
+std::optional<next_in_line> find_next_in_line(book const& b, awaited_departure const& d) {
+  auto const& waiting = b.waitlist();
+  auto const& at = d.at;
+  auto best = place_in_line{.rank = kNobody};
+  auto const counts = at.stock->counts();
+  auto there = room{};
+  waiting.visit_kinds(
+      at.id,
+      [&](wished_stretch const& where) {
+        if (!at.carries(where.from, where.to)) {
+          there = {};
+          return std::uint16_t{0};
+        }
+        there = room_on(d, *counts, where.place_class, {where.from, where.to});
+        return std::max(there.seats, there.standing);
+      },
+      [&](wished_stretch const& where, waiting_kind const& kind,
+          std::span<place_in_line const> line) {
+        if (d.now >= kind.closes_at || !there.place_for(kind.people, kind.standing)) {
+          return;
+        }
+        auto const wanted = on_stretch(at.id, where);
+        for (auto const& one : line) {
+          if (one.rank >= best.rank) {
+            return;
+          }
+          if (may_travel(b, d, *waiting.find(one.order), wanted)) {
+            best = one;
+            return;
+          }
+        }
+      });
+  if (best.rank == kNobody) {
+    return std::nullopt;
+  }
+  auto const& row = *waiting.find(best.order);
+  auto next = next_in_line{.order = best.order};
+  auto const liked = std::ranges::find_if(row.wishes, [&](waiting_wish const& wish) {
+    if (wish.departure != at.id || d.now >= wish.closes_at || !at.carries(wish.from, wish.to)) {
+      return false;
+    }
+    auto const place = place_for(d, wish, row.passengers.size());
+    next.place = place.value_or(ticket_place{});
+    return place && may_travel(b, d, row, wish);
+  });
+  CHECK(liked != row.wishes.end());
+  next.wish = &*liked;
+  return next;
+}
+
+}  // namespace chepiao

@@ -1,0 +1,288 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <type_traits>
+#include <variant>
+#include <vector>
+
+#include "platform/base/ids.h"
+#include "platform/base/instant.h"
+#include "platform/base/money.h"
+#include "sales/event/record.h"
+#include "sales/inventory/seat_wish.h"
+
+// What may be asked of the engine. Shapes are checked by the caller (api); rules are decided by
+// booking.
+
+namespace chepiao {
+
+// A seat by its printed name.
+struct named_seat {
+  std::string coach;  // "05"
+  std::string label;  // "12F"
+};
+
+// Whether a place to stand will do.
+enum class standing_choice : std::uint8_t {
+  never,
+  if_no_seat,  // for whom there is no seat
+  only,
+};
+
+struct leg_request {
+  departure_id departure;
+  stop_index from{};
+  stop_index to{};
+  place_class_id place_class{};
+  // Empty: any seats; otherwise one for each passenger with a place of their own, in order.
+  std::vector<named_seat> seats;
+  seat_wish wish{};  // beside named seats it says nothing
+  standing_choice standing{};
+  // Where no seats are free all the way, they may be changed on the way: in at most so many parts.
+  std::uint8_t relay_parts_max = 1;
+};
+
+struct passenger_ref {
+  passenger_id passenger{};
+  document_hash document{};
+  passenger_type type{};
+  // A small child that takes no place of its own; whether it is small enough the caller knows.
+  bool on_lap = false;
+};
+
+// What a quote told: it is done at this cost and until this time, or not at all.
+struct quoted_cost {
+  minor_units to_pay{};
+  minor_units to_return{};
+  minor_units fee{};
+  instant valid_until{};
+};
+
+// Reserve seats for all passengers on all legs, or none at all. The caller draws the new order's
+// id.
+struct hold_seats {
+  order_id order;
+  account_id account{};
+  std::vector<leg_request> legs;  // in order of travel
+  std::vector<passenger_ref> passengers;
+  sales_channel channel{};
+  // Of the same account: the order of an adult whom children without one travel with.
+  std::optional<order_id> accompanies{};
+  std::optional<quoted_cost> quoted{};
+  // Where the sale has a waiting room: signed and in time, as the caller has seen.
+  std::optional<hall_admission> admitted{};
+  // Of the same account: an order on the waitlist that ends as this one begins. Refused where its
+  // deposit is paid (not_cancellable) or on its way (payment_pending).
+  std::optional<order_id> instead_of{};
+};
+
+// Until when a request may get its seats.
+struct waiting_limit {
+  seconds before{6 * 3600};  // getting on
+  instant moment{};          // instead of `before`, unless it is 1970
+};
+
+struct wish_request {
+  departure_id departure;
+  stop_index from{};
+  stop_index to{};
+  place_class_id place_class{};
+  bool standing = false;  // a standing place will do where no seat is left
+};
+
+// Wait for seats for all passengers on one of the wished stretches (候补). The caller draws the new
+// order's id.
+struct join_waitlist {
+  order_id order;
+  account_id account{};
+  std::vector<wish_request> wishes;  // best liked first
+  std::vector<passenger_ref> passengers;
+  waiting_limit until{};
+  bool added_trains = false;  // those that come into the timetable later will do, too (新增列车)
+  std::optional<hall_admission> admitted{};  // as in hold_seats
+};
+
+// Pay all that is due with money that is there: in the sandbox, from the account's balance, or to
+// staff at a counter.
+struct pay_order {
+  order_id order;
+  account_id account{};
+  payment_method method{};
+  payment_id payment{};  // drawn by the caller; without meaning in the sandbox
+  account_id staff{};    // at a counter; then the account is not looked at
+};
+
+// The buyer goes to a payment provider. The caller draws the payment's id.
+struct begin_payment {
+  order_id order;
+  account_id account{};
+  payment_method method{};
+  payment_id payment;
+};
+
+// The provider has the money. Tickets follow; if it came too late the same seats again, if they are
+// to be had, else it is due back. Told again nothing new happens. Refusals: unknown_payment,
+// payment_mismatch, hold_expired (the hold ends at this moment: to be told again at once).
+struct take_payment {
+  payment_id payment;
+  minor_units amount{};
+  currency money;
+  std::string reference;  // the provider's number of it, at most 64 bytes
+};
+
+// The provider says that nothing was paid and nothing will be.
+struct end_payment {
+  payment_id payment;
+};
+
+// What was due back is back. Refusal: unknown_payout.
+struct settle_payout {
+  payment_id payment;
+  std::uint16_t number = 0;  // 1, 2 ... of the payment
+  std::string reference;     // the provider's number of it, at most 64 bytes
+  account_id staff{};        // who did it by hand
+};
+
+// Staff pays something in for an account, or out. Refusal: insufficient_balance.
+struct change_balance {
+  account_id account{};
+  minor_units amount{};  // of the operator's currency; less than nothing: out
+  account_id staff{};
+};
+constexpr auto kBalanceChangeMax = std::int64_t{100'000'000'000};
+
+struct cancel_order {
+  order_id order;
+  account_id account{};
+};
+
+// Staff gives money back without a fee, whosever the order is and whatever its rules say.
+struct fee_waiver {
+  account_id staff{};
+  waiver_reason reason = waiver_reason::other;
+};
+
+struct refund_tickets {
+  order_id order;
+  account_id account{};               // whose order it is
+  std::vector<std::uint8_t> tickets;  // indices; empty: all that are left
+  std::optional<quoted_cost> quoted{};
+  std::optional<fee_waiver> waived{};  // then the account is not looked at
+};
+
+// Give tickets of one leg back for others on another journey (改签), the same passengers. Where
+// that costs nothing more it is done at once; else the new order waits for its payment, and the old
+// tickets stay until then. The caller draws the new order's id.
+struct change_tickets {
+  order_id order;  // the old one
+  account_id account{};
+  std::vector<std::uint8_t> tickets;  // indices; empty: all that are left
+  order_id new_order;
+  leg_request leg;
+  std::optional<quoted_cost> quoted{};
+  std::optional<hall_admission> admitted{};  // as in hold_seats
+};
+
+// Somebody stands at a gate with a ticket.
+struct check_in {
+  order_id order;
+  std::uint8_t ticket = 0;  // index
+  account_id staff{};       // whose gate
+  instant seen_at{};        // by the gate; 1970: now
+};
+
+// What the operator does with a departure; asked without an identity: asking twice is refused.
+// Passengers are moved to the replacements, the first that takes them, or refunded.
+struct cancel_departure {
+  departure_id departure;
+  std::vector<departure_id> replacements;  // at most kReplacementsMax
+};
+struct shorten_departure {
+  departure_id departure;
+  stop_index from{};  // what is still run
+  stop_index to{};
+  std::vector<departure_id> replacements;
+};
+// Run it with the coaches of another formation of the timetable, by its name.
+struct restock_departure {
+  departure_id departure;
+  std::string formation;
+  std::vector<departure_id> replacements;
+};
+constexpr auto kReplacementsMax = std::size_t{16};
+
+// From now on the departures of these days are sold to those only who were let in to this sale.
+struct open_hall {
+  std::uint64_t sale = 0;  // drawn by the caller, not 0
+  service_day first_day{};
+  service_day last_day{};            // included
+  std::vector<service_id> services;  // none: all
+  instant ends_at{};                 // everybody may buy from then on
+};
+struct close_hall {
+  std::uint64_t sale = 0;
+};
+
+// Timers: submitted by the pipeline when the engine says they are due.
+struct expire_holds {};
+struct forget_keys {};
+struct close_departures {};
+struct settle_orders {};
+struct serve_disruptions {};
+struct forget_payments {};
+struct end_halls {};
+struct close_day {};
+// Goes before everything else: whoever waits is looked at before anybody else may buy.
+struct serve_waitlist {
+  // Nothing freed seats there, but quotas let somebody have more of them by now. The engine says
+  // which; whoever asks leaves it empty.
+  std::optional<departure_id> released{};
+};
+
+// The timetable has more services than when somebody who waits for added ones was looked at.
+struct widen_waitlist {};
+
+using command_body = std::variant<hold_seats,
+                                  pay_order,
+                                  cancel_order,
+                                  refund_tickets,
+                                  change_tickets,
+                                  expire_holds,
+                                  forget_keys,
+                                  close_departures,
+                                  settle_orders,
+                                  cancel_departure,
+                                  shorten_departure,
+                                  serve_disruptions,
+                                  join_waitlist,
+                                  serve_waitlist,
+                                  widen_waitlist,
+                                  restock_departure,
+                                  check_in,
+                                  begin_payment,
+                                  take_payment,
+                                  end_payment,
+                                  settle_payout,
+                                  change_balance,
+                                  open_hall,
+                                  close_hall,
+                                  forget_payments,
+                                  end_halls,
+                                  close_day>;
+
+template <typename Body>
+constexpr auto kIsTimer =
+    std::is_same_v<Body, expire_holds> || std::is_same_v<Body, forget_keys> ||
+    std::is_same_v<Body, close_departures> || std::is_same_v<Body, settle_orders> ||
+    std::is_same_v<Body, serve_waitlist> || std::is_same_v<Body, serve_disruptions> ||
+    std::is_same_v<Body, widen_waitlist> || std::is_same_v<Body, forget_payments> ||
+    std::is_same_v<Body, end_halls> || std::is_same_v<Body, close_day>;
+
+struct command {
+  std::optional<command_identity> identity;  // none for timers
+  command_body body;
+};
+
+}  // namespace chepiao

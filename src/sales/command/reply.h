@@ -1,0 +1,175 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "platform/base/ids.h"
+#include "platform/base/instant.h"
+#include "platform/base/money.h"
+#include "sales/event/event.h"
+#include "sales/event/record.h"
+
+namespace chepiao {
+
+// Of a change: what the order was given in exchange for.
+struct exchange_view {
+  order_id order;             // the old one
+  std::uint64_t tickets = 0;  // of it, bit by bit
+  minor_units credit{};       // what they were worth
+  minor_units fee{};          // of the change and on the difference
+  friend bool operator==(exchange_view const&, exchange_view const&) = default;
+};
+
+// What an order waits for, or waited for.
+struct waiting_view {
+  std::vector<waiting_passenger> passengers;
+  std::vector<waiting_wish> wishes;
+  instant ends_at{};
+  minor_units deposit{};
+  bool added_trains = false;  // those that come into the timetable later will do, too
+  friend bool operator==(waiting_view const&, waiting_view const&) = default;
+};
+
+// The chances of one wish of an order in the queue, as far as can be said.
+struct wish_outlook {
+  std::uint32_t ahead = 0;     // orders that come first for this departure and class
+  std::uint16_t permille = 0;  // an estimate
+};
+
+// An order as its owner may see it, at one moment.
+struct order_view {
+  order_id order;
+  account_id account{};
+  order_status status{};
+  currency money;
+  minor_units total{};     // of all tickets, refunded ones included
+  minor_units returned{};  // what went back so far, fees deducted
+  instant created_at{};
+  instant expires_at{};        // of the hold; meaningful while RESERVED
+  std::uint64_t refunded = 0;  // bit i = ticket i: gone, refunded or changed
+  std::vector<held_ticket> tickets;
+  std::uint64_t changed = 0;  // those of the gone that were changed for another order's
+  minor_units due{};          // what was to be paid; that of a deposit while it waits
+  std::optional<exchange_view> replaces{};
+  std::optional<waiting_view> waits_for{};
+  // Tickets with which somebody passed a gate, bit by bit; only of an order that is read.
+  std::uint64_t checked_in = 0;
+  // For each wish; only of an order that is read while it is in the queue.
+  std::vector<wish_outlook> outlook{};
+};
+
+// What a refund or a change would cost if it were asked for at this moment.
+struct quote_view {
+  // Of one passenger.
+  struct line {
+    std::uint64_t tickets = 0;     // of the order, bit by bit
+    minor_units price{};           // what they cost
+    minor_units new_price{};       // of the ticket instead; 0 for a refund
+    minor_units fee{};             // of the refund or the change
+    minor_units difference_fee{};  // kept of what a cheaper journey gives back
+  };
+  order_id order;
+  currency money;
+  std::vector<line> lines;
+  std::vector<held_ticket> tickets;  // of a change: as they would be now; nothing is held
+  minor_units fee{};                 // all of it
+  minor_units to_pay{};
+  minor_units to_return{};
+  instant asked_at{};
+};
+
+// Part of a payment that is due back to who paid.
+struct payout_view {
+  payment_id payment;
+  std::uint16_t number = 0;  // 1, 2 ... of the payment
+  payment_method method{};
+  currency money;
+  minor_units amount{};
+  minor_units paid{};     // all of the payment
+  std::string reference;  // of the payment, the provider's
+  order_id order;         // for which it was made
+  instant since{};
+};
+
+// A payment that somebody may still make.
+struct open_payment_view {
+  payment_id payment;
+  order_id order;
+  payment_method method{};
+  currency money;
+  minor_units amount{};
+  instant begun_at{};
+  instant payable_until{};  // 1970: the order is over
+};
+
+// What payment providers are to be asked about.
+struct money_under_way {
+  std::vector<open_payment_view> open;
+  std::vector<payout_view> due;
+  std::optional<payment_id> next;  // there is more: ask again from here on
+};
+
+enum class payment_outcome : std::uint8_t {
+  open,
+  paid,      // it paid for `order`
+  returned,  // it came too late: on its way back, or back
+  ended,     // nothing was paid
+};
+
+struct payment_view {
+  payment_id payment;
+  payment_method method{};
+  currency money;
+  minor_units amount{};
+  payment_outcome outcome{};
+  order_id order;  // what it was made for; of one that came late and was good for the same seats,
+                   // the new one
+  minor_units due_back{};   // not there yet
+  instant payable_until{};  // while it is open
+};
+
+// What a decided command answers.
+struct reply {
+  order_view order;
+  bool replayed = false;  // the key was seen before: this is the first answer again
+  // Of the journal's row with what this tells; of a later one for replays. 0: told before anybody
+  // asked the journal, from what was durable already.
+  std::uint64_t seq = 0;
+};
+
+// A ticket of a departure, as a gate without a network wants to know it.
+struct boarding_view {
+  ticket_id ticket;
+  passenger_type passenger{};
+  place_class_id place_class{};
+  ticket_place place{};
+  stop_index from{};
+  stop_index to{};
+  std::string coach;  // as printed, like the label
+  std::string label;
+  bool checked_in = false;
+};
+
+// How a departure is run, and what hangs on it.
+struct departure_view {
+  stop_index runs_from{};  // the same as runs_to: it is cancelled
+  stop_index runs_to{};
+  std::string formation;      // where the operator named other coaches than the timetable's
+  std::uint32_t tickets = 0;  // held or sold, and not given back
+  std::uint32_t waiting = 0;  // orders that wait for seats
+  bool is_closed = false;     // its run is over for good
+  bool is_settled = true;     // whoever lost something of it was moved or refunded
+  // Who may board, by seat, if that was asked for.
+  std::vector<boarding_view> boarding{};
+};
+
+// Free and taken seats of one class on a stretch: bit i of `taken` is seat_index i.
+struct seat_map_view {
+  std::uint16_t seats = 0;
+  std::vector<std::uint64_t> taken;
+  std::uint32_t waiting = 0;  // orders that wait for seats of the class, anywhere on the way
+};
+
+}  // namespace chepiao

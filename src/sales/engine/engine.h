@@ -1,0 +1,105 @@
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "platform/base/bytes.h"
+#include "platform/base/ids.h"
+#include "platform/base/instant.h"
+#include "platform/base/result.h"
+#include "sales/booking/rules.h"
+#include "sales/command/command.h"
+#include "sales/command/reply.h"
+#include "sales/event/record.h"
+#include "sales/inventory/availability.h"
+
+namespace chepiao {
+
+// The single writer's whole state. Pure: time and random numbers arrive in the arguments.
+// decide() says what would happen; only apply() changes anything.
+class engine {
+ public:
+  // `published` receives the free counts of departures as they open, if they have the layout that
+  // the timetable gives them; it outlives the engine. May be null.
+  engine(selling_rules, availability* published);
+  ~engine();
+  engine(engine&&) noexcept;
+
+  // What a command leads to. A replayed command has no record: nothing new happened.
+  struct decision {
+    std::optional<record> happened;
+    std::optional<recorded_result> answer;  // of commands that answer with an order
+    bool replayed = false;
+  };
+  result<decision> decide(command const&, instant now) const;
+
+  // Folds one record. A record that does not fit the state is a bug or corruption: CHECK.
+  void apply(record const&);
+
+  // The order as it was told with this answer. CHECKs that the order exists.
+  order_view view(recorded_result const&) const;
+  result<order_view> find_order(order_id, account_id) const;
+  result<order_view> find_order(order_id) const;  // whosever it is
+  // Refusal: unknown_departure.
+  enum class detail : std::uint8_t { plain, with_boarding };
+  result<departure_view> find_departure(departure_id, detail = detail::plain) const;
+  // Refusal: unknown_payment, also for who did not make it.
+  result<payment_view> find_payment(payment_id, account_id) const;
+  // In order of id, from there on, at most so many payments.
+  money_under_way under_way(payment_id from, std::size_t max) const;
+  minor_units balance(account_id) const;  // of the operator's currency
+  // What it would cost; the refusals of the command.
+  result<quote_view> quote(hold_seats const&, instant now) const;
+  result<quote_view> quote(refund_tickets const&, instant now) const;
+  result<quote_view> quote(change_tickets const&, instant now) const;
+  result<seat_map_view> seat_map(
+      departure_id, place_class_id, stop_index from, stop_index to, instant now) const;
+
+  // When the next timer command (expire_holds, forget_keys, close_departures, settle_orders,
+  // serve_waitlist) is due, and that command.
+  struct due_timer {
+    instant at{};
+    command_body body;
+  };
+  std::optional<due_timer> next_due() const;
+  // Seats came back that somebody may wait for, or quotas let them have more by now: serve_waitlist
+  // is due, and decide() CHECKs that nothing but timers is asked before it was decided for all of
+  // them.
+  bool has_to_serve(instant now) const;
+  // Quotas may be others than those under which the records were written that were folded so far:
+  // whoever waits under one is looked at again. To be called before the first decision.
+  void look_at_all_who_wait();
+
+  // The whole state as bytes, the same for the same history, and back. load() throws corrupt_bytes.
+  void save(byte_writer&) const;
+  void load(byte_reader&);
+  // Hash of save(): equal for live, recovered and restored state.
+  digest256 state_root() const;
+
+  // Departures with stock: what a re-import must keep.
+  struct open_departure {
+    departure_id departure;
+    std::uint64_t layout = 0;
+    std::string formation;  // where the operator named other coaches than the timetable's
+    std::size_t live_tickets = 0;
+    std::size_t waiting = 0;  // orders that wait for seats
+  };
+  std::vector<open_departure> open_departures() const;  // in order of id
+
+  struct figures {
+    std::uint64_t departures = 0;
+    std::uint64_t orders = 0;
+    std::uint64_t live_tickets = 0;
+    std::uint64_t keys = 0;
+  };
+  figures count() const;
+
+ private:
+  struct state;
+  std::unique_ptr<state> state_;
+};
+
+}  // namespace chepiao

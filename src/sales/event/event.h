@@ -1,0 +1,449 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "platform/base/ids.h"
+#include "platform/base/instant.h"
+#include "platform/base/money.h"
+#include "platform/base/passenger_type.h"
+
+// What has happened. An event is a complete fact: the fold looks nothing up and decides nothing.
+// The meaning of a released event is frozen; new meaning is a new event. Wire form:
+// proto/event.proto.
+
+namespace chepiao {
+
+enum class payment_method : std::uint8_t {
+  sandbox,  // no money moves
+  alipay,
+  wechat_pay,
+  stripe,
+  counter,  // cash that staff takes and pays out
+  balance,  // what the account has paid in before
+};
+
+// What a ticket gives a right to.
+enum class ticket_place : std::uint8_t {
+  seat,      // or a berth
+  standing,  // of a class that sells standing places; no seat
+  lap,       // a small child with an adult of the party; no seat
+  none,      // other coaches are run, without a place for it: about to be moved or refunded
+};
+
+// Where an order came in; quotas know the difference.
+enum class sales_channel : std::uint8_t { web, counter, agency };
+
+// Why money went back.
+enum class refund_cause : std::uint8_t {
+  asked,       // by the owner, with the fee that the rules ask for
+  waived,      // by staff, without a fee
+  disruption,  // the operator does not run what was sold
+};
+
+// Why staff gives money back without a fee. The codes of OSDM's overrule codes that speak of
+// refunds.
+enum class waiver_reason : std::uint8_t {
+  none,  // nothing was waived
+  connection_broken,
+  death,
+  equipment_failure,
+  payment_failure,
+  sales_staff_error,
+  stop_not_served,
+  strike,
+  technical_failure,
+  ticket_not_used,
+  inability_to_travel,
+  disruption,
+  medical_condition,
+  delay_compensation,
+  other,
+};
+
+// A departure got its stock: written before the first hold on it, from the timetable of that
+// moment. Again only when no ticket of it is live: the new stock replaces the empty one, after the
+// timetable's layout changed.
+struct departure_opened {
+  struct class_stock {
+    place_class_id place_class{};
+    std::uint16_t seats = 0;
+    std::uint16_t standing = 0;  // at most so many stand at once on any segment
+    friend bool operator==(class_stock const&, class_stock const&) = default;
+  };
+  departure_id departure;
+  std::uint16_t stops = 0;   // segments = stops - 1
+  std::uint64_t layout = 0;  // fingerprint of calls and seats, see timetable/layout_hash.h
+  std::vector<class_stock> classes;
+  instant closes_at{};  // its run is over for good; 1970 where an older release did not say
+  friend bool operator==(departure_opened const&, departure_opened const&) = default;
+};
+
+// The run is over: nothing of it is sold or given back any more, its stock is dropped.
+struct departure_closed {
+  departure_id departure;
+  friend bool operator==(departure_closed const&, departure_closed const&) = default;
+};
+
+// One passenger's right to one seat on one stretch.
+struct held_ticket {
+  passenger_id passenger{};
+  document_hash document{};
+  passenger_type type{};
+  std::uint8_t leg = 0;  // from 0, in order of travel
+  departure_id departure;
+  place_class_id place_class{};
+  stop_index from{};
+  stop_index to{};
+  seat_index seat{};
+  minor_units price{};
+  std::string coach;  // as printed: "05"
+  std::string label;  // as printed: "12F"
+  ticket_place place{};
+  std::uint8_t boards_after = 0;  // days from the departure's day to that of getting on
+  minor_units public_price{};     // the ceiling that some discounts refer to; 0: not told
+  rule_set_id rules{};            // after-sale rules it was sold under
+  std::uint8_t marks = 0;         // what changes left on it, see fare/after_sale.h
+  friend bool operator==(held_ticket const&, held_ticket const&) = default;
+};
+
+// What a new order gives back in exchange for its tickets.
+struct exchange {
+  order_id order;
+  std::vector<std::uint8_t> tickets;  // indices, rising
+  minor_units fee{};                  // for the change itself
+  minor_units difference_fee{};       // on what is returned because the new tickets are cheaper
+  friend bool operator==(exchange const&, exchange const&) = default;
+};
+
+// Who was let in to a sale that has a waiting room, and buys.
+struct hall_admission {
+  std::uint64_t sale = 0;    // never 0
+  std::uint32_t number = 0;  // in the order in which people were let in
+  friend auto operator<=>(hall_admission const&, hall_admission const&) = default;
+};
+
+struct order_reserved {
+  order_id order;
+  account_id account{};
+  currency money;
+  instant expires_at{};
+  std::vector<held_ticket> tickets;    // 1..n; a ticket's index is its position here
+  std::optional<exchange> replaces{};  // of a change: the owner's own tickets
+  sales_channel channel{};
+  std::optional<hall_admission> admitted{};
+  friend bool operator==(order_reserved const&, order_reserved const&) = default;
+};
+
+struct order_cancelled {
+  order_id order;
+  service_day counted_on{};  // the day against whose limit it counts
+  std::uint8_t fifths = 0;   // how much it counts: 5 is one cancellation, 0 none
+  refund_cause cause{};
+  friend bool operator==(order_cancelled const&, order_cancelled const&) = default;
+};
+
+struct order_expired {
+  order_id order;
+  service_day counted_on{};  // as in order_cancelled
+  std::uint8_t fifths = 0;
+  friend bool operator==(order_expired const&, order_expired const&) = default;
+};
+
+struct payment_captured {
+  order_id order;
+  payment_method method{};
+  minor_units amount{};
+  friend bool operator==(payment_captured const&, payment_captured const&) = default;
+};
+
+struct order_ticketed {
+  order_id order;
+  friend bool operator==(order_ticketed const&, order_ticketed const&) = default;
+};
+
+struct tickets_refunded {
+  order_id order;
+  std::vector<std::uint8_t> tickets;  // indices, rising
+  minor_units amount{};               // what goes back
+  minor_units fee{};                  // what is kept
+  refund_cause cause{};
+  account_id staff{};      // who waived the fee; 0: nobody
+  waiver_reason reason{};  // why
+  friend bool operator==(tickets_refunded const&, tickets_refunded const&) = default;
+};
+
+// The tickets that an order gives back are gone, what they were worth pays for it: order_ticketed
+// follows in the same record. What is left over goes back to the buyer.
+struct tickets_changed {
+  order_id order;          // the new one; what it replaces stands in its order_reserved
+  minor_units credit{};    // what the old tickets were worth
+  minor_units returned{};  // credit - fees - price of the new tickets, where that is more than 0
+  refund_cause cause{};
+  order_id old_order{};  // whose tickets are gone
+  friend bool operator==(tickets_changed const&, tickets_changed const&) = default;
+};
+
+// Somebody who waits for seats.
+struct waiting_passenger {
+  passenger_id passenger{};
+  document_hash document{};
+  passenger_type type{};
+  friend bool operator==(waiting_passenger const&, waiting_passenger const&) = default;
+};
+
+enum class berth_level : std::uint8_t { lower, middle, upper };
+
+// What a berth of this height costs, where that makes a difference.
+struct berth_fare {
+  berth_level level{};
+  minor_units public_price{};
+  std::vector<minor_units> prices;  // one for each passenger
+  friend bool operator==(berth_fare const&, berth_fare const&) = default;
+};
+
+// What would do: seats for the whole party on one stretch.
+struct waiting_wish {
+  departure_id departure;
+  place_class_id place_class{};
+  stop_index from{};
+  stop_index to{};
+  bool standing = false;             // a standing place will do
+  instant closes_at{};               // not given any more from then on
+  std::vector<minor_units> prices;   // one for each passenger; of the dearest berth
+  std::uint8_t boards_after = 0;     // as in held_ticket
+  rule_set_id rules{};               // as in held_ticket
+  minor_units public_price{};        // as in held_ticket
+  std::vector<berth_fare> berths{};  // where they differ
+  friend bool operator==(waiting_wish const&, waiting_wish const&) = default;
+};
+
+// Who waits takes trains, too, that are added to the timetable meanwhile (接受新增列车).
+struct added_trains {
+  std::uint32_t known = 0;  // services with a lower number were there when it was last looked
+  seconds before{};         // until when, as it was asked for: so long before getting on,
+  instant moment{};         // or this moment, unless it is 1970
+  friend bool operator==(added_trains const&, added_trains const&) = default;
+};
+
+// An order waits for seats (候补). INIT until the deposit is paid, then PAID and in the queue.
+struct order_waitlisted {
+  order_id order;
+  account_id account{};
+  currency money;
+  instant pay_by{};
+  instant ends_at{};      // the latest closes_at of its wishes
+  minor_units deposit{};  // the dearest wish
+  std::vector<waiting_passenger> passengers;
+  std::vector<waiting_wish> wishes;  // best liked first
+  std::optional<added_trains> added{};
+  std::optional<hall_admission> admitted{};
+  friend bool operator==(order_waitlisted const&, order_waitlisted const&) = default;
+};
+
+// A waiting order was looked at after trains were added: it waits for these, too, and likes them
+// least. None of them costs more than the deposit.
+struct order_widened {
+  order_id order;
+  std::uint32_t known = 0;  // as in added_trains, from now on
+  std::vector<waiting_wish> wishes;
+  friend bool operator==(order_widened const&, order_widened const&) = default;
+};
+
+// A waiting order got its seats: TICKETED. What is left of the deposit goes back.
+struct order_granted {
+  order_id order;
+  std::vector<held_ticket> tickets;  // one for each passenger
+  minor_units returned{};
+  friend bool operator==(order_granted const&, order_granted const&) = default;
+};
+
+// Whoever waits for the departure was looked at since seats came back: nobody is left who fits.
+struct waitlist_served {
+  departure_id departure;
+  friend bool operator==(waitlist_served const&, waitlist_served const&) = default;
+};
+
+// The operator does not run the departure: nothing of it is sold any more. What was sold is moved
+// to one of the replacements, in their order, or refunded.
+struct departure_cancelled {
+  departure_id departure;
+  std::vector<departure_id> replacements;
+  friend bool operator==(departure_cancelled const&, departure_cancelled const&) = default;
+};
+
+// The operator runs only a part of the departure: likewise for what was sold beyond it.
+struct departure_shortened {
+  departure_id departure;
+  stop_index from{};
+  stop_index to{};
+  std::vector<departure_id> replacements;
+  friend bool operator==(departure_shortened const&, departure_shortened const&) = default;
+};
+
+// The operator runs the departure with other coaches. Every ticket keeps its class and stretch; the
+// places that change are listed. Who is left without one is moved or refunded likewise.
+struct departure_restocked {
+  struct new_place {
+    order_id order;
+    std::uint8_t ticket = 0;  // index
+    ticket_place place{};     // the same as before, or none
+    seat_index seat{};
+    std::string coach;  // as printed, like the label
+    std::string label;
+    friend bool operator==(new_place const&, new_place const&) = default;
+  };
+  departure_id departure;
+  std::string formation;     // its name in the timetable
+  std::uint64_t layout = 0;  // as in departure_opened, like the classes
+  std::vector<departure_opened::class_stock> classes;
+  std::vector<new_place> places;
+  std::vector<departure_id> replacements;
+  friend bool operator==(departure_restocked const&, departure_restocked const&) = default;
+};
+
+// Whoever had something of the departure that is not run was moved or refunded.
+struct disruption_served {
+  departure_id departure;
+  friend bool operator==(disruption_served const&, disruption_served const&) = default;
+};
+
+// Somebody passed a gate with the ticket: nothing of it is given back to the buyer any more.
+struct ticket_checked_in {
+  departure_id departure;
+  order_id order;
+  std::uint8_t ticket = 0;  // index
+  instant seen_at{};        // by the gate; one without a network tells it later
+  account_id staff{};       // whose gate
+  friend bool operator==(ticket_checked_in const&, ticket_checked_in const&) = default;
+};
+
+// Idempotency keys first used at or before this time are forgotten.
+struct keys_forgotten {
+  instant up_to{};
+  friend bool operator==(keys_forgotten const&, keys_forgotten const&) = default;
+};
+
+// Nothing can happen to these orders any more and no key answers with them: the engine forgets
+// them. The order store keeps them.
+struct orders_settled {
+  std::vector<order_id> orders;
+  friend bool operator==(orders_settled const&, orders_settled const&) = default;
+};
+
+// A buyer was sent to a payment provider, or pays at once in another way. One order may have
+// several, of which one pays for it.
+struct payment_begun {
+  payment_id payment;
+  order_id order;
+  account_id account{};
+  payment_method method{};
+  currency money;
+  minor_units amount{};
+  account_id staff{};  // who took it at a counter; 0: nobody
+  friend bool operator==(payment_begun const&, payment_begun const&) = default;
+};
+
+// The money is there. payment_captured of the order that it pays for follows in the same record.
+struct payment_received {
+  payment_id payment;
+  std::optional<order_id> pays_for{};  // none: the order is over, all of it goes back
+  std::string reference;               // the provider's number of it, at most 64 bytes
+  friend bool operator==(payment_received const&, payment_received const&) = default;
+};
+
+// Nothing was paid, and the provider takes no money for it any more.
+struct payment_ended {
+  payment_id payment;
+  friend bool operator==(payment_ended const&, payment_ended const&) = default;
+};
+
+// Money that was due back went back.
+struct payout_settled {
+  payment_id payment;
+  std::uint16_t number = 0;  // 1, 2 ... of the payment, in the order in which they fell due
+  minor_units amount{};
+  std::string reference;  // the provider's number of it, at most 64 bytes
+  account_id staff{};     // who paid it out by hand; 0: nobody
+  friend bool operator==(payout_settled const&, payout_settled const&) = default;
+};
+
+// Nothing was heard of these payments for long, and nothing is open.
+struct payments_forgotten {
+  std::vector<payment_id> payments;
+  friend bool operator==(payments_forgotten const&, payments_forgotten const&) = default;
+};
+
+// Staff paid something in for an account, or out.
+struct balance_changed {
+  account_id account{};
+  currency money;
+  minor_units amount{};  // less than nothing: paid out
+  account_id staff{};
+  friend bool operator==(balance_changed const&, balance_changed const&) = default;
+};
+
+// The books of a day, as they stood when it ended in the operator's zone. Of days without any
+// movement there are none.
+struct day_closed {
+  struct line {
+    currency money;
+    std::uint8_t account = 0;  // the number of the ledger's account, see LedgerAccount in the proto
+    minor_units balance{};     // since the beginning; all of a currency sum up to nothing
+    friend bool operator==(line const&, line const&) = default;
+  };
+  service_day day{};
+  std::vector<line> balances;
+  friend bool operator==(day_closed const&, day_closed const&) = default;
+};
+
+// Departures of these days are sold to those only who were let in to the sale, until it is over.
+struct hall_opened {
+  std::uint64_t sale = 0;
+  service_day first_day{};
+  service_day last_day{};            // included
+  std::vector<service_id> services;  // rising; none: all
+  instant ends_at{};
+  friend bool operator==(hall_opened const&, hall_opened const&) = default;
+};
+
+// From now on everybody may buy.
+struct hall_closed {
+  std::uint64_t sale = 0;
+  friend bool operator==(hall_closed const&, hall_closed const&) = default;
+};
+
+using event = std::variant<departure_opened,
+                           order_reserved,
+                           order_cancelled,
+                           order_expired,
+                           payment_captured,
+                           order_ticketed,
+                           tickets_refunded,
+                           keys_forgotten,
+                           departure_closed,
+                           orders_settled,
+                           tickets_changed,
+                           order_waitlisted,
+                           order_granted,
+                           waitlist_served,
+                           departure_cancelled,
+                           departure_shortened,
+                           disruption_served,
+                           order_widened,
+                           departure_restocked,
+                           ticket_checked_in,
+                           payment_begun,
+                           payment_received,
+                           payment_ended,
+                           payout_settled,
+                           payments_forgotten,
+                           balance_changed,
+                           hall_opened,
+                           hall_closed,
+                           day_closed>;
+
+}  // namespace chepiao

@@ -1,0 +1,221 @@
+#include "sales/pipeline/writer.h"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "platform/base/check.h"
+#include "sales/pipeline/pipeline.h"
+
+namespace chepiao {
+namespace {
+
+// These follow from the request, the timetable and the clock. All others rest on orders that exist:
+// "sold out" because of a hold that is lost with the power would be told of a train with free
+// seats, "not served" of one that runs on as the operator's word is lost.
+constexpr auto kToldAtOnce = std::array{
+    refusal_code::unknown_departure,
+    refusal_code::past_date,
+    refusal_code::departed,
+    refusal_code::not_on_sale,
+    refusal_code::not_on_sale_yet,
+    refusal_code::no_fare,
+    refusal_code::overlapping_legs,
+    refusal_code::too_many_passengers,
+    refusal_code::duplicate_passenger,
+    refusal_code::waitlist_closed,
+    refusal_code::too_many_wishes,
+    refusal_code::duplicate_wish,
+};
+
+bool is_told_at_once(refusal const& r) {
+  return std::ranges::find(kToldAtOnce, r.code) != kToldAtOnce.end();
+}
+
+}  // namespace
+
+writer::writer(engine& e, instant end_of_log, writer_options options)
+    : engine_{e}, options_{options}, now_{end_of_log} {}
+
+void writer::advance_to(instant clock) {
+  now_ = std::max(now_, clock);
+}
+
+std::optional<instant> writer::next_due() const {
+  auto const due = engine_.next_due();
+  return due ? std::optional{due->at} : std::nullopt;
+}
+
+void writer::run_due_timers() {
+  while (!full()) {
+    auto due = engine_.next_due();
+    if (!due || due->at > now_) {
+      return;
+    }
+    run(std::move(due->body));
+  }
+}
+
+void writer::run(command_body&& timer) {
+  auto decided = engine_.decide(command{.identity = {}, .body = std::move(timer)}, now_);
+  // A timer that is due and changes nothing would be due for ever.
+  CHECK(decided && decided->happened);
+  note(std::move(*decided->happened));
+}
+
+// What a record frees goes to whoever waits for it, with nothing decided in between. A batch that
+// is full by then is sealed first, and its successor begins with the rest.
+void writer::serve_waiting() {
+  while (engine_.has_to_serve(now_)) {
+    run(serve_waitlist{});
+  }
+}
+
+void writer::happen(record&& r) {
+  note(std::move(r));
+  while (engine_.has_to_serve(now_) && !full()) {
+    run(serve_waitlist{});
+  }
+}
+
+void writer::note(record&& r) {
+  engine_.apply(r);
+  open_.at = r.at;
+  open_.bytes += estimated_bytes(r);
+  open_.records.push_back(std::move(r));
+  ++records_;
+}
+
+template <typename Waiting>
+void writer::answer(Waiting&& w) {
+  if (durable_records_ == records_) {
+    w.tell(std::move(w.answer));
+  } else {
+    open_.answers.emplace_back(std::forward<Waiting>(w));
+  }
+}
+
+void writer::take(command_request& r) {
+  auto decided = engine_.decide(r.asked, now_);
+  if (!decided) {
+    ++refusals_;
+    auto no = std::move(decided).error();
+    if (is_told_at_once(no)) {
+      r.tell(std::unexpected{std::move(no)});
+    } else {
+      answer(waiting_reply{.tell = std::move(r.tell), .answer = std::unexpected{std::move(no)}});
+    }
+    return;
+  }
+  if (decided->happened) {
+    happen(std::move(*decided->happened));
+  }
+  CHECK(decided->answer.has_value());
+  answer(waiting_reply{
+      .tell = std::move(r.tell),
+      .answer = reply{.order = engine_.view(*decided->answer), .replayed = decided->replayed}});
+}
+
+void writer::take(operation_request& r) {
+  auto decided = engine_.decide(command{.identity = {}, .body = std::move(r.asked)}, now_);
+  auto done = result<void>{};
+  if (!decided) {
+    ++refusals_;
+    done = std::unexpected{std::move(decided).error()};
+  } else {
+    if (decided->happened) {  // else it was so already
+      happen(std::move(*decided->happened));
+    }
+  }
+  answer(waiting_operation{.tell = std::move(r.tell), .answer = std::move(done)});
+}
+
+result<order_view> writer::find(order_request const& r) const {
+  return r.account ? engine_.find_order(r.order, *r.account) : engine_.find_order(r.order);
+}
+
+void writer::take(departure_request& r) {
+  auto const how = r.with_boarding ? engine::detail::with_boarding : engine::detail::plain;
+  answer(waiting_departure{.tell = std::move(r.tell),
+                           .answer = engine_.find_departure(r.departure, how)});
+}
+
+void writer::take(payment_request& r) {
+  answer(waiting_payment{.tell = std::move(r.tell),
+                         .answer = engine_.find_payment(r.payment, r.account)});
+}
+
+void writer::take(money_request& r) {
+  answer(waiting_money{.tell = std::move(r.tell), .answer = engine_.under_way(r.from, r.max)});
+}
+
+void writer::take(balance_request& r) {
+  answer(waiting_balance{.tell = std::move(r.tell), .answer = engine_.balance(r.account)});
+}
+
+void writer::take(order_request& r) {
+  answer(waiting_order{.tell = std::move(r.tell), .answer = find(r)});
+}
+
+result<quote_view> writer::quote(quote_request const& r) const {
+  return std::visit([&](auto const& asked) { return engine_.quote(asked, now_); }, r.asked);
+}
+
+void writer::take(quote_request& r) {
+  answer(waiting_quote{.tell = std::move(r.tell), .answer = quote(r)});
+}
+
+void writer::take(seats_request& r) {
+  answer(waiting_seats{.tell = std::move(r.tell),
+                       .answer = engine_.seat_map(r.departure, r.place_class, r.from, r.to, now_)});
+}
+
+void writer::decide(request&& r) {
+  serve_waiting();
+  std::visit([&](auto& one) { take(one); }, r);
+}
+
+void writer::decide_without_room(request&& r, std::vector<order_id> const& stuck) {
+  if (auto* const seats = std::get_if<seats_request>(&r)) {
+    seats->tell(
+        engine_.seat_map(seats->departure, seats->place_class, seats->from, seats->to, now_));
+    return;
+  }
+  auto const waits = [&](order_id order) {
+    return std::ranges::binary_search(stuck, order) ||
+           std::ranges::binary_search(orders_of(open_.records), order);
+  };
+  auto* const read = std::get_if<order_request>(&r);
+  auto* const cost = std::get_if<quote_request>(&r);
+  if (read != nullptr && !waits(read->order)) {
+    read->tell(find(*read));
+  } else if (cost != nullptr && !waits(cost->order())) {
+    cost->tell(quote(*cost));
+  } else {
+    refuse_request(r, refusal_code::storage_full);
+  }
+}
+
+bool writer::full() const {
+  return open_.state || open_.records.size() >= options_.batch_records_max ||
+         open_.answers.size() >= options_.batch_records_max ||
+         open_.bytes >= options_.batch_bytes_max;
+}
+
+void writer::attach_state() {
+  auto out = byte_writer{};
+  engine_.save(out);
+  open_.state = out.take();
+}
+
+batch writer::seal() {
+  open_.records_so_far = records_;
+  return std::exchange(open_, batch{});
+}
+
+void writer::reopen(batch&& b) {
+  CHECK(open_.empty());
+  open_ = std::move(b);
+}
+
+}  // namespace chepiao

@@ -1,0 +1,161 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <deque>
+#include <optional>
+#include <span>
+#include <stdexcept>
+#include <unordered_map>
+#include <vector>
+
+#include "platform/base/ids.h"
+#include "platform/db/sqlite.h"
+#include "sales/event/record.h"
+#include "sales/read_model/money_line.h"
+#include "sales/read_model/notice.h"
+#include "sales/read_model/order_schema.h"
+#include "sales/read_model/provider_fold.h"
+
+namespace chepiao {
+
+// An event speaks of an order that the store has never seen: rebuild the store.
+class store_mismatch : public std::runtime_error {
+ public:
+  using std::runtime_error::runtime_error;
+};
+
+// Turns records into rows, within the caller's transaction. An order made and changed within one
+// transaction is written once, as what became of it. Throws sqlite::error, store_mismatch.
+class order_fold {
+ public:
+  explicit order_fold(sqlite::connection&);
+
+  // In each transaction before the first fold: what an undone one numbered is free again.
+  void begin();
+  // The record stays where it is until write().
+  void fold(record const&);
+  // In each transaction after the last fold.
+  void write();
+  void set_applied_seq(std::uint64_t);
+  std::uint64_t applied_seq();
+
+ private:
+  void on(instant, departure_opened const&) {}
+  void on(instant, keys_forgotten const&) {}
+  void on(instant, departure_closed const&) {}
+  void on(instant, orders_settled const&) {}
+  void on(instant, order_reserved const&);
+  void on(instant, order_cancelled const&);
+  void on(instant, order_expired const&);
+  void on(instant, payment_captured const&);
+  void on(instant, order_ticketed const&);
+  void on(instant, tickets_refunded const&);
+  void on(instant, tickets_changed const&);
+  void on(instant, order_waitlisted const&);
+  void on(instant, order_granted const&);
+  void on(instant, waitlist_served const&) {}
+  void on(instant, order_widened const&);
+  void on(instant, departure_cancelled const&) {}
+  void on(instant, departure_shortened const&) {}
+  void on(instant, departure_restocked const&);
+  void on(instant, disruption_served const&) {}
+  void on(instant, ticket_checked_in const&) {}  // of use until the departure is over
+  void on(instant, payment_begun const& e) { provider_.on(e); }
+  void on(instant at, payment_received const& e) { provider_.on(at, e); }
+  void on(instant, payment_ended const&) {}
+  void on(instant at, payout_settled const& e) { provider_.on(at, e); }
+  void on(instant, payments_forgotten const&) {}
+  void on(instant, balance_changed const&) {}
+  void on(instant, hall_opened const&) {}
+  void on(instant, hall_closed const&) {}
+  void on(instant, day_closed const&);
+
+  // An order of this transaction. What it points to is of the records.
+  struct new_order {
+    instant at{};
+    order_id order;
+    account_id account{};
+    currency money;
+    instant expires_at{};
+    std::vector<held_ticket> const* tickets = nullptr;  // null: it waits for seats
+    exchange const* replaces = nullptr;
+    order_waitlisted const* waits_for = nullptr;
+    order_status status = order_status::reserved;
+    minor_units returned{};
+    minor_units credit{};
+    std::uint64_t refunded = 0;
+    std::uint64_t changed = 0;
+  };
+
+  // Tickets that went, and how that left their order.
+  struct gone {
+    order_id order;
+    std::uint64_t tickets = 0;
+    minor_units returned{};
+    order_status how{};  // refunded or changed
+  };
+
+  // A line of a statement; written after the orders of the transaction.
+  struct moved {
+    instant at{};
+    order_id order;
+    money_move what{};
+    payment_method method{};
+    minor_units amount{};
+  };
+
+  // What somebody is to be told; written likewise.
+  struct told {
+    instant at{};
+    notice_kind kind{};
+    order_id order;
+    std::optional<order_id> other;
+    minor_units amount{};
+  };
+
+  new_order& add_new(order_id, new_order);
+  new_order* find_new(order_id);
+  void lose(gone const&);
+  minor_units give_up(order_id, order_status);  // the deposit of one that had waited, else nothing
+  std::optional<exchange> replaced_by(order_id);
+  void note(moved const&);
+  void write(moved const&);
+  void write(told const&);
+  void insert(new_order const&);
+  void insert_order(std::int64_t order_no, new_order const&);
+  void insert_ticket(std::int64_t order_no, std::size_t index, held_ticket const&);
+  void set_place(departure_restocked::new_place const&);
+  void set_status(order_id, order_status);
+  void require_one_change(order_id) const;
+
+  sqlite::connection& db_;
+  sqlite::statement insert_order_;
+  sqlite::statement insert_ticket_;
+  sqlite::statement set_status_;
+  sqlite::statement lose_;
+  sqlite::statement give_up_;
+  sqlite::statement grant_;
+  sqlite::statement set_returned_;
+  sqlite::statement set_place_;
+  sqlite::statement get_exchange_;
+  sqlite::statement get_waiting_;
+  sqlite::statement set_waiting_;
+  sqlite::statement get_order_no_;
+  sqlite::statement insert_notice_;
+  sqlite::statement insert_money_;
+  sqlite::statement insert_closed_day_;
+  provider_fold provider_;
+  sqlite::statement set_applied_;
+  sqlite::statement get_applied_;
+  sqlite::statement get_last_order_no_;
+  std::int64_t last_order_no_ = 0;
+  std::vector<new_order> new_;                     // since begin()
+  std::deque<order_waitlisted> widened_;           // of those; what it points to stays where it is
+  std::deque<std::vector<held_ticket>> reseated_;  // likewise
+  std::vector<told> notices_;
+  std::vector<moved> money_;  // written after the orders
+  std::unordered_map<order_id, std::size_t> new_by_id_;
+};
+
+}  // namespace chepiao

@@ -1,0 +1,138 @@
+#include "sales/read_model/order_schema.h"
+
+#include <variant>
+
+#include "platform/base/check.h"
+#include "sales/event/record.h"
+
+namespace chepiao {
+namespace {
+
+constexpr auto kTables = R"sql(
+CREATE TABLE orders (
+  order_no      INTEGER PRIMARY KEY,
+  id            BLOB    NOT NULL UNIQUE,
+  account       INTEGER NOT NULL,
+  status        INTEGER NOT NULL,
+  currency      TEXT    NOT NULL,
+  total         INTEGER NOT NULL,
+  returned      INTEGER NOT NULL DEFAULT 0,
+  created_at    INTEGER NOT NULL,
+  expires_at    INTEGER NOT NULL,
+  refunded      INTEGER NOT NULL DEFAULT 0,
+  every_ticket  INTEGER NOT NULL,
+  changed       INTEGER NOT NULL DEFAULT 0,
+  credit        INTEGER NOT NULL DEFAULT 0,
+  replaces      BLOB,
+  waits_for     BLOB
+) STRICT;
+CREATE INDEX orders_of_account ON orders (account, order_no);
+CREATE TABLE tickets (
+  order_no      INTEGER NOT NULL REFERENCES orders,
+  number        INTEGER NOT NULL,
+  passenger     INTEGER NOT NULL,
+  document      INTEGER NOT NULL,
+  type          INTEGER NOT NULL,
+  leg           INTEGER NOT NULL,
+  service       INTEGER NOT NULL,
+  day           INTEGER NOT NULL,
+  place_class   INTEGER NOT NULL,
+  from_stop     INTEGER NOT NULL,
+  to_stop       INTEGER NOT NULL,
+  seat          INTEGER NOT NULL,
+  price         INTEGER NOT NULL,
+  coach         TEXT    NOT NULL,
+  label         TEXT    NOT NULL,
+  place         INTEGER NOT NULL,
+  boards_after  INTEGER NOT NULL,
+  public_price  INTEGER NOT NULL,
+  rules         INTEGER NOT NULL,
+  marks         INTEGER NOT NULL,
+  PRIMARY KEY (order_no, number)
+) STRICT, WITHOUT ROWID;
+CREATE TABLE notices (
+  notice_no     INTEGER PRIMARY KEY,
+  account       INTEGER NOT NULL,
+  at            INTEGER NOT NULL,
+  kind          INTEGER NOT NULL,
+  order_id      BLOB    NOT NULL,
+  other         BLOB,
+  amount        INTEGER NOT NULL,
+  currency      TEXT    NOT NULL
+) STRICT;
+CREATE INDEX notices_of_account ON notices (account, notice_no);
+CREATE TABLE money (
+  order_no      INTEGER NOT NULL REFERENCES orders,
+  line          INTEGER NOT NULL,
+  at            INTEGER NOT NULL,
+  what          INTEGER NOT NULL,
+  method        INTEGER NOT NULL,
+  amount        INTEGER NOT NULL,
+  PRIMARY KEY (order_no, line)
+) STRICT, WITHOUT ROWID;
+CREATE TABLE closed_days (
+  day           INTEGER PRIMARY KEY,
+  books         BLOB    NOT NULL
+) STRICT;
+CREATE TABLE provider_moves (
+  payment       BLOB    NOT NULL,
+  payout        INTEGER NOT NULL,
+  at            INTEGER,
+  method        INTEGER NOT NULL,
+  amount        INTEGER NOT NULL,
+  currency      TEXT    NOT NULL,
+  order_id      BLOB    NOT NULL,
+  PRIMARY KEY (payment, payout)
+) STRICT, WITHOUT ROWID;
+CREATE INDEX provider_moves_by_time ON provider_moves (method, at) WHERE at IS NOT NULL;
+CREATE TABLE applied (
+  one           INTEGER PRIMARY KEY CHECK (one = 1),
+  seq           INTEGER NOT NULL
+) STRICT;
+INSERT INTO applied VALUES (1, 0);
+)sql";
+
+}  // namespace
+
+schema const& order_schema() {
+  static auto const tables = schema{.version = 4, .tables = kTables};
+  return tables;
+}
+
+std::vector<std::byte> stored_form(event const& happened) {
+  auto const one = record{.at = {}, .identity = {}, .result = {}, .events = {happened}};
+  return encode(std::span{&one, 1});
+}
+
+exchange stored_exchange(std::span<std::byte const> form) {
+  return std::get<order_reserved>(decode(form).at(0).events.at(0)).replaces.value();
+}
+
+order_waitlisted stored_waiting(std::span<std::byte const> form) {
+  return std::get<order_waitlisted>(decode(form).at(0).events.at(0));
+}
+
+day_closed stored_day(std::span<std::byte const> form) {
+  return std::get<day_closed>(decode(form).at(0).events.at(0));
+}
+
+order_key key_of(order_id id) {
+  auto key = order_key{};
+  for (auto i = std::size_t{0}; i < 8; ++i) {
+    key[i] = static_cast<std::byte>(id.high >> (56 - 8 * i));
+    key[8 + i] = static_cast<std::byte>(id.low >> (56 - 8 * i));
+  }
+  return key;
+}
+
+order_id order_of(std::span<std::byte const> key) {
+  CHECK(key.size() == 16);
+  auto id = order_id{};
+  for (auto i = std::size_t{0}; i < 8; ++i) {
+    id.high = (id.high << 8U) | std::to_integer<std::uint64_t>(key[i]);
+    id.low = (id.low << 8U) | std::to_integer<std::uint64_t>(key[8 + i]);
+  }
+  return id;
+}
+
+}  // namespace chepiao

@@ -1,0 +1,36 @@
+#pragma once
+
+#include <array>
+#include <cstddef>
+#include <span>
+#include <vector>
+
+#include "platform/base/ids.h"
+#include "platform/db/open_database.h"
+#include "sales/event/event.h"
+
+namespace chepiao {
+
+// What stands in one column: an event as one record of the journal's form. Reading throws
+// corrupt_bytes.
+std::vector<std::byte> stored_form(event const&);
+exchange stored_exchange(std::span<std::byte const>);
+order_waitlisted stored_waiting(std::span<std::byte const>);
+day_closed stored_day(std::span<std::byte const>);
+
+// Tables of store.db:
+//   orders   one row an order, numbered in the order of the journal
+//   tickets  one row a ticket; once written only its place changes, when other coaches are run
+//   notices  what happened to orders without their owners' doing, numbered in the journal's order
+//   money    what was paid for an order, went back and was kept: lines of a statement
+//   closed_days  the books as they stood when a day ended
+//   provider_moves  money that payment providers moved for us; at: none while nothing was paid
+//   applied  one row: the seq of the last batch folded
+schema const& order_schema();
+
+// An order's id as the 16 bytes under which the store finds it, most significant first.
+using order_key = std::array<std::byte, 16>;
+order_key key_of(order_id);
+order_id order_of(std::span<std::byte const> key);  // requires 16 bytes
+
+}  // namespace chepiao

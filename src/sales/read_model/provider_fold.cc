@@ -1,0 +1,51 @@
+#include "sales/read_model/provider_fold.h"
+
+#include <utility>
+
+#include "sales/read_model/order_schema.h"
+
+namespace chepiao {
+namespace {
+
+order_key key_of_payment(payment_id id) {
+  return key_of(order_id{.high = id.high, .low = id.low});
+}
+
+}  // namespace
+
+provider_fold::provider_fold(sqlite::connection& db)
+    : begin_{db.prepare("INSERT INTO provider_moves VALUES (?, 0, NULL, ?, ?, ?, ?)")},
+      receive_{db.prepare("UPDATE provider_moves SET at = ? WHERE payment = ? AND payout = 0")},
+      settle_{db.prepare("INSERT INTO provider_moves SELECT payment, ?1, ?2, method, ?3, currency,"
+                         " order_id FROM provider_moves WHERE payment = ?4 AND payout = 0")} {}
+
+void provider_fold::on(payment_begun const& e) {
+  auto const key = key_of_payment(e.payment);
+  auto const order = key_of(e.order);
+  begin_.bind_blob(1, key)
+      .bind(2, static_cast<std::int64_t>(std::to_underlying(e.method)))
+      .bind(3, count(e.amount))
+      .bind_in_place(4, e.money.text())
+      .bind_blob(5, order)
+      .run();
+}
+
+void provider_fold::on(instant at, payment_received const& e) {
+  auto const key = key_of_payment(e.payment);
+  receive_.bind(1, at.time_since_epoch().count()).bind_blob(2, key).run();
+}
+
+void provider_fold::on(instant at, payout_settled const& e) {
+  // What staff gave back is on no provider's bill.
+  if (e.staff != account_id{}) {
+    return;
+  }
+  auto const key = key_of_payment(e.payment);
+  settle_.bind(1, std::int64_t{e.number})
+      .bind(2, at.time_since_epoch().count())
+      .bind(3, count(e.amount))
+      .bind_blob(4, key)
+      .run();
+}
+
+}  // namespace chepiao

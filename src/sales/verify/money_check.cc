@@ -1,0 +1,101 @@
+#include "sales/verify/money_check.h"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+namespace chepiao {
+
+money_check::payment* money_check::find(payment_id id, findings& out) {
+  auto const found = payments_.find(id);
+  if (found == payments_.end() || found->second.is == state::forgotten) {
+    out.add("payment_unknown", to_text(id));
+    return nullptr;
+  }
+  return &found->second;
+}
+
+void money_check::begun(payment_begun const& e, findings& out) {
+  auto const fresh = payment{.method = e.method, .amount = count(e.amount), .payouts = {}};
+  out.demand(payments_.emplace(e.payment, fresh).second, "payment_begun_twice", to_text(e.payment));
+  out.demand(count(e.amount) > 0 && e.method != payment_method::sandbox, "payment_malformed",
+             to_text(e.payment));
+}
+
+void money_check::received(payment_received const& e, findings& out) {
+  auto* const p = find(e.payment, out);
+  if (p == nullptr) {
+    return;
+  }
+  out.demand(p->is != state::received, "payment_received_twice", to_text(e.payment));
+  out.demand(!expected_, "money_for_nothing", to_text(e.payment));
+  p->is = state::received;
+  p->goes_back = !e.pays_for;
+  if (e.pays_for) {
+    expected_ = expected{.order = *e.pays_for, .method = p->method, .amount = p->amount};
+  }
+}
+
+void money_check::captured(payment_captured const& e, findings& out) {
+  if (e.method == payment_method::sandbox || e.amount == minor_units{}) {
+    return;
+  }
+  auto const from = std::exchange(expected_, std::nullopt);
+  out.demand(
+      from && from->order == e.order && from->method == e.method && from->amount == count(e.amount),
+      "captured_without_payment", to_text(e.order));
+}
+
+void money_check::ended(payment_ended const& e, findings& out) {
+  if (auto* const p = find(e.payment, out)) {
+    out.demand(p->is == state::open, "payment_ended_after_all", to_text(e.payment));
+    p->is = state::ended;
+  }
+}
+
+void money_check::paid_out(payout_settled const& e, findings& out) {
+  auto* const p = find(e.payment, out);
+  if (p == nullptr) {
+    return;
+  }
+  auto const name = to_text(e.payment) + " number " + std::to_string(e.number);
+  out.demand(p->is == state::received && count(e.amount) > 0, "payout_of_nothing", name);
+  out.demand(p->payouts.insert(e.number).second, "paid_out_twice", name);
+  p->paid_out += count(e.amount);
+  out.demand(p->paid_out <= p->amount, "more_paid_out_than_received", name);
+  out.demand(!p->goes_back || count(e.amount) == p->amount, "only_a_part_went_back", name);
+}
+
+void money_check::forgotten(payments_forgotten const& e, findings& out) {
+  for (auto const id : e.payments) {
+    if (auto* const p = find(id, out)) {
+      auto const is_back = !p->goes_back || p->paid_out == p->amount;
+      out.demand(p->is != state::open && is_back, "payment_forgotten_too_early", to_text(id));
+      p->is = state::forgotten;
+    }
+  }
+}
+
+void money_check::closed(day_closed const& e, findings& out) {
+  constexpr auto kOwed = std::array{1, 2, 3, 8, 9};  // funds, revenue, fees, balances, payouts
+  auto sums = std::map<currency, std::int64_t>{};
+  for (auto const& line : e.balances) {
+    sums[line.money] += count(line.balance);
+    auto const is_owed = std::ranges::find(kOwed, int{line.account}) != kOwed.end();
+    out.demand(!is_owed || line.balance >= minor_units{}, "less_than_nothing_in_the_books",
+               to_text(e.day));
+  }
+  for (auto const& [money, sum] : sums) {
+    out.demand(sum == 0, "books_do_not_add_up", to_text(e.day));
+  }
+  out.demand(!last_closed_ || *last_closed_ < e.day, "day_closed_twice", to_text(e.day));
+  last_closed_ = e.day;
+}
+
+void money_check::record_ends(findings& out) {
+  if (auto const left = std::exchange(expected_, std::nullopt)) {
+    out.add("money_for_nothing", to_text(left->order));
+  }
+}
+
+}  // namespace chepiao

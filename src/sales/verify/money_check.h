@@ -1,0 +1,49 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+
+#include "sales/event/record.h"
+#include "sales/verify/findings.h"
+
+namespace chepiao {
+
+// Each payment is received once, pays for one order in the same record or goes back whole, and no
+// more of it goes back than came.
+class money_check {
+ public:
+  void begun(payment_begun const&, findings&);
+  void received(payment_received const&, findings&);
+  void captured(payment_captured const&, findings&);
+  void ended(payment_ended const&, findings&);
+  void paid_out(payout_settled const&, findings&);
+  void forgotten(payments_forgotten const&, findings&);
+  // The books add up, and nobody is owed less than nothing.
+  void closed(day_closed const&, findings&);
+  void record_ends(findings&);
+
+ private:
+  enum class state : std::uint8_t { open, received, ended, forgotten };
+  struct payment {
+    payment_method method{};
+    std::int64_t amount = 0;
+    std::int64_t paid_out = 0;
+    std::set<std::uint16_t> payouts;
+    state is = state::open;
+    bool goes_back = false;
+  };
+  struct expected {
+    order_id order;
+    payment_method method{};
+    std::int64_t amount = 0;
+  };
+  payment* find(payment_id, findings&);
+
+  std::map<payment_id, payment> payments_;
+  std::optional<service_day> last_closed_;
+  std::optional<expected> expected_;  // what was received has to pay for this
+};
+
+}  // namespace chepiao

@@ -1,0 +1,477 @@
+#include "sales/verify/order_check.h"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+namespace chepiao {
+namespace {
+
+constexpr auto kTicketsMax = std::size_t{64};
+
+ticket_id ticket_of(order_id order, std::size_t index) {
+  return {.order = order, .index = static_cast<std::uint8_t>(index)};
+}
+
+std::string amounts(std::int64_t a, char const* word, std::int64_t b) {
+  return std::to_string(a) + " " + word + " " + std::to_string(b);
+}
+
+}  // namespace
+
+order_check::order* order_check::find(order_id id, findings& out) {
+  auto const found = orders_.find(id);
+  if (found == orders_.end()) {
+    out.add("order_unknown", to_text(id));
+    return nullptr;
+  }
+  if (found->second.settled) {
+    out.add("settled_order_changed", to_text(id));
+    return nullptr;
+  }
+  return &found->second;
+}
+
+void order_check::reserved(order_reserved const& e, instant at, seat_check& seats, findings& out) {
+  auto const name = to_text(e.order);
+  out.demand(!e.tickets.empty() && e.tickets.size() <= kTicketsMax, "order_without_tickets", name);
+  out.demand(e.expires_at > at, "hold_without_time", name);
+  auto fresh = order{.status = order_status::reserved,
+                     .expires_at = e.expires_at,
+                     .account = e.account,
+                     .tickets = e.tickets,
+                     .replaces = {},
+                     .waits_for = {},
+                     .changing_to = {}};
+  for (auto const& t : e.tickets) {
+    out.demand(count(t.price) >= 0, "price_negative", name);
+    fresh.price += count(t.price);
+  }
+  begin_change(e, fresh, out);
+  if (!orders_.emplace(e.order, std::move(fresh)).second) {
+    out.add("order_made_twice", name);
+    return;
+  }
+  for (auto i = std::size_t{0}; i < e.tickets.size(); ++i) {
+    seats.take(e.tickets[i], ticket_of(e.order, i), out);
+  }
+}
+
+// The tickets to be changed are the same buyer's, are there, and nothing else is about to happen to
+// them.
+void order_check::begin_change(order_reserved const& e, order& fresh, findings& out) {
+  if (!e.replaces) {
+    return;
+  }
+  auto const name = to_text(e.order);
+  auto* const old = find(e.replaces->order, out);
+  if (old == nullptr) {
+    return;
+  }
+  out.demand(old->account == e.account, "changed_by_another", name);
+  out.demand(old->status == order_status::ticketed, "illegal_transition", name);
+  out.demand(old->changing_to == order_id{}, "changed_twice_at_once", name);
+  out.demand(!e.replaces->tickets.empty() && count(e.replaces->fee) >= 0 &&
+                 count(e.replaces->difference_fee) >= 0,
+             "change_malformed", name);
+  for (auto const index : e.replaces->tickets) {
+    auto const there = index < old->tickets.size() && (old->refunded >> index & 1U) == 0;
+    out.demand(there, "ticket_unknown", name);
+  }
+  old->changing_to = e.order;
+  fresh.replaces = e.replaces;
+}
+
+void order_check::end_change(order& o) {
+  if (o.replaces) {
+    if (auto const old = orders_.find(o.replaces->order); old != orders_.end()) {
+      old->second.changing_to = {};
+    }
+    o.replaces.reset();
+  }
+}
+
+std::int64_t order_check::worth(order const& o, std::vector<std::uint8_t> const& tickets) {
+  auto sum = std::int64_t{0};
+  for (auto const index : tickets) {
+    sum += index < o.tickets.size() ? count(o.tickets[index].price) : 0;
+  }
+  return sum;
+}
+
+// An order ends that nobody travels with; what was paid goes back.
+void order_check::give_up(
+    order& o, order_id id, order_status next, seat_check& seats, findings& out) {
+  auto const waits = o.waits_for.has_value();
+  auto const legal = o.status == order_status::reserved ||
+                     (waits && (o.status == order_status::init || o.status == order_status::paid));
+  if (!legal) {
+    auto const paid = o.status == order_status::paid || o.status == order_status::ticketed;
+    out.add(paid ? "paid_order_ended" : "illegal_transition", to_text(id));
+    return;
+  }
+  if (o.status == order_status::paid) {
+    o.given_back += o.paid;
+    returned_ += o.paid;
+  }
+  o.status = next;
+  o.waits_for.reset();
+  end_change(o);
+  for (auto i = std::size_t{0}; i < o.tickets.size(); ++i) {
+    seats.give(o.tickets[i], ticket_of(id, i), out);
+  }
+}
+
+void order_check::cancelled(order_cancelled const& e, seat_check& seats, findings& out) {
+  if (auto* const o = find(e.order, out)) {
+    give_up(*o, e.order, order_status::cancelled, seats, out);
+  }
+}
+
+void order_check::expired(order_expired const& e, instant at, seat_check& seats, findings& out) {
+  if (auto* const o = find(e.order, out)) {
+    auto const queued = o->waits_for && o->status == order_status::paid;
+    auto const deadline = queued ? o->waits_for->ends_at : o->expires_at;
+    out.demand(at >= deadline, "expired_before_its_deadline", to_text(e.order));
+    give_up(*o, e.order, order_status::expired, seats, out);
+  }
+}
+
+void order_check::captured(payment_captured const& e, instant at, findings& out) {
+  auto* const o = find(e.order, out);
+  if (o == nullptr) {
+    return;
+  }
+  auto const name = to_text(e.order);
+  auto const waits = o->waits_for && o->status == order_status::init;
+  out.demand(o->status == order_status::reserved || waits, "illegal_transition", name);
+  out.demand(at < o->expires_at, "paid_after_its_deadline", name);
+  auto due = o->price;
+  if (o->replaces) {
+    auto const old = orders_.find(o->replaces->order);
+    auto const credit = old == orders_.end() ? 0 : worth(old->second, o->replaces->tickets);
+    due += count(o->replaces->fee) + count(o->replaces->difference_fee) - credit;
+  }
+  out.demand(count(e.amount) == due, "captured_another_amount",
+             name + ": " + amounts(count(e.amount), "for", due));
+  o->status = order_status::paid;
+  o->paid += count(e.amount);
+  captured_ += count(e.amount);
+  if (!waits) {
+    paid_in_record_.push_back(e.order);
+  }
+}
+
+void order_check::ticketed(order_ticketed const& e, findings& out) {
+  if (auto* const o = find(e.order, out)) {
+    out.demand(o->status == order_status::paid && !o->waits_for, "illegal_transition",
+               to_text(e.order));
+    out.demand(!o->replaces, "ticketed_before_its_change", to_text(e.order));
+    o->status = order_status::ticketed;
+  }
+}
+
+void order_check::changed(tickets_changed const& e, seat_check& seats, findings& out) {
+  auto* const o = find(e.order, out);
+  if (o == nullptr) {
+    return;
+  }
+  auto const name = to_text(e.order);
+  out.demand(o->status == order_status::paid || o->status == order_status::reserved,
+             "illegal_transition", name);
+  if (!o->replaces) {
+    out.add("change_of_nothing", name);
+    return;
+  }
+  auto const change = *o->replaces;
+  out.demand(e.old_order == change.order, "change_of_another_order", name);
+  auto* const old = find(change.order, out);
+  if (old == nullptr) {
+    return;
+  }
+  out.demand(e.cause == refund_cause::disruption || !is_used(*old, change.tickets),
+             "changed_after_check_in", name);
+  auto const credit = lose(*old, change.order, change.tickets, seats, out);
+  for (auto const index : change.tickets) {
+    old->changed |= std::uint64_t{1} << (index & 63U);
+  }
+  note_gone(*old);
+  auto const fees = count(change.fee) + count(change.difference_fee);
+  out.demand(e.cause != refund_cause::disruption || fees == 0, "fee_without_cause", name);
+  out.demand(count(e.credit) == credit, "change_of_another_amount",
+             name + ": " + amounts(count(e.credit), "for", credit));
+  out.demand(count(e.returned) >= 0 && o->paid + credit == o->price + fees + count(e.returned),
+             "change_does_not_add_up", name);
+  old->given_back += credit;
+  returned_ += count(e.returned);
+  o->paid += credit - fees - count(e.returned);
+  o->status = order_status::paid;
+  end_change(*o);
+  paid_in_record_.push_back(e.order);
+}
+
+void order_check::waitlisted(order_waitlisted const& e, instant at, findings& out) {
+  auto const name = to_text(e.order);
+  out.demand(!e.passengers.empty() && !e.wishes.empty(), "waits_for_nothing", name);
+  out.demand(e.pay_by > at, "hold_without_time", name);
+  auto dearest = std::int64_t{0};
+  for (auto const& wish : e.wishes) {
+    auto sum = std::int64_t{0};
+    for (auto const price : wish.prices) {
+      out.demand(count(price) >= 0, "price_negative", name);
+      sum += count(price);
+    }
+    out.demand(wish.prices.size() == e.passengers.size(), "wish_malformed", name);
+    dearest = std::max(dearest, sum);
+  }
+  out.demand(count(e.deposit) == dearest, "deposit_of_another_amount", name);
+  auto fresh = order{.status = order_status::init,
+                     .expires_at = e.pay_by,
+                     .price = count(e.deposit),
+                     .account = e.account,
+                     .tickets = {},
+                     .replaces = {},
+                     .waits_for = e,
+                     .changing_to = {}};
+  out.demand(orders_.emplace(e.order, std::move(fresh)).second, "order_made_twice", name);
+}
+
+void order_check::widened(order_widened const& e, findings& out) {
+  auto* const o = find(e.order, out);
+  if (o == nullptr) {
+    return;
+  }
+  auto const name = to_text(e.order);
+  if (!o->waits_for || o->status != order_status::paid || !o->waits_for->added) {
+    out.add("widened_without_waiting", name);
+    return;
+  }
+  for (auto const& wish : e.wishes) {
+    auto sum = std::int64_t{0};
+    for (auto const price : wish.prices) {
+      out.demand(count(price) >= 0, "price_negative", name);
+      sum += count(price);
+    }
+    out.demand(wish.prices.size() == o->waits_for->passengers.size(), "wish_malformed", name);
+    out.demand(sum <= count(o->waits_for->deposit), "wish_beyond_the_deposit", name);
+    o->waits_for->wishes.push_back(wish);
+  }
+}
+
+void order_check::granted(order_granted const& e, instant at, seat_check& seats, findings& out) {
+  auto* const o = find(e.order, out);
+  if (o == nullptr) {
+    return;
+  }
+  auto const name = to_text(e.order);
+  if (!o->waits_for || o->status != order_status::paid) {
+    out.add("granted_without_waiting", name);
+    return;
+  }
+  auto const asked = *std::exchange(o->waits_for, {});
+  auto price = std::int64_t{0};
+  for (auto const& t : e.tickets) {
+    price += count(t.price);
+  }
+  auto const meets = [&](waiting_wish const& wish) {
+    return at < wish.closes_at && std::ranges::all_of(
+                                      e.tickets,
+                                      [&](held_ticket const& t) {
+                                        return t.departure == wish.departure &&
+                                               t.place_class == wish.place_class &&
+                                               t.from == wish.from && t.to == wish.to &&
+                                               (wish.standing || t.place != ticket_place::standing);
+                                      });
+  };
+  out.demand(
+      e.tickets.size() == asked.passengers.size() && std::ranges::any_of(asked.wishes, meets),
+      "granted_what_nobody_asked_for", name);
+  out.demand(count(e.returned) >= 0 && price + count(e.returned) == o->paid,
+             "granted_for_another_amount", name);
+  returned_ += count(e.returned);
+  o->paid = price;
+  o->price = price;
+  o->tickets = e.tickets;
+  o->status = order_status::ticketed;
+  for (auto i = std::size_t{0}; i < e.tickets.size(); ++i) {
+    seats.take(e.tickets[i], ticket_of(e.order, i), out);
+  }
+}
+
+void order_check::restocked(departure_restocked const& e, seat_check& seats, findings& out) {
+  auto moved = std::vector<std::pair<held_ticket*, ticket_id>>{};
+  for (auto const& to : e.places) {
+    auto* const o = find(to.order, out);
+    if (o == nullptr) {
+      continue;
+    }
+    auto const live =
+        to.ticket < o->tickets.size() && (o->refunded >> to.ticket & 1U) == 0 &&
+        (o->status == order_status::reserved || o->status == order_status::ticketed) &&
+        o->tickets[to.ticket].departure == e.departure;
+    if (!live) {
+      out.add("place_of_no_ticket", to_text(to.order));
+      continue;
+    }
+    auto& t = o->tickets[to.ticket];
+    out.demand(to.place == t.place || to.place == ticket_place::none, "another_kind_of_place",
+               to_text(to.order));
+    seats.give(t, ticket_of(to.order, to.ticket), out);
+    t.place = to.place;
+    t.seat = to.seat;
+    t.coach = to.coach;
+    t.label = to.label;
+    moved.emplace_back(&t, ticket_of(to.order, to.ticket));
+  }
+  seats.restock(e, out);
+  for (auto const& [ticket, id] : moved) {
+    seats.reseat(*ticket, id, out);
+  }
+}
+
+std::int64_t order_check::lose(order& o,
+                               order_id id,
+                               std::vector<std::uint8_t> const& tickets,
+                               seat_check& seats,
+                               findings& out) {
+  auto const name = to_text(id);
+  out.demand(o.status == order_status::ticketed, "illegal_transition", name);
+  out.demand(std::ranges::is_sorted(tickets, std::ranges::less_equal{}) && !tickets.empty(),
+             "refund_malformed", name);
+  auto price = std::int64_t{0};
+  for (auto const index : tickets) {
+    auto const known = index < o.tickets.size();
+    auto const bit = known ? std::uint64_t{1} << index : 0;
+    out.demand(known, "ticket_unknown", name);
+    out.demand((o.refunded & bit) == 0, "ticket_refunded_twice", name);
+    if (known && (o.refunded & bit) == 0) {
+      o.refunded |= bit;
+      price += count(o.tickets[index].price);
+      seats.give(o.tickets[index], ticket_of(id, index), out);
+    }
+  }
+  return price;
+}
+
+void order_check::note_gone(order& o) {
+  auto const all = ~std::uint64_t{0} >> (kTicketsMax - o.tickets.size());
+  if (o.refunded == all) {
+    o.status = o.changed != 0 ? order_status::changed : order_status::refunded;
+  }
+}
+
+// Is one of the tickets given in exchange for those of an order that is not paid yet?
+bool order_check::about_to_change(order const& o, std::vector<std::uint8_t> const& tickets) const {
+  auto const next = orders_.find(o.changing_to);
+  return next != orders_.end() && next->second.replaces &&
+         std::ranges::any_of(tickets, [&](auto ticket) {
+           return std::ranges::find(next->second.replaces->tickets, ticket) !=
+                  next->second.replaces->tickets.end();
+         });
+}
+
+bool order_check::is_used(order const& o, std::vector<std::uint8_t> const& tickets) {
+  return std::ranges::any_of(
+      tickets, [&](auto ticket) { return (o.checked_in >> (ticket & 63U) & 1U) != 0; });
+}
+
+void order_check::refunded(tickets_refunded const& e, seat_check& seats, findings& out) {
+  auto* const o = find(e.order, out);
+  if (o == nullptr) {
+    return;
+  }
+  auto const name = to_text(e.order);
+  out.demand(!about_to_change(*o, e.tickets), "refunded_while_changing", name);
+  out.demand(e.cause != refund_cause::asked || !is_used(*o, e.tickets), "refunded_after_check_in",
+             name);
+  auto const price = lose(*o, e.order, e.tickets, seats, out);
+  auto const back = count(e.amount) + count(e.fee);
+  out.demand(count(e.amount) >= 0 && count(e.fee) >= 0 && back == price, "refund_of_another_amount",
+             name + ": " + amounts(back, "for", price));
+  out.demand(e.cause == refund_cause::asked || e.fee == minor_units{}, "fee_without_cause", name);
+  o->given_back += back;
+  returned_ += count(e.amount);
+  out.demand(o->given_back <= o->paid, "refunds_exceed_captures",
+             name + ": " + amounts(o->given_back, "of", o->paid));
+  note_gone(*o);
+}
+
+void order_check::checked_in(ticket_checked_in const& e, instant at, findings& out) {
+  auto* const o = find(e.order, out);
+  if (o == nullptr) {
+    return;
+  }
+  auto const name = to_text(e.order);
+  auto const good = o->status == order_status::ticketed && e.ticket < o->tickets.size() &&
+                    (o->refunded >> e.ticket & 1U) == 0 &&
+                    o->tickets[e.ticket].departure == e.departure;
+  out.demand(good, "checked_in_without_ticket", name);
+  out.demand(e.seen_at <= at, "checked_in_in_the_future", name);
+  if (good) {
+    auto const bit = std::uint64_t{1} << e.ticket;
+    out.demand((o->checked_in & bit) == 0, "checked_in_twice", name);
+    o->checked_in |= bit;
+  }
+}
+
+bool order_check::is_over(order const& o, seat_check const& seats) {
+  switch (o.status) {
+    case order_status::cancelled:
+    case order_status::expired:
+    case order_status::refunded:
+    case order_status::changed:
+      return true;
+    case order_status::ticketed:
+      return std::ranges::all_of(o.tickets,
+                                 [&](auto const& t) { return seats.is_closed(t.departure); });
+    case order_status::init:
+    case order_status::reserved:
+    case order_status::paid:
+      return false;
+  }
+  return false;
+}
+
+void order_check::settled(orders_settled const& e,
+                          key_check const& keys,
+                          seat_check& seats,
+                          findings& out) {
+  out.demand(!e.orders.empty(), "nothing_settled", "");
+  for (auto const id : e.orders) {
+    auto* const o = find(id, out);
+    if (o == nullptr) {
+      continue;
+    }
+    out.demand(is_over(*o, seats) && o->changing_to == order_id{}, "settled_too_early",
+               to_text(id));
+    out.demand(!keys.answers_with(id), "settled_under_a_key", to_text(id));
+    for (auto i = std::size_t{0}; i < o->tickets.size(); ++i) {
+      if (o->status == order_status::ticketed && ((o->refunded >> i) & 1U) == 0) {
+        seats.give(o->tickets[i], ticket_of(id, i), out);
+      }
+    }
+    o->settled = true;
+    o->tickets = {};
+  }
+}
+
+void order_check::told(recorded_result const& r, findings& out) {
+  if (auto* const o = find(r.order, out)) {
+    out.demand(o->status == r.status && o->refunded == r.refunded, "told_another_state",
+               to_text(r.order));
+  }
+}
+
+void order_check::record_ends(findings& out) {
+  for (auto const id : paid_in_record_) {
+    out.demand(orders_.at(id).status != order_status::paid, "paid_without_tickets", to_text(id));
+  }
+  paid_in_record_.clear();
+}
+
+std::size_t order_check::in_status(order_status status) const {
+  return static_cast<std::size_t>(std::ranges::count_if(
+      orders_, [&](auto const& entry) { return entry.second.status == status; }));
+}
+
+}  // namespace chepiao

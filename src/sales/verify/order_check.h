@@ -1,0 +1,79 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <unordered_map>
+#include <vector>
+
+#include "sales/event/record.h"
+#include "sales/verify/findings.h"
+#include "sales/verify/key_check.h"
+#include "sales/verify/seat_check.h"
+
+namespace chepiao {
+
+// Orders go through their states in order, money adds up, and a caller was told what is.
+class order_check {
+ public:
+  void reserved(order_reserved const&, instant at, seat_check&, findings&);
+  void cancelled(order_cancelled const&, seat_check&, findings&);
+  void expired(order_expired const&, instant at, seat_check&, findings&);
+  void captured(payment_captured const&, instant at, findings&);
+  void ticketed(order_ticketed const&, findings&);
+  void refunded(tickets_refunded const&, seat_check&, findings&);
+  void changed(tickets_changed const&, seat_check&, findings&);
+  void waitlisted(order_waitlisted const&, instant at, findings&);
+  void widened(order_widened const&, findings&);
+  void granted(order_granted const&, instant at, seat_check&, findings&);
+  // Once, with a ticket that is good.
+  void checked_in(ticket_checked_in const&, instant at, findings&);
+  // Tickets get other places: all of them leave the old ones before any takes a new one.
+  void restocked(departure_restocked const&, seat_check&, findings&);
+  // Nothing may happen to them any more; the keys that answered with them are gone.
+  void settled(orders_settled const&, key_check const&, seat_check&, findings&);
+  // After all events of the record.
+  void told(recorded_result const&, findings&);
+  // A record ends: nothing may be left between two states.
+  void record_ends(findings&);
+
+  std::size_t size() const { return orders_.size(); }
+  std::size_t in_status(order_status) const;
+  std::int64_t captured_minor() const { return captured_; }
+  std::int64_t returned_minor() const { return returned_; }
+
+ private:
+  struct order {
+    order_status status{};
+    instant expires_at{};
+    std::int64_t price = 0;
+    std::int64_t paid = 0;        // by money or by tickets that were changed for these
+    std::int64_t given_back = 0;  // to the buyer and kept as fees
+    std::uint64_t refunded = 0;   // bit i: ticket i is gone
+    std::uint64_t changed = 0;    // changed for another order's
+    std::uint64_t checked_in = 0;
+    bool settled = false;
+    account_id account{};
+    std::vector<held_ticket> tickets;
+    std::optional<exchange> replaces;           // while the change is pending
+    std::optional<order_waitlisted> waits_for;  // while it waits
+    order_id changing_to;                       // {}: none of its tickets is about to be changed
+  };
+  order* find(order_id, findings&);
+  void begin_change(order_reserved const&, order&, findings&);
+  void end_change(order&);
+  bool about_to_change(order const&, std::vector<std::uint8_t> const&) const;
+  void give_up(order&, order_id, order_status, seat_check&, findings&);
+  // Counts the tickets as gone; their price.
+  std::int64_t lose(order&, order_id, std::vector<std::uint8_t> const&, seat_check&, findings&);
+  static bool is_used(order const&, std::vector<std::uint8_t> const&);
+  static void note_gone(order&);
+  static std::int64_t worth(order const&, std::vector<std::uint8_t> const&);
+  static bool is_over(order const&, seat_check const&);
+
+  std::unordered_map<order_id, order> orders_;
+  std::vector<order_id> paid_in_record_;
+  std::int64_t captured_ = 0;
+  std::int64_t returned_ = 0;
+};
+
+}  // namespace chepiao

@@ -1,0 +1,65 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <unordered_map>
+#include <vector>
+
+#include "sales/event/event.h"
+#include "sales/verify/findings.h"
+
+namespace chepiao {
+
+// No seat is held or sold twice on any segment of a departure, and nothing outside what was opened.
+class seat_check {
+ public:
+  // A departure may open again while no ticket of it is live; the newest opening bounds its seats.
+  void open(departure_opened const&, findings&);
+  // Its run is over: nothing is taken there any more.
+  void close(departure_closed const&, instant at, findings&);
+  bool is_closed(departure_id) const;
+  // Only this part of it is run: nothing is sold beyond it any more.
+  void run_only(departure_id, stop_index from, stop_index to, findings&);
+  // Nothing of it is run any more.
+  void cancel(departure_cancelled const&, findings&);
+  // Other coaches: whoever still sits or stands there must do so in them, too.
+  void restock(departure_restocked const&, findings&);
+  // Nobody is left who travels beyond what is run, or without a place.
+  void served(disruption_served const&, findings&);
+  // Requires nothing; what does not fit is a finding and is not taken.
+  void take(held_ticket const&, ticket_id, findings&);
+  // As take, also for who travels where it is not run any more and was not moved yet.
+  void reseat(held_ticket const&, ticket_id, findings&);
+  void give(held_ticket const&, ticket_id, findings&);
+
+  std::size_t departures() const { return departures_.size(); }
+  std::size_t taken() const { return taken_; }
+
+ private:
+  struct use {
+    stop_index from{};
+    stop_index to{};
+    ticket_id by;
+  };
+  struct opened {
+    std::uint16_t stops = 0;
+    instant closes_at{};
+    bool closed = false;
+    stop_index runs_from{};
+    stop_index runs_to{};
+    std::map<place_class_id, departure_opened::class_stock> classes;
+    // How many stand, by segment.
+    std::map<place_class_id, std::vector<std::uint16_t>> standing;
+    std::map<ticket_id, held_ticket> seatless;
+    std::map<std::pair<place_class_id, seat_index>, std::vector<use>> uses;
+  };
+  opened* fitting(held_ticket const&, ticket_id, findings&);
+  void put(opened&, held_ticket const&, ticket_id, findings&);
+  static void stand(opened&, held_ticket const&, ticket_id, findings&);
+  bool leave(opened&, held_ticket const&, ticket_id);
+
+  std::unordered_map<departure_id, opened> departures_;
+  std::size_t taken_ = 0;
+};
+
+}  // namespace chepiao

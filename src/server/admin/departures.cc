@@ -1,0 +1,155 @@
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "platform/text/json_text.h"
+#include "server/admin/endpoints.h"
+#include "server/common/answers.h"
+#include "server/common/json_body.h"
+#include "server/common/stretch.h"
+
+namespace chepiao::api::admin {
+namespace {
+
+constexpr auto kTextBytesMax = std::size_t{64};
+constexpr auto kStationBytesMax = std::size_t{256};
+
+std::string_view status_of(known_departure const& known, departure_view const& d) {
+  if (d.is_closed) {
+    return "over";
+  }
+  if (d.runs_from == d.runs_to) {
+    return "cancelled";
+  }
+  auto const whole =
+      d.runs_from == stop_index{} && std::to_underlying(d.runs_to) == known.run->segments();
+  return whole ? "runs" : "shortened";
+}
+
+std::string run_text(get_run const& with, known_departure const& known, departure_view const& d) {
+  auto const station = [&](stop_index at) {
+    return with.names.station(known.run->calls[std::to_underlying(at)].at);
+  };
+  auto out = std::string{"{\"departure_id\":\""};
+  out += to_text(known.id);
+  out += "\",";
+  out += with.names.service(known.id.service);
+  out += ",\"status\":\"";
+  out += status_of(known, d);
+  out += "\",\"runs_from\":";
+  out += station(d.runs_from);
+  out += ",\"runs_to\":";
+  out += station(d.runs_to);
+  out += ",\"formation\":";
+  append_quoted(out,
+                d.formation.empty() ? with.schedule.formation_of(*known.run).name : d.formation);
+  out += ",\"tickets\":";
+  append_number(out, d.tickets);
+  out += ",\"waiting\":";
+  append_number(out, d.waiting);
+  out += ",\"settled\":";
+  out += json_bool(d.is_settled);
+  out += '}';
+  return out;
+}
+
+void tell(get_run const& with, known_departure known, reply_to reply) {
+  with.sales.find_departure(
+      known.id, [with, known, reply = std::move(reply)](result<departure_view> found) mutable {
+        reply->respond(found ? private_json(200, run_text(with, known, *found))
+                             : refused(found.error()));
+      });
+}
+
+result<std::vector<departure_id>> read_replacements(json_fields const& fields) {
+  auto out = std::vector<departure_id>{};
+  if (!fields.has("move_to")) {
+    return out;
+  }
+  auto const* list = TRY(fields.list("move_to", 0, kReplacementsMax));
+  for (auto i = std::size_t{0}; i < list->size(); ++i) {
+    auto const* text = (*list)[i].if_string();
+    auto const id = text != nullptr ? parse_departure_id(*text) : std::nullopt;
+    if (!id) return refuse(refusal_code::unknown_departure, path_in("move_to", i));
+    out.push_back(*id);
+  }
+  return out;
+}
+
+struct change_wanted {
+  known_departure departure;
+  command_body asked;
+};
+
+result<change_wanted> read(change_run const& with, http::request const& request) {
+  auto const departure = TRY(departure_of(with.run.schedule, request.captures.at(0), "id"));
+  auto memory = json_memory{};
+  auto const body = TRY(parse_optional_body(request, memory));
+  auto const fields = json_fields{body, ""};
+  switch (with.change) {
+    case change_run::how::cancel:
+      TRY(fields.only({"move_to"}));
+      return change_wanted{departure,
+                           cancel_departure{departure.id, TRY(read_replacements(fields))}};
+    case change_run::how::shorten: {
+      TRY(fields.only({"from", "to", "move_to"}));
+      auto const from = TRY(fields.text("from", kStationBytesMax));
+      auto const to = TRY(fields.text("to", kStationBytesMax));
+      auto const part = TRY(stretch_between(with.run.schedule, *departure.run, from, to, ""));
+      return change_wanted{departure, shorten_departure{departure.id, part.from, part.to,
+                                                        TRY(read_replacements(fields))}};
+    }
+    case change_run::how::restock: {
+      TRY(fields.only({"formation", "move_to"}));
+      auto const name = TRY(fields.text("formation", kTextBytesMax));
+      return change_wanted{departure, restock_departure{departure.id, std::string{name},
+                                                        TRY(read_replacements(fields))}};
+    }
+  }
+  std::unreachable();
+}
+
+}  // namespace
+
+void get_run::operator()(http::request const& request, reply_to reply) const {
+  auto const departure = departure_of(schedule, request.captures.at(0), "id");
+  if (!departure) {
+    return reply->respond(refused(departure.error()));
+  }
+  tell(*this, *departure, std::move(reply));
+}
+
+void change_run::operator()(http::request const& request, reply_to reply) const {
+  auto wanted = read(*this, request);
+  if (!wanted) {
+    return reply->respond(refused(wanted.error()));
+  }
+  run.sales.submit_operation(std::move(wanted->asked),
+                             [with = run, departure = wanted->departure,
+                              reply = std::move(reply)](result<void> done) mutable {
+                               if (!done) {
+                                 return reply->respond(refused(done.error()));
+                               }
+                               tell(with, departure, std::move(reply));
+                             });
+}
+
+void get_formations::operator()(http::request const&, reply_to reply) const {
+  auto out = std::string{"{\"formations\":["};
+  for (auto const& each : schedule.formations) {
+    auto seats = std::size_t{0};
+    for (auto const& of : each.classes) {
+      seats += of.seats.size();
+    }
+    out += out.back() == '[' ? "{\"name\":" : ",{\"name\":";
+    append_quoted(out, each.name);
+    out += ",\"seats\":";
+    append_number(out, seats);
+    out += '}';
+  }
+  out += "]}";
+  reply->respond(private_json(200, std::move(out)));
+}
+
+}  // namespace chepiao::api::admin

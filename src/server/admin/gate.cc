@@ -1,0 +1,174 @@
+#include <string>
+#include <utility>
+
+#include "platform/text/base64url.h"
+#include "platform/text/json_text.h"
+#include "retail/documents/ticket_seal.h"
+#include "server/admin/endpoints.h"
+#include "server/common/answers.h"
+#include "server/common/caller.h"
+#include "server/common/json_body.h"
+#include "server/common/stretch.h"
+
+namespace chepiao::api::admin {
+namespace {
+
+constexpr auto kBarcodeBytesMax = std::size_t{1024};
+constexpr auto kTimeBytesMax = std::size_t{40};
+constexpr auto kDepartureBytesMax = std::size_t{64};
+
+boarding_view boarding_of(order_view const& order, std::uint8_t index) {
+  auto const& t = order.tickets.at(index);
+  return {.ticket = {.order = order.order, .index = index},
+          .passenger = t.type,
+          .place_class = t.place_class,
+          .place = t.place,
+          .from = t.from,
+          .to = t.to,
+          .coach = t.coach,
+          .label = t.label,
+          .checked_in = true};
+}
+
+struct text_of_boarding {
+  timetable const& schedule;
+  wire_names const& names;
+
+  // {"ticket_id":...,"passenger_type":"adult","departure_id":...,"service":"G1","departs_at":...,
+  // "from":{...},"to":{...},"class":...,"place":"seat","coach":"05","seat":"12F","checked_in":true}
+  void append(std::string& out, departure_id departure, boarding_view const& b) const {
+    out += "{\"ticket_id\":\"";
+    out += to_text(b.ticket);
+    out += "\",\"passenger_type\":\"";
+    out += text_of(b.passenger);
+    out += "\",\"departure_id\":\"";
+    out += to_text(departure);
+    out += "\",\"service\":";
+    out += names.service_title(departure.service);
+    append_way(out, departure, b);
+    out += ',';
+    out += names.place_class(b.place_class);
+    out += ",\"place\":\"";
+    out += text_of(b.place);
+    out += "\",\"coach\":";
+    append_quoted(out, b.coach);
+    out += ",\"seat\":";
+    append_quoted(out, b.label);
+    out += ",\"checked_in\":";
+    out += json_bool(b.checked_in);
+    out += '}';
+  }
+
+ private:
+  void append_way(std::string& out, departure_id departure, boarding_view const& b) const {
+    auto const* const run = schedule.find(departure.service);
+    if (run == nullptr || std::to_underlying(b.to) >= run->calls.size()) {
+      return;
+    }
+    auto const from = run->calls[std::to_underlying(b.from)].at;
+    auto const departs = schedule.departs_at(*run, departure.day, b.from);
+    out += ",\"departs_at\":";
+    append_time(out, departs, schedule.utc_offset(from, departs));
+    out += ",\"from\":";
+    out += names.station(from);
+    out += ",\"to\":";
+    out += names.station(run->calls[std::to_underlying(b.to)].at);
+  }
+};
+
+// Ours is a text; what is written for railways abroad arrives as its bytes in base64url.
+std::optional<ticket_claims> claims_of(check_ticket_in const& with, std::string_view barcode) {
+  if (auto const compact = open_seal(with.seal.public_key(), barcode)) {
+    return compact;
+  }
+  auto const bytes = from_base64url(barcode);
+  return bytes ? with.rail.open(*bytes) : std::nullopt;
+}
+
+// A gate may say which departure it serves; it is not opened by tickets for others.
+result<void> check_departure(json_fields const& fields, ticket_claims const& claims) {
+  if (!fields.has("departure_id")) {
+    return {};
+  }
+  auto const served = parse_departure_id(TRY(fields.text("departure_id", kDepartureBytesMax)));
+  if (!served) return refuse(refusal_code::unknown_departure, "departure_id");
+  if (*served != claims.departure) return refuse(refusal_code::other_departure, "departure_id");
+  return {};
+}
+
+result<command> read(check_ticket_in const& with, http::request const& request) {
+  auto const staff = TRY(account_of(with.people, request));
+  auto const key = TRY(idempotency_key(request));
+  auto memory = json_memory{};
+  auto const body = TRY(parse_body(request, memory));
+  auto const fields = json_fields{body, ""};
+  TRY(fields.only({"barcode", "departure_id", "seen_at"}));
+  auto const claims = claims_of(with, TRY(fields.text("barcode", kBarcodeBytesMax)));
+  if (!claims) return refuse(refusal_code::ticket_invalid, "barcode");
+  TRY(check_departure(fields, *claims));
+  auto seen_at = instant{};
+  if (fields.has("seen_at")) {
+    auto const parsed = parse_rfc3339(TRY(fields.text("seen_at", kTimeBytesMax)));
+    if (!parsed) return refuse(refusal_code::invalid_field, "seen_at");
+    seen_at = *parsed;
+  }
+  return command{.identity = identity_of_command(staff, key, request, canonical_text(body)),
+                 .body = check_in{.order = claims->ticket.order,
+                                  .ticket = claims->ticket.index,
+                                  .staff = staff,
+                                  .seen_at = seen_at}};
+}
+
+}  // namespace
+
+void check_ticket_in::operator()(http::request const& request, reply_to reply) const {
+  auto asked = read(*this, request);
+  if (!asked) {
+    return reply->respond(refused(asked.error()));
+  }
+  auto const shown = std::get<check_in>(asked->body);
+  sales.submit(std::move(*asked), [with = *this, shown, reply = std::move(reply)](
+                                      result<chepiao::reply> decided) mutable {
+    if (!decided && decided.error().code == refusal_code::unknown_order) {
+      return with.past.answer_any(std::move(reply), shown.order, [shown](order_view const& order) {
+        auto const gone = (order.refunded >> shown.ticket & 1U) != 0;
+        return refused(gone ? refusal_code::already_refunded : refusal_code::check_in_closed);
+      });
+    }
+    if (!decided) {
+      return reply->respond(refused(decided.error()));
+    }
+    reply->respond(or_overloaded([&] {
+      auto out = std::string{};
+      text_of_boarding{with.schedule, with.names}.append(
+          out, decided->order.tickets.at(shown.ticket).departure,
+          boarding_of(decided->order, shown.ticket));
+      return v1::told_order(v1::how_told(200, *decided, with.sales), std::move(out));
+    }));
+  });
+}
+
+void get_boarding::operator()(http::request const& request, reply_to reply) const {
+  auto const known = departure_of(run.schedule, request.captures.at(0), "id");
+  if (!known) {
+    return reply->respond(refused(known.error()));
+  }
+  run.sales.find_boarding(known->id, [with = *this, id = known->id, reply = std::move(reply)](
+                                         result<departure_view> found) mutable {
+    if (!found) {
+      return reply->respond(refused(found.error()));
+    }
+    // A long text of a full train: not on a thread that decides.
+    respond_from(with.readers, urgency::order_read, std::move(reply),
+                 [with, id, boarding = std::move(found->boarding)] {
+                   auto out = "{\"departure_id\":\"" + to_text(id) + "\",\"tickets\":[";
+                   for (auto const& each : boarding) {
+                     out += out.back() == '[' ? "" : ",";
+                     text_of_boarding{with.run.schedule, with.run.names}.append(out, id, each);
+                   }
+                   return private_json(200, out + "]}");
+                 });
+  });
+}
+
+}  // namespace chepiao::api::admin

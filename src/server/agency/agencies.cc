@@ -1,0 +1,99 @@
+#include "server/agency/agencies.h"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "agency/tasks/schema.h"
+#include "server/agency/cloud.h"
+#include "server/agency/farewell.h"
+#include "server/agency/settings_in_force.h"
+
+namespace chepiao::api {
+namespace {
+
+// A crash may have come between what the offices wrote down and what the dispatcher was told.
+void tell_terms(agency_cloud& all) {
+  auto const records = all.back.now();
+  for (auto const& [id, terminal] : records->terminals->terminals) {
+    auto const known = all.tasks.terminals().find(id);
+    if (!known || known->terms != terminal.details.terms) {
+      all.tasks.terminals().put({.terminal = id, .terms = terminal.details.terms},
+                                [](auto const&) {});
+    }
+  }
+  for (auto const& [user, member] : records->members->members) {
+    if (member.credit != all.tasks.money().balance(user).credit) {
+      all.tasks.money().set_credit({.user = user, .limit = member.credit}, [](auto const&) {});
+    }
+  }
+  all.tasks.money().warn_below(cloud::low_marks(*records), [](auto const&) {});
+}
+
+// A second after it happened.
+milliseconds write_traces(agency_cloud& all) {
+  all.calls.write_down();
+  all.screens.write_down();
+  return seconds{1};
+}
+
+}  // namespace
+
+agencies::agencies(agency_parts parts) : rooms_{std::make_unique<agency_cloud>(std::move(parts))} {}
+
+agencies::~agencies() {
+  stop();
+}
+
+void agencies::start() {
+  rooms_->tasks.start();
+  rooms_->tracer.start([all = rooms_.get()] { return write_traces(*all); });
+  tell_terms(*rooms_);
+}
+
+void agencies::stop() {
+  rooms_->news.close();
+  rooms_->tasks.stop();
+  rooms_->tracer.stop();
+  write_traces(*rooms_);
+}
+
+void agencies::write_down() {
+  rooms_->reminder.look(*rooms_, rooms_->with.time.now());
+  static_cast<void>(rooms_->back.watch.write_down());  // it is tried again
+}
+
+std::string agencies::tidy() {
+  auto gone = 0;
+  auto const records = rooms_->back.now();
+  for (auto const& [user, member] : records->members->members) {
+    if (!rooms_->with.people.username_of(user)) {
+      cloud::forget(*rooms_, user);
+      ++gone;
+    }
+  }
+  rooms_->host_sessions.tidy();
+  return fmt::format("{} erased accounts forgotten", gone);
+}
+
+void agencies::backup_to(std::filesystem::path const& folder) {
+  rooms_->back.file.backup_to(folder);
+  rooms_->host_sessions.backup_to(folder);
+  auto const own = folder / "agency";
+  std::filesystem::create_directories(own);
+  // The journal must not know of tasks that have no papers in the copy: they are written
+  // before their row. The books may lag, and catch up after a restore.
+  auto const journaled = rooms_->log.end().seq;
+  auto const entered =
+      bureau::copy_bureau(rooms_->with.data_folder / "agency" / "bureau.db", own / "bureau.db");
+  rooms_->log.copy_to(own, std::max(journaled, entered));
+  rooms_->traces.backup_to(own);
+}
+
+void agencies::clock_moved() {
+  rooms_->tasks.clock_moved();
+}
+
+}  // namespace chepiao::api

@@ -1,0 +1,77 @@
+#pragma once
+
+#include <cstdint>
+#include <filesystem>
+#include <memory>
+#include <string>
+
+#include "catalog/fare/tariff.h"
+#include "catalog/timetable/timetable.h"
+#include "identity/accounts/identity.h"
+#include "identity/audit_log/logbook.h"
+#include "platform/base/clock.h"
+#include "platform/base/ids.h"
+#include "platform/base/io.h"
+#include "platform/base/rng.h"
+#include "platform/http_client/caller.h"
+#include "sales/command/sale_limits.h"
+#include "sales/pipeline/pipeline.h"
+#include "sales/quota/quota_policies.h"
+#include "sales/read_model/order_store.h"
+#include "sales/read_model/projector.h"
+
+// The agency cloud as the rest of the house sees it. What it is made of stands in cloud.h, for the
+// endpoints of this folder alone.
+
+namespace chepiao::api {
+
+struct agency_cloud;
+
+struct agency_parts {
+  std::filesystem::path data_folder;
+  timetable const& schedule;
+  tariff const& prices;
+  sale_limits const& limits;
+  pipeline& sales;
+  projector& projected;
+  order_store& orders;
+  identity& people;
+  clock& time;
+  io& files;
+  rng& chance;
+  logbook& book;
+  outbound::caller& way_out;  // to addresses that strangers gave
+  quota_policies const* quotas = nullptr;
+};
+
+// Opens with it what is kept in the data folder: agency.db, host.db and agency/. What it is given
+// outlives it.
+class agencies {
+ public:
+  // Throws what the rooms throw: see offices/back_office.h, bureau/bureau.h, host/host.h.
+  explicit agencies(agency_parts);
+  ~agencies();  // stop()
+  agencies(agencies const&) = delete;
+  agencies& operator=(agencies const&) = delete;
+
+  // After the pipeline.
+  void start();
+  // Answers everybody who waits. After the HTTP server, before the pipeline. Idempotent.
+  void stop();
+
+  // To be called every minute or so: writes down who was heard of, and reminds users of what ends.
+  void write_down();
+  // Daily: clears away what nobody needs, accounts that are gone included. Says what it did.
+  std::string tidy();
+  // A consistent copy while everything goes on; the folder exists and has none.
+  void backup_to(std::filesystem::path const& folder);
+  // Looks at the clock again: for clocks that are moved by hand.
+  void clock_moved();
+
+  agency_cloud& rooms() { return *rooms_; }
+
+ private:
+  std::unique_ptr<agency_cloud> rooms_;
+};
+
+}  // namespace chepiao::api

@@ -1,0 +1,196 @@
+#include "server/agency/call_log.h"
+
+#include <algorithm>
+#include <functional>
+#include <iterator>
+#include <set>
+#include <span>
+#include <utility>
+
+#include "agency/signing/fault.h"
+#include "agency/tasks/sql.h"
+#include "platform/base/bytes.h"
+#include "platform/db/transaction.h"
+
+namespace chepiao::api::cloud {
+namespace {
+
+constexpr auto kOfOneKey = std::size_t{5'000};
+constexpr auto kInAll = std::size_t{200'000};
+constexpr auto kFreshMax = std::size_t{20'000};  // when there is no room on the disk
+constexpr auto kKept = std::chrono::days{180};
+constexpr auto kDropOldEvery = std::size_t{1'000};  // calls
+
+cell place_of(std::uint64_t number) {
+  return {.column = "calls", .row = number};
+}
+
+// What strangers wrote and where they are.
+std::string words_of(logged_call const& one) {
+  auto out = byte_writer{};
+  for (auto const* const each :
+       {&one.operation, &one.request_id, &one.peer, &one.parameters, &one.task}) {
+    out.put_text(*each);
+  }
+  auto const bytes = out.bytes();
+  return {reinterpret_cast<char const*>(bytes.data()), bytes.size()};
+}
+
+void read_words(std::string const& words, logged_call& into) {
+  auto in = byte_reader{std::as_bytes(std::span{words})};
+  for (auto* const each :
+       {&into.operation, &into.request_id, &into.peer, &into.parameters, &into.task}) {
+    *each = in.get_text();
+  }
+}
+
+// The literal of that name.
+std::string_view fault_named(std::string_view name) {
+  auto const table = signing::fault_table();
+  auto const at = std::ranges::find(table, name, &signing::fault_row::name);
+  return at == table.end() ? std::string_view{} : at->name;
+}
+
+std::vector<std::uint64_t> numbers_of(sqlite::connection& db,
+                                      std::vector<std::uint64_t> const& configs,
+                                      std::uint64_t before,
+                                      std::size_t most) {
+  auto out = std::vector<std::uint64_t>{};
+  auto query = db.prepare(
+      "SELECT number FROM calls WHERE config = ? AND (? = 0 OR number < ?) "
+      "ORDER BY number DESC LIMIT ?");
+  for (auto const config : configs) {
+    bureau::fill(query, config, before, before, most);
+    while (query.step()) {
+      out.push_back(bureau::value_at<std::uint64_t>(query, 0));
+    }
+    query.reset();
+  }
+  std::ranges::sort(out, std::greater{});
+  out.resize(std::min(out.size(), most));
+  return out;
+}
+
+logged_call call_in(sqlite::statement const& row, cipher const& seal) {
+  auto out = logged_call{};
+  auto took = std::int64_t{0};
+  auto fault = std::string{};
+  auto sealed = std::vector<std::byte>{};
+  bureau::read_row(row, out.number, out.config, out.user, out.at, out.code, out.true_code, fault,
+                   took, sealed);
+  out.fault = fault_named(fault);
+  out.took = milliseconds{took};
+  read_words(seal.open(sealed, place_of(out.number)), out);
+  return out;
+}
+
+}  // namespace
+
+call_log::call_log(trace_file& file) : file_{file} {
+  last_ = file_.with([](auto& db) {
+    auto query = db.prepare("SELECT coalesce(max(number), 0) FROM calls");
+    query.step();
+    return bureau::value_at<std::uint64_t>(query, 0);
+  });
+}
+
+void call_log::add(logged_call one) {
+  auto const lock = std::lock_guard{mutex_};
+  if (!one.fault.empty()) {
+    ++faults_[one.fault];
+  }
+  one.number = ++last_;
+  fresh_.push_back(std::move(one));
+  if (fresh_.size() > kFreshMax) {
+    fresh_.pop_front();
+  }
+}
+
+void call_log::write_down() {
+  file_.with([this](auto& db) { write_down(db); });
+}
+
+void call_log::write_down(sqlite::connection& db) {
+  auto fresh = [&] {
+    auto const lock = std::lock_guard{mutex_};
+    return std::exchange(fresh_, {});
+  }();
+  if (fresh.empty()) {
+    return;
+  }
+  try {
+    write(db, fresh);
+  } catch (sqlite::error const&) {
+    auto const lock = std::lock_guard{mutex_};
+    std::ranges::move(fresh_, std::back_inserter(fresh));
+    fresh_ = std::move(fresh);
+  }
+}
+
+void call_log::write(sqlite::connection& db, std::deque<logged_call> const& fresh) {
+  auto all = transaction{db};
+  auto insertion = db.prepare("INSERT INTO calls VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)");
+  auto keys = std::set<std::uint64_t>{};
+  for (auto const& each : fresh) {
+    insert(insertion, each);
+    keys.insert(each.config);
+  }
+  for (auto const key : keys) {
+    keep_newest(db, "calls", "config", key, kOfOneKey);
+  }
+  if (until_old_are_dropped_ <= fresh.size()) {
+    drop_old(db, fresh.back().at);
+    until_old_are_dropped_ = kDropOldEvery;
+  } else {
+    until_old_are_dropped_ -= fresh.size();
+  }
+  all.commit();
+}
+
+void call_log::insert(sqlite::statement& insertion, logged_call const& one) {
+  auto const sealed = file_.seal().seal(words_of(one), place_of(one.number));
+  bureau::fill(insertion, one.number, one.config, one.user, one.at, one.code, one.true_code,
+               one.fault, one.took.count(), sealed)
+      .run();
+}
+
+void call_log::drop_old(sqlite::connection& db, instant now) {
+  bureau::run_once(db, "DELETE FROM calls WHERE at < ?", now - kKept);
+  bureau::run_once(db,
+                   "DELETE FROM calls WHERE number <= "
+                   "(SELECT number FROM calls ORDER BY number DESC LIMIT 1 OFFSET ?)",
+                   kInAll);
+}
+
+std::vector<logged_call> call_log::of(std::vector<std::uint64_t> const& configs,
+                                      std::uint64_t before,
+                                      std::size_t most) {
+  return file_.with([&](auto& db) {
+    write_down(db);
+    auto out = std::vector<logged_call>{};
+    auto query = db.prepare(
+        "SELECT number, config, user, at, code, true_code, fault, took, sealed FROM calls "
+        "WHERE number = ?");
+    for (auto const number : numbers_of(db, configs, before, most)) {
+      if (bureau::fill(query, number).step()) {
+        out.push_back(call_in(query, file_.seal()));
+      }
+      query.reset();
+    }
+    return out;
+  });
+}
+
+std::map<std::string_view, std::uint64_t> call_log::faults() const {
+  auto const lock = std::lock_guard{mutex_};
+  return faults_;
+}
+
+void call_log::forget(account_id user) {
+  file_.with([&](auto& db) {
+    write_down(db);
+    bureau::run_once(db, "DELETE FROM calls WHERE user = ?", user);
+  });
+}
+
+}  // namespace chepiao::api::cloud

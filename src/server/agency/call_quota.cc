@@ -1,0 +1,46 @@
+#include "server/agency/call_quota.h"
+
+#include <algorithm>
+
+#include "platform/ip/net_address.h"
+
+namespace chepiao::api::cloud {
+namespace {
+
+constexpr auto kOneCall = std::int64_t{60'000};
+
+// A program with a wrong secret is told so 600 times, then once a second.
+rate_rules rules_for_strangers() {
+  auto out = rate_rules{.remembered_max = 65'536};
+  auto& row = out.rows[static_cast<std::size_t>(errand::failed_sign_in)];
+  row = {.limits = {pace_limit{}, pace_limit{}, pace_limit{600, seconds{1}}}, .known_percent = 100};
+  return out;
+}
+
+}  // namespace
+
+call_quota::call_quota(rng& chance)
+    : strangers_{rules_for_strangers(), {chance.next_u64(), chance.next_u64()}} {}
+
+bool call_quota::take_in_vain(std::string_view peer, instant now) {
+  auto const address = parse_net_address(peer);
+  auto const who = asker{.account = {}, .network = address ? address->subscriber() : 0};
+  return !strangers_.count(who, errand::failed_sign_in, now);
+}
+
+bool call_quota::take(std::uint64_t api_config, std::int64_t per_minute, instant now) {
+  auto const lock = std::lock_guard{mutex_};
+  auto const full = per_minute * kOneCall;
+  auto const [at, is_new] = buckets_.try_emplace(api_config, bucket{.level = full, .at = now});
+  auto& own = at->second;
+  auto const passed = std::clamp((now - own.at).count(), std::int64_t{0}, kOneCall);
+  own.level = std::min(full, own.level + passed * per_minute);
+  own.at = now;
+  if (own.level < kOneCall) {
+    return false;
+  }
+  own.level -= kOneCall;
+  return true;
+}
+
+}  // namespace chepiao::api::cloud

@@ -1,0 +1,98 @@
+#include "server/agency/cloud.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <span>
+#include <string_view>
+#include <utility>
+
+#include "platform/crypto/hash.h"
+
+namespace chepiao::api {
+namespace {
+
+constexpr auto kCatchUp = seconds{5};
+// Of users' calls only questions need one; a task done at the host is a dozen calls of a terminal.
+constexpr auto kUserNonces = std::size_t{1'000'000};
+constexpr auto kTerminalNonces = std::size_t{4'000'000};
+
+// For each purpose another one.
+digest256 key_for(identity const& people, std::string_view purpose) {
+  return hmac_sha256(people.agency_key(), std::as_bytes(std::span{purpose}));
+}
+
+std::filesystem::path made(agency_parts const& with) {
+  auto folder = with.data_folder / "agency";
+  with.files.create_folders(folder / "snapshots");
+  // What a crash left of files that somebody asked for names people.
+  std::filesystem::remove_all(folder / "exports");
+  with.files.create_folders(folder / "exports");
+  return folder;
+}
+
+signing::verifier_terms terms_of(offices::back_office const& back,
+                                 journal::log const& log,
+                                 instant now,
+                                 std::size_t nonces) {
+  auto const window = back.now()->settings->value(offices::setting::signing_window);
+  auto out = signing::verifier_terms{.window = seconds{window}, .nonces_max = nonces};
+  if (log.end().seq > 0) {                             // there was a process before this one
+    out.remembers_from = std::max(now, log.end().at);  // the clock may have been set back since
+  }
+  return out;
+}
+
+host::parts host_parts(agency_cloud& all) {
+  auto const& with = all.with;
+  return {.data_folder = with.data_folder,
+          .schedule = with.schedule,
+          .prices = with.prices,
+          .limits = with.limits,
+          .quotas = with.quotas,
+          .sales = with.sales,
+          .people = with.people,
+          .offices = all.host_offices,
+          .time = with.time,
+          .chance = with.chance,
+          .past = [&with]() -> order_store* {
+            auto const is_there =
+                with.projected.wait_for(with.sales.figures().durable_seq, kCatchUp);
+            return is_there ? &with.orders : nullptr;
+          },
+          .run = [&all](auto work) { return all.typists.run(urgency::hold, std::move(work)); }};
+}
+
+}  // namespace
+
+agency_cloud::agency_cloud(agency_parts parts)
+    : with{std::move(parts)},
+      back{with.data_folder, key_for(with.people, "offices"), with.time, with.chance},
+      seal{key_for(with.people, "papers"), with.chance},
+      log{made(with)},
+      callbacks{back},
+      planned{*this},
+      caretakers{back, with.people.access(), with.time},
+      users{terms_of(back, log, with.time.now(), kUserNonces)},
+      terminals{terms_of(back, log, with.time.now(), kTerminalNonces)},
+      quota{with.chance},
+      traces{with.data_folder / "agency", seal},
+      screens{traces, back.watch, with.time.now()},
+      tasks{{.log = log,
+             .folder = with.data_folder / "agency",
+             .time = with.time,
+             .files = with.files,
+             .seal = seal,
+             .secret = key_for(with.people, "fingerprints"),
+             .caller = with.way_out,
+             .signer = callbacks,
+             .clerk = planned,
+             .zones = zones,
+             .listener = &news,
+             .staff = &caretakers},
+            {.rules = back.now()->settings->dispatch_rules()}},
+      host_offices{back, with.people.access(), with.time},
+      host_sessions{host_parts(*this)} {}
+
+agency_cloud::~agency_cloud() = default;
+
+}  // namespace chepiao::api

@@ -1,0 +1,214 @@
+#include <cstdint>
+#include <initializer_list>
+#include <string>
+#include <utility>
+
+#include <boost/json.hpp>
+
+#include "agency/directory/amount.h"
+#include "agency/directory/task_names.h"
+#include "server/agency/cloud.h"
+#include "server/agency/endpoints.h"
+#include "server/agency/numbers.h"
+#include "server/agency/publishing.h"
+#include "server/agency/told_by.h"
+#include "server/agency/wanted_rows.h"
+#include "server/common/json_body.h"
+
+// What staff decides about tasks, and why.
+
+namespace chepiao::api::cloud {
+namespace {
+
+constexpr auto kReasonMax = std::size_t{500};
+constexpr auto kDecisionWordMax = std::size_t{64};
+constexpr auto kAgainMax = 20;
+
+struct decision {
+  json_memory memory{};
+  boost::json::object body{};
+  std::string reason{};
+};
+
+// {"reason": ...} and these fields.
+result<void> read(http::request const& request,
+                  std::initializer_list<std::string_view> known,
+                  decision& into) {
+  into.body = TRY(parse_body(request, into.memory));
+  auto const fields = json_fields{into.body, ""};
+  TRY(fields.only(known));
+  into.reason = TRY(fields.text("reason", kReasonMax));
+  return {};
+}
+
+result<told> decided(asking const& a,
+                     bureau::task_desk::staff_word word,
+                     std::string reason,
+                     std::string what) {
+  TRY(told_by<void>(
+      [&](auto tell) { a.all.tasks.tasks().decide(word, std::move(reason), std::move(tell)); }));
+  return told{.changed = "task " + a.capture() + ": " + what};
+}
+
+// What a terminal would have told. Tickets are not given away because nobody says what they cost,
+// and who has had a booking made wants to know its name.
+result<agency::settle_task> read_deeds(json_fields const& fields, bureau::task_row const& task) {
+  constexpr auto kTicketsMax = 99;
+  auto out = agency::settle_task{.task = task.id, .says = agency::settle_task::verdict::was_done};
+  if (task.type == agency::task_type::issue_ticket || fields.has("fare")) {
+    auto const fare = offices::amount_in(TRY(fields.text("fare", kDecisionWordMax)));
+    if (!fare) return refuse(refusal_code::invalid_field, "fare");
+    out.fare = *fare;
+  }
+  if (task.type == agency::task_type::book_pnr || fields.has("pnr")) {
+    out.pnr = agency::locator::parse(TRY(fields.text("pnr", kDecisionWordMax)));
+    if (!out.pnr) return refuse(refusal_code::invalid_field, "pnr");
+  }
+  if (fields.has("tickets")) {
+    out.tickets = static_cast<std::uint8_t>(TRY(fields.number("tickets", 0, kTicketsMax)));
+  }
+  return out;
+}
+
+result<agency::settle_task> read_verdict(json_fields const& fields, bureau::task_row const& task) {
+  auto const verdict = TRY(fields.text("verdict", kDecisionWordMax));
+  if (verdict == "done") {
+    return read_deeds(fields, task);
+  }
+  if (verdict != "not_done") return refuse(refusal_code::invalid_field, "verdict");
+  TRY(fields.only({"verdict", "reason"}));
+  return agency::settle_task{.task = task.id, .says = agency::settle_task::verdict::was_not_done};
+}
+
+std::string name_of_next(bureau::task_row const& task) {
+  return "again-" + text_of(task.id);
+}
+
+// The last of those that were published in its place, or itself.
+result<bureau::task_row> latest_of(agency_cloud& all, bureau::task_row task) {
+  for (auto i = 0; i < kAgainMax; ++i) {
+    auto next = all.tasks.tasks().find(task.user, name_of_next(task));
+    if (!next) return task;
+    task = *std::move(next);
+  }
+  return refuse(refusal_code::not_allowed, "task");  // it comes to nothing
+}
+
+// As it was asked for; of a task for several terminals only the part that failed.
+result<task_order> order_of(agency_cloud& all,
+                            bureau::task_row const& task,
+                            bureau::filed_terms const& filed) {
+  auto const parameters = all.tasks.tasks().parameters(task.id);
+  auto failed = boost::system::error_code{};
+  auto const params = boost::json::parse(parameters.value_or(""), failed);
+  if (failed) return refuse(refusal_code::not_allowed, "params");  // they were erased
+  auto body =
+      filed.choices.empty() ? boost::json::object{} : boost::json::parse(filed.choices).as_object();
+  body["type"] = offices::name_of(task.type);
+  body["params"] = params;
+  auto out = TRY(read_order(body));
+  if (task.part_of) {
+    out.terminals = {task.terminal};
+  }
+  if (task.type == agency::task_type::issue_ticket) {
+    out.fare_most = task.fare_most;
+  }
+  return out;
+}
+
+// Its user has agreed to one price for it, which may have been taken though it failed.
+result<bureau::publication> once_more(agency_cloud& all, bureau::task_row const& task) {
+  auto filed = all.tasks.tasks().terms_of(task.id).value_or(bureau::filed_terms{});
+  auto const order = TRY(order_of(all, task, filed));
+  auto out = TRY(draw_up(all, task.user, order));
+  if (out.wish.fee + task.fee_paid > task.fee) return refuse(refusal_code::quote_outdated);
+  out.source = task.source;
+  out.request_id = name_of_next(task);
+  out.known_as = task.request_id;
+  out.callback_url = std::move(filed.callback_url);
+  out.credential = filed.credential;
+  out.tells_when_done = true;  // they did not ask for it
+  return out;
+}
+
+// As a task of its own, unless that is under way or was done meanwhile. What its user has cancelled
+// only they can want again.
+result<told> published_again(asking const& a, bureau::task_row const& old) {
+  auto const latest = TRY(latest_of(a.all, old));
+  auto id = latest.id;
+  if (latest.state == agency::task_state::cancelled) {
+    return refuse(refusal_code::not_allowed, "state");
+  }
+  if (latest.parts > 0) return refuse(refusal_code::not_allowed, "parts");  // one by one
+  auto const has_failed = agency::is_over(latest.state) && latest.state != agency::task_state::done;
+  if (has_failed) {
+    auto wanted = TRY(once_more(a.all, latest));
+    auto const accepted = TRY(told_by<bureau::published_task>(
+        [&](auto tell) { a.all.tasks.tasks().publish(std::move(wanted), std::move(tell)); }));
+    id = accepted.task;
+  }
+  return told{.body = boost::json::object{{"task_id", text_of(id)}},
+              .changed = "task " + text_of(old.id) + (has_failed ? " again as " : ": there is ") +
+                         text_of(id)};
+}
+
+}  // namespace
+
+// Nobody decides whether they themselves have to pay.
+result<told> settle_task(asking const& a) {
+  auto const task = TRY(task_in(a));
+  if (task.user == a.who) return refuse(refusal_code::own_order);
+  auto said = decision{};
+  TRY(read(a.request, {"reason", "verdict", "fare", "pnr", "tickets"}, said));
+  auto word = TRY(read_verdict(json_fields{said.body, ""}, task));
+  word.staff = a.who;
+  return decided(a, word, std::move(said.reason), "settled");
+}
+
+result<told> move_task(asking const& a) {
+  auto const task = TRY(task_in(a));
+  auto said = decision{};
+  TRY(read(a.request, {"reason", "terminal_id"}, said));
+  auto const id = id_in<agency::terminal_id>(
+      TRY((json_fields{said.body, ""}.text("terminal_id", kDecisionWordMax))));
+  auto const where = id ? a.all.back.now()->where_is(*id) : std::nullopt;
+  if (!where || !a.over.covers(*where)) return refuse(refusal_code::not_found, "terminal_id");
+  return decided(a, agency::move_task{.task = task.id, .to = *id, .staff = a.who},
+                 std::move(said.reason), "moved to terminal " + text_of(*id));
+}
+
+result<told> rank_task(asking const& a) {
+  constexpr auto kPriorityMax = 5;
+  auto const task = TRY(task_in(a));
+  auto said = decision{};
+  TRY(read(a.request, {"reason", "priority"}, said));
+  auto const priority = TRY((json_fields{said.body, ""}.number("priority", 1, kPriorityMax)));
+  return decided(
+      a,
+      agency::rank_task{
+          .task = task.id, .priority = static_cast<std::uint8_t>(priority), .staff = a.who},
+      std::move(said.reason), "priority " + std::to_string(priority));
+}
+
+result<told> retry_task(asking const& a) {
+  auto const task = TRY(task_in(a));
+  auto said = decision{};
+  TRY(read(a.request, {"reason"}, said));
+  switch (task.state) {
+    case agency::task_state::uncertain:
+    case agency::task_state::manual:
+      return decided(
+          a,
+          agency::settle_task{
+              .task = task.id, .says = agency::settle_task::verdict::try_again, .staff = a.who},
+          std::move(said.reason), "to be tried again");
+    case agency::task_state::failed:
+    case agency::task_state::cancelled:
+    case agency::task_state::expired:
+      return published_again(a, task);
+    default:
+      return refuse(refusal_code::job_running);
+  }
+}
+
+}  // namespace chepiao::api::cloud

@@ -1,0 +1,140 @@
+#include <string>
+#include <utility>
+
+#include <boost/json.hpp>
+
+#include "agency/directory/amount.h"
+#include "server/agency/cloud.h"
+#include "server/agency/endpoints.h"
+#include "server/agency/read_types.h"
+#include "server/agency/settings_in_force.h"
+#include "server/agency/task_text.h"
+#include "server/agency/told_by.h"
+#include "server/common/json_body.h"
+
+// Users of agencies: whoever publishes tasks.
+
+namespace chepiao::api::cloud {
+namespace {
+
+namespace json = boost::json;
+
+constexpr auto kShareMax = 100;
+
+json::object json_of(asking const& a, offices::member const& m) {
+  auto const funds = a.all.tasks.money().balance(m.account);
+  auto offices = json::array{};
+  auto const now = a.all.back.now();
+  for (auto const number : now->offices_of(m.account, a.all.with.time.now())) {
+    offices.push_back(json::value(number.text()));
+  }
+  return {{"user", m.username},
+          {"scope", m.where.text()},
+          {"status", offices::name_of(m.status)},
+          {"types", names_of(m.types)},
+          {"share", m.share},
+          {"offices", offices},
+          {"balance", offices::to_text(funds.cash)},
+          {"held", offices::to_text(funds.held)},
+          {"credit", offices::to_text(m.credit)},
+          {"low_balance", offices::to_text(now->low_balance_of(m.account))},
+          {"since", time_text(a.all, m.since)}};
+}
+
+result<agency::fine_units> amount_in(json_fields const& fields, std::string_view name) {
+  auto const amount = offices::amount_in(TRY(fields.text(name, kWordMax)));
+  return amount ? result<agency::fine_units>{*amount}
+                : refuse(refusal_code::invalid_field, std::string{name});
+}
+
+// What is not said stays as it is.
+result<offices::member> read(http::request const& request, offices::member m) {
+  auto memory = json_memory{};
+  auto const body = TRY(parse_body(request, memory));
+  auto const fields = json_fields{body, ""};
+  TRY(fields.only({"scope", "status", "types", "share", "credit", "low_balance"}));
+  if (fields.has("scope")) {
+    auto const where = scope::parse(TRY(fields.text("scope", kWordMax)));
+    if (!where) return refuse(refusal_code::invalid_field, "scope");
+    m.where = *where;
+  }
+  if (fields.has("status")) {
+    auto const status = offices::member_status_named(TRY(fields.text("status", kWordMax)));
+    if (!status) return refuse(refusal_code::invalid_field, "status");
+    m.status = *status;
+  }
+  m.types = fields.has("types") ? TRY(read_types(fields, "types")) : m.types;
+  m.share = fields.has("share")
+                ? static_cast<std::uint8_t>(TRY(fields.number("share", 1, kShareMax)))
+                : m.share;
+  m.credit = fields.has("credit") ? TRY(amount_in(fields, "credit")) : m.credit;
+  if (fields.has("low_balance")) {
+    m.low_balance = TRY(amount_in(fields, "low_balance"));
+  }
+  return m;
+}
+
+// The dispatcher keeps the limits that money has.
+result<void> tell_limits(asking const& a, offices::member const& m) {
+  auto& money = a.all.tasks.money();
+  TRY(told_by<void>([&](auto tell) {
+    money.set_credit({.user = m.account, .limit = m.credit, .staff = a.who}, std::move(tell));
+  }));
+  return tell_low_marks(a.all, m.account);
+}
+
+}  // namespace
+
+result<told> get_membership(asking const& a) {
+  auto const now = a.all.back.now();
+  auto const* const known = now->members->find(a.who);
+  return known != nullptr ? result<told>{told{.body = json_of(a, *known)}}
+                          : refuse(refusal_code::not_found);
+}
+
+result<told> join(asking const& a) {
+  auto memory = json_memory{};
+  auto const body = TRY(parse_optional_body(a.request, memory));
+  auto const fields = json_fields{body, ""};
+  TRY(fields.only({"scope"}));
+  auto const where =
+      fields.has("scope") ? scope::parse(TRY(fields.text("scope", kWordMax))) : scope{};
+  if (!where) return refuse(refusal_code::invalid_field, "scope");
+  auto const name = a.all.with.people.username_of(a.who);
+  if (!name) return refuse(refusal_code::unauthenticated);
+  TRY(a.all.back.members.join(a.who, *name, *where));
+  auto const now = a.all.back.now();
+  auto const& made = *now->members->find(a.who);
+  TRY(tell_limits(a, made));
+  return told{.body = json_of(a, made), .status = 201};
+}
+
+result<told> list_members(asking const& a) {
+  auto const now = a.all.back.now();
+  auto out = json::array{};
+  for (auto const* const each : now->members_within(a.over)) {
+    out.push_back(json_of(a, *each));
+  }
+  return told{.body = json::object{{"members", out}}};
+}
+
+result<told> put_member(asking const& a) {
+  auto const account = a.all.with.people.account_named(a.capture());
+  if (!account) return refuse(refusal_code::unknown_account);
+  auto const before = a.all.back.now();
+  auto const* const known = before->members->find(*account);
+  auto const fresh = offices::member{
+      .account = *account, .username = a.all.with.people.username_of(*account).value_or("")};
+  auto next = TRY(read(a.request, known != nullptr ? *known : fresh));
+  auto const made = TRY(a.all.back.members.put(next, a.by()));
+  if (auto const heard = tell_limits(a, next); !heard) {
+    if (known != nullptr) {  // who owes more than the new limit keeps the old one, and all else
+      TRY(a.all.back.members.put(*known, a.by()));
+    }
+    return std::unexpected{heard.error()};
+  }
+  auto const now = a.all.back.now();
+  return told{.body = json_of(a, *now->members->find(*account)), .changed = made.text()};
+}
+
+}  // namespace chepiao::api::cloud

@@ -1,0 +1,23 @@
+#include "server/agency/planned_tasks.h"
+
+#include <exception>
+
+#include <boost/json.hpp>
+
+#include "server/agency/publishing.h"
+#include "server/agency/task_order.h"
+
+namespace chepiao::api::cloud {
+
+result<bureau::publication> planned_tasks::draw_up(bureau::schedule const& what, instant) {
+  try {
+    auto const order = TRY(read_order(boost::json::parse(what.order).as_object()));
+    auto out = TRY(cloud::draw_up(all_, what.user, order));
+    out.tells_when_done = true;
+    return out;
+  } catch (std::exception const&) {  // a database that cannot be read now
+    return refuse(refusal_code::overloaded);
+  }
+}
+
+}  // namespace chepiao::api::cloud

@@ -1,0 +1,81 @@
+#include "server/agency/signed_callbacks.h"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include <boost/json.hpp>
+
+#include "agency/directory/task_names.h"
+#include "agency/signing/callback.h"
+#include "server/agency/numbers.h"
+#include "server/agency/outcome.h"
+#include "server/agency/task_words.h"
+
+namespace chepiao::api::cloud {
+namespace {
+
+std::string callback_text(bureau::callback_note const& note) {
+  auto const& task = note.task;
+  // Part of a long one says nothing: whoever wants it asks for all of it.
+  auto const result = note.is_whole ? result_in(note.result) : boost::json::value{};
+  auto const how = outcome_of(task, result, note.error);
+  auto out = boost::json::object{{"requestId", task.request_id},
+                                 {"taskId", cloud::text_of(task.id)},
+                                 {"type", offices::name_of(task.type)},
+                                 {"status", status_of(task.state)},
+                                 {"statusCode", code_of(task.state)},
+                                 {"code", how.code},
+                                 {"msg", how.msg},
+                                 {"result", result}};
+  if (task.terminal != agency::terminal_id{}) {
+    out["terminalId"] = cloud::text_of(task.terminal);
+  }
+  if (task.office) {
+    out["officeNo"] = task.office->text();
+  }
+  out["finishedAt"] = to_rfc3339_utc(task.ended_at.value_or(task.since));
+  return boost::json::serialize(out);
+}
+
+// Above the number of the API key; 0 there is no tier.
+constexpr auto kTierAt = 56;
+
+}  // namespace
+
+std::uint64_t callback_credential::number() const {
+  return config | ((by ? std::uint64_t{std::to_underlying(*by)} + 1 : 0) << kTierAt);
+}
+
+callback_credential callback_credential::of(std::uint64_t number) {
+  auto const tier = number >> kTierAt;
+  return {.config = number & ((std::uint64_t{1} << kTierAt) - 1),
+          .by = tier == 0 ? std::nullopt : std::optional{static_cast<signing::tier>(tier - 1)}};
+}
+
+result<outbound::call> signed_callbacks::sign(bureau::callback_note const& note, instant now) {
+  auto const asked = callback_credential::of(note.credential);
+  auto const secrets = back_.configs.callbacks_of(asked.config);
+  auto const records = back_.now();
+  auto const* const config = records->configs->find(asked.config);
+  if (!secrets || config == nullptr) {
+    return refuse(refusal_code::not_found);
+  }
+  auto const body = callback_text(note);
+  auto made =
+      TRY(signing::sign_callback({.id = note.id, .url = note.url, .body = body},
+                                 {.by = std::max(asked.by.value_or(secrets->by), secrets->by),
+                                  .style = secrets->style,
+                                  .key = config->key_prefix,
+                                  .secret = secrets->secret,
+                                  .webhook_secrets = secrets->webhook},
+                                 now));
+  constexpr auto kPatience = seconds{15};
+  return outbound::call{.method = "POST",
+                        .url = note.url,
+                        .headers = std::move(made.headers),
+                        .body = std::move(made.body),
+                        .timeout = kPatience};
+}
+
+}  // namespace chepiao::api::cloud

@@ -1,0 +1,251 @@
+#include "server/agency/task_order.h"
+
+#include <algorithm>
+#include <array>
+#include <initializer_list>
+#include <set>
+#include <span>
+#include <utility>
+
+#include <boost/json.hpp>
+
+#include "agency/directory/amount.h"
+#include "agency/directory/task_names.h"
+#include "platform/base/service_day.h"
+#include "server/agency/numbers.h"
+#include "server/common/json_body.h"
+
+namespace chepiao::api::cloud {
+namespace {
+
+constexpr auto kTextMax = std::size_t{200};
+constexpr auto kNameMax = std::size_t{256};
+constexpr auto kPassengersMax = std::size_t{9};
+constexpr auto kTerminalsMax = std::size_t{1'000};
+constexpr auto kPriorityMax = 5;
+
+enum class shape : std::uint8_t { text, station, day, pnr, office, passengers, amount };
+
+struct parameter {
+  std::string_view name;
+  shape is = shape::text;
+  bool is_needed = true;
+};
+
+constexpr auto kFrom = parameter{"from", shape::station};
+constexpr auto kTo = parameter{"to", shape::station};
+constexpr auto kDate = parameter{"date", shape::day};
+constexpr auto kPnr = parameter{"pnr", shape::pnr};
+constexpr auto kPassengers = parameter{"passengers", shape::passengers};
+// Which of the user's offices does it.
+constexpr auto kOffice = parameter{"office", shape::office, false};
+
+constexpr auto kQuery = std::array{kFrom,
+                                   kTo,
+                                   kDate,
+                                   parameter{"train", shape::text, false},
+                                   parameter{"class", shape::text, false},
+                                   kOffice};
+constexpr auto kBook = std::array{kFrom,
+                                  kTo,
+                                  kDate,
+                                  parameter{"train"},
+                                  parameter{"class"},
+                                  kPassengers,
+                                  parameter{"contact", shape::text, false},
+                                  kOffice};
+constexpr auto kOfBooking = std::array{kPnr, kOffice};
+constexpr auto kOfPassengers = std::array{kPnr, kPassengers, kOffice};
+constexpr auto kTicket = std::array{kPnr, parameter{"maxFare", shape::amount, false}, kOffice};
+constexpr auto kAuthorize = std::array{kPnr, parameter{"office", shape::office}};
+
+std::span<parameter const> parameters_of(agency::task_type type) {
+  switch (type) {
+    case agency::task_type::query_av:
+      return kQuery;
+    case agency::task_type::book_pnr:
+      return kBook;
+    case agency::task_type::cancel_passenger:
+      return kOfPassengers;
+    case agency::task_type::issue_ticket:
+      return kTicket;
+    case agency::task_type::authorize_pnr:
+      return kAuthorize;
+    case agency::task_type::extract_pnr:
+    case agency::task_type::cancel_pnr:
+    case agency::task_type::extract_ticket_no:
+      break;
+  }
+  return kOfBooking;
+}
+
+bool is_station(std::string_view text) {
+  return text.size() == 3 && std::ranges::all_of(text, [](char c) { return c >= 'A' && c <= 'Z'; });
+}
+
+bool fits(shape wanted, std::string_view text) {
+  switch (wanted) {
+    case shape::station:
+      return is_station(text);
+    case shape::day:
+      return parse_service_day(text).has_value();
+    case shape::pnr:
+      return agency::locator::parse(text).has_value();
+    case shape::office:
+      return agency::office_no::parse(text).has_value();
+    case shape::amount: {
+      auto const amount = offices::amount_in(text);
+      return amount && *amount > agency::fine_units{};
+    }
+    case shape::text:
+    case shape::passengers:
+      break;
+  }
+  return true;
+}
+
+result<boost::json::value> read_passenger(boost::json::value const& given, std::string path) {
+  auto const fields = TRY(json_fields::of(given, std::move(path)));
+  TRY(fields.only({"name", "idNo", "idType"}));
+  auto out = boost::json::object{{"name", TRY(fields.text("name", kNameMax))}};
+  for (auto const* optional : {"idNo", "idType"}) {
+    if (fields.has(optional)) {
+      out[optional] = TRY(fields.text(optional, kTextMax));
+    }
+  }
+  return out;
+}
+
+result<boost::json::value> read_passengers(json_fields const& fields) {
+  auto const* const list = TRY(fields.list("passengers", 1, kPassengersMax));
+  auto out = boost::json::array{};
+  for (auto i = std::size_t{0}; i < list->size(); ++i) {
+    out.push_back(TRY(read_passenger((*list)[i], path_in(fields.path_of("passengers"), i))));
+  }
+  return out;
+}
+
+result<void> only_known(std::span<parameter const> known,
+                        boost::json::object const& given,
+                        json_fields const& fields) {
+  for (auto const& each : given) {
+    auto const name = std::string_view{each.key()};
+    if (std::ranges::find(known, name, &parameter::name) == known.end()) {
+      return refuse(refusal_code::invalid_field, fields.path_of(name.substr(0, 64)));
+    }
+  }
+  return {};
+}
+
+void note(task_order& order, parameter const& which, std::string_view text) {
+  if (which.is == shape::pnr) {
+    order.pnr = agency::locator::parse(text);
+  } else if (which.is == shape::office && !which.is_needed) {
+    order.office = agency::office_no::parse(text);
+  } else if (which.is == shape::amount) {
+    order.fare_most = offices::amount_in(text);
+  }
+}
+
+result<std::vector<agency::terminal_id>> read_terminals(json_fields const& fields) {
+  auto out = std::vector<agency::terminal_id>{};
+  if (!fields.has("terminals")) {
+    return out;
+  }
+  for (auto const& each : *TRY(fields.list("terminals", 1, kTerminalsMax))) {
+    auto const* const text = each.if_string();
+    auto const id = text == nullptr ? std::nullopt : id_in<agency::terminal_id>(*text);
+    if (!id) return refuse(refusal_code::invalid_field, "terminals");
+    out.push_back(*id);
+  }
+  return out;
+}
+
+}  // namespace
+
+result<task_order> read_parameters(agency::task_type type,
+                                   boost::json::object const& given,
+                                   std::string const& prefix) {
+  auto const fields = json_fields{given, prefix};
+  auto const known = parameters_of(type);
+  TRY(only_known(known, given, fields));
+  auto out = task_order{.type = type};
+  auto written = boost::json::object{};
+  for (auto const& each : known) {
+    if (!each.is_needed && !fields.has(each.name)) {
+      continue;
+    }
+    if (each.is == shape::passengers) {
+      written[each.name] = TRY(read_passengers(fields));
+      continue;
+    }
+    auto const text = TRY(fields.text(each.name, kTextMax));
+    if (!fits(each.is, text)) {
+      return refuse(refusal_code::invalid_field, fields.path_of(each.name));
+    }
+    written[each.name] = text;
+    note(out, each, text);
+  }
+  out.parameters = boost::json::serialize(written);
+  return out;
+}
+
+result<task_order> read_order(boost::json::object const& body) {
+  auto const fields = json_fields{body, ""};
+  TRY(fields.only({"type", "params", "priority", "terminals", "for_each", "group"}));
+  auto const type = offices::task_type_named(TRY(fields.text("type", kTextMax)));
+  if (!type) return refuse(refusal_code::invalid_field, "type");
+  auto const* const params = body.if_contains("params");
+  if (params == nullptr || !params->is_object()) {
+    return refuse(refusal_code::invalid_field, "params");
+  }
+  auto out = TRY(read_parameters(*type, params->as_object(), "params"));
+  if (fields.has("priority")) {
+    out.priority = static_cast<std::uint8_t>(TRY(fields.number("priority", 1, kPriorityMax)));
+  }
+  out.terminals = TRY(read_terminals(fields));
+  out.for_each = fields.has("for_each") && TRY(fields.flag("for_each"));
+  if (fields.has("group")) {
+    out.group = TRY(fields.text("group", kNameMax));
+  }
+  return out;
+}
+
+std::string choices_of(task_order const& order) {
+  auto out = boost::json::object{};
+  if (order.priority != task_order{}.priority) out["priority"] = order.priority;
+  if (order.for_each) out["for_each"] = true;
+  if (!order.group.empty()) out["group"] = order.group;
+  if (!order.terminals.empty()) {
+    auto const sorted = std::set(order.terminals.begin(), order.terminals.end());
+    auto& terminals = out["terminals"].emplace_array();
+    for (auto const id : sorted) {
+      terminals.push_back(boost::json::value(text_of(id)));
+    }
+  }
+  return out.empty() ? std::string{} : boost::json::serialize(out);
+}
+
+result<task_order> read_signed_order(agency::task_type type, signing::parameters const& given) {
+  auto typed = boost::json::object{};
+  auto priority = std::uint64_t{task_order{}.priority};
+  for (auto const& [name, value] : signing::business_parameters(given)) {
+    if (name == "priority") {
+      priority = number_in(value).value_or(0);
+      if (priority < 1 || priority > kPriorityMax) {
+        return refuse(refusal_code::invalid_field, name);
+      }
+    } else if (name == "passengers") {
+      auto failed = boost::system::error_code{};
+      typed[name] = boost::json::parse(value, failed);
+      if (failed) return refuse(refusal_code::invalid_field, name);
+    } else {
+      typed[name] = value;
+    }
+  }
+  auto out = TRY(read_parameters(type, typed, ""));
+  out.priority = static_cast<std::uint8_t>(priority);
+  return out;
+}
+
+}  // namespace chepiao::api::cloud

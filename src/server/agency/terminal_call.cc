@@ -1,0 +1,51 @@
+#include "server/agency/terminal_call.h"
+
+#include "platform/text/utf8.h"
+#include "server/agency/numbers.h"
+#include "server/agency/signed_request.h"
+
+namespace chepiao::api::cloud {
+
+std::shared_ptr<terminal_call> terminal_call::begin(agency_cloud& all,
+                                                    http::request const& request,
+                                                    std::unique_ptr<http::responder> to) {
+  auto call = std::shared_ptr<terminal_call>{new terminal_call{all, std::move(to)}};
+  if (auto const no = call->check(request)) {
+    call->answer({.code = no->code, .msg = no->msg});
+    return nullptr;
+  }
+  return call;
+}
+
+std::optional<wire_no> terminal_call::check(http::request const& request) {
+  auto const said = claim_of(request);
+  if (!said) {
+    return wire_no_of(said.error());
+  }
+  nonce_ = repaired_utf8(std::string_view{said->request_id}.substr(0, bureau::kRequestIdMax));
+  auto const id = id_in<agency::terminal_id>(said->key);
+  auto const owner = id ? all_.back.terminals.credential_of(*id) : std::nullopt;
+  auto const now = all_.with.time.now();
+  auto const why =
+      all_.terminals.check(*said, owner ? &*owner : nullptr, signing::call_kind::once, now);
+  if (why) {
+    auto const code = signing::row_of(*why).answer_code;
+    return code == 40101 ? wire_no_of(refusal_code::unauthenticated)
+                         : wire_no{.code = code, .msg = std::string{signing::row_of(*why).text_zh}};
+  }
+  id_ = *id;
+  all_.back.watch.heard_from(id_, now);
+  return std::nullopt;
+}
+
+void terminal_call::answer(wire_answer what) {
+  what.request_id = nonce_;
+  to_->respond(written(what, all_.with.time.now()));
+}
+
+void terminal_call::refuse(refusal const& why) {
+  auto const no = wire_no_of(why);
+  answer({.code = no.code, .msg = no.msg});
+}
+
+}  // namespace chepiao::api::cloud

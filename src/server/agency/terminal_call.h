@@ -1,0 +1,55 @@
+#pragma once
+
+#include <exception>
+#include <memory>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "agency/dispatch/ids.h"
+#include "platform/http_server/server.h"
+#include "server/agency/cloud.h"
+#include "server/agency/wire_answer.h"
+
+namespace chepiao::api::cloud {
+
+// A signed request of a terminal, on its way to its answer. Any thread, one at a time.
+class terminal_call {
+ public:
+  // Null when it was refused, and is answered already.
+  static std::shared_ptr<terminal_call> begin(agency_cloud&,
+                                              http::request const&,
+                                              std::unique_ptr<http::responder>);
+
+  agency::terminal_id id() const { return id_; }
+  void answer(wire_answer);
+  void refuse(refusal const&);
+
+  // Has it done on a thread that may block.
+  template <typename Work>
+  static void later(std::shared_ptr<terminal_call> const& call, Work work) {
+    auto const taken =
+        call->all_.desk.run(urgency::money, [call, work = std::move(work)]() mutable {
+          try {
+            work();
+          } catch (std::exception const&) {  // a database that cannot be read now
+            call->refuse(refusal_code::overloaded);
+          }
+        });
+    if (!taken) {
+      call->refuse(refusal_code::overloaded);
+    }
+  }
+
+ private:
+  terminal_call(agency_cloud& all, std::unique_ptr<http::responder> to)
+      : all_{all}, to_{std::move(to)} {}
+  std::optional<wire_no> check(http::request const&);
+
+  agency_cloud& all_;
+  std::unique_ptr<http::responder> to_;
+  agency::terminal_id id_{};
+  std::string nonce_;
+};
+
+}  // namespace chepiao::api::cloud

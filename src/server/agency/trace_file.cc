@@ -1,0 +1,81 @@
+#include "server/agency/trace_file.h"
+
+#include <fmt/format.h>
+
+#include "agency/tasks/sql.h"
+#include "platform/db/open_database.h"
+
+namespace chepiao::api::cloud {
+namespace {
+
+constexpr auto kFile = "traces.db";
+
+constexpr auto kTraceTables = R"sql(
+CREATE TABLE calls (
+  number     INTEGER PRIMARY KEY,
+  config     INTEGER NOT NULL,
+  user       INTEGER NOT NULL,
+  at         INTEGER NOT NULL,
+  code       INTEGER NOT NULL,
+  true_code  INTEGER NOT NULL,
+  fault      TEXT    NOT NULL,
+  took       INTEGER NOT NULL,
+  sealed     BLOB    NOT NULL
+) STRICT;
+CREATE INDEX calls_of ON calls (config, number);
+CREATE INDEX calls_of_user ON calls (user);
+CREATE INDEX calls_by_time ON calls (at);
+CREATE TABLE screens (
+  number    INTEGER PRIMARY KEY,
+  terminal  INTEGER NOT NULL,
+  at        INTEGER NOT NULL,
+  kind      INTEGER NOT NULL,
+  sealed    BLOB    NOT NULL
+) STRICT;
+CREATE INDEX screens_of ON screens (terminal, number);
+CREATE INDEX screens_by_time ON screens (at);
+)sql";
+
+sqlite::connection opened(std::filesystem::path const& file) {
+  auto const open = [&] {
+    return open_writer(file, durability::in_order, {.version = 1, .tables = kTraceTables});
+  };
+  auto db = [&] {
+    try {
+      return open();
+    } catch (unusable_database const&) {
+      for (auto const* const tail : {"", "-wal", "-shm"}) {
+        std::filesystem::remove(file.string() + tail);
+      }
+      return open();
+    }
+  }();
+  db.query_text("PRAGMA secure_delete = ON");
+  db.execute("PRAGMA cache_size = -2048");
+  db.query_text("PRAGMA wal_autocheckpoint = 1000");
+  return db;
+}
+
+}  // namespace
+
+trace_file::trace_file(std::filesystem::path const& folder, cipher const& seal)
+    : db_{opened(folder / kFile)}, seal_{seal} {}
+
+void trace_file::backup_to(std::filesystem::path const& folder) {
+  with([&](auto& db) { sqlite::backup(db, folder / kFile); });
+}
+
+void keep_newest(sqlite::connection& db,
+                 std::string_view table,
+                 std::string_view owner_column,
+                 std::uint64_t owner,
+                 std::size_t most) {
+  bureau::run_once(db,
+                   fmt::format("DELETE FROM {0} WHERE {1} = ? AND number <= "
+                               "(SELECT number FROM {0} WHERE {1} = ? ORDER BY number DESC "
+                               "LIMIT 1 OFFSET ?)",
+                               table, owner_column),
+                   owner, owner, most);
+}
+
+}  // namespace chepiao::api::cloud

@@ -1,0 +1,56 @@
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+
+#include "agency/directory/config_desk.h"
+#include "agency/signing/verifier.h"
+#include "platform/http_server/server.h"
+#include "server/agency/call_log.h"
+#include "server/agency/signed_callbacks.h"
+#include "server/agency/wire_answer.h"
+
+namespace chepiao::api {
+struct agency_cloud;
+}
+
+namespace chepiao::api::cloud {
+
+// A signed request of a user's program, on its way to its answer, which is written into the log of
+// calls. Any thread, one at a time.
+class user_call {
+ public:
+  // Null when it was refused, and is answered already.
+  static std::shared_ptr<user_call> begin(agency_cloud&,
+                                          http::request const&,
+                                          signing::call_kind,
+                                          std::unique_ptr<http::responder>);
+
+  account_id user() const { return note_.user; }
+  // What signs the callback of what is asked for here.
+  std::uint64_t callback_credential() const {
+    return cloud::callback_credential{.config = note_.config, .by = said_.by}.number();
+  }
+  std::string const& request_id() const { return said_.request_id; }
+  signing::parameters const& given() const { return said_.given; }
+
+  // Once. The task that it was about: for the log.
+  void answer(wire_answer, std::string task = {});
+  void refuse(refusal const&);
+
+ private:
+  user_call(agency_cloud&, http::request const&, std::unique_ptr<http::responder>);
+  std::optional<wire_no> check(http::request const&, signing::call_kind);
+  bool has_room(offices::config_desk::caller const&);
+  wire_no refused(signing::fault);
+
+  agency_cloud& all_;
+  std::unique_ptr<http::responder> to_;
+  signing::claim said_;
+  logged_call note_;
+  bool is_always_200_ = false;
+  bool is_logged_ = true;
+};
+
+}  // namespace chepiao::api::cloud

@@ -1,0 +1,134 @@
+#include "server/agency/wire_tasks.h"
+
+#include <exception>
+#include <string>
+#include <utility>
+
+#include <boost/json.hpp>
+
+#include "agency/directory/amount.h"
+#include "server/agency/cloud.h"
+#include "server/agency/numbers.h"
+#include "server/agency/publishing.h"
+#include "server/agency/task_text.h"
+#include "server/agency/task_words.h"
+#include "server/agency/user_call.h"
+
+namespace chepiao::api::cloud {
+namespace {
+
+using call_ptr = std::shared_ptr<user_call>;
+
+// Has it done on a thread that may block.
+template <typename Work>
+void later(agency_cloud& all, urgency u, call_ptr const& call, Work work) {
+  auto const taken = all.desk.run(u, [call, work = std::move(work)] {
+    try {
+      work();
+    } catch (std::exception const&) {  // a database that cannot be read now
+      call->refuse(refusal_code::overloaded);
+    }
+  });
+  if (!taken) {
+    call->refuse(refusal_code::overloaded);
+  }
+}
+
+result<std::string> callback_in(signing::parameters const& given) {
+  auto const url = signing::value_of(given, "callbackUrl");
+  auto const is_url = url.empty() || url.starts_with("https://") || url.starts_with("http://");
+  return is_url ? result<std::string>{std::string{url}}
+                : refuse(refusal_code::invalid_field, "callbackUrl");
+}
+
+boost::json::value standing_of(bureau::published_task const& task) {
+  return boost::json::object{{"status", status_of(task.state)},
+                             {"statusCode", code_of(task.state)},
+                             {"price", offices::to_text(task.fee)}};
+}
+
+void tell_accepted(call_ptr const& call,
+                   agency::accepted_task const& accepted,
+                   boost::json::value standing) {
+  auto out =
+      wire_answer{.data = std::move(standing), .beside = {{"taskId", text_of(accepted.task)}}};
+  if (accepted.is_repeated) {
+    out.beside["replayed"] = true;
+  }
+  call->answer(std::move(out), text_of(accepted.task));
+}
+
+// One that came before is told with how it ended, if it has. It is accepted, whatever becomes of
+// the look at it: "ask later" might be taken for "ask anew".
+void look_and_tell(agency_cloud& all, call_ptr const& call, agency::accepted_task const& accepted) {
+  auto const taken = all.desk.run(urgency::money, [&all, call, accepted] {
+    auto standing = boost::json::value{};
+    try {
+      if (auto const task = all.tasks.tasks().find(accepted.task)) {
+        standing = wire_text_of(all, *task);
+      }
+    } catch (std::exception const&) {  // a database that cannot be read now
+    }
+    tell_accepted(call, accepted, std::move(standing));
+  });
+  if (!taken) {
+    tell_accepted(call, accepted, nullptr);
+  }
+}
+
+void accept(agency_cloud& all, agency::task_type type, call_ptr const& call) {
+  auto const order = read_signed_order(type, call->given());
+  auto url = callback_in(call->given());
+  if (!order || !url) {
+    return call->refuse(order ? url.error() : order.error());
+  }
+  publish(all, call->user(), *order,
+          {.source = bureau::task_source::api,
+           .request_id = call->request_id(),
+           .callback_url = *std::move(url),
+           .credential = call->callback_credential()},
+          [&all, call](result<bureau::published_task> const& accepted) {
+            if (!accepted) {
+              call->refuse(accepted.error());
+            } else if (accepted->is_repeated) {
+              look_and_tell(all, call, *accepted);
+            } else {
+              tell_accepted(call, *accepted, standing_of(*accepted));
+            }
+          });
+}
+
+void tell(agency_cloud& all, call_ptr const& call) {
+  auto const id = id_in<agency::task_id>(signing::value_of(call->given(), "task_id"));
+  auto const task = id ? all.tasks.tasks().find(*id) : std::nullopt;
+  if (!task || task->user != call->user()) {
+    return call->refuse(refusal_code::unknown_job);
+  }
+  auto const offset = signing::value_of(call->given(), "offset");
+  auto const start = offset == "0" ? std::optional{std::uint64_t{0}} : number_in(offset);
+  if (!offset.empty() && !start) {
+    return call->refuse({refusal_code::invalid_field, "offset"});
+  }
+  call->answer({.data = start ? result_part_of(all, *id, *start) : wire_text_of(all, *task)},
+               text_of(*id));
+}
+
+}  // namespace
+
+void publish_signed::operator()(http::request const& request,
+                                std::unique_ptr<http::responder> reply) const {
+  auto const call = user_call::begin(all, request, signing::call_kind::task, std::move(reply));
+  if (call) {
+    later(all, urgency::hold, call, [&all = all, type = type, call] { accept(all, type, call); });
+  }
+}
+
+void tell_status::operator()(http::request const& request,
+                             std::unique_ptr<http::responder> reply) const {
+  auto const call = user_call::begin(all, request, signing::call_kind::once, std::move(reply));
+  if (call) {
+    later(all, urgency::order_read, call, [&all = all, call] { tell(all, call); });
+  }
+}
+
+}  // namespace chepiao::api::cloud

@@ -1,0 +1,58 @@
+#include "server/common/bookable_legs.h"
+
+#include <algorithm>
+
+#include "sales/availability/coaches_run.h"
+#include "sales/availability/free_seats.h"
+
+namespace chepiao::api {
+namespace {
+
+// As stretch_between() reads the two codes: the last boarding before the first alighting.
+bool is_named(service const& run, stop_index from, stop_index to) {
+  auto const boards_at = run.calls[std::to_underlying(from)].at;
+  auto const alights_at = run.calls[std::to_underlying(to)].at;
+  auto boarded = false;
+  for (auto i = std::size_t{0}; i <= std::to_underlying(to); ++i) {
+    auto const& c = run.calls[i];
+    if (boarded && c.alights && c.at == alights_at) {
+      return i == std::to_underlying(to);
+    }
+    if (c.boards && c.at == boards_at) {
+      if (i > std::to_underlying(from)) {
+        return false;
+      }
+      boarded = true;
+    }
+  }
+  return false;
+}
+
+}  // namespace
+
+bool legs_on_sale::operator()(departure_id id, stop_index from, stop_index to) const {
+  auto const& run = schedule.services[std::to_underlying(id.service)];
+  return boarding_day(run, id, from) <= last_day && is_named(run, from, to);
+}
+
+bool bookable_legs::operator()(departure_id id, stop_index from, stop_index to) const {
+  if (!on_sale(id, from, to)) {
+    return false;
+  }
+  auto const& schedule = on_sale.schedule;
+  auto const& run = schedule.services[std::to_underlying(id.service)];
+  if (start != nullptr && (*start)(run, id, from)) {
+    return false;
+  }
+  auto const* const counts = seats.find(id);
+  return std::ranges::any_of(
+      coaches_run(schedule, run, counts).classes, [&](class_seats const& each) {
+        auto const left = places == nullptr
+                              ? free_seats(counts, each, from, to)
+                              : places->of(run, id, counts).available(run, each, from, to);
+        return left >= passengers &&
+               price_of(prices, schedule, run, from, to, each.place_class, passenger_type::adult);
+      });
+}
+
+}  // namespace chepiao::api

@@ -1,0 +1,38 @@
+#pragma once
+
+#include <cstdint>
+
+#include "catalog/fare/tariff.h"
+#include "catalog/timetable/timetable.h"
+#include "platform/base/ids.h"
+#include "platform/base/service_day.h"
+#include "sales/availability/live_places.h"
+#include "sales/availability/sale_start.h"
+#include "sales/inventory/availability.h"
+
+namespace chepiao::api {
+
+// Is the stretch of a departure on sale, and do the codes of its two stations name it in an order?
+// (A run that calls twice at a station has stretches that they do not name.)
+struct legs_on_sale {
+  timetable const& schedule;
+  service_day last_day;  // the last one on which people may board what is on sale
+
+  // Requires a departure of the timetable and from < to.
+  bool operator()(departure_id, stop_index from, stop_index to) const;
+};
+
+// The same, and has some class a fare and seats for the party? Reads the live counts; any thread.
+// What the last two point to outlives it.
+struct bookable_legs {
+  legs_on_sale on_sale;
+  tariff const& prices;
+  availability const& seats;
+  std::uint16_t passengers = 1;
+  sale_start const* start = nullptr;    // null: all of the last day is on sale
+  live_places const* places = nullptr;  // null: whoever comes first has what is free
+
+  bool operator()(departure_id, stop_index from, stop_index to) const;
+};
+
+}  // namespace chepiao::api

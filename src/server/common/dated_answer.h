@@ -1,0 +1,59 @@
+#pragma once
+
+#include <algorithm>
+#include <vector>
+
+#include "catalog/timetable/search.h"
+#include "catalog/timetable/timetable.h"
+#include "sales/availability/sale_start.h"
+#include "sales/command/sale_limits.h"
+#include "sales/inventory/availability.h"
+#include "sales/quota/quota_policies.h"
+#include "server/common/search_answers.h"
+
+namespace chepiao::api {
+
+// What an answer about departures is made from, and with that how long it stays true.
+struct dated_answer {
+  timetable const& schedule;
+  sale_limits const& limits;
+  availability const& seats;
+  quota_policies const* quotas = nullptr;  // null: whoever comes first has what is free
+  instant now{};
+
+  // The answer without its body. Calls say(way, run, counts, opens) for each journey that has not
+  // begun; `counts` are null where nobody ever held from the departure, `opens` is when it goes on
+  // sale, nothing where it is.
+  template <typename Say>
+  search_answer over(std::vector<direct_journey> const& ways, Say say) const {
+    auto const today = schedule.today(now);
+    auto const start = sale_start{schedule, limits, now};
+    auto answer = search_answer{.body = nullptr,
+                                .from = schedule.day_start(today),
+                                .until = schedule.day_start(today + 1),
+                                .counts = {}};
+    answer.counts.reserve(ways.size());
+    for (auto const& way : ways) {
+      if (way.departs <= now) {
+        answer.from = std::max(answer.from, way.departs);
+        continue;
+      }
+      auto const& run = *schedule.find(way.departure.service);
+      auto const opens = start(run, way.departure, way.from);
+      answer.until = std::min(answer.until, std::min(way.departs, opens.value_or(way.departs)));
+      if (quotas != nullptr && quotas->policy_for(way.departure) != nullptr) {
+        answer.until = std::min(answer.until, now + kReleasesSeenAfter);
+      }
+      auto const* const counts = seats.find(way.departure);
+      answer.counts.emplace_back(way.departure, counts != nullptr ? counts->version() : 0);
+      say(way, run, counts, opens);
+    }
+    return answer;
+  }
+
+ private:
+  static constexpr auto kReleasesSeenAfter = seconds{10};  // seats that a quota keeps are let go
+                                                           // by the clock
+};
+
+}  // namespace chepiao::api

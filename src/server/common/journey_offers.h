@@ -1,0 +1,42 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "catalog/fare/tariff.h"
+#include "catalog/routing/planner.h"
+#include "catalog/timetable/timetable.h"
+#include "platform/base/money.h"
+#include "sales/availability/live_places.h"
+#include "sales/inventory/availability.h"
+#include "server/common/leg_text.h"
+
+namespace chepiao::api {
+
+struct leg_offer {
+  service const* run = nullptr;
+  formation const* coaches = nullptr;
+  std::vector<class_offer> classes;     // as the formation has them
+  std::optional<std::size_t> cheapest;  // of those with a fare and seats for the party
+};
+
+// A journey with what it costs now.
+struct journey_offer {
+  planned_journey way;
+  std::vector<leg_offer> legs;
+  // Of one adult who takes the cheapest class of each leg; none when a leg has no class left.
+  std::optional<minor_units> price;
+
+  // What can be taken on all legs: the fewest seats, and the sum of the prices.
+  std::vector<class_offer> through_classes() const;
+};
+
+std::vector<journey_offer> offers_of(live_places const&,
+                                     tariff const&,
+                                     availability const&,
+                                     std::vector<planned_journey>,
+                                     std::uint16_t passengers);
+
+}  // namespace chepiao::api

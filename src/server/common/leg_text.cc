@@ -1,0 +1,78 @@
+#include "server/common/leg_text.h"
+
+#include <utility>
+
+#include "platform/text/json_text.h"
+#include "sales/availability/live_fare.h"
+
+namespace chepiao::api {
+
+class_offer offer_of(tariff const& prices,
+                     service const& run,
+                     direct_journey const& way,
+                     place_counts const& places,
+                     class_seats const& seats,
+                     instant now) {
+  auto const fare = live_fare(prices, places.schedule, run, way, seats, places.counts, now);
+  return {.place_class = seats.place_class,
+          .available = places.available(run, seats, way.from, way.to),
+          .price = fare ? std::optional{fare->to_pay} : std::nullopt};
+}
+
+void append_offer(std::string& out,
+                  wire_names const& names,
+                  currency const& money,
+                  class_offer const& offer) {
+  out += '{';
+  out += names.place_class(offer.place_class);
+  out += ",\"available\":";
+  append_number(out, offer.available);
+  out += ",\"price\":";
+  if (offer.price) {
+    append_money(out, *offer.price, money);
+  } else {
+    out += "null";
+  }
+  out += '}';
+}
+
+void append_leg_open(std::string& out,
+                     wire_names const& names,
+                     service const& run,
+                     direct_journey const& way,
+                     std::string_view day,
+                     sale_start const& start,
+                     local_offsets& offsets) {
+  auto const& from = run.calls[std::to_underlying(way.from)];
+  auto const& to = run.calls[std::to_underlying(way.to)];
+  out += "{\"departure_id\":\"";
+  append_number(out, std::to_underlying(way.departure.service));
+  out += '-';
+  out += day;
+  out += "\",";
+  out += names.service(run.id);
+  out += ",\"from\":";
+  out += names.station(from.at);
+  out += ",\"to\":";
+  out += names.station(to.at);
+  out += ",\"departs_at\":";
+  append_time(out, way.departs, offsets.at(from.at, way.departs));
+  out += ",\"arrives_at\":";
+  append_time(out, way.arrives, offsets.at(to.at, way.arrives));
+  if (auto const opens = start(run, way.departure, way.from)) {
+    out += ",\"on_sale_at\":";
+    append_time(out, *opens, offsets.at(from.at, *opens));
+  }
+  out += ",\"duration_minutes\":";
+  append_number(out, minutes_between(way.departs, way.arrives));
+  out += ",\"distance_km\":";
+  auto const known =
+      run.distance_usable && from.distance_m != kNoDistance && to.distance_m != kNoDistance;
+  if (known) {
+    append_number(out, (to.distance_m - from.distance_m + 500) / 1000);
+  } else {
+    out += "null";
+  }
+}
+
+}  // namespace chepiao::api

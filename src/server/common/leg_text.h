@@ -1,0 +1,53 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "catalog/fare/tariff.h"
+#include "catalog/timetable/local_offsets.h"
+#include "catalog/timetable/search.h"
+#include "catalog/timetable/timetable.h"
+#include "platform/base/instant.h"
+#include "platform/base/money.h"
+#include "sales/availability/place_counts.h"
+#include "sales/availability/sale_start.h"
+#include "server/common/wire_names.h"
+
+// What answers to searches say about one leg.
+
+namespace chepiao::api {
+
+// What a class costs an adult on a stretch, and how many seats it has left there.
+struct class_offer {
+  place_class_id place_class{};
+  std::uint16_t available = 0;
+  std::optional<minor_units> price;  // none: no fare, so that it cannot be bought
+};
+
+inline std::int64_t minutes_between(instant from, instant to) {
+  return std::chrono::duration_cast<std::chrono::minutes>(to - from).count();
+}
+
+class_offer offer_of(tariff const&,
+                     service const&,
+                     direct_journey const&,
+                     place_counts const&,
+                     class_seats const&,
+                     instant now);
+
+// {"class":"second",...,"available":4,"price":{...}}
+void append_offer(std::string&, wire_names const&, currency const&, class_offer const&);
+
+// {"departure_id":...,"distance_km":12 without the closing brace. `day` is the departure's, as
+// to_compact_text says it.
+void append_leg_open(std::string&,
+                     wire_names const&,
+                     service const&,
+                     direct_journey const&,
+                     std::string_view day,
+                     sale_start const&,
+                     local_offsets&);
+
+}  // namespace chepiao::api

@@ -1,0 +1,295 @@
+#include "server/common/order_text.h"
+
+#include <algorithm>
+#include <bit>
+#include <optional>
+#include <utility>
+
+#include "platform/base/bytes.h"
+#include "platform/text/json_text.h"
+#include "server/common/place_class_text.h"
+#include "server/common/waiting_text.h"
+
+namespace chepiao::api {
+namespace {
+
+std::string_view text_of(order_status status) {
+  switch (status) {
+    case order_status::init:
+      return "INIT";
+    case order_status::reserved:
+      return "RESERVED";
+    case order_status::paid:
+      return "PAID";
+    case order_status::ticketed:
+      return "TICKETED";
+    case order_status::cancelled:
+      return "CANCELLED";
+    case order_status::expired:
+      return "EXPIRED";
+    case order_status::refunded:
+      return "REFUNDED";
+    case order_status::changed:
+      return "CHANGED";
+  }
+  std::unreachable();
+}
+
+// What is left of a person who was erased is the type that priced the ticket.
+void append_passenger(std::string& out, order_text const& with, held_ticket const& ticket) {
+  auto const known = readable(with.people, ticket.passenger);
+  auto const name = known ? known->name : "";
+  out += "{\"name\":";
+  append_quoted(out, with.names_are_masked ? masked_name(name) : name);
+  out += ",\"document_type\":";
+  if (known) {
+    append_quoted(out, api::text_of(known->document));
+  } else {
+    out += "null";
+  }
+  out += ",\"document_number\":";
+  append_quoted(out, known ? known->masked_number : "");
+  out += ",\"type\":\"";
+  out += api::text_of(ticket.type);
+  out += "\"}";
+}
+
+void append_way(std::string& out,
+                timetable const& schedule,
+                wire_names const& names,
+                held_ticket const& ticket) {
+  auto const* run = run_of(schedule, ticket);
+  if (run == nullptr) {
+    out +=
+        R"(,"from":{"code":"","name":""},"to":{"code":"","name":""},"departs_at":null,"arrives_at":null)";
+    return;
+  }
+  auto const from = run->calls[std::to_underlying(ticket.from)].at;
+  auto const to = run->calls[std::to_underlying(ticket.to)].at;
+  auto const departs = schedule.departs_at(*run, ticket.departure.day, ticket.from);
+  auto const arrives = schedule.arrives_at(*run, ticket.departure.day, ticket.to);
+  out += ",\"from\":";
+  out += names.station(from);
+  out += ",\"to\":";
+  out += names.station(to);
+  out += ",\"departs_at\":";
+  append_time(out, departs, schedule.utc_offset(from, departs));
+  out += ",\"arrives_at\":";
+  append_time(out, arrives, schedule.utc_offset(to, arrives));
+}
+
+void append_ticket(std::string& out,
+                   order_text const& with,
+                   order_view const& order,
+                   std::size_t index) {
+  auto const& ticket = order.tickets[index];
+  auto const gone = (order.refunded >> index & 1U) != 0;
+  auto const changed = (order.changed >> index & 1U) != 0;
+  out += "{\"ticket_id\":\"";
+  append_text(out, ticket_id{.order = order.order, .index = static_cast<std::uint8_t>(index)});
+  out += "\",\"passenger\":";
+  append_passenger(out, with, ticket);
+  out += ",\"leg\":";
+  append_number(out, ticket.leg + 1);
+  out += ",\"departure_id\":\"";
+  append_text(out, ticket.departure);
+  out += "\",\"service\":";
+  out += with.names.service_title(ticket.departure.service);
+  append_way(out, with.schedule, with.names, ticket);
+  append_class(out, with.schedule, ticket.place_class);
+  out += ",\"coach\":";
+  append_quoted(out, ticket.coach);
+  out += ",\"seat\":";
+  append_quoted(out, ticket.label);
+  out += ",\"place\":\"";
+  out += api::text_of(ticket.place);
+  out += "\",\"price\":";
+  append_money(out, ticket.price, order.money);
+  out += ",\"status\":\"";
+  out += text_of(changed ? order_status::changed : gone ? order_status::refunded : order.status);
+  out += (order.checked_in >> index & 1U) != 0 ? "\",\"checked_in\":true}" : "\"}";
+}
+
+// Of a change: what the order was given for.
+void append_replaced(std::string& out, order_view const& order) {
+  out += ",\"replaces\":";
+  if (!order.replaces) {
+    out += "null";
+    return;
+  }
+  auto const& old = *order.replaces;
+  out += "{\"order_id\":\"";
+  append_text(out, old.order);
+  out += "\",\"ticket_ids\":[";
+  for (auto left = old.tickets; left != 0; left &= left - 1) {
+    out += left == old.tickets ? "\"" : ",\"";
+    append_text(out, ticket_id{.order = old.order,
+                               .index = static_cast<std::uint8_t>(std::countr_zero(left))});
+    out += '"';
+  }
+  out += "],\"fee\":";
+  append_money(out, old.fee, order.money);
+  out += '}';
+}
+
+// Offset to show an order's own times with: that of its first boarding, or of the one that is liked
+// best where it waits.
+seconds offset_of(timetable const& schedule, order_view const& order) {
+  for (auto const& ticket : order.tickets) {
+    if (auto const* run = run_of(schedule, ticket)) {
+      return schedule.utc_offset(run->calls[std::to_underlying(ticket.from)].at, order.created_at);
+    }
+  }
+  return order.waits_for ? offset_at(schedule, order.waits_for->wishes.front(), order.created_at)
+                         : seconds{0};
+}
+
+}  // namespace
+
+std::string_view text_of(document_type type) {
+  switch (type) {
+    case document_type::resident_id:
+      return "resident_id";
+    case document_type::passport:
+      return "passport";
+    case document_type::hk_macau_permit:
+      return "hk_macau_permit";
+    case document_type::taiwan_permit:
+      return "taiwan_permit";
+    case document_type::foreigner_residence:
+      return "foreigner_residence";
+  }
+  std::unreachable();
+}
+
+std::string masked_name(std::string_view name) {
+  auto out = std::string{};
+  auto first = true;
+  for (auto const c : name) {
+    auto const continues = (static_cast<unsigned char>(c) & 0xC0U) == 0x80U;
+    if (c == ' ') {
+      out += c;
+      first = true;
+    } else if (first || (continues && out.back() != '*')) {
+      out += c;
+      first = false;
+    } else if (!continues) {
+      out += '*';
+    }
+  }
+  return out;
+}
+
+std::optional<masked_traveller> readable(identity const& people, passenger_id id) {
+  try {
+    return people.find(id);
+  } catch (corrupt_bytes const&) {
+    return std::nullopt;
+  }
+}
+
+service const* run_of(timetable const& schedule, held_ticket const& ticket) {
+  auto const* run = schedule.find(ticket.departure.service);
+  auto const last = std::to_underlying(ticket.to);
+  return run != nullptr && last < run->calls.size() ? run : nullptr;
+}
+
+std::string order_text::operator()(order_view const& order) const {
+  auto out = std::string{};
+  out.reserve(512 + 640 * order.tickets.size());
+  append(out, order);
+  return out;
+}
+
+void order_text::append(std::string& out, order_view const& order) const {
+  auto const offset = offset_of(schedule, order);
+  out += "{\"order_id\":\"";
+  append_text(out, order.order);
+  out += "\",\"status\":\"";
+  out += text_of(order.status);
+  out += "\",\"created_at\":";
+  append_time(out, order.created_at, offset);
+  out += ",\"hold_expires_at\":";
+  if (order.status == order_status::reserved || order.status == order_status::init) {
+    append_time(out, order.expires_at, offset);
+  } else {
+    out += "null";
+  }
+  out += ",\"total\":";
+  append_money(out, order.total, order.money);
+  out += ",\"due\":";
+  if (order.status == order_status::reserved || order.status == order_status::init) {
+    append_money(out, order.due, order.money);
+  } else {
+    out += "null";
+  }
+  out += ",\"refunded\":";
+  append_money(out, order.returned, order.money);
+  append_replaced(out, order);
+  out += ",\"tickets\":[";
+  for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
+    out += i == 0 ? "" : ",";
+    append_ticket(out, *this, order, i);
+  }
+  out += "],\"waits_for\":";
+  if (order.waits_for) {
+    append_waiting(out, schedule, names, order);
+  } else {
+    out += "null";
+  }
+  out += '}';
+}
+
+bool order_text::is_at_hand(order_view const& order) const {
+  return std::ranges::all_of(order.tickets, [&](held_ticket const& ticket) {
+    return people.is_at_hand(ticket.passenger);
+  });
+}
+
+std::string state_text(order_view const& order) {
+  auto out = std::string{"{\"status\":\""};
+  out += text_of(order.status);
+  out += "\",\"tickets\":";
+  append_number(out, order.tickets.size());
+  out += ",\"given_back\":";
+  append_number(out, std::popcount(order.refunded));
+  out += ",\"total\":";
+  append_money(out, order.total, order.money);
+  out += ",\"returned\":";
+  append_money(out, order.returned, order.money);
+  return out + '}';
+}
+
+order_view view_of(stored_order stored) {
+  auto out = order_view{.order = stored.order,
+                        .account = stored.account,
+                        .status = stored.status,
+                        .money = stored.money,
+                        .total = stored.total,
+                        .returned = stored.returned,
+                        .created_at = stored.created_at,
+                        .expires_at = stored.expires_at,
+                        .refunded = stored.refunded,
+                        .tickets = std::move(stored.tickets),
+                        .changed = stored.changed};
+  if (stored.replaces) {
+    out.replaces = exchange_view{.order = stored.replaces->order,
+                                 .tickets = {},
+                                 .credit = stored.credit,
+                                 .fee = stored.replaces->fee + stored.replaces->difference_fee};
+    for (auto const index : stored.replaces->tickets) {
+      out.replaces->tickets |= std::uint64_t{1} << index;
+    }
+  }
+  if (stored.waits_for) {
+    auto& w = *stored.waits_for;
+    out.waits_for = waiting_view{.passengers = std::move(w.passengers),
+                                 .wishes = std::move(w.wishes),
+                                 .ends_at = w.ends_at,
+                                 .deposit = w.deposit,
+                                 .added_trains = w.added.has_value()};
+  }
+  return out;
+}
+
+}  // namespace chepiao::api

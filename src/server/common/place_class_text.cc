@@ -1,0 +1,21 @@
+#include "server/common/place_class_text.h"
+
+#include <utility>
+
+#include "platform/text/json_text.h"
+
+namespace chepiao::api {
+
+void append_class(std::string& out, timetable const& schedule, place_class_id id) {
+  auto const index = std::size_t{std::to_underlying(id)};
+  auto const known = index < schedule.place_classes.size();
+  auto const& shown = known ? schedule.place_classes[index] : place_class{};
+  out += ",\"class\":";
+  append_quoted(out, shown.code);
+  out += ",\"class_name\":";
+  append_quoted(out, shown.name_zh);
+  out += ",\"class_name_en\":";
+  append_quoted(out, shown.name_en);
+}
+
+}  // namespace chepiao::api

@@ -1,0 +1,125 @@
+#include "server/common/planned_text.h"
+
+#include <algorithm>
+
+#include "catalog/timetable/local_offsets.h"
+#include "platform/text/json_text.h"
+#include "server/common/leg_text.h"
+
+namespace chepiao::api {
+namespace {
+
+constexpr std::size_t kBytesPerPlan = 3'000;
+
+struct writer {
+  planned_text const& with;
+  std::string& out;
+  local_offsets& offsets;
+
+  void comma() {
+    if (out.back() != '[') {
+      out += ',';
+    }
+  }
+
+  void classes(std::vector<class_offer> const& all) {
+    out += '[';
+    for (auto const& each : all) {
+      comma();
+      append_offer(out, with.names, with.schedule.money, each);
+    }
+    out += ']';
+  }
+
+  void legs(journey_offer const& j) {
+    out += "{\"legs\":[";
+    for (auto i = std::size_t{0}; i < j.legs.size(); ++i) {
+      comma();
+      auto const& way = j.way.legs[i];
+      append_leg_open(out, with.names, *j.legs[i].run, way, to_compact_text(way.departure.day),
+                      with.start, offsets);
+      out += ",\"classes\":";
+      classes(j.legs[i].classes);
+      out += '}';
+    }
+    out += ']';
+  }
+
+  station_id station(journey_offer const& j, std::size_t leg, stop_index stop) const {
+    return j.legs[leg].run->calls[std::to_underlying(stop)].at;
+  }
+
+  void changes(journey_offer const& j) {
+    out += ",\"changes\":[";
+    for (auto i = std::size_t{1}; i < j.legs.size(); ++i) {
+      comma();
+      auto const& before = j.way.legs[i - 1];
+      auto const& after = j.way.legs[i];
+      out += "{\"from\":";
+      out += with.names.station(station(j, i - 1, before.to));
+      out += ",\"to\":";
+      out += with.names.station(station(j, i, after.from));
+      out += ",\"wait_minutes\":";
+      append_number(out, minutes_between(before.arrives, after.departs));
+      out += '}';
+    }
+    out += ']';
+  }
+
+  void cheapest(journey_offer const& j) {
+    out += ",\"cheapest\":";
+    if (!j.price) {
+      out += "null";
+      return;
+    }
+    out += "{\"price\":";
+    append_money(out, *j.price, with.schedule.money);
+    out += ",\"classes\":[";
+    for (auto const& leg : j.legs) {
+      comma();
+      auto const of = leg.classes[*leg.cheapest].place_class;
+      append_quoted(out, with.schedule.place_classes[std::to_underlying(of)].code);
+    }
+    out += "]}";
+  }
+
+  void journey(journey_offer const& j) {
+    comma();
+    legs(j);
+    out += ",\"duration_minutes\":";
+    append_number(out, minutes_between(j.way.departs(), j.way.arrives()));
+    changes(j);
+    cheapest(j);
+    out += ",\"classes\":";
+    classes(j.through_classes());
+    out += ",\"fares_assumed\":";
+    out += json_bool(with.fares_assumed);
+    out += ",\"formation_assumed\":";
+    out += json_bool(
+        std::ranges::any_of(j.legs, [](leg_offer const& leg) { return leg.coaches->assumed; }));
+    out += '}';
+  }
+};
+
+}  // namespace
+
+std::string planned_text::operator()(std::span<journey_offer const> offers,
+                                     service_day date,
+                                     bool more) const {
+  auto out = std::string{};
+  out.reserve(64 + kBytesPerPlan * offers.size());
+  auto offsets = local_offsets{schedule};
+  auto write = writer{*this, out, offsets};
+  out += "{\"date\":\"";
+  out += to_text(date);
+  out += "\",\"journeys\":[";
+  for (auto const& each : offers) {
+    write.journey(each);
+  }
+  out += "],\"more\":";
+  out += json_bool(more);
+  out += '}';
+  return out;
+}
+
+}  // namespace chepiao::api

@@ -1,0 +1,113 @@
+#include "server/common/rail_papers.h"
+
+#include <algorithm>
+#include <chrono>
+#include <string_view>
+#include <utility>
+
+#include "retail/documents/amount_text.h"
+#include "server/common/order_text.h"
+
+namespace chepiao::api {
+namespace {
+
+using days = std::chrono::days;
+
+constexpr auto kNameBytesMax = std::size_t{60};
+
+// Codes are in ASCII there; what is not is left out.
+std::string code_text(std::string const& text) {
+  auto const fits = text.size() <= kNameBytesMax &&
+                    std::ranges::all_of(text, [](char c) { return c >= ' ' && c <= '~'; });
+  return fits ? text : std::string{};
+}
+
+// Never within a character.
+std::string short_name(std::string text) {
+  if (text.size() > kNameBytesMax) {
+    auto cut = kNameBytesMax;
+    while ((static_cast<unsigned char>(text[cut]) & 0xC0U) == 0x80U) {
+      --cut;
+    }
+    text.resize(cut);
+  }
+  return text;
+}
+
+rail_ticket::travel_class class_of(std::string_view code) {
+  using enum rail_ticket::travel_class;
+  return code == "second"     ? second
+         : code == "first"    ? first
+         : code == "business" ? business
+                              : other;
+}
+
+rail_ticket::traveller_kind kind_of(passenger_type type) {
+  using enum rail_ticket::traveller_kind;
+  return type == passenger_type::child ? child : type == passenger_type::student ? youth : adult;
+}
+
+// The calendar's day and the minute of it, where it happens.
+struct local_time {
+  std::chrono::sys_days day;
+  std::int32_t minute = 0;
+};
+
+local_time local_at(instant when, seconds offset) {
+  auto const there = when + offset;
+  auto const day = std::chrono::floor<days>(there);
+  return {.day = day,
+          .minute = static_cast<std::int32_t>(
+              std::chrono::floor<std::chrono::minutes>(there - day).count())};
+}
+
+std::int32_t days_between(std::chrono::sys_days from, std::chrono::sys_days to) {
+  return static_cast<std::int32_t>((to - from).count());
+}
+
+}  // namespace
+
+std::optional<rail_ticket> rail_ticket_of(timetable const& schedule,
+                                          order_view const& order,
+                                          std::size_t ticket) {
+  auto const& t = order.tickets.at(ticket);
+  auto const* const run = run_of(schedule, t);
+  if (run == nullptr) {
+    return std::nullopt;
+  }
+  auto const from = run->calls[std::to_underlying(t.from)].at;
+  auto const to = run->calls[std::to_underlying(t.to)].at;
+  auto const departs = schedule.departs_at(*run, t.departure.day, t.from);
+  auto const arrives = schedule.arrives_at(*run, t.departure.day, t.to);
+  auto const leaves = local_at(departs, schedule.utc_offset(from, departs));
+  auto const reaches = local_at(arrives, schedule.utc_offset(to, arrives));
+  auto const index = std::size_t{std::to_underlying(t.place_class)};
+  auto const known = index < schedule.place_classes.size();
+  auto const in = known ? schedule.place_classes[index].code : std::string{};
+  auto const cents = has_cents(order.money);
+  return rail_ticket{
+      .issued_at = order.created_at,
+      .currency = std::string{order.money.text()},
+      // Tenths are the least that can be written.
+      .currency_digits = cents ? 2 : 1,
+      .reference = to_text(order.order),
+      .who = rail_ticket::traveller{.kind = kind_of(t.type)},
+      .train = code_text(run->numbers.front()),
+      .departs_after_days = days_between(std::chrono::floor<days>(order.created_at), leaves.day),
+      .departs_minute = leaves.minute,
+      .arrives_after_days = days_between(leaves.day, reaches.day),
+      .arrives_minute = reaches.minute,
+      .from = {.code = code_text(schedule.find(from)->code),
+               .name = short_name(schedule.find(from)->name)},
+      .to = {.code = code_text(schedule.find(to)->code),
+             .name = short_name(schedule.find(to)->name)},
+      .in = class_of(in),
+      .coach = code_text(t.coach),
+      .place = code_text(t.label),
+      .place_note = class_of(in) == rail_ticket::travel_class::other ? short_name(in) : "",
+      .price = count(t.price) * (cents ? 1 : 10),
+      .checks = rail_ticket::control{.identity_card = true,
+                                     .reduction = t.type != passenger_type::adult}};
+}
+
+}  // namespace chepiao::api

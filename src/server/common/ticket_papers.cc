@@ -1,0 +1,143 @@
+#include "server/common/ticket_papers.h"
+
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include <fmt/format.h>
+
+#include "retail/documents/amount_text.h"
+#include "server/common/order_text.h"
+#include "server/common/rail_papers.h"
+
+namespace chepiao::api {
+namespace {
+
+std::string place_text(held_ticket const& t, paper_language language) {
+  auto const zh = language == paper_language::zh;
+  switch (t.place) {
+    case ticket_place::seat:
+      return t.coach + " " + t.label;
+    case ticket_place::standing:
+      return zh ? "无座" : "standing";
+    case ticket_place::lap:
+      return zh ? "随成人" : "on a lap";
+    case ticket_place::none:
+      return zh ? "座位调整中" : "to be seated";
+  }
+  std::unreachable();
+}
+
+// "11:29", and "+1" when that is the day after.
+std::string arrival_text(std::string const& left, std::string const& arrived) {
+  constexpr auto kDate = std::size_t{10};
+  constexpr auto kTime = std::size_t{5};
+  auto const nights = parse_service_day(arrived.substr(0, kDate)).value_or(service_day{}) -
+                      parse_service_day(left.substr(0, kDate)).value_or(service_day{});
+  return arrived.substr(kDate + 1, kTime) + (nights > 0 ? fmt::format(" +{}", nights) : "");
+}
+
+// 2026-11-23T07:00:00+08:00
+std::string local(timetable const& schedule, station_id at, instant when) {
+  return to_rfc3339(when, schedule.utc_offset(at, when));
+}
+
+}  // namespace
+
+result<barcode_form> barcode_form_in(http::request const& request) {
+  auto const format = request.query_value("format").value_or("CP1");
+  if (format != "CP1" && format != "U2") {
+    return refuse(refusal_code::invalid_field, "format");
+  }
+  return format == "CP1" ? barcode_form::compact : barcode_form::rail;
+}
+
+bool ticket_papers::is_usable(order_view const& order, std::size_t ticket) {
+  return ticket < order.tickets.size() && order.status == order_status::ticketed &&
+         (order.refunded >> ticket & 1U) == 0;
+}
+
+ticket_claims ticket_papers::claims_of(order_view const& order, std::size_t ticket) const {
+  auto const& t = order.tickets[ticket];
+  auto out =
+      ticket_claims{.ticket = {.order = order.order, .index = static_cast<std::uint8_t>(ticket)},
+                    .departure = t.departure,
+                    .service = {},
+                    .from = {},
+                    .to = {},
+                    .place_class = {},
+                    .coach = t.coach,
+                    .label = t.label,
+                    .passenger = std::to_underlying(t.type)};
+  auto const of = std::size_t{std::to_underlying(t.place_class)};
+  if (of < schedule.place_classes.size()) {
+    out.place_class = schedule.place_classes[of].code;
+  }
+  if (auto const* const run = run_of(schedule, t)) {
+    out.departs_at = schedule.departs_at(*run, t.departure.day, t.from);
+    out.service = run->numbers.front();
+    out.from = schedule.find(run->calls[std::to_underlying(t.from)].at)->code;
+    out.to = schedule.find(run->calls[std::to_underlying(t.to)].at)->code;
+  }
+  return out;
+}
+
+std::string ticket_papers::barcode(order_view const& order,
+                                   std::size_t ticket,
+                                   barcode_form form) const {
+  auto const claims = claims_of(order, ticket);
+  if (form == barcode_form::compact) {
+    return seal.seal(claims);
+  }
+  auto const written = rail_ticket_of(schedule, order, ticket);
+  auto out = std::string{};
+  for (auto const b : written ? rail.seal(*written, claims) : std::vector<std::byte>{}) {
+    out += static_cast<char>(b);
+  }
+  return out;
+}
+
+paper_order ticket_papers::printed(order_view const& order,
+                                   paper_language language,
+                                   barcode_form form) const {
+  constexpr auto kDate = std::size_t{10};
+  constexpr auto kTime = std::size_t{5};
+  auto out =
+      paper_order{.number = to_text(order.order), .operator_name = operator_name, .tickets = {}};
+  for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
+    auto const& t = order.tickets[i];
+    auto const* const run = run_of(schedule, t);
+    if (!is_usable(order, i) || run == nullptr) {
+      continue;
+    }
+    auto const from = run->calls[std::to_underlying(t.from)].at;
+    auto const to = run->calls[std::to_underlying(t.to)].at;
+    auto const departs = schedule.departs_at(*run, t.departure.day, t.from);
+    auto const arrives = schedule.arrives_at(*run, t.departure.day, t.to);
+    auto const leaves = local(schedule, from, departs);
+    // A later timetable may have fewer classes.
+    auto const index = std::size_t{std::to_underlying(t.place_class)};
+    auto const of =
+        index < schedule.place_classes.size() ? schedule.place_classes[index] : place_class{};
+    auto const who = readable(people, t.passenger);
+    out.tickets.push_back(
+        {.number = to_text(ticket_id{order.order, static_cast<std::uint8_t>(i)}),
+         .service = run->numbers.front(),
+         .from = schedule.find(from)->name,
+         .to = schedule.find(to)->name,
+         .date = leaves.substr(0, kDate),
+         .departs = leaves.substr(kDate + 1, kTime),
+         .arrives = arrival_text(leaves, local(schedule, to, arrives)),
+         .place_class = language == paper_language::zh ? of.name_zh : of.name_en,
+         .place = place_text(t, language),
+         .passenger = who ? who->name : "",
+         .document = who ? who->masked_number : "",
+         .price = std::string{order.money.text()} + " " + amount_text(t.price, order.money),
+         .barcode = barcode(order, i, form),
+         .departs_at = departs,
+         .arrives_at = arrives});
+  }
+  return out;
+}
+
+}  // namespace chepiao::api

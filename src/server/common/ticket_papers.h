@@ -1,0 +1,44 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+
+#include "catalog/timetable/timetable.h"
+#include "identity/accounts/identity.h"
+#include "platform/base/result.h"
+#include "platform/http_server/server.h"
+#include "retail/documents/paper_ticket.h"
+#include "retail/documents/rail_seal.h"
+#include "retail/documents/ticket_claims.h"
+#include "retail/documents/ticket_seal.h"
+#include "sales/command/reply.h"
+
+namespace chepiao::api {
+
+// What a barcode is written in: ours, a short text, or that of European railways.
+enum class barcode_form : std::uint8_t { compact, rail };
+// CP1 or U2, as GET /ticket-keys names them; the first without a word. Refusal: invalid_field.
+result<barcode_form> barcode_form_in(http::request const&);
+
+// What of an order is printed and sealed.
+struct ticket_papers {
+  timetable const& schedule;
+  identity const& people;
+  ticket_seal const& seal;
+  rail_seal const& rail;
+  std::string const& operator_name;
+
+  // Can somebody travel with it? Requires a ticket of the order.
+  static bool is_usable(order_view const&, std::size_t ticket);
+  // What its barcode says: a text, or bytes. Empty for a service that is no longer in the
+  // timetable.
+  std::string barcode(order_view const&, std::size_t ticket, barcode_form) const;
+  // All that can be used. Throws sqlite::error.
+  paper_order printed(order_view const&, paper_language, barcode_form) const;
+
+ private:
+  ticket_claims claims_of(order_view const&, std::size_t ticket) const;
+};
+
+}  // namespace chepiao::api

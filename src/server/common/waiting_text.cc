@@ -1,0 +1,95 @@
+#include "server/common/waiting_text.h"
+
+#include "platform/text/json_text.h"
+#include "server/common/place_class_text.h"
+
+namespace chepiao::api {
+namespace {
+
+// The service may have been withdrawn, or cut short, since somebody asked for it.
+service const* run_of(timetable const& schedule, waiting_wish const& wish) {
+  auto const* const run = schedule.find(wish.departure.service);
+  return run != nullptr && std::to_underlying(wish.to) < run->calls.size() ? run : nullptr;
+}
+
+void append_way(std::string& out,
+                timetable const& schedule,
+                wire_names const& names,
+                waiting_wish const& wish) {
+  auto const* const run = run_of(schedule, wish);
+  if (run == nullptr) {
+    out += R"(,"from":{"code":"","name":""},"to":{"code":"","name":""},"departs_at":null)";
+    return;
+  }
+  auto const departs = schedule.departs_at(*run, wish.departure.day, wish.from);
+  out += ",\"from\":";
+  out += names.station(run->calls[std::to_underlying(wish.from)].at);
+  out += ",\"to\":";
+  out += names.station(run->calls[std::to_underlying(wish.to)].at);
+  out += ",\"departs_at\":";
+  append_time(out, departs, offset_at(schedule, wish, departs));
+}
+
+void append_wish(std::string& out,
+                 timetable const& schedule,
+                 wire_names const& names,
+                 order_view const& order,
+                 std::size_t index) {
+  auto const& wish = order.waits_for->wishes[index];
+  auto price = minor_units{};
+  for (auto const one : wish.prices) {
+    price += one;
+  }
+  out += "{\"departure_id\":\"";
+  append_text(out, wish.departure);
+  out += "\",\"service\":";
+  out += names.service_title(wish.departure.service);
+  append_way(out, schedule, names, wish);
+  append_class(out, schedule, wish.place_class);
+  out += ",\"standing\":";
+  out += json_bool(wish.standing);
+  out += ",\"price\":";
+  append_money(out, price, order.money);
+  out += ",\"ends_at\":";
+  append_time(out, wish.closes_at, offset_at(schedule, wish, wish.closes_at));
+  if (index < order.outlook.size()) {
+    out += ",\"ahead\":";
+    append_number(out, order.outlook[index].ahead);
+    out += ",\"estimated_permille\":";
+    append_number(out, order.outlook[index].permille);
+    out += '}';
+  } else {
+    out += ",\"ahead\":null,\"estimated_permille\":null}";
+  }
+}
+
+}  // namespace
+
+seconds offset_at(timetable const& schedule, waiting_wish const& wish, instant at) {
+  auto const* const run = run_of(schedule, wish);
+  return run == nullptr ? seconds{0}
+                        : schedule.utc_offset(run->calls[std::to_underlying(wish.from)].at, at);
+}
+
+void append_waiting(std::string& out,
+                    timetable const& schedule,
+                    wire_names const& names,
+                    order_view const& order) {
+  auto const& waits = *order.waits_for;
+  out += "{\"deposit\":";
+  append_money(out, waits.deposit, order.money);
+  out += ",\"passengers\":";
+  append_number(out, waits.passengers.size());
+  out += ",\"ends_at\":";
+  append_time(out, waits.ends_at, offset_at(schedule, waits.wishes.front(), waits.ends_at));
+  out += ",\"added_trains\":";
+  out += json_bool(waits.added_trains);
+  out += ",\"wishes\":[";
+  for (auto i = std::size_t{0}; i < waits.wishes.size(); ++i) {
+    out += i == 0 ? "" : ",";
+    append_wish(out, schedule, names, order, i);
+  }
+  out += "]}";
+}
+
+}  // namespace chepiao::api

@@ -1,0 +1,70 @@
+#pragma once
+
+#include <cstddef>
+#include <functional>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include <fmt/format.h>
+#include <boost/json.hpp>
+
+#include "server/compat12306/desk.h"
+
+// Orders as /api/v1 tells them, in the terms of this wire.
+
+namespace chepiao::api::wire12306 {
+
+inline std::string_view text_in(boost::json::object const& of, std::string_view name) {
+  auto const* const found = of.if_contains(name);
+  return found != nullptr && found->is_string() ? std::string_view{found->get_string()} : "";
+}
+
+// Of "2026-11-30T09:00:00+08:00": "2026-11-30", "09:00". Of nothing: nothing.
+inline std::string date_of(std::string_view time) {
+  return std::string{time.substr(0, 10)};
+}
+inline std::string clock_of(std::string_view time) {
+  return time.size() < 16 ? "" : std::string{time.substr(11, 5)};
+}
+
+inline std::string price_of(boost::json::object const& money) {
+  auto const amount = money.at("amount").as_int64();
+  return fmt::format("{}.{}", amount / 100, amount / 10 % 10);
+}
+
+inline std::string_view name_of_status(std::string_view status) {
+  return status == "RESERVED"    ? "待支付"
+         : status == "INIT"      ? "候补待支付"
+         : status == "PAID"      ? "候补中"
+         : status == "TICKETED"  ? "已支付"
+         : status == "REFUNDED"  ? "已退票"
+         : status == "CHANGED"   ? "已改签"
+         : status == "CANCELLED" ? "已取消"
+                                 : "已过期";
+}
+
+// How far back in an account's orders somebody looks.
+struct order_reach {
+  std::size_t orders_max = 50;
+  std::string first_day = {};  // "2026-11-30": none that were made before
+};
+inline constexpr auto kOrdersReadMax = std::size_t{1'000};
+
+// Answers with what tell(orders) makes of them, the newest first.
+void with_orders(desk const&,
+                 asked const&,
+                 order_reach,
+                 reply_to,
+                 std::move_only_function<http::response(boost::json::array)> tell);
+
+// The page of the list that the form asks for by these two fields, of so many where it does not
+// say: pages are counted from 0.
+boost::json::array page_of(boost::json::array const& all,
+                           std::string_view index,
+                           std::string_view size = "");
+
+// Does the day lie in the days of the form? Those that it does not name have no end.
+bool is_within(std::string_view day, std::string_view first, std::string_view last);
+
+}  // namespace chepiao::api::wire12306

@@ -1,0 +1,173 @@
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include <fmt/format.h>
+#include <boost/json.hpp>
+
+#include "server/compat12306/endpoints.h"
+#include "server/compat12306/order_reading.h"
+#include "server/compat12306/told.h"
+
+// What became of orders: looked at, cancelled, paid.
+
+namespace chepiao::api::wire12306 {
+namespace {
+
+namespace json = boost::json;
+
+json::object ticket_of(json::object const& ticket, std::string_view state) {
+  auto const& from = ticket.at("from").as_object();
+  auto const& to = ticket.at("to").as_object();
+  auto const train = json::object{{"station_train_code", text_in(ticket, "service")},
+                                  {"from_station_telecode", text_in(from, "code")},
+                                  {"from_station_name", text_in(from, "name")},
+                                  {"to_station_telecode", text_in(to, "code")},
+                                  {"to_station_name", text_in(to, "name")},
+                                  {"start_time", clock_of(text_in(ticket, "departs_at"))},
+                                  {"arrive_time", clock_of(text_in(ticket, "arrives_at"))}};
+  auto const& who = ticket.at("passenger").as_object();
+  return {{"stationTrainDTO", train},
+          {"passengerDTO", json::object{{"passenger_name", text_in(who, "name")},
+                                        {"passenger_id_no", text_in(who, "document_number")}}},
+          {"ticket_no", text_in(ticket, "ticket_id")},
+          {"train_date", date_of(text_in(ticket, "departs_at"))},
+          {"start_train_date_page",
+           date_of(text_in(ticket, "departs_at")) + ' ' + clock_of(text_in(ticket, "departs_at"))},
+          {"coach_name", text_in(ticket, "coach")},
+          {"seat_name", text_in(ticket, "seat")},
+          {"seat_type_name", text_in(ticket, "class_name")},
+          {"str_ticket_price_page", price_of(ticket.at("price").as_object())},
+          {"ticket_status_name", state}};
+}
+
+json::object order_of(json::object const& order) {
+  auto const state = name_of_status(text_in(order, "status"));
+  auto tickets = json::array{};
+  for (auto const& each : order.at("tickets").as_array()) {
+    tickets.push_back(ticket_of(each.as_object(), state));
+  }
+  auto const placed = text_in(order, "created_at");
+  return {{"sequence_no", text_in(order, "order_id")},
+          {"order_date", date_of(placed) + ' ' + clock_of(placed)},
+          {"ticket_totalnum", tickets.size()},
+          {"ticket_total_price_page", price_of(order.at("total").as_object())},
+          {"pay_flag", text_in(order, "status") == "RESERVED" ? "Y" : "N"},
+          {"tickets", std::move(tickets)}};
+}
+
+std::string travel_day_of(json::object const& order) {
+  auto const& tickets = order.at("tickets").get_array();
+  return tickets.empty() ? "" : date_of(text_in(tickets.front().get_object(), "departs_at"));
+}
+
+// By its number, its train or somebody who travels; nothing typed names all.
+bool is_named(json::object const& order, std::string_view typed) {
+  auto const& tickets = order.at("tickets").get_array();
+  return typed.empty() || typed == text_in(order, "order_id") ||
+         std::ranges::any_of(tickets, [typed](json::value const& each) {
+           auto const& ticket = each.get_object();
+           return typed == text_in(ticket, "service") ||
+                  typed == text_in(ticket.at("passenger").get_object(), "name");
+         });
+}
+
+// What a client asks of the orders that were made, or travelled, on some days.
+struct order_question {
+  std::string first_day;
+  std::string last_day;
+  bool by_travel = false;
+  std::string where;  // "G": still to be travelled, "H": history; else both
+  std::string typed;
+  std::string today;
+
+  bool matches(json::object const& order) const {
+    auto const travels = travel_day_of(order);
+    auto const is_ahead = text_in(order, "status") == "TICKETED" && travels >= today;
+    return (where == "G" ? is_ahead : where != "H" || !is_ahead) &&
+           is_within(by_travel ? travels : date_of(text_in(order, "created_at")), first_day,
+                     last_day) &&
+           is_named(order, typed);
+  }
+};
+
+order_question question_in(desk const& d, asked const& a) {
+  return {.first_day = std::string{a["queryStartDate"]},
+          .last_day = std::string{a["queryEndDate"]},
+          .by_travel = a["queryType"] == "2",
+          .where = std::string{a["query_where"]},
+          .typed = std::string{a["sequeue_train_name"]},
+          .today = to_text(d.c.schedule.today(d.c.time.now()))};
+}
+
+}  // namespace
+
+void unpaid_orders(desk const& d, asked const& a, reply_to reply) {
+  with_orders(d, a, {}, std::move(reply), [](json::array const& all) {
+    auto out = json::array{};
+    for (auto const& each : all) {
+      if (text_in(each.get_object(), "status") == "RESERVED") {
+        out.push_back(order_of(each.get_object()));
+      }
+    }
+    return told(json::object{{"orderDBList", std::move(out)}, {"to_page", "db"}});
+  });
+}
+
+void all_orders(desk const& d, asked const& a, reply_to reply) {
+  auto question = question_in(d, a);
+  auto reach = order_reach{.orders_max = kOrdersReadMax,
+                           .first_day = question.by_travel ? "" : question.first_day};
+  with_orders(d, a, std::move(reach), std::move(reply),
+              [question = std::move(question), index = std::string{a["pageIndex"]},
+               size = std::string{a["pageSize"]}](json::array const& all) {
+                auto out = json::array{};
+                for (auto const& each : all) {
+                  if (question.matches(each.get_object())) {
+                    out.push_back(order_of(each.get_object()));
+                  }
+                }
+                return told(json::object{{"order_total_number", std::to_string(out.size())},
+                                         {"OrderDTODataList", page_of(out, index, size)}});
+              });
+}
+
+void cancel_order(desk const& d, asked const& a, reply_to reply) {
+  auto const id = std::string{a["sequence_no"]};
+  d.v1(a.request(),
+       {.operation = "POST /api/v1/orders/{id}/cancel", .captures = {id}, .key = "cancel-" + id},
+       [reply](inner_answer const& got) {
+         reply->respond(got.is_good() ? told(json::object{{"existError", "N"}}) : got.raw);
+       });
+}
+
+// People pay where they see what they pay for: on the pages of the order.
+void begin_payment(desk const&, asked const& a, reply_to reply) {
+  auto answer = told(json::object{{"existError", "N"}, {"flag", true}});
+  auto const id = parse_order_id(a.has("reserve_no") ? a["reserve_no"] : a["sequence_no"]);
+  set_cookie(answer, "paying", id ? to_text(*id) : "", "/otn");
+  reply->respond(std::move(answer));
+}
+
+void payment_form(desk const&, asked const& a, reply_to reply) {
+  auto const form = json::object{{"epayurl", "https://epay.12306.cn/pay/payGateway"},
+                                 {"interfaceName", "PAY_SERVLET"},
+                                 {"interfaceVersion", "1.0"},
+                                 {"tranData", a.cookie("paying")},
+                                 {"merSignMsg", ""},
+                                 {"appId", "0001"},
+                                 {"transType", "01"}};
+  reply->respond(told(json::object{{"flag", true}, {"payForm", form}}));
+}
+
+void payment_gate(desk const& d, asked const& a, reply_to reply) {
+  constexpr auto kSeeOther = 303;
+  auto const id = parse_order_id(a["tranData"]);
+  auto answer = html("");
+  answer.status = kSeeOther;
+  answer.headers.emplace_back("Location",
+                              d.with.site + "/orders" + (id ? '/' + to_text(*id) : std::string{}));
+  reply->respond(std::move(answer));
+}
+
+}  // namespace chepiao::api::wire12306

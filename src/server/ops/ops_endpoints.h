@@ -1,0 +1,65 @@
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <string>
+#include <string_view>
+
+#include "identity/accounts/identity.h"
+#include "notify/outbox/outbox.h"
+#include "platform/base/clock.h"
+#include "platform/base/result.h"
+#include "platform/http_server/server.h"
+#include "platform/runtime/worker_pool.h"
+#include "retail/waiting_room/waiting_hall.h"
+#include "sales/pipeline/pipeline.h"
+#include "sales/read_model/projector.h"
+#include "server/middleware/door.h"
+#include "server/middleware/traffic.h"
+
+// What operators and developers ask, outside /api/v1.
+
+namespace chepiao::api {
+struct agency_cloud;
+}
+
+namespace chepiao::api::ops {
+
+using outcome = result<http::response>;
+
+struct get_health {
+  outcome operator()(http::request const&) const;
+};
+
+struct get_readiness {
+  pipeline const& sales;
+  outcome operator()(http::request const&) const;
+};
+
+struct get_metrics {
+  pipeline const& sales;
+  projector const& projected;
+  identity const& people;
+  traffic const& seen;
+  worker_pool const& readers;
+  clock const& time;
+  door const& entrance;
+  waiting_hall const& hall;
+  std::function<http::server_figures()> const& server_figures;
+  outbound::outbox const* letters;
+  agency_cloud const* agencies;
+  outcome operator()(http::request const&) const;
+};
+
+// A document that never changes while the program runs.
+struct get_document {
+  std::string_view content_type;  // a literal
+  std::shared_ptr<std::string const> body;
+  outcome operator()(http::request const&) const;
+};
+
+// The OpenAPI document as a page to read, and its style sheet. No scripts.
+std::string openapi_page(std::string_view openapi);
+std::string_view openapi_style();
+
+}  // namespace chepiao::api::ops

@@ -1,0 +1,130 @@
+#include "server/v1/invoice_maker.h"
+
+#include <algorithm>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "server/common/order_text.h"
+
+namespace chepiao::api::v1 {
+namespace {
+
+bool is_set(std::uint64_t bits, std::size_t index) {
+  return (bits >> index & 1U) != 0;
+}
+
+// "G1 北京南 - 上海虹桥, 2026-11-23, 05 12F"
+std::string invoice_line_text(timetable const& schedule, held_ticket const& t) {
+  auto const* const run = run_of(schedule, t);
+  auto const day = to_text(t.departure.day);
+  if (run == nullptr) {
+    return "车票 Ticket, " + day;
+  }
+  auto const name = [&](stop_index at) {
+    return schedule.find(run->calls[std::to_underlying(at)].at)->name;
+  };
+  return fmt::format("{} {} - {}, {}{}{} {}", run->numbers.front(), name(t.from), name(t.to), day,
+                     t.label.empty() ? "" : ", ", t.coach, t.label);
+}
+
+// What came back when the order was made: too much was paid for a wish, or for the tickets before.
+minor_units returned_at_first(order_view const& o) {
+  if (o.waits_for) {
+    return o.waits_for->deposit - o.total;
+  }
+  auto const left =
+      o.replaces ? count(o.replaces->credit) - count(o.replaces->fee) - count(o.total) : 0;
+  return minor_units{std::max(left, std::int64_t{0})};
+}
+
+}  // namespace
+
+std::vector<invoice_line> lines_of(timetable const& schedule, order_view const& o) {
+  auto out = std::vector<invoice_line>{};
+  auto given_back = minor_units{};  // what those tickets had cost
+  for (auto i = std::size_t{0}; i < o.tickets.size(); ++i) {
+    auto const& t = o.tickets[i];
+    if (!is_set(o.refunded, i)) {
+      out.push_back({.text = invoice_line_text(schedule, t), .gross = t.price});
+    } else if (!is_set(o.changed, i)) {
+      given_back += t.price;
+    }
+  }
+  auto const kept = given_back - (o.returned - returned_at_first(o));
+  if (count(kept) > 0) {
+    out.push_back({.text = "退票费 Refund fee", .gross = kept});
+  }
+  if (o.replaces && count(o.replaces->fee) > 0) {
+    out.push_back({.text = "改签费 Change fee", .gross = o.replaces->fee});
+  }
+  std::erase_if(out, [](invoice_line const& l) { return count(l.gross) == 0; });
+  return out;
+}
+
+invoice_maker::invoice_maker(invoice_terms const& terms,
+                             std::vector<paper_invoice> const& kept,
+                             std::string date)
+    : terms_{terms}, date_{std::move(date)} {
+  for (auto const& each : kept) {
+    if (each.what == paper_invoice::kind::invoice) {
+      open_ = each;
+      left_ = each.gross();
+    } else {
+      left_ = left_ - each.gross();
+    }
+  }
+}
+
+std::vector<paper_invoice> invoice_maker::next(std::string const& order,
+                                               currency const& money,
+                                               std::vector<invoice_line> const& now,
+                                               std::optional<invoice_party> const& buyer) const {
+  auto out = std::vector<paper_invoice>{};
+  auto worth = minor_units{};
+  for (auto const& l : now) {
+    worth += l.gross;
+  }
+  auto const is_other_buyer = buyer && (!open_ || open_->buyer != *buyer);
+  auto const too_much = is_other_buyer ? left_ : left_ - worth;
+  if (open_ && count(too_much) > 0) {
+    out.push_back(note_on(*open_, too_much));
+  }
+  if (is_other_buyer && !now.empty()) {
+    out.push_back(invoice_for(*buyer));
+    out.back().lines = now;
+  }
+  for (auto& each : out) {
+    each.order = order;
+    each.money = money;
+    take_tax_out(each);
+  }
+  return out;
+}
+
+paper_invoice invoice_maker::invoice_for(invoice_party const& buyer) const {
+  return {.number = {},
+          .date = date_,
+          .order = {},
+          .seller = terms_.seller,
+          .buyer = buyer,
+          .money = {},
+          .tax_permille = terms_.permille_on(date_),
+          .lines = {}};
+}
+
+// At the rate of its invoice.
+paper_invoice invoice_maker::note_on(paper_invoice const& open, minor_units amount) const {
+  return {.number = {},
+          .what = paper_invoice::kind::credit_note,
+          .corrects = open.number,
+          .date = date_,
+          .order = {},
+          .seller = open.seller,
+          .buyer = open.buyer,
+          .money = {},
+          .tax_permille = open.tax_permille,
+          .lines = {{.text = "退款 Refund", .gross = amount}}};
+}
+
+}  // namespace chepiao::api::v1

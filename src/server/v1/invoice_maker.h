@@ -1,0 +1,41 @@
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "catalog/timetable/timetable.h"
+#include "retail/documents/invoice_terms.h"
+#include "retail/documents/paper_invoice.h"
+#include "sales/command/reply.h"
+
+namespace chepiao::api::v1 {
+
+// What an order stands for by now: its tickets, and what was kept of those that were given back. An
+// order that was changed for another one is invoiced there.
+std::vector<invoice_line> lines_of(timetable const&, order_view const&);
+
+// What is to be written so that the invoices of an order say what it stands for: nothing, an
+// invoice, a credit note, or both when it is made out to somebody else. Pure.
+class invoice_maker {
+ public:
+  // `kept`: oldest first. `date`: of today, 2026-11-23.
+  invoice_maker(invoice_terms const&, std::vector<paper_invoice> const& kept, std::string date);
+
+  std::vector<paper_invoice> next(std::string const& order,
+                                  currency const&,
+                                  std::vector<invoice_line> const& now,
+                                  std::optional<invoice_party> const& buyer) const;
+
+ private:
+  paper_invoice invoice_for(invoice_party const& buyer) const;
+  paper_invoice note_on(paper_invoice const& open, minor_units amount) const;
+
+  invoice_terms const& terms_;
+  std::string date_;
+  std::optional<paper_invoice> open_;  // the last invoice
+  minor_units left_{};                 // of it, credit notes taken off
+};
+
+}  // namespace chepiao::api::v1

@@ -1,0 +1,99 @@
+#include "server/v1/journey_wish.h"
+
+#include <algorithm>
+#include <array>
+#include <string>
+#include <string_view>
+
+#include "catalog/timetable/search.h"
+#include "server/common/query.h"
+
+namespace chepiao::api::v1 {
+namespace {
+
+constexpr std::size_t kSearchedBytesMax = 256;
+
+constexpr auto kOrders = std::to_array<std::pair<std::string_view, journey_order>>({
+    {"departure", journey_order::departure},
+    {"arrival", journey_order::arrival},
+    {"duration", journey_order::duration},
+    {"price", journey_order::price},
+    {"changes", journey_order::changes},
+});
+
+constexpr auto kYesNo =
+    std::to_array<std::pair<std::string_view, bool>>({{"true", true}, {"false", false}});
+
+result<std::vector<station_id>> stations_at(timetable const& schedule,
+                                            http::request const& request,
+                                            std::string_view name) {
+  auto const text = TRY(query_text(request, name));
+  auto found = std::vector<station_id>{};
+  if (text.size() <= kSearchedBytesMax) {
+    found = resolve_place(schedule, text);
+  }
+  if (found.empty()) {
+    return refuse(refusal_code::unknown_station, std::string{name});
+  }
+  return found;
+}
+
+template <typename Words, typename Value>
+result<Value> one_of(http::request const& request,
+                     std::string_view name,
+                     Words const& words,
+                     Value otherwise) {
+  auto const text = request.query_value(name);
+  if (!text) {
+    return otherwise;
+  }
+  for (auto const& [word, value] : words) {
+    if (word == *text) {
+      return value;
+    }
+  }
+  return refuse(refusal_code::invalid_field, std::string{name});
+}
+
+}  // namespace
+
+result<journey_places> read_places(timetable const& schedule,
+                                   sale_limits const& limits,
+                                   http::request const& request,
+                                   instant now) {
+  auto from = TRY(stations_at(schedule, request, "from"));
+  auto to = TRY(stations_at(schedule, request, "to"));
+  auto const day = TRY(query_day(request, "date"));
+  auto const today = schedule.today(now);
+  if (day < today) {
+    return refuse(refusal_code::past_date, "date");
+  }
+  if (day - today >= limits.presale_days) {
+    return refuse(refusal_code::not_on_sale, "date");
+  }
+  return journey_places{.from = std::move(from), .to = std::move(to), .day = day};
+}
+
+result<journey_wish> read_wish(timetable const& schedule,
+                               sale_limits const& limits,
+                               http::request const& request,
+                               instant now) {
+  auto out = journey_wish{};
+  out.changes_max = TRY(
+      query_number(request, "changes", {.least = 0, .most = kJourneyChangesMax, .otherwise = 0}));
+  out.order = TRY(one_of(request, "sort", kOrders, journey_order::departure));
+  out.only_available = TRY(one_of(request, "only_available", kYesNo, false));
+  auto const most = static_cast<std::size_t>(std::max(limits.passengers_per_order_max, 1));
+  out.passengers = static_cast<std::uint16_t>(
+      TRY(query_number(request, "passengers", {.least = 1, .most = most, .otherwise = 1})));
+  out.places = TRY(read_places(schedule, limits, request, now));
+  return out;
+}
+
+bool wishes_more(http::request const& request) {
+  return std::ranges::any_of(
+      std::array{"changes", "sort", "only_available", "passengers"},
+      [&](char const* name) { return request.query_value(name).has_value(); });
+}
+
+}  // namespace chepiao::api::v1

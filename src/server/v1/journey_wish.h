@@ -1,0 +1,51 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <vector>
+
+#include "catalog/timetable/timetable.h"
+#include "platform/base/ids.h"
+#include "platform/base/instant.h"
+#include "platform/base/result.h"
+#include "platform/base/service_day.h"
+#include "platform/http_server/server.h"
+#include "sales/command/sale_limits.h"
+
+// What a search for journeys asks for.
+
+namespace chepiao::api::v1 {
+
+struct journey_places {
+  std::vector<station_id> from;
+  std::vector<station_id> to;
+  service_day day;
+};
+
+enum class journey_order : std::uint8_t { departure, arrival, duration, price, changes };
+
+struct journey_wish {
+  journey_places places;
+  std::size_t changes_max = 0;
+  journey_order order = journey_order::departure;
+  bool only_available = false;
+  std::uint16_t passengers = 1;  // how many seats together must be left to count as available
+};
+
+// Most that anybody may ask for.
+constexpr std::size_t kJourneyChangesMax = 2;
+
+// Refusals: invalid_field, unknown_station, past_date, not_on_sale.
+result<journey_places> read_places(timetable const&,
+                                   sale_limits const&,
+                                   http::request const&,
+                                   instant now);
+result<journey_wish> read_wish(timetable const&,
+                               sale_limits const&,
+                               http::request const&,
+                               instant now);
+
+// Does it ask for more than what leaves from one place for another on a day?
+bool wishes_more(http::request const&);
+
+}  // namespace chepiao::api::v1

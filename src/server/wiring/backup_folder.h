@@ -1,0 +1,26 @@
+#pragma once
+
+#include <filesystem>
+
+#include "platform/base/instant.h"
+
+namespace chepiao::app {
+
+// Where backups of a server lie beside each other, each in a folder named by when it was made, UTC:
+// chepiao-2026-12-17T190000Z. Nothing else in there is touched. Throws std::system_error.
+class backup_folder {
+ public:
+  explicit backup_folder(std::filesystem::path);  // made when it is not there
+
+  std::filesystem::path place_for(instant) const;
+  // Removes what interrupted ones left.
+  void remove_unfinished() const;
+  // The newest of each day stays, for so many days that have one: who makes many on one day does
+  // not push out those before.
+  void keep_days(int) const;
+
+ private:
+  std::filesystem::path folder_;
+};
+
+}  // namespace chepiao::app

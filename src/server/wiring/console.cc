@@ -1,0 +1,93 @@
+#include "server/wiring/console.h"
+
+#include <algorithm>
+#include <exception>
+#include <filesystem>
+#include <string_view>
+
+#include <fmt/format.h>
+#include <spdlog/spdlog.h>
+
+#include "identity/accounts/access_control.h"
+#include "identity/accounts/form.h"
+#include "platform/text/utf8.h"
+#include "server/admin/looks.h"
+#include "server/wiring/operations.h"
+
+namespace chepiao::app {
+namespace {
+
+constexpr auto kTextBytesMax = std::size_t{4'000};
+
+std::string roles_of(identity const& people, std::string_view username) {
+  auto const book = people.access().book();
+  auto out = std::string{};
+  for (auto const& each : book->grants()) {
+    if (people.username_of(each.holder) == normal_username(username)) {
+      out += fmt::format("{}{} in {}", out.empty() ? "" : ", ", each.role, each.where.text());
+    }
+  }
+  return out;
+}
+
+// How that stands which the line is about; empty where there is nothing to see.
+std::string seen(sale& s, std::string_view line) {
+  auto const order = line.substr(0, line.find(' '));
+  auto const rest = line.substr(std::min(order.size() + 1, line.size()));
+  auto const thing = rest.substr(0, rest.find(' '));
+  if (order.ends_with("-staff")) {
+    return roles_of(s.endpoints().people, thing);
+  }
+  auto const look = api::admin::looks_of(s.endpoints())
+                        .at(order.ends_with("-departure") ? "/departures/{id}"
+                            : order.ends_with("-job")     ? "/jobs/{name}"
+                                                          : "");
+  auto about = http::request{};
+  about.captures.emplace_back(thing);
+  return look ? look(about) : "";
+}
+
+// As what staff asks over HTTP: once before it is done, once with what came of it.
+void record(sale& s, std::string const& line, int status, std::string const& outcome) {
+  auto& with = s.endpoints();
+  with.book.write({.at = with.time.now(),
+                   .who = {},
+                   .peer = "console",
+                   .what = repaired_utf8(line),
+                   .asked = {},
+                   .status = status,
+                   .outcome = repaired_utf8(outcome.substr(0, kTextBytesMax))});
+}
+
+std::string recorded(sale& s, std::string const& line) {
+  record(s, line, 0, seen(s, line));
+  auto answer = s.orders()(line);
+  try {
+    auto const is_done = answer.starts_with("ok");
+    auto const now = is_done ? seen(s, line) : "";
+    record(s, line, is_done ? 200 : 409, now.empty() ? answer : now);
+  } catch (std::exception const& e) {  // it was done, and is told
+    spdlog::error("what came of {} is not in the logbook: {}", operations::logged(line), e.what());
+  }
+  return answer;
+}
+
+}  // namespace
+
+std::string obey(sale& s, std::string const& line) {
+  constexpr auto kBackup = std::string_view{"backup "};
+  if (operations::is_one(line)) {
+    auto const only_asks = line == "jobs" || line == "keys" || line == "staff";
+    auto answer = only_asks ? s.orders()(line) : recorded(s, line);
+    spdlog::info("{}: {}", operations::logged(line), answer.substr(0, answer.find('\t')));
+    return answer;
+  }
+  if (!line.starts_with(kBackup)) {
+    return "failed: unknown order";
+  }
+  s.backup_to(std::filesystem::path{line.substr(kBackup.size())});
+  spdlog::info("backed up");
+  return "ok";
+}
+
+}  // namespace chepiao::app

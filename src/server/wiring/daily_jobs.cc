@@ -1,0 +1,120 @@
+#include "server/wiring/daily_jobs.h"
+
+#include <algorithm>
+#include <chrono>
+#include <exception>
+#include <span>
+#include <string>
+#include <utility>
+
+#include <fmt/format.h>
+#include <spdlog/spdlog.h>
+
+#include "catalog/fare/fare_of.h"
+#include "server/wiring/backup_folder.h"
+
+namespace chepiao::app {
+namespace {
+
+// Does the departure have a fare for somebody, in some class?
+bool has_fare(daily_work const& with, service const& run, service_day day) {
+  auto const last = stop_index{run.segments()};
+  return std::ranges::any_of(with.schedule.formation_of(run).classes, [&](class_seats const& of) {
+    return fare_of(with.prices, with.schedule,
+                   {.run = run,
+                    .day = day,
+                    .from = {},
+                    .to = last,
+                    .place_class = of.place_class,
+                    .sold_at = with.time.now(),
+                    .berth = std::nullopt})
+        .has_value();
+  });
+}
+
+// Departures follow from the timetable: none has to be made. What an operator wants to know of a
+// new day is how many there are, and which of them nobody can buy.
+std::string look_at_new_day(daily_work const& with) {
+  constexpr auto kNamed = std::size_t{10};
+  auto const day = with.schedule.today(with.time.now()) + (with.presale_days - 1);
+  auto departures = std::size_t{0};
+  auto unsaleable = std::vector<std::string>{};
+  for (auto const& run : with.schedule.services) {
+    if (run.calls.empty() || !with.schedule.runs({run.id, day})) {
+      continue;
+    }
+    ++departures;
+    if (!has_fare(with, run, day)) {
+      unsaleable.push_back(run.numbers.front());
+    }
+  }
+  auto out = fmt::format("{}: {} departures", to_text(day), departures);
+  if (!unsaleable.empty()) {
+    auto const shown = std::min(unsaleable.size(), kNamed);
+    out += fmt::format("; {} without a fare: {}", unsaleable.size(),
+                       fmt::join(std::span{unsaleable}.first(shown), ", "));
+    out += shown < unsaleable.size() ? " ..." : "";
+  }
+  return out;
+}
+
+std::string make_backup(daily_work const& with) {
+  auto const all = backup_folder{*with.backups};
+  all.remove_unfinished();
+  auto const place = all.place_for(with.time.now());
+  with.back_up(place);
+  all.keep_days(with.backups_kept);
+  return place.filename().string();
+}
+
+// Whoever reads the log learns of a failure, not only who looks at the jobs.
+std::function<std::string()> logged(char const* name, std::function<std::string()> work) {
+  return [name, work = std::move(work)] {
+    try {
+      auto said = work();
+      spdlog::info("job {}: {}", name, said);
+      return said;
+    } catch (std::exception const& e) {
+      spdlog::error("job {} failed: {}", name, e.what());
+      throw;
+    }
+  };
+}
+
+}  // namespace
+
+std::vector<job> daily_jobs(daily_work with) {
+  auto out = std::vector<job>{};
+  out.push_back({.name = "new-day",
+                 .text_zh = "检查新起售日期的车次",
+                 .text_en = "Looks through the departures of the day that goes on sale",
+                 .at = std::chrono::minutes{5},
+                 .work = logged("new-day", [with] { return look_at_new_day(with); })});
+  out.push_back({.name = "checkpoint",
+                 .text_zh = "签署操作日志的校验点",
+                 .text_en = "Signs where the logbook ends",
+                 .at = std::chrono::hours{1},
+                 .work = logged("checkpoint", with.checkpoint)});
+  out.push_back({.name = "agencies",
+                 .text_zh = "清理代理商的过期数据",
+                 .text_en = "Clears away what agencies need no longer",
+                 .at = std::chrono::hours{2},
+                 .work = logged("agencies", with.tidy_agencies)});
+  if (with.check_bills) {
+    out.push_back({.name = "payments",
+                   .text_zh = "与支付机构对账",
+                   .text_en = "Compares our books with the payment providers' bills",
+                   .at = std::chrono::hours{14},  // the bills are ready by noon
+                   .work = logged("payments", with.check_bills)});
+  }
+  if (with.backups) {
+    out.push_back({.name = "backup",
+                   .text_zh = "备份数据",
+                   .text_en = "Makes a backup of everything, checked",
+                   .at = std::chrono::hours{3},
+                   .work = logged("backup", [with] { return make_backup(with); })});
+  }
+  return out;
+}
+
+}  // namespace chepiao::app

@@ -1,0 +1,35 @@
+#pragma once
+
+#include <filesystem>
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "catalog/fare/tariff.h"
+#include "catalog/timetable/timetable.h"
+#include "platform/base/clock.h"
+#include "platform/runtime/job.h"
+
+namespace chepiao::app {
+
+// What the jobs of a server work on; all of it outlives them.
+struct daily_work {
+  timetable const& schedule;
+  tariff const& prices;
+  clock const& time;
+  int presale_days = 15;
+  std::optional<std::filesystem::path> backups;  // none: no job for them
+  int backups_kept = 7;                          // days
+  std::function<void(std::filesystem::path const&)> back_up;
+  std::function<std::string()> checkpoint;  // of the logbook
+  std::function<std::string()> tidy_agencies;
+  std::function<std::string()> check_bills = {};  // of payment providers; empty: there are none
+};
+
+// Each day: the day that goes on sale is gone through, a backup is made, and the log of the server,
+// which others keep, learns where the logbook ends; what agencies need no longer is cleared away;
+// the bills of payment providers are compared with our books.
+std::vector<job> daily_jobs(daily_work);
+
+}  // namespace chepiao::app

@@ -1,0 +1,13 @@
+#pragma once
+
+#include <vector>
+
+#include "platform/http_server/server.h"
+#include "platform/ip/net_address.h"
+
+namespace chepiao::app {
+
+// The same endpoints, which see as `peer` whoever asks, also behind one of these proxies.
+std::vector<http::route> with_known_clients(std::vector<http::route>, trusted_proxies const&);
+
+}  // namespace chepiao::app

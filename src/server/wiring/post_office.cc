@@ -1,0 +1,94 @@
+#include "server/wiring/post_office.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <future>
+#include <stdexcept>
+#include <utility>
+
+#include "notify/outbox/folder_carrier.h"
+#include "notify/outbox/smtp_carrier.h"
+
+namespace chepiao::app {
+namespace {
+
+constexpr auto kPasswordBytesMax = std::uint64_t{4096};
+
+// The first line of the file.
+std::string password_in(std::filesystem::path const& file, io& files) {
+  if (file.empty()) {
+    return {};
+  }
+  auto const bytes = files.read(file, kPasswordBytesMax);
+  if (!bytes) {
+    throw std::invalid_argument{file.string() + " is not there: the mail server's password"};
+  }
+  auto text = std::string{reinterpret_cast<char const*>(bytes->data()), bytes->size()};
+  return text.substr(0, text.find_first_of("\r\n"));
+}
+
+std::unique_ptr<outbound::carrier> carrier_of(mail_settings const& s, post_office::parts& with) {
+  if (s.server.empty()) {
+    return nullptr;
+  }
+  if (!s.server.contains("://")) {
+    return std::make_unique<outbound::folder_carrier>(s.server, with.files, with.time);
+  }
+  return std::make_unique<outbound::smtp_carrier>(
+      outbound::smtp_server{.url = s.server,
+                            .user = s.user,
+                            .password = password_in(s.password, with.files),
+                            .without_tls = s.without_tls},
+      with.way);
+}
+
+outbound::mail_address sender_of(mail_settings const& s, std::string const& operator_name) {
+  if (s.server.empty()) {  // nobody sees it
+    return {.name = operator_name, .address = "nobody@channels.invalid"};
+  }
+  auto out = outbound::mail_address_in(s.from);
+  if (!out) {
+    throw std::invalid_argument{"letters need a sender: --mail-from 'NAME <ADDRESS>'"};
+  }
+  if (out->name.empty()) {
+    out->name = operator_name;
+  }
+  return *out;
+}
+
+}  // namespace
+
+post_office::post_office(mail_settings const& settings, parts with)
+    : seal_{with.key, with.chance},
+      mail_{carrier_of(settings, with)},
+      channels_{{.kept = with.kept,
+                 .calls = with.strangers,
+                 .post = mail_.get(),
+                 .folder = with.folder,
+                 .site = with.site,
+                 .files = with.files,
+                 .time = with.time,
+                 .chance = with.chance}} {
+  static constexpr auto kColumn = std::string_view{"outbox"};
+  box_ = std::make_unique<outbound::outbox>(
+      with.folder, outbound::outbox_options{.from = sender_of(settings, with.operator_name)},
+      outbound::letter_seal{
+          .seal = [this](auto plain, auto row) { return seal_.seal(plain, {kColumn, row}); },
+          .open = [this](auto sealed, auto row) { return seal_.open(sealed, {kColumn, row}); }},
+      channels_, with.time);
+}
+
+std::uint64_t post_office::letters_end(std::uint64_t journal_end) {
+  auto const known = box_->position();
+  auto const end = std::min(known.value_or(journal_end), journal_end);
+  if (known != end) {
+    auto written = std::promise<result<void>>{};
+    box_->post_all({}, end, [&](result<void> r) { written.set_value(std::move(r)); });
+    if (!written.get_future().get()) {
+      throw std::runtime_error{"outbox.db cannot be written"};
+    }
+  }
+  return end;
+}
+
+}  // namespace chepiao::app

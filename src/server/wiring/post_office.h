@@ -1,0 +1,55 @@
+#pragma once
+
+#include <cstdint>
+#include <filesystem>
+#include <memory>
+#include <string>
+
+#include "identity/accounts/notification_book.h"
+#include "notify/outbox/outbox.h"
+#include "platform/base/clock.h"
+#include "platform/base/io.h"
+#include "platform/base/rng.h"
+#include "platform/crypto/cipher.h"
+#include "platform/http_client/dialer.h"
+#include "retail/order_notices/own_channels.h"
+#include "server/wiring/mail_settings.h"
+
+namespace chepiao::app {
+
+// Letters from the outbox to the mail server, where there is one, and to channels that people named
+// themselves. What it is given outlives it.
+class post_office {
+ public:
+  struct parts {
+    std::filesystem::path folder;  // of the data
+    std::string operator_name;
+    secret_key key{};             // seals what waits
+    outbound::dialer& way;        // to the mail server
+    outbound::caller& strangers;  // to where people want to be told
+    notification_book& kept;
+    std::string site;  // where people find the service
+    io& files;
+    clock& time;
+    rng& chance;
+  };
+  // Throws std::invalid_argument for settings that cannot be, and what its parts throw.
+  post_office(mail_settings const&, parts);
+
+  outbound::outbox& box() { return *box_; }
+  own_channels& channels() { return channels_; }
+  bool has_mail() const { return mail_ != nullptr; }
+  // The place in the journal up to which letters were written: its end where there never were any,
+  // or where an older journal was put back. Durably noted when this returns, so that a crash before
+  // the first letter loses none. Throws std::runtime_error when it cannot be.
+  std::uint64_t letters_end(std::uint64_t journal_end);
+  void stop() { box_->stop(); }
+
+ private:
+  cipher const seal_;
+  std::unique_ptr<outbound::carrier> mail_;  // null: there is no mail server
+  own_channels channels_;
+  std::unique_ptr<outbound::outbox> box_;
+};
+
+}  // namespace chepiao::app

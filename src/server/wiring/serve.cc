@@ -1,0 +1,141 @@
+#include <filesystem>
+#include <memory>
+
+#include <fmt/format.h>
+#include <spdlog/sinks/stdout_sinks.h>
+#include <spdlog/spdlog.h>
+
+#include "platform/crypto/hash.h"
+#include "platform/http_server/server.h"
+#include "platform/http_server/static_files.h"
+#include "server/wiring/catalogue.h"
+#include "server/wiring/commands.h"
+#include "server/wiring/console.h"
+#include "server/wiring/control.h"
+#include "server/wiring/data_folder.h"
+#include "server/wiring/exit_code.h"
+#include "server/wiring/host_lines.h"
+#include "server/wiring/known_clients.h"
+#include "server/wiring/listen_address.h"
+#include "server/wiring/routes.h"
+#include "server/wiring/sale.h"
+#include "server/wiring/stop_signals.h"
+#include "server/wiring/wire12306.h"
+#include "server/wiring/web_assets.h"
+
+namespace chepiao::app {
+namespace {
+
+void set_up_log(serve_arguments const& arguments) {
+  spdlog::set_default_logger(std::make_shared<spdlog::logger>(
+      "chepiao", std::make_shared<spdlog::sinks::stderr_sink_mt>()));
+  spdlog::set_level(spdlog::level::from_str(arguments.log_level));
+  spdlog::set_pattern("%Y-%m-%dT%H:%M:%S.%eZ %l %v", spdlog::pattern_time_type::utc);
+}
+
+http::server_options options_of(serve_arguments const& arguments) {
+  auto const address = parse_listen_address(arguments.listen);
+  auto options = http::server_options{};
+  options.host = address.host;
+  options.port = address.port;
+  options.io_threads = arguments.io_threads;
+  options.connections_max = static_cast<std::size_t>(arguments.connections_max);
+  if (!arguments.tls_certificate.empty()) {
+    options.tls = http::tls_files{.certificate_chain = arguments.tls_certificate,
+                                  .private_key = arguments.tls_key};
+  }
+  return options;
+}
+
+void log_recovery(recovery_report const& report) {
+  for (auto const& note : report.notes) {
+    spdlog::warn("{}", note);
+  }
+  spdlog::info("recovered from snapshot {} and {} later rows with {} records; epoch {}, state {}",
+               report.snapshot_seq, report.rows_folded, report.records_folded, report.epoch,
+               to_hex(report.state_root).substr(0, 16));
+}
+
+std::string address_of(http::server_options const& options, std::uint16_t port) {
+  auto const host =
+      options.host.find(':') == std::string::npos ? options.host : "[" + options.host + "]";
+  return fmt::format("{}://{}:{}", options.tls ? "https" : "http", host, port);
+}
+
+// Beside the one for the web and the API.
+struct other_servers {
+  std::unique_ptr<http::server> wire;  // null: none, likewise
+  std::unique_ptr<http::server> lines;
+
+  void stop() const {
+    for (auto* const each : {wire.get(), lines.get()}) {
+      if (each != nullptr) {
+        each->stop();
+      }
+    }
+  }
+};
+
+void say_welcome(serve_arguments const& arguments,
+                 std::string const& address,
+                 other_servers const& others,
+                 api::public_facts const& facts) {
+  fmt::print("chepiao {} sells \"{}\" from {}\n\n  open   {}\n  API    {}/api\n", CHEPIAO_VERSION,
+             facts.operator_name, arguments.data.string(), address, address);
+  if (others.wire) {
+    fmt::print("  12306  https://{}:{}\n", parse_listen_address(arguments.wire12306).host,
+               others.wire->port());
+  }
+  if (others.lines) {
+    fmt::print("  host   openssl s_client -quiet -connect {}:{}\n",
+               parse_listen_address(arguments.host_lines).host, others.lines->port());
+  }
+  for (auto const& account : facts.demo_accounts) {
+    fmt::print("  sign in as {} with {}\n", account.username, account.password);
+  }
+  fmt::print("\nCtrl-C stops it.\n");
+  std::fflush(stdout);
+}
+
+}  // namespace
+
+int serve(serve_arguments const& arguments) {
+  set_up_log(arguments);
+  auto const options = options_of(arguments);
+  auto const signals = stop_signals{};
+  auto const folder = data_folder{arguments.data};
+  auto files = system_io{};
+  auto for_sale = load_catalogue(files, folder.path());
+  if (!for_sale) {
+    fmt::print(stderr,
+               "chepiao: nothing to sell in {}; import a timetable first:\n"
+               "  chepiao import native demo --data {}\n",
+               arguments.data.string(), arguments.data.string());
+    return kBadUsage;
+  }
+  auto behind = sale{folder.path(), *std::move(for_sale), arguments};
+  log_recovery(behind.recovered());
+  auto& endpoints = behind.endpoints();
+  auto const routes =
+      with_known_clients(api::routes(endpoints), trusted_proxies{arguments.proxies});
+  auto server = http::server{options, routes, http::static_files(embedded_assets())};
+  endpoints.server_figures = [&] { return server.figures(); };
+  server.start();
+  auto const site = arguments.site.empty() ? address_of(options, server.port()) : arguments.site;
+  auto const others =
+      other_servers{.wire = open_wire12306(arguments, folder.path(), endpoints, routes, site),
+                    .lines = open_host_lines(arguments, folder.path(), endpoints)};
+  {
+    auto const control =
+        control_server{folder.path(), [&](std::string const& line) { return obey(behind, line); }};
+    say_welcome(arguments, address_of(options, server.port()), others, endpoints.facts);
+    spdlog::info("stopping on signal {}", signals.wait());
+  }
+  others.stop();
+  server.stop();
+  behind.stop();
+  spdlog::info("stopped");
+  return kDone;
+}
+
+}  // namespace chepiao::app

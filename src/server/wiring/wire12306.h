@@ -1,0 +1,22 @@
+#pragma once
+
+#include <filesystem>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "platform/http_server/server.h"
+#include "server/context/context.h"
+#include "server/wiring/commands.h"
+
+namespace chepiao::app {
+
+// The server for existing 12306 clients, started; null when there is to be none. `api` are the
+// routes of the API, `site` is where people find the web application. Throws as http::server.
+std::unique_ptr<http::server> open_wire12306(serve_arguments const&,
+                                             std::filesystem::path const& data_folder,
+                                             api::context&,
+                                             std::vector<http::route> const& api,
+                                             std::string const& site);
+
+}  // namespace chepiao::app

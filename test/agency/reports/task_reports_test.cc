@@ -1,0 +1,120 @@
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "agency/reports/tasks.h"
+#include "test/agency/reports/books.h"
+
+namespace chepiao::reports::test {
+namespace {
+
+using bureau::dimension;
+using bureau::test::house;
+using bureau::test::kAlice;
+using bureau::test::kBob;
+using outcome = agency::report_task::outcome;
+using testing::ElementsAre;
+using testing::HasSubstr;
+
+class task_reports : public testing::Test {
+ protected:
+  task_reports() {
+    home.add_terminal(1);
+    home.recharge(kAlice, 100'000);
+    home.recharge(kBob, 100'000);
+  }
+
+  agency::task_id carry_out(account_id user, std::string const& request, outcome says) {
+    home.take(1);
+    auto const task = home.publish(home.wish(user, request));
+    auto const taken = home.take_one(1);
+    home.wait(seconds{2});
+    EXPECT_TRUE(home.report(1, taken.lease, says));
+    return task;
+  }
+  days today() const { return {day_of(home.time.now()), day_of(home.time.now())}; }
+
+  house home;
+};
+
+TEST_F(task_reports, list_tasks_as_the_desk_does) {
+  carry_out(kAlice, "a-1", outcome::done);
+  carry_out(kAlice, "a-2", outcome::failed);
+  carry_out(kBob, "b-1", outcome::done);
+  auto const read = sheets::test::xlsx_lines(tasks(home->tasks(), {.users = {kAlice}}, english()));
+  ASSERT_EQ(read.size(), 4U);
+  auto const rows = home->tasks().list({.users = {kAlice}}, {}).rows;
+  for (auto i = std::size_t{0}; i < rows.size(); ++i) {
+    EXPECT_EQ(read[i + 1][1], rows[i].request_id);
+    EXPECT_EQ(read[i + 1][5], rows[i].state == agency::task_state::done ? "DONE" : "NOT DONE");
+    EXPECT_EQ(fine(read[i + 1][10]), agency::count(rows[i].fee_paid));
+  }
+  EXPECT_EQ(read[3][10], "0.0100");
+}
+
+TEST_F(task_reports, sum_up_by_what_is_asked_for) {
+  carry_out(kAlice, "a-1", outcome::done);
+  carry_out(kAlice, "a-2", outcome::done);
+  carry_out(kAlice, "a-3", outcome::failed);
+  carry_out(kBob, "b-1", outcome::failed);
+  auto wanted = bureau::figures_wish{.from = home.time.now() - std::chrono::hours{1},
+                                     .until = home.time.now() + std::chrono::hours{1}};
+  wanted.by.set(static_cast<std::size_t>(dimension::user));
+  auto const users = sheets::test::xlsx_lines(*figures(home->statistics(), wanted, english()));
+  ASSERT_EQ(users.size(), 4U);
+  EXPECT_THAT(users[0], ElementsAre("User", "Tasks", "Done", "Success", "Attempts", "Tickets",
+                                    "Fee", "Fare", "Wait (s)", "Work (s)"));
+  auto const alice = users[1][0] == "alice" ? users[1] : users[2];
+  EXPECT_THAT(alice, ElementsAre("alice", "3", "2", "66.67%", "3", "0", "0.0200", "0.0000", "0.000",
+                                 "2.000"));
+  EXPECT_EQ(users[3][1], "4");
+  wanted.by.set(static_cast<std::size_t>(dimension::outcome));
+  auto const outcomes = sheets::test::csv_lines(*figures(home->statistics(), wanted, english()));
+  EXPECT_EQ(outcomes.size(), 5U);  // alice done, alice failed, bob failed, with names and sums
+}
+
+TEST_F(task_reports, reconcile_each_request_with_the_ledger) {
+  home.add_terminal(2);
+  carry_out(kAlice, "a-1", outcome::done);
+  carry_out(kAlice, "a-2", outcome::failed);
+  carry_out(kBob, "b-1", outcome::done);
+  home.take(1);
+  home.take(2);
+  auto both = home.wish(kAlice, "a-3");
+  both.wish.for_each = true;
+  both.wish.target.terminals = {agency::terminal_id{1}, agency::terminal_id{2}};
+  home.publish(both);
+  EXPECT_TRUE(home.report(1, home.take_one(1).lease, outcome::done));
+  EXPECT_TRUE(home.report(2, home.take_one(2).lease, outcome::done));
+
+  auto const read = sheets::test::csv_lines(
+      reconciliation(home->tasks(), home->money(), kAlice, today(), english()));
+  ASSERT_EQ(read.size(), 4U);
+  EXPECT_EQ(read[1][0], "a-3");
+  EXPECT_EQ(read[1][4], "0.0200");
+  EXPECT_EQ(read[2][0], "a-2");
+  EXPECT_EQ(read[2][4], "0.0000");
+  EXPECT_EQ(read[3][0], "a-1");
+  EXPECT_EQ(read[3][2], "query_av");
+
+  // Its entries say what it cost, and all of them together what the user has paid.
+  auto entries = std::map<std::string, bureau::entry_row>{};
+  for (auto const& each : home->money().entries(kAlice, {}).rows) {
+    entries[std::to_string(each.id)] = each;
+  }
+  auto paid = std::int64_t{0};
+  for (auto i = std::size_t{1}; i < read.size(); ++i) {
+    auto cost = std::int64_t{0};
+    auto ids = std::istringstream{read[i][6]};
+    for (auto id = std::string{}; ids >> id;) {
+      auto const& entry = entries.at(id);
+      cost += entry.to == agency::fund::revenue ? agency::count(entry.amount) : 0;
+    }
+    EXPECT_EQ(fine(read[i][4]), cost) << read[i][0];
+    paid += cost;
+  }
+  auto const left = home->money().balance(kAlice);
+  EXPECT_EQ(100'000 - paid, agency::count(left.cash + left.held));
+}
+
+}  // namespace
+}  // namespace chepiao::reports::test

@@ -1,2 +1,0 @@
-set(CC audit_test.cc)
-set(LINKS engine)

@@ -1,0 +1,332 @@
+#include "catalog/fare/gtfs_fares.h"
+
+#include <fstream>
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "catalog/fare/fare_of.h"
+#include "catalog/fare/gtfs_fare_tables.h"
+#include "catalog/import/import.h"
+#include "test/catalog/timetable/inline_feed.h"
+#include "test/catalog/timetable/shared_data.h"
+#include "test/support/temporary_folder.h"
+
+namespace chepiao {
+namespace {
+
+using counts = std::map<std::string, std::uint64_t>;
+
+// Three stations in a row, trains of two routes from each to the next, two dollars in the middle.
+constexpr auto kLine = R"(# agency.txt
+agency_id,agency_name,agency_url,agency_timezone
+1,Bay,http://x,America/New_York
+# routes.txt
+route_id,agency_id,route_short_name,route_long_name,route_type,network_id
+r1,1,Red,,2,rail
+r2,1,Express,,2,
+# calendar.txt
+service_id,monday,tuesday,wednesday,thursday,friday,saturday,sunday,start_date,end_date
+all,1,1,1,1,1,1,1,20260101,20271231
+work,1,1,1,1,1,0,0,20260101,20271231
+# stops.txt
+stop_id,stop_name,stop_lat,stop_lon,parent_station,zone_id
+a,Alewife,42.0,-71.0,,
+a1,Alewife track 1,42.0,-71.0,a,z1
+b,Broadway,42.1,-71.0,,z1
+c,Charles,42.2,-71.0,,z2
+d,Depot,42.3,-71.0,,z9
+# trips.txt
+trip_id,route_id,service_id,trip_short_name
+t1,r1,all,1
+t2,r2,all,2
+# stop_times.txt
+trip_id,arrival_time,departure_time,stop_id,stop_sequence
+t1,08:00:00,08:00:00,a1,1
+t1,08:30:00,08:30:00,b,2
+t1,11:00:00,11:00:00,c,3
+t2,12:00:00,12:00:00,a1,1
+t2,12:20:00,12:20:00,b,2
+t2,12:40:00,12:40:00,c,3
+)";
+
+class feed_of {
+ public:
+  explicit feed_of(std::string const& fares) : feed_{std::string{kLine} + fares} {
+    auto options = import_options{};
+    options.today = *parse_service_day("2026-11-21");
+    auto made = import_gtfs(feed_.path(), nullptr, options, {});
+    schedule_ = std::move(made.schedule);
+    report_ = import_report{};
+    report_.rows_read = made.report.rows_read;
+    prices_ = gtfs_fares(feed_.path(), schedule_, gtfs_fare_map::built_in(), report_);
+  }
+
+  fare_question ask(std::string const& number,
+                    int from,
+                    int to,
+                    passenger_type type = passenger_type::adult,
+                    std::string_view day = "2026-11-23") const {
+    auto const run = std::ranges::find_if(
+        schedule_.services, [&](service const& s) { return s.numbers.front() == number; });
+    auto const& seats = schedule_.formation_of(*run).classes.front();
+    return {.run = *run,
+            .day = *parse_service_day(day),
+            .from = stop_index{static_cast<std::uint16_t>(from)},
+            .to = stop_index{static_cast<std::uint16_t>(to)},
+            .place_class = seats.place_class,
+            .passenger = type,
+            .sold_at = {},
+            .berth = {}};
+  }
+  // -1: no fare.
+  std::int64_t price(fare_question const& q) const {
+    auto const made = fare_of(*prices_, schedule_, q);
+    return made ? count(made->to_pay) : -1;
+  }
+
+  test::inline_feed feed_;
+  timetable schedule_;
+  import_report report_;
+  std::optional<tariff> prices_;
+};
+
+TEST(fares_v1, go_by_zone_and_route_and_hold_the_way_back) {
+  auto const feed = feed_of{R"(# fare_attributes.txt
+fare_id,price,currency_type,payment_method,transfers
+near,2.5,USD,1,
+far,4.00,USD,1,
+fast,9,USD,1,
+odd,1.234,USD,1,
+euro,1,EUR,1,
+# fare_rules.txt
+fare_id,route_id,origin_id,destination_id,contains_id
+near,,z1,z1,
+far,r1,z2,z1,
+fast,r2,,,
+far,,,,z1
+near,,z1,z7,
+euro,,z1,z1,
+gone,,z1,z1,
+near,r7,z1,z1,
+)"};
+  ASSERT_TRUE(feed.prices_.has_value());
+  EXPECT_EQ(feed.price(feed.ask("1", 0, 1)), 250);
+  EXPECT_EQ(feed.price(feed.ask("1", 0, 2)), 400) << "written from z2 to z1 only";
+  EXPECT_EQ(feed.price(feed.ask("2", 0, 2)), 900);
+  EXPECT_EQ(feed.price(feed.ask("2", 0, 1)), 250) << "of two that fit the lower";
+  EXPECT_EQ(feed.report_.reasons, (counts{{"bad_price", 1},
+                                          {"contains_id", 1},
+                                          {"fare_left_out", 1},
+                                          {"foreign_currency", 1},
+                                          {"orphan_fare", 1},
+                                          {"unknown_route", 1},
+                                          {"unknown_zone_id", 1}}));
+  EXPECT_EQ(feed.report_.rows_read.at("fare_rules.txt"), 8U) << "counted once";
+}
+
+TEST(fares_v1, without_rules_are_for_every_journey) {
+  auto const feed = feed_of{R"(# fare_attributes.txt
+fare_id,price,currency_type,payment_method,transfers
+flat,3.00,USD,1,
+)"};
+  EXPECT_EQ(feed.price(feed.ask("1", 0, 2)), 300);
+  EXPECT_EQ(feed.price(feed.ask("2", 1, 2)), 300);
+}
+
+TEST(fares_v1, are_nothing_where_there_are_none) {
+  EXPECT_FALSE(feed_of{""}.prices_.has_value());
+}
+
+constexpr auto kLegRules = R"(# areas.txt
+area_id,area_name
+core,Core
+outer,Outer
+# stop_areas.txt
+area_id,stop_id
+core,a1
+core,b
+outer,c
+outer,d
+# networks.txt
+network_id,network_name
+express,Express
+# route_networks.txt
+network_id,route_id
+express,r2
+# timeframes.txt
+timeframe_group_id,start_time,end_time,service_id
+peak,07:00:00,09:00:00,work
+quiet,00:00:00,07:00:00,work
+quiet,09:00:00,24:00:00,work
+# rider_categories.txt
+rider_category_id,rider_category_name,is_default_fare_category
+adult,Adult,1
+child,Child,0
+senior,Senior,0
+# fare_products.txt
+fare_product_id,fare_product_name,fare_media_id,amount,currency,rider_category_id
+subway,Subway,cash,2.90,USD,adult
+subway,Subway,card,2.40,USD,adult
+subway,Subway,card,1.10,USD,child
+subway,Subway,card,1.00,USD,senior
+zone,Zone,,6.50,USD,
+peak_zone,Zone at peak,,8.00,USD,
+fast,Express,,12.00,USD,
+upgrade,Upgrade,,1.50,USD,
+free,Transfer,,0.00,USD,
+)";
+
+constexpr auto kTransfers = R"(# fare_transfer_rules.txt
+from_leg_group_id,to_leg_group_id,transfer_count,duration_limit,duration_limit_type,fare_transfer_type,fare_product_id
+core,fast,,,,0,upgrade
+core,core,1,7200,1,0,free
+fast,fast,,,,2,fast
+zone,,,60,2,0,free
+zone,core,,,,7,free
+)";
+
+std::string leg_rules(std::string const& rows) {
+  return std::string{kLegRules} +
+         "# fare_leg_rules.txt\n"
+         "leg_group_id,network_id,from_area_id,to_area_id,fare_product_id,"
+         "from_timeframe_group_id,to_timeframe_group_id\n" +
+         rows + kTransfers;
+}
+
+constexpr auto kRules =
+    "core,rail,core,core,subway,,\n"
+    "zone,rail,core,outer,zone,quiet,\n"
+    "zone,rail,core,outer,peak_zone,peak,\n"
+    "fast,express,,,fast,,\n"
+    "fast,nowhere,,,fast,,\n"
+    "fast,,,,gone,,\n";
+
+TEST(leg_rules, go_by_network_area_and_time) {
+  auto const feed = feed_of{leg_rules(kRules)};
+  ASSERT_TRUE(feed.prices_.has_value());
+  EXPECT_EQ(feed.price(feed.ask("1", 0, 1)), 240) << "the cheaper of two media";
+  EXPECT_EQ(feed.price(feed.ask("1", 0, 2)), 800) << "a Monday at eight";
+  EXPECT_EQ(feed.price(feed.ask("1", 0, 2, passenger_type::adult, "2026-11-22")), -1)
+      << "no timeframe has a Sunday";
+  EXPECT_EQ(feed.price(feed.ask("1", 1, 2)), 800);
+  EXPECT_EQ(feed.price(feed.ask("2", 1, 2)), -1)
+      << "an empty area is any that no other rule names, and both are named";
+  EXPECT_EQ(feed.report_.reasons, (counts{{"bad_transfer", 1},
+                                          {"stop_not_served", 1},
+                                          {"unknown_network", 1},
+                                          {"unknown_product", 1},
+                                          {"unknown_rider", 2}}));
+}
+
+TEST(leg_rules, have_prices_for_riders) {
+  auto const feed = feed_of{leg_rules(kRules)};
+  EXPECT_EQ(feed.price(feed.ask("1", 0, 1, passenger_type::child)), 110);
+  EXPECT_EQ(feed.price(feed.ask("1", 0, 1, passenger_type::student)), 240);
+  EXPECT_EQ(feed.price(feed.ask("1", 0, 2, passenger_type::child)), 800);
+}
+
+TEST(leg_rules, with_empty_areas_are_for_places_that_no_rule_names) {
+  auto const feed =
+      feed_of{leg_rules("core,rail,core,core,subway,,\nfast,express,,outer,fast,,\n"
+                        "zone,rail,,,zone,,\n")};
+  EXPECT_EQ(feed.price(feed.ask("1", 1, 2)), -1) << "both ends are named by other rules";
+  EXPECT_EQ(feed.price(feed.ask("2", 1, 2)), -1) << "core is named";
+  EXPECT_EQ(feed.price(feed.ask("1", 0, 1)), 240);
+  auto const open =
+      feed_of{leg_rules("core,rail,outer,core,subway,,\nfast,express,,outer,fast,,\n")};
+  EXPECT_EQ(open.price(open.ask("2", 1, 2)), 1'200);
+}
+
+TEST(leg_rules, with_priorities_have_empty_areas_for_any_place) {
+  auto const feed = feed_of{std::string{kLegRules} +
+                            "# fare_leg_rules.txt\n"
+                            "network_id,from_area_id,to_area_id,fare_product_id,rule_priority\n"
+                            ",,,zone,0\n"
+                            ",core,core,subway,0\n"
+                            "express,,,fast,5\n"};
+  EXPECT_EQ(feed.price(feed.ask("1", 0, 2)), 650);
+  EXPECT_EQ(feed.price(feed.ask("1", 0, 1)), 240);
+  EXPECT_EQ(feed.price(feed.ask("2", 0, 1)), 1'200) << "the higher priority goes before the price";
+}
+
+class transfers : public testing::Test {
+ protected:
+  std::int64_t together(std::vector<fare_question> const& legs) const {
+    auto const made = fare_of_journey(*feed_.prices_, feed_.schedule_, legs);
+    return made ? count(*made) : -1;
+  }
+  feed_of feed_{
+      leg_rules("core,rail,core,core,subway,,\nzone,rail,core,outer,zone,,\n"
+                "fast,express,core,outer,fast,,\nfast,express,core,core,fast,,\n")};
+};
+
+TEST_F(transfers, cost_the_first_leg_and_the_transfer) {
+  EXPECT_EQ(together({feed_.ask("1", 0, 1)}), 240);
+  EXPECT_EQ(together({feed_.ask("1", 0, 1), feed_.ask("2", 1, 2)}), 390);
+}
+
+TEST_F(transfers, cost_the_transfer_only) {
+  EXPECT_EQ(together({feed_.ask("2", 0, 1), feed_.ask("2", 1, 2)}), 1'200);
+}
+
+TEST_F(transfers, are_bounded_in_number_and_time) {
+  auto const leg = feed_.ask("1", 0, 1);
+  EXPECT_EQ(together({leg, leg}), 240);
+  EXPECT_EQ(together({leg, leg, leg}), 480) << "one transfer, then a new fare";
+  EXPECT_EQ(together({leg, feed_.ask("1", 0, 1, passenger_type::adult, "2026-11-24")}), 480)
+      << "a day later";
+  EXPECT_EQ(together({feed_.ask("1", 0, 2), feed_.ask("2", 0, 1)}), 1'850)
+      << "sixty seconds to change are too few";
+}
+
+TEST_F(transfers, have_no_price_where_a_leg_has_none) {
+  EXPECT_EQ(together({feed_.ask("1", 0, 1), feed_.ask("1", 1, 2), feed_.ask("2", 2, 2)}), -1);
+}
+
+TEST(gtfs_price, is_exact_in_the_currency) {
+  auto const usd = currency{{'U', 'S', 'D'}};
+  auto const jpy = currency{{'J', 'P', 'Y'}};
+  EXPECT_EQ(parse_gtfs_price("3.75", usd), minor_units{375});
+  EXPECT_EQ(parse_gtfs_price("3.7500", usd), minor_units{375});
+  EXPECT_EQ(parse_gtfs_price("12", usd), minor_units{1'200});
+  EXPECT_EQ(parse_gtfs_price("0", usd), minor_units{0});
+  EXPECT_EQ(parse_gtfs_price("320", jpy), minor_units{320});
+  EXPECT_EQ(parse_gtfs_price("320.00", jpy), minor_units{320});
+  for (auto const* text : {"", "-1", "1.234", "1,50", ".5", "x", "1.5.", "1e3", "9999999999999"}) {
+    EXPECT_EQ(parse_gtfs_price(text, usd), std::nullopt) << text;
+  }
+}
+
+TEST(fare_map, is_refused_with_line_and_reason) {
+  auto const folder = test::temporary_folder{};
+  auto const file = folder.path() / "map.toml";
+  std::ofstream{file} << "[[fare]]\nid = \"x\"\nclas = \"first\"\n";
+  try {
+    gtfs_fare_map::load(file);
+    FAIL();
+  } catch (unusable_feed const& wrong) {
+    EXPECT_EQ(wrong.code(), "bad_fare_map");
+    EXPECT_THAT(wrong.what(), testing::HasSubstr("map.toml, line 1, fare: clas is not known"));
+  }
+}
+
+TEST_F(transfers, come_back_from_the_file_as_they_were) {
+  auto const folder = test::temporary_folder{};
+  auto files = system_io{};
+  save_tariff(files, folder.path(), *feed_.prices_);
+  auto const again = load_tariff(files, folder.path());
+  ASSERT_TRUE(again.has_value());
+  EXPECT_EQ(again->areas.transfers.size(), feed_.prices_->areas.transfers.size());
+  EXPECT_EQ(again->areas.timeframes.size(), feed_.prices_->areas.timeframes.size());
+  for (auto const& [number, from, to] :
+       {std::tuple{"1", 0, 1}, {"1", 0, 2}, {"1", 1, 2}, {"2", 0, 1}, {"2", 1, 2}}) {
+    auto const q = feed_.ask(number, from, to);
+    EXPECT_EQ(fare_of(*again, feed_.schedule_, q), fare_of(*feed_.prices_, feed_.schedule_, q));
+  }
+  auto const legs = std::vector{feed_.ask("1", 0, 1), feed_.ask("2", 1, 2)};
+  EXPECT_EQ(fare_of_journey(*again, feed_.schedule_, legs), minor_units{390});
+}
+
+}  // namespace
+}  // namespace chepiao

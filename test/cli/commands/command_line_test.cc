@@ -1,0 +1,86 @@
+#include "cli/commands/command_line.h"
+
+#include <fstream>
+#include <string>
+#include <vector>
+
+#include <gtest/gtest.h>
+
+#include "server/wiring/exit_code.h"
+#include "test/support/temporary_folder.h"
+
+namespace chepiao::app {
+namespace {
+
+struct told {
+  int code;
+  std::string out;
+  std::string err;
+};
+
+told tell(std::vector<std::string> words) {
+  words.insert(words.begin(), "chepiao");
+  auto pointers = std::vector<char*>{};
+  for (auto& word : words) {
+    pointers.push_back(word.data());
+  }
+  testing::internal::CaptureStdout();
+  testing::internal::CaptureStderr();
+  auto const code = run(static_cast<int>(pointers.size()), pointers.data());
+  return {.code = code,
+          .out = testing::internal::GetCapturedStdout(),
+          .err = testing::internal::GetCapturedStderr()};
+}
+
+class settings_file : public testing::Test {
+ protected:
+  std::string with(std::string const& text) {
+    auto const path = folder_.path() / "serve.toml";
+    std::ofstream{path} << text;
+    return path.string();
+  }
+  // There is nothing to sell there, so `serve` names the folder and ends.
+  std::string new_folder(std::string const& name) {
+    auto const path = folder_.path() / name;
+    std::filesystem::create_directory(path);
+    return path.string();
+  }
+
+  test::temporary_folder folder_;
+};
+
+TEST_F(settings_file, is_read) {
+  auto const data = new_folder("said-in-the-file");
+  auto const answer = tell({"serve", "--config", with("data = \"" + data + "\"\n")});
+  EXPECT_EQ(answer.code, kBadUsage);
+  EXPECT_NE(answer.err.find("nothing to sell in " + data), std::string::npos) << answer.err;
+}
+
+TEST_F(settings_file, comes_after_the_command_line) {
+  auto const data = new_folder("said-on-the-command-line");
+  auto const answer = tell(
+      {"serve", "--config", with("data = \"elsewhere\"\nhold-seconds = 60\n"), "--data", data});
+  EXPECT_NE(answer.err.find("nothing to sell in " + data), std::string::npos) << answer.err;
+}
+
+TEST_F(settings_file, is_refused_for_what_no_setting_is_or_may_be) {
+  for (auto const* line :
+       {"hold-secnods = 60\n", "hold-seconds = 0\n", "hold-seconds = \"soon\"\n"}) {
+    auto const answer = tell({"serve", "--data", new_folder("empty"), "--config", with(line)});
+    EXPECT_EQ(answer.code, kBadUsage) << line;
+    EXPECT_EQ(answer.err.find("nothing to sell"), std::string::npos) << answer.err;
+  }
+}
+
+TEST_F(settings_file, can_be_the_one_that_is_printed) {
+  auto text = tell({"settings"}).out;
+  auto const setting = text.find("#hold-seconds=600\n");
+  ASSERT_NE(setting, std::string::npos) << text;
+  text.erase(setting, 1);
+  auto const data = new_folder("empty");
+  auto const answer = tell({"serve", "--data", data, "--config", with(text)});
+  EXPECT_NE(answer.err.find("nothing to sell in " + data), std::string::npos) << answer.err;
+}
+
+}  // namespace
+}  // namespace chepiao::app

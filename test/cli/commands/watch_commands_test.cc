@@ -1,0 +1,55 @@
+#include "cli/commands/watch_commands.h"
+
+#include <fstream>
+
+#include <gmock/gmock.h>
+
+#include "cli/watch/assistant_records.h"
+#include "server/wiring/exit_code.h"
+#include "test/support/temporary_folder.h"
+
+namespace chepiao::app {
+namespace {
+
+using testing::HasSubstr;
+
+struct watch_command : testing::Test {
+  watch_command() { with.folder = folder.path() / "watch"; }
+
+  std::string errors_of(int (*command)(watch_arguments const&)) {
+    testing::internal::CaptureStdout();
+    testing::internal::CaptureStderr();
+    EXPECT_EQ(command(with), kDone);
+    testing::internal::GetCapturedStdout();
+    return testing::internal::GetCapturedStderr();
+  }
+
+  test::temporary_folder folder;
+  watch_arguments with;
+};
+
+// Whom nobody can make out is not left behind: that job orders nothing, and its owner has to know.
+TEST_F(watch_command, tells_what_was_not_taken_over_from_another_assistant) {
+  with.file = folder.path() / "env.py";
+  std::ofstream{with.file}
+      << R"(USER_ACCOUNTS = [{'key': 0, 'user_name': 'me', 'password': 'secret'}]
+QUERY_JOBS = [{'account_key': 0, 'left_dates': ['2026-12-24'],
+  'stations': [{'left': '北京', 'arrive': '上海'}], 'members': [1], 'seats': ['二等座']}]
+)";
+  EXPECT_THAT(errors_of(import_watches), HasSubstr("it only tells of seats"));
+  EXPECT_TRUE(upstream::read_watch_folder(with.folder).journeys.at(0).only_tell);
+}
+
+TEST_F(watch_command, asks_for_a_new_code) {
+  std::filesystem::create_directory(with.folder);
+  with.name = "me";
+  EXPECT_EQ(errors_of(sign_in_at_host), "");
+  auto files = system_io{};
+  auto chance = system_rng{};
+  EXPECT_TRUE(upstream::assistant_records(with.folder, files, chance).take_sign_in("me"));
+  with.name = "nobody";
+  EXPECT_THROW(sign_in_at_host(with), std::runtime_error);
+}
+
+}  // namespace
+}  // namespace chepiao::app

@@ -1,0 +1,707 @@
+#include "cli/watch/journey_watch.h"
+
+#include <algorithm>
+
+#include <gtest/gtest.h>
+
+#include "test/cli/watch/wire_host.h"
+#include "test/support/seeded_rng.h"
+#include "test/support/temporary_folder.h"
+
+namespace chepiao::upstream {
+namespace {
+
+using channels::event;
+
+// Somebody who wants to go from 北京 to 深圳, and the program that looks for them.
+class watched_journey : public testing::Test {
+ protected:
+  watched_journey() {
+    time.set(instant{std::chrono::sys_days{std::chrono::year{2026} / 11 / 20}});
+    account.name = "me";
+    wish.name = "home";
+    wish.days = {*parse_service_day("2026-11-30")};
+    wish.ways = {{"北京", "深圳"}};
+    wish.people = {{"张三", ""}};
+    wish.classes = {"二等座"};
+    start();
+  }
+
+  // As after a crash: what was written down is all that is left.
+  void start() {
+    job.reset();
+    signed_in.reset();
+    records = std::make_unique<assistant_records>(folder.path(), files, chance);
+    line =
+        std::make_unique<host_line>(host, time, chance, std::vector<std::string>{"https://host"});
+    signed_in = std::make_unique<signed_account>(signed_account::parts{
+        .settings = account,
+        .line = *line,
+        .calls = host,
+        .records = *records,
+        .time = time,
+        .waiting = waiting,
+        .tell = [this](channels::notice const& n) { told.push_back(n.what); }});
+    job = std::make_unique<journey_watch>(
+        job_means{.wish = wish,
+                  .interval = seconds{5},
+                  .seats_rest = seats_rest,
+                  .line = *line,
+                  .accounts = {signed_in.get()},
+                  .records = *records,
+                  .resting = resting,
+                  .time = time,
+                  .chance = chance,
+                  .waiting = waiting,
+                  .tell = [this](channels::notice const& n) { told.push_back(n.what); }});
+  }
+  // The same job on another machine, with records of its own.
+  std::unique_ptr<journey_watch> watch_elsewhere(std::vector<signed_account*> accounts) {
+    return std::make_unique<journey_watch>(job_means{.wish = wish,
+                                                     .interval = seconds{5},
+                                                     .seats_rest = seats_rest,
+                                                     .line = *line,
+                                                     .accounts = std::move(accounts),
+                                                     .records = others,
+                                                     .resting = resting_elsewhere,
+                                                     .time = time,
+                                                     .chance = chance,
+                                                     .waiting = waiting,
+                                                     .tell = [](channels::notice const&) {}});
+  }
+  // There is a seat, and the host sends a code to their phone.
+  void sign_in_by_password() {
+    account.how = account_settings::sign_in::password;
+    account.username = "somebody";
+    account.password = "a-password";
+    account.document_end = "0011";
+    host.needs_message = true;
+    host.seats = 1;
+    start();
+  }
+  // So many rounds, five seconds apart; whether it goes on.
+  bool looks(int rounds = 1) {
+    for (auto i = 0; i < rounds; ++i) {
+      signed_in->keep_once();
+      if (!job->look()) {
+        return false;
+      }
+      waiting.wait(seconds{5});
+    }
+    return true;
+  }
+  bool has_logged(std::string_view text) const {
+    return std::ranges::any_of(records->log("home", 0, 100),
+                               [&](log_line const& l) { return l.text.contains(text); });
+  }
+  bool has_told(event what) const { return std::ranges::find(told, what) != told.end(); }
+  job_record so_far() const { return records->job("home"); }
+
+  test::temporary_folder folder;
+  test::manual_clock time;
+  test::seeded_rng chance{1};
+  test::quick_patience waiting{time};
+  test::wire_host host{time};
+  system_io files;
+  account_settings account;
+  wanted_journey wish;
+  std::vector<event> told;
+  seconds seats_rest{30};
+  rests resting;
+  std::unique_ptr<assistant_records> records;
+  std::unique_ptr<host_line> line;
+  std::unique_ptr<signed_account> signed_in;
+  std::unique_ptr<journey_watch> job;
+  test::temporary_folder elsewhere;
+  assistant_records others{elsewhere.path(), files, chance};
+  rests resting_elsewhere;
+};
+
+TEST_F(watched_journey, is_ordered_as_soon_as_there_is_a_seat) {
+  EXPECT_TRUE(looks(3));
+  EXPECT_TRUE(host.orders.empty());
+  host.seats = 1;
+  EXPECT_FALSE(looks());
+  EXPECT_EQ(so_far().state, job_state::ordered);
+  EXPECT_EQ(so_far().order, "E1");
+  EXPECT_EQ(told, (std::vector{event::sign_in_needed, event::ordered}));
+  EXPECT_FALSE(looks(3));
+  EXPECT_EQ(host.orders.size(), 1);
+}
+
+TEST_F(watched_journey, stays_signed_in_over_a_restart) {
+  EXPECT_TRUE(looks());
+  start();
+  EXPECT_TRUE(looks());
+  EXPECT_EQ(host.asked["/passport/web/create-qr64"], 1);
+}
+
+TEST_F(watched_journey, is_only_told_of_when_that_is_wanted) {
+  wish.only_tell = true;
+  host.seats = 1;
+  EXPECT_FALSE(looks());
+  EXPECT_EQ(so_far().state, job_state::told);
+  EXPECT_TRUE(host.orders.empty());
+  EXPECT_TRUE(has_told(event::seats_seen));
+}
+
+TEST_F(watched_journey, is_tried_without_an_order) {
+  wish.is_dry = true;
+  host.seats = 1;
+  EXPECT_FALSE(looks());
+  EXPECT_EQ(host.asked["/otn/confirmPassenger/getQueueCount"], 1);
+  EXPECT_TRUE(host.orders.empty());
+}
+
+TEST_F(watched_journey, leaves_phantoms_alone_for_as_long_as_is_set_also_over_a_reload) {
+  seats_rest = seconds{300};
+  host.shown = 5;
+  start();
+  EXPECT_TRUE(looks());
+  start();
+  EXPECT_TRUE(looks(50));  // 250 seconds
+  EXPECT_EQ(host.asked["/otn/confirmPassenger/confirmSingleForQueue"], 1);
+  EXPECT_TRUE(looks(20));
+  EXPECT_EQ(host.asked["/otn/confirmPassenger/confirmSingleForQueue"], 2);
+}
+
+TEST_F(watched_journey, is_for_the_seats_that_people_like) {
+  wish.places = {"window"};
+  host.seats = 1;
+  EXPECT_FALSE(looks());
+  EXPECT_EQ(host.places, "1A 000");
+}
+
+TEST_F(watched_journey, of_students_takes_seats_that_are_kept_for_them) {
+  host.for_students = 1;
+  EXPECT_TRUE(looks(4));
+  wish.people.front().ticket = "3";
+  EXPECT_FALSE(looks(2));
+  EXPECT_EQ(host.orders.size(), 1);
+}
+
+TEST_F(watched_journey, of_students_takes_other_seats_as_well) {
+  wish.people.front().ticket = "3";
+  EXPECT_TRUE(looks());
+  host.seats = 1;
+  EXPECT_FALSE(looks(2));
+}
+
+TEST_F(watched_journey, is_not_asked_for_again_and_again_where_seats_are_phantoms) {
+  host.shown = 5;
+  EXPECT_TRUE(looks(24));  // two minutes
+  auto const tries = host.asked["/otn/confirmPassenger/confirmSingleForQueue"];
+  EXPECT_GE(tries, 1);
+  EXPECT_LE(tries, 3);
+  EXPECT_TRUE(has_logged("余票不足"));
+  host.seats = 1;
+  EXPECT_FALSE(looks(200));
+  EXPECT_EQ(host.orders.size(), 1);
+}
+
+struct misbehaviour {
+  char const* name;
+  void (*of)(test::wire_host&);
+  char const* reason;
+};
+
+class journey_at_a_bad_host : public watched_journey,
+                              public testing::WithParamInterface<misbehaviour> {};
+
+// Whatever the host does: it is asked ever less, the log tells why, and when it is well the order
+// is made.
+TEST_P(journey_at_a_bad_host, is_patient_and_gets_there) {
+  EXPECT_TRUE(looks());
+  host.seats = 1;
+  auto const searches = host.searched_at.size();
+  auto const began = time.now();
+  constexpr auto kTimes = 8;
+  for (auto i = 0; i < kTimes; ++i) {
+    GetParam().of(host);
+  }
+  EXPECT_FALSE(looks(500));
+  EXPECT_EQ(host.orders.size(), 1);
+  EXPECT_TRUE(has_logged(GetParam().reason));
+  EXPECT_GT(time.now() - began,
+            std::chrono::minutes{4});  // eight answers of that kind took so long
+  for (auto i = searches + 1; i < host.searched_at.size(); ++i) {
+    EXPECT_GE(host.searched_at[i] - host.searched_at[i - 1], host_line::kBetweenSearches);
+  }
+}
+
+INSTANTIATE_TEST_SUITE_P(
+    that,
+    journey_at_a_bad_host,
+    testing::Values(misbehaviour{"is_silent", [](auto& h) { h.is_silent(); }, "unreachable"},
+                    misbehaviour{"sends_away", [](auto& h) { h.answers(302); }, "sent_away"},
+                    misbehaviour{"forbids", [](auto& h) { h.answers(403); }, "forbidden"},
+                    misbehaviour{"is_broken", [](auto& h) { h.answers(500); }, "broken"},
+                    misbehaviour{"says_too_often", [](auto& h) { h.answers(429); }, "too_often"},
+                    misbehaviour{"talks_rubbish", [](auto& h) { h.answers(200, "<html>"); },
+                                 "not_understood"}),
+    [](auto const& one) { return std::string{one.param.name}; });
+
+TEST_F(watched_journey, waits_as_long_as_the_host_asks) {
+  EXPECT_TRUE(looks());
+  host.answers(503, "", {{"retry-after", "1800"}});
+  auto const began = time.now();
+  host.seats = 1;
+  EXPECT_FALSE(looks(500));
+  EXPECT_GE(host.searched_at.back() - began, std::chrono::minutes{30});
+}
+
+TEST_F(watched_journey, waits_until_the_moment_that_the_host_names) {
+  EXPECT_TRUE(looks());
+  host.answers(503, "", {{"retry-after", "Fri, 20 Nov 2026 00:30:00 GMT"}});
+  host.seats = 1;
+  EXPECT_FALSE(looks(500));
+  EXPECT_GE(
+      host.searched_at.back(),
+      instant{std::chrono::sys_days{std::chrono::year{2026} / 11 / 20}} + std::chrono::minutes{30});
+}
+
+TEST_F(watched_journey, survives_a_new_name_of_the_query) {
+  EXPECT_TRUE(looks());
+  host.letter = "Z";
+  host.seats = 1;
+  EXPECT_FALSE(looks(10));
+  EXPECT_EQ(host.orders.size(), 1);
+}
+
+TEST_F(watched_journey, is_ordered_once_though_the_answer_was_lost) {
+  host.seats = 5;
+  host.loses_answers = true;
+  EXPECT_FALSE(looks(100));
+  EXPECT_EQ(so_far().state, job_state::ordered);
+  EXPECT_EQ(host.orders.size(), 1);
+}
+
+TEST_F(watched_journey, is_ordered_once_though_the_program_died_in_the_middle) {
+  host.seats = 5;
+  EXPECT_TRUE(records->begin_order("home", "G1 2026-11-30", "me", time.now()));
+  host.orders.push_back({.number = "E9", .day = "2026-11-30", .is_paid = true});  // and was paid
+  start();
+  EXPECT_FALSE(looks());
+  EXPECT_EQ(so_far().order, "E9");
+  EXPECT_EQ(host.orders.size(), 1);
+}
+
+TEST_F(watched_journey, is_asked_for_again_when_nothing_came_of_it) {
+  EXPECT_TRUE(records->begin_order("home", "G1 2026-11-30", "me", time.now()));
+  host.seats = 1;
+  start();
+  EXPECT_TRUE(looks(10));  // the host may still be busy with it
+  EXPECT_TRUE(host.orders.empty());
+  EXPECT_FALSE(looks(100));
+  EXPECT_EQ(host.orders.size(), 1);
+}
+
+// The host is still busy with the order, and there are seats on the other day, too.
+TEST_F(watched_journey, is_not_asked_for_elsewhere_while_the_host_is_busy_with_it) {
+  wish.days.push_back(*parse_service_day("2026-12-01"));
+  host.seats = 5;
+  host.loses_answers = true;
+  host.is_busy = true;
+  EXPECT_TRUE(looks(200));
+  EXPECT_EQ(host.orders.size(), 1);
+  host.is_busy = false;
+  EXPECT_FALSE(looks(100));
+  EXPECT_EQ(so_far().order, "E1");
+  EXPECT_EQ(host.orders.size(), 1);
+}
+
+// Another account could order the other day.
+TEST_F(watched_journey, is_not_asked_for_by_another_account_while_the_host_is_busy_with_it) {
+  wish.days.push_back(*parse_service_day("2026-12-01"));
+  auto mums_orders = test::wire_host{time};
+  auto mums_line = host_line{mums_orders, time, chance, {"https://host"}};
+  auto settings = account_settings{};
+  settings.name = "mum";
+  auto mum = signed_account{{.settings = settings,
+                             .line = mums_line,
+                             .calls = mums_orders,
+                             .records = others,
+                             .time = time,
+                             .waiting = waiting,
+                             .tell = [](channels::notice const&) {}}};
+  auto const both = watch_elsewhere({signed_in.get(), &mum});
+  signed_in->keep_once();
+  mum.keep_once();
+  host.seats = mums_orders.seats = 5;
+  host.loses_answers = host.is_busy = true;
+  for (auto i = 0; i < 20; ++i) {
+    EXPECT_TRUE(both->look());
+    waiting.wait(seconds{5});
+  }
+  EXPECT_EQ(host.orders.size(), 1);
+  EXPECT_TRUE(mums_orders.orders.empty());
+  host.is_busy = false;
+  for (auto i = 0; i < 100 && both->look(); ++i) {
+    waiting.wait(seconds{5});
+  }
+  EXPECT_EQ(others.job("home").order, "E1");
+  EXPECT_TRUE(mums_orders.orders.empty());
+}
+
+TEST_F(watched_journey, knows_its_order_by_another_station_of_the_city) {
+  host.seats = 5;
+  host.loses_answers = true;
+  host.station = "清河";
+  EXPECT_FALSE(looks(10));
+  EXPECT_EQ(so_far().order, "E1");
+  EXPECT_EQ(host.orders.size(), 1);
+}
+
+TEST_F(watched_journey, looks_again_when_its_owner_wants_that) {
+  EXPECT_TRUE(records->stop("home"));
+  signed_in->keep_once();
+  host.seats = 1;
+  auto rounds = 0;
+  waiting.meanwhile = [&] {
+    ++rounds;
+    if (rounds == 20) {
+      EXPECT_TRUE(host.orders.empty());
+      records->restart("home");
+    }
+    waiting.is_over = rounds == 100;
+  };
+  job->run();
+  EXPECT_EQ(host.orders.size(), 1);
+}
+
+TEST_F(watched_journey, is_ordered_once_by_two_machines) {
+  auto const other = watch_elsewhere({signed_in.get()});
+  signed_in->keep_once();
+  EXPECT_TRUE(other->look());  // it has read the account's orders, and there were none
+  host.seats = 5;
+  EXPECT_FALSE(looks());
+  EXPECT_FALSE(other->look());
+  EXPECT_EQ(host.orders.size(), 1);
+  EXPECT_EQ(others.job("home").order, "E1");
+}
+
+// The host would sell them another day as well: nothing is unpaid any more.
+TEST_F(watched_journey, is_ordered_once_by_two_machines_though_it_is_paid_for_meanwhile) {
+  wish.days.push_back(*parse_service_day("2026-12-01"));
+  auto const other = watch_elsewhere({signed_in.get()});
+  signed_in->keep_once();
+  EXPECT_TRUE(other->look());
+  host.seats = 5;
+  EXPECT_FALSE(looks());
+  host.orders.front().is_paid = true;
+  waiting.wait(std::chrono::minutes{2});
+  EXPECT_FALSE(other->look());
+  EXPECT_EQ(host.orders.size(), 1);
+  EXPECT_EQ(others.job("home").order, "E1");
+}
+
+TEST_F(watched_journey, is_known_to_another_machine_by_any_station_and_any_length) {
+  wish.may_be_longer = true;
+  host.station = "清河";
+  host.kept = 5;
+  auto const other = watch_elsewhere({signed_in.get()});
+  EXPECT_FALSE(looks(20));
+  ASSERT_EQ(host.orders.size(), 1);
+  EXPECT_EQ(host.orders.front().to, "香港");
+  host.orders.front().is_paid = true;
+  host.seats = 5;
+  EXPECT_FALSE(other->look());
+  EXPECT_EQ(host.orders.size(), 1);
+}
+
+// Each machine orders by another account, so the host does not see that it is one wish. Which of
+// the orders is the later one must not matter.
+class journey_of_two_accounts : public watched_journey,
+                                public testing::WithParamInterface<char const*> {};
+
+TEST_P(journey_of_two_accounts, is_ordered_once_though_both_ask_at_the_same_moment) {
+  auto mums_orders = test::wire_host{time};
+  mums_orders.series = GetParam();
+  auto mums_line = host_line{mums_orders, time, chance, {"https://host"}};
+  auto settings = account_settings{};
+  settings.name = "mum";
+  auto mum = signed_account{{.settings = settings,
+                             .line = mums_line,
+                             .calls = mums_orders,
+                             .records = others,
+                             .time = time,
+                             .waiting = waiting,
+                             .tell = [](channels::notice const&) {}}};
+  auto const other = watch_elsewhere({&mum, signed_in.get()});
+  signed_in->keep_once();
+  mum.keep_once();
+  host.seats = mums_orders.seats = 1;
+  auto is_other_asking = false;
+  waiting.meanwhile = [&] {
+    if (!is_other_asking && mums_orders.asked["/otn/confirmPassenger/initDc"] > 0) {
+      is_other_asking = true;
+      EXPECT_FALSE(job->look());
+    }
+  };
+  EXPECT_FALSE(other->look());
+  EXPECT_EQ(mums_orders.asked["/otn/confirmPassenger/confirmSingleForQueue"], 1);
+  EXPECT_TRUE(mums_orders.orders.empty());
+  EXPECT_EQ(host.orders.size(), 1);
+  EXPECT_EQ(so_far().order, "E1");
+  EXPECT_EQ(others.job("home").order, "E1");
+}
+
+INSTANTIATE_TEST_SUITE_P(whose_orders_are, journey_of_two_accounts, testing::Values("A", "F"));
+
+TEST_F(watched_journey, is_over_where_there_is_a_ticket_already) {
+  host.orders.push_back({.number = "E9", .day = "2026-11-30", .is_paid = true});
+  host.seats = 1;
+  EXPECT_FALSE(looks());
+  EXPECT_EQ(so_far().order, "E9");
+  EXPECT_TRUE(has_told(event::over));
+  EXPECT_FALSE(has_told(event::ordered));  // there is nothing to pay
+  EXPECT_EQ(host.orders.size(), 1);
+}
+
+TEST_F(watched_journey, is_ordered_once_more_when_its_owner_wants_that) {
+  host.seats = 1;
+  EXPECT_FALSE(looks());
+  host.orders.front().is_paid = true;
+  EXPECT_TRUE(records->restart("home"));
+  start();  // as after any change of the files
+  EXPECT_TRUE(looks());
+  host.seats = 1;
+  EXPECT_FALSE(looks());
+  EXPECT_EQ(host.orders.size(), 2);
+  EXPECT_EQ(so_far().order, "E2");
+}
+
+TEST_F(watched_journey, waits_in_line_and_looks_on) {
+  wish.may_wait = true;
+  host.has_waitlist = true;
+  EXPECT_TRUE(looks(3));
+  EXPECT_EQ(host.waiting.size(), 1);
+  EXPECT_TRUE(has_told(event::waiting));
+  host.seats = 1;
+  EXPECT_FALSE(looks());
+  EXPECT_EQ(host.orders.size(), 1);
+  EXPECT_TRUE(host.waiting.empty());  // who has a seat leaves the line
+}
+
+TEST_F(watched_journey, is_bought_longer_than_ridden_where_that_will_do) {
+  host.kept = 1;
+  EXPECT_TRUE(looks(20));
+  EXPECT_TRUE(host.orders.empty());
+  wish.may_be_longer = true;
+  EXPECT_FALSE(looks(20));
+  EXPECT_EQ(host.orders.size(), 1);
+  EXPECT_TRUE(has_logged("北京 – 香港 (北京 – 深圳)"));
+}
+
+TEST_F(watched_journey, is_ordered_with_a_change_where_nothing_else_is_left) {
+  host.changing = 1;
+  EXPECT_TRUE(looks(3));
+  EXPECT_EQ(host.asked["/lcquery/queryG"], 0);  // nobody allowed that
+  wish.may_change = true;
+  EXPECT_FALSE(looks());
+  ASSERT_EQ(host.orders.size(), 1);
+  EXPECT_EQ(host.orders.front().trains, (std::vector<std::string>{"G7", "G9"}));
+  EXPECT_EQ(so_far().order, "E1");
+  EXPECT_TRUE(has_logged("G7 北京南 – 武汉, 2026-11-30 + G9 武汉 – 深圳北, 2026-11-30"));
+}
+
+TEST_F(watched_journey, needs_no_change_where_there_is_a_seat) {
+  wish.may_change = true;
+  host.changing = host.seats = 1;
+  EXPECT_FALSE(looks());
+  ASSERT_EQ(host.orders.size(), 1);
+  EXPECT_EQ(host.orders.front().trains, std::vector<std::string>{"G1"});
+}
+
+TEST_F(watched_journey, with_a_change_is_wanted_as_any_other) {
+  wish.may_change = true;
+  host.changing = 1;
+  wish.tenths_max = 4'999;  // both together cost 500 yuan
+  EXPECT_TRUE(looks(2));
+  wish.tenths_max = 5'000;
+  wish.not_trains = {"G9"};
+  EXPECT_TRUE(looks(2));
+  wish.not_trains = {};
+  wish.minutes_max = 9 * 60;
+  EXPECT_TRUE(looks(2));
+  wish.minutes_max = 9 * 60 + 30;
+  EXPECT_FALSE(looks());
+}
+
+TEST_F(watched_journey, with_a_change_is_ordered_once_though_the_answer_was_lost) {
+  wish.may_change = true;
+  host.changing = 5;
+  host.loses_answers = true;
+  EXPECT_FALSE(looks(100));
+  EXPECT_EQ(so_far().state, job_state::ordered);
+  EXPECT_EQ(host.orders.size(), 1);
+}
+
+// What one host in a thousand may do: the first train is held, and the second is not.
+TEST_F(watched_journey, keeps_no_part_of_a_journey_with_a_change) {
+  wish.may_change = true;
+  host.changing = 5;
+  host.sells_a_part = true;
+  EXPECT_TRUE(looks(100));
+  EXPECT_TRUE(host.orders.empty());
+  EXPECT_EQ(host.asked["/otn/lcConfirmPassenger/confirmLCForQueue"], 1);  // not there again
+  EXPECT_TRUE(has_logged("it was given back"));
+  EXPECT_TRUE(has_told(event::trouble));
+  EXPECT_FALSE(has_told(event::ordered));
+  host.seats = 1;
+  EXPECT_FALSE(looks());
+  EXPECT_EQ(host.orders.size(), 1);
+}
+
+TEST_F(watched_journey, keeps_no_part_that_it_finds_after_a_crash) {
+  EXPECT_TRUE(records->begin_order("home", "G7 2026-11-30 + G9 2026-11-30", "me", time.now()));
+  host.orders.push_back({.number = "E9", .day = "2026-11-30", .trains = {"G7"}});
+  start();
+  EXPECT_TRUE(looks());
+  EXPECT_TRUE(host.orders.empty());
+  EXPECT_TRUE(has_told(event::trouble));
+}
+
+TEST_F(watched_journey, tells_of_a_part_that_cannot_be_given_back) {
+  wish.may_change = true;
+  host.changing = 5;
+  host.sells_a_part = host.takes_nothing_back = true;
+  EXPECT_TRUE(looks(100));
+  EXPECT_EQ(host.orders.size(), 1);
+  EXPECT_TRUE(has_logged("please do so"));
+  EXPECT_TRUE(has_told(event::trouble));
+}
+
+TEST_F(watched_journey, goes_on_at_a_host_without_changes) {
+  wish.may_change = true;
+  host.knows_changes = false;
+  EXPECT_TRUE(looks(24));  // two minutes
+  EXPECT_LE(host.asked["/otn/lcQuery/init"], 2);
+  host.seats = 1;
+  EXPECT_FALSE(looks(2));
+}
+
+TEST_F(watched_journey, is_ordered_when_its_owner_has_read_the_picture) {
+  host.shows_letters = true;
+  host.seats = 1;
+  auto const& pictures = host.asked["/otn/passcodeNew/getPassCodeNew"];
+  auto shown = std::vector<std::byte>{};
+  waiting.meanwhile = [&] {
+    if (pictures > 0) {
+      shown = std::max(shown, signed_in->seen().picture);
+      records->answer("me", pictures == 1 ? "misread" : "123456");
+    }
+  };
+  EXPECT_FALSE(looks());
+  EXPECT_EQ(host.orders.size(), 1);
+  EXPECT_EQ(pictures, 2);
+  EXPECT_FALSE(shown.empty());
+  EXPECT_TRUE(has_told(event::trouble));  // that there is something to read
+  EXPECT_TRUE(signed_in->seen().is_ready);
+}
+
+TEST_F(watched_journey, is_ordered_when_a_solver_has_read_the_picture) {
+  account.solver = "https://host/solve";
+  host.shows_letters = true;
+  host.seats = 1;
+  start();
+  EXPECT_FALSE(looks());
+  EXPECT_EQ(host.orders.size(), 1);
+}
+
+TEST_F(watched_journey, ends_with_another_of_its_group) {
+  wish.group = "new year";
+  host.seats = 1;
+  start();
+  records->take_up("other", "new year");
+  records->finish("other", job_state::ordered, "E7");
+  EXPECT_FALSE(looks(3));
+  EXPECT_EQ(so_far().state, job_state::stopped);
+  EXPECT_TRUE(host.orders.empty());
+}
+
+TEST_F(watched_journey, begins_when_the_sale_does) {
+  wish.begins = time.now() + std::chrono::hours{3};
+  host.seats = 1;
+  EXPECT_FALSE(looks());
+  EXPECT_EQ(host.searched_at.size(), 1);
+  EXPECT_GE(host.searched_at.front(), *wish.begins);
+  EXPECT_LT(host.searched_at.front(), *wish.begins + seconds{2});
+}
+
+// Hosts open some seconds late, and say "not yet" until then.
+TEST_F(watched_journey, is_looked_for_each_second_while_the_sale_opens) {
+  wish.begins = time.now() + std::chrono::hours{1};
+  host.opens = *wish.begins + seconds{20};
+  host.seats = 1;
+  signed_in->keep_once();
+  waiting.meanwhile = [&] {
+    waiting.is_over =
+        so_far().state != job_state::looking || time.now() > *wish.begins + std::chrono::minutes{2};
+  };
+  job->run();
+  EXPECT_EQ(host.orders.size(), 1);
+  EXPECT_LT(host.searched_at.front(), *wish.begins + seconds{1});
+  EXPECT_LT(host.searched_at.back(), host.opens + seconds{2});
+  for (auto i = std::size_t{1}; i < host.searched_at.size(); ++i) {
+    EXPECT_GE(host.searched_at[i] - host.searched_at[i - 1], host_line::kBetweenSearches);
+  }
+}
+
+TEST_F(watched_journey, is_over_with_its_last_day) {
+  time.set(instant{std::chrono::sys_days{std::chrono::year{2026} / 12 / 1}});
+  EXPECT_FALSE(looks());
+  EXPECT_EQ(so_far().state, job_state::over);
+}
+
+TEST_F(watched_journey, ends_when_its_owner_stops_it) {
+  EXPECT_TRUE(looks());
+  EXPECT_TRUE(records->stop("home"));
+  EXPECT_FALSE(records->stop("home"));
+  host.seats = 1;
+  EXPECT_FALSE(looks());
+  EXPECT_TRUE(host.orders.empty());
+  EXPECT_TRUE(records->restart("home"));
+  EXPECT_FALSE(looks());
+  EXPECT_EQ(host.orders.size(), 1);
+}
+
+// All night long, and then their owner gets up.
+TEST_F(watched_journey, asks_for_codes_ever_less_while_nobody_scans_them) {
+  constexpr auto kCodesMax = 20;
+  host.is_scanned = false;
+  host.seats = 1;
+  auto const& codes = host.asked["/passport/web/create-qr64"];
+  auto const morning = time.now() + std::chrono::hours{12};
+  while (time.now() < morning) {
+    signed_in->keep_once();
+    waiting.wait(seconds{30});
+  }
+  EXPECT_GT(codes, 3);
+  EXPECT_LT(codes, kCodesMax);
+  auto const before = codes;
+  told.clear();
+  host.is_scanned = true;
+  EXPECT_TRUE(looks(2));
+  EXPECT_EQ(codes, before);  // there is none to scan
+  records->ask_to_sign_in("me");
+  EXPECT_FALSE(looks());
+  EXPECT_EQ(told, (std::vector{event::sign_in_needed, event::ordered}));
+}
+
+TEST_F(watched_journey, is_of_an_account_that_signs_in_by_password_and_a_message) {
+  sign_in_by_password();
+  waiting.meanwhile = [&] { records->answer("me", "123456"); };  // their phone rings
+  EXPECT_FALSE(looks());
+  EXPECT_EQ(host.orders.size(), 1);
+}
+
+TEST_F(watched_journey, is_of_an_account_whose_challenges_somebody_else_answers) {
+  account.solver = "https://host/solve";
+  sign_in_by_password();
+  EXPECT_FALSE(looks());
+  EXPECT_EQ(host.orders.size(), 1);
+}
+
+}  // namespace
+}  // namespace chepiao::upstream

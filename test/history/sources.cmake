@@ -1,2 +1,0 @@
-set(CC history_test.cc)
-set(LINKS)

@@ -1,0 +1,65 @@
+#include "identity/accounts/invoice_book.h"
+
+#include <algorithm>
+
+#include <gtest/gtest.h>
+
+#include "test/identity/accounts/people.h"
+
+namespace chepiao::invoice_book_tests {
+namespace {
+
+using kept = std::vector<kept_invoice>;
+
+struct office {
+  test::people who{};
+
+  std::future<result<kept>> ask(std::uint64_t order,
+                                std::vector<std::string> contents,
+                                std::size_t known = 0,
+                                int year = 2026) {
+    auto told = std::make_shared<std::promise<result<kept>>>();
+    who->invoices().keep({.order = {order, 1},
+                          .account = account_id{order % 3},
+                          .year = year,
+                          .known = known,
+                          .contents = std::move(contents)},
+                         [told](result<kept> r) { told->set_value(std::move(r)); });
+    return told->get_future();
+  }
+};
+
+TEST(invoice_book, numbers_without_gaps_year_by_year) {
+  auto o = office{};
+  auto asked = std::vector<std::future<result<kept>>>{};
+  for (auto order = std::uint64_t{1}; order <= 200; ++order) {
+    asked.push_back(o.ask(order, {"invoice"}));
+  }
+  auto numbers = std::vector<std::string>{};
+  for (auto& each : asked) {
+    numbers.push_back(each.get().value().at(0).number);
+  }
+  std::ranges::sort(numbers);
+  EXPECT_EQ(numbers.front(), "2026-000001");
+  EXPECT_EQ(numbers.back(), "2026-000200");
+  EXPECT_EQ(std::ranges::adjacent_find(numbers), numbers.end());
+  o.who.open_again();
+  EXPECT_EQ(o.ask(500, {"a", "b"}).get().value().at(1).number, "2026-000202");
+  EXPECT_EQ(o.ask(501, {"c"}, 0, 2027).get().value().at(0).number, "2027-000001");
+}
+
+TEST(invoice_book, keeps_one_when_two_are_made_at_once) {
+  auto o = office{};
+  auto first = o.ask(7, {"first"});
+  auto second = o.ask(7, {"second"});
+  EXPECT_EQ(first.get().value().size(), 1U);
+  auto const told = second.get().value();
+  ASSERT_EQ(told.size(), 1U);
+  EXPECT_EQ(told[0].content, "first");
+  EXPECT_EQ(o.ask(7, {"note"}, 1).get().value().size(), 2U);
+  EXPECT_EQ(o.who->invoices().of(order_id{7, 1}).at(1).content, "note");
+  EXPECT_EQ(o.who->invoices().of(account_id{1}).size(), 2U);
+}
+
+}  // namespace
+}  // namespace chepiao::invoice_book_tests

@@ -1,2 +1,0 @@
-set(CC job_board_test.cc)
-set(LINKS)

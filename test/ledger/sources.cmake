@@ -1,2 +1,0 @@
-set(CC ledger_test.cc)
-set(LINKS)

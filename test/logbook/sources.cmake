@@ -1,2 +1,0 @@
-set(CC logbook_test.cc)
-set(LINKS)

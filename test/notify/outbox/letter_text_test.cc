@@ -1,0 +1,119 @@
+#include "notify/outbox/letter_text.h"
+
+#include <gtest/gtest.h>
+#include <openssl/evp.h>
+
+#include <algorithm>
+#include <string>
+
+#include "notify/outbox/mail_message.h"
+#include "test/notify/outbox/letters.h"
+
+namespace chepiao::outbound {
+namespace {
+
+using test::some_letter;
+
+template <typename Check>
+void for_every_letter(Check check) {
+  for (auto kind = letter_kind::confirm_email; kind <= letter_kind::waitlist_joined;
+       kind = static_cast<letter_kind>(std::to_underlying(kind) + 1)) {
+    for (auto const in : {language::zh, language::en}) {
+      check(some_letter(kind, in));
+    }
+  }
+}
+
+TEST(letter, is_written_in_both_languages) {
+  for_every_letter([](letter const& about) {
+    ASSERT_FALSE(missing_fact(about));
+    auto const text = text_of(about, "Demo Rail");
+    for (auto const& part : {text.subject, text.plain, text.html}) {
+      EXPECT_FALSE(part.empty());
+      EXPECT_EQ(part.find_first_of("{}*"), std::string::npos) << part;  // nothing left to fill in
+    }
+    EXPECT_TRUE(text.plain.contains("Demo Rail"));
+    EXPECT_TRUE(text.html.contains(about.in == language::zh ? "lang=\"zh-CN\"" : "lang=\"en\""));
+  });
+}
+
+TEST(letter, watches_nobody) {
+  for_every_letter([](letter const& about) {
+    auto const text = text_of(about, "Demo Rail");
+    for (auto const* loading : {"<img", "<link", "<script", "src=", "url(", "@import"}) {
+      EXPECT_FALSE(text.html.contains(loading)) << loading;
+    }
+  });
+}
+
+TEST(letter, takes_facts_for_text) {
+  auto about = some_letter(letter_kind::new_sign_in);
+  about.facts["device"] = "<b onload='x'>\"&\r\nBcc: all {link}";
+  auto const text = text_of(about, "R&D <Rail>");
+  EXPECT_TRUE(text.html.contains("&lt;b onload=&#39;x&#39;&gt;&quot;&amp;  Bcc: all {link}"));
+  EXPECT_TRUE(text.plain.contains("<b onload='x'>\"&  Bcc: all {link}"));
+  EXPECT_FALSE(text.html.contains("<Rail>"));
+}
+
+TEST(letter, shows_where_its_link_leads) {
+  auto const text = text_of(some_letter(letter_kind::confirm_email), "Demo Rail");
+  EXPECT_TRUE(text.plain.contains("Confirm this address:\nhttps://tickets.example/confirm#a&b\n"));
+  EXPECT_TRUE(text.html.contains("href=\"https://tickets.example/confirm#a&amp;b\""));
+}
+
+std::string from_base64(std::string const& text) {
+  auto out = std::string(text.size(), '\0');
+  auto const size = EVP_DecodeBlock(reinterpret_cast<unsigned char*>(out.data()),
+                                    reinterpret_cast<unsigned char const*>(text.data()),
+                                    static_cast<int>(text.size()));
+  out.resize(static_cast<std::size_t>(size - std::ranges::count(text, '=')));
+  return out;
+}
+
+// RFC 2047: words of at most 75 characters, none of which begins in the middle of a letter.
+TEST(header, is_written_in_words_of_ascii) {
+  EXPECT_EQ(encoded_header("Hello"), "=?UTF-8?B?SGVsbG8=?=");
+  EXPECT_EQ(encoded_header("您好"), "=?UTF-8?B?5oKo5aW9?=");
+  EXPECT_EQ(encoded_header("x\r\nBcc: a@b").find('\n'), std::string::npos);
+  auto text = std::string{"a"};
+  for (auto i = 0; i < 40; ++i) {
+    text += "票";
+  }
+  auto read = std::string{};
+  auto folded = "\r\n " + encoded_header(text);
+  while (!folded.empty()) {
+    auto const end = std::min(folded.find("\r\n ", 3), folded.size());
+    auto const word = folded.substr(3, end - 3);
+    EXPECT_LE(word.size(), 75U);
+    ASSERT_TRUE(word.starts_with("=?UTF-8?B?") && word.ends_with("?=")) << word;
+    auto const part = from_base64(word.substr(10, word.size() - 12));
+    EXPECT_NE(static_cast<unsigned char>(part[0]) & 0xC0U, 0x80U);
+    read += part;
+    folded.erase(0, end);
+  }
+  EXPECT_EQ(read, text);
+}
+
+TEST(message, has_lines_that_every_server_takes) {
+  for_every_letter([](letter const& about) {
+    auto const message = mail_message({.from = {"演示铁路", "tickets@rail.example"},
+                                       .to = {"", about.to},
+                                       .at = instant{seconds{1'795'300'000}},
+                                       .id = "abc",
+                                       .in = about.in},
+                                      text_of(about, "演示铁路"));
+    auto start = std::size_t{0};
+    for (auto end = message.find("\r\n"); end != std::string::npos;
+         end = message.find("\r\n", start)) {
+      EXPECT_LE(end - start, 78U);
+      start = end + 2;
+    }
+    EXPECT_EQ(start, message.size());
+    EXPECT_TRUE(std::ranges::all_of(message, [](char c) { return c > 0 && c < 127; }));
+    EXPECT_TRUE(message.starts_with("Date: Sat, 21 Nov 2026 22:26:40 +0000\r\n"));
+    EXPECT_TRUE(message.contains("\r\nMessage-ID: <abc@rail.example>\r\n"));
+  });
+}
+
+}  // namespace
+}  // namespace chepiao::outbound

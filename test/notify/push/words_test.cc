@@ -1,0 +1,63 @@
+#include <gtest/gtest.h>
+
+#include "notify/push/text.h"
+#include "notify/push/words.h"
+
+namespace chepiao::channels {
+namespace {
+
+using outbound::language;
+
+TEST(texts, are_cut_between_characters) {
+  EXPECT_EQ(shortened("四个汉字", 12), "四个汉字");
+  EXPECT_EQ(shortened("四个汉字", 11), "四个…");
+  EXPECT_EQ(shortened("四个汉字", 9), "四个…");
+  EXPECT_EQ(shortened("四个汉字", 8), "四…");
+  EXPECT_EQ(shortened("四个汉字", 3), "…");
+  EXPECT_EQ(shortened("四个汉字", 2), "");
+  EXPECT_EQ(shortened("a🚄b", 5), "a…");
+}
+
+TEST(texts, have_titles_that_every_service_takes) {
+  for (auto what = 0; what <= std::to_underlying(event::test); ++what) {
+    for (auto const in : {language::zh, language::en}) {
+      auto const said = words_of({.what = static_cast<event>(what)}, in, false);
+      EXPECT_FALSE(said.title.empty());
+      EXPECT_LE(said.title.size(), 32U) << said.title;
+      EXPECT_FALSE(said.text.empty()) << said.title;
+      EXPECT_EQ(said.text.find_first_of("{}|"), std::string::npos) << said.text;
+    }
+  }
+}
+
+TEST(texts, say_what_is_known_and_what_to_do) {
+  auto about =
+      notice{.what = event::ordered, .facts = {{"journey", "G1 {order}"}, {"until", "21:10"}}};
+  EXPECT_EQ(words_of(about, language::zh, false).text,
+            "G1 {order}\n请在 21:10 前支付，逾期座位会被收回。");
+  about.facts["host"] = "12306";
+  about.facts["people"] = "Li\nNa";
+  EXPECT_EQ(words_of(about, language::en, false).text,
+            "G1 {order}\nFor: Li Na\nPay at 12306 by 21:10, or the seats go back.");
+}
+
+TEST(texts, speak_of_a_picture_only_where_it_is_shown) {
+  auto const about = notice{.what = event::sign_in_needed,
+                            .facts = {{"account", "lina"}, {"picture", "no picture at all"}}};
+  EXPECT_EQ(words_of(about, language::en, true).text,
+            "lina was signed out: its jobs are paused.\n"
+            "Scan the QR code in the picture with the phone app; it is good for a few minutes.");
+  EXPECT_EQ(words_of(about, language::en, false).text,
+            "lina was signed out: its jobs are paused.\nSign in again where chepiao runs.");
+}
+
+TEST(events, have_names) {
+  for (auto what = 0; what <= std::to_underlying(event::test); ++what) {
+    EXPECT_EQ(event_named(name_of(static_cast<event>(what))), static_cast<event>(what));
+  }
+  EXPECT_EQ(event_named("sign_in_needed"), event::sign_in_needed);
+  EXPECT_EQ(event_named(""), std::nullopt);
+}
+
+}  // namespace
+}  // namespace chepiao::channels

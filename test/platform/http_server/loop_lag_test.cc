@@ -1,0 +1,71 @@
+#include <chrono>
+#include <latch>
+#include <string>
+
+#include <gtest/gtest.h>
+#include <boost/asio/io_context.hpp>
+
+#include "platform/http_server/loop_lag.h"
+#include "test_server.h"
+
+namespace chepiao::http::test {
+namespace {
+
+using namespace std::chrono_literals;
+
+handler telling_lag() {
+  return [](request asked, std::unique_ptr<responder> reply) {
+    reply->respond({.content_type = "text/plain", .body = std::to_string(asked.lag.count())});
+  };
+}
+
+// A handler that keeps its thread busy from `begun` until `sent` and for so long at the least.
+struct busy_handler {
+  std::chrono::milliseconds least;
+  std::latch begun{1};
+  std::latch sent{1};
+
+  handler handle() {
+    return [this](request, std::unique_ptr<responder> reply) {
+      auto const since = std::chrono::steady_clock::now();
+      begun.count_down();
+      sent.wait();
+      while (std::chrono::steady_clock::now() - since < least) {
+      }
+      reply->respond({.body = "done"});
+    };
+  }
+};
+
+std::string asking_for(std::string const& path) {
+  return "GET " + path + " HTTP/1.1\r\nHost: a\r\n\r\n";
+}
+
+TEST(loop_lag, is_what_a_busy_thread_lets_others_wait) {
+  auto busy = busy_handler{.least = 30ms};
+  auto server =
+      test_server{{get("/busy", busy.handle()), get("/lag", telling_lag())}, {.io_threads = 1}};
+  auto first = server.connect();
+  auto second = server.connect();
+  first.send(asking_for("/busy"));
+  busy.begun.wait();
+  second.send(asking_for("/lag"));
+  busy.sent.count_down();
+  EXPECT_GE(std::stoi(second.receive().body), 30);
+  EXPECT_EQ(first.receive().body, "done");
+}
+
+TEST(loop_lag, is_nothing_after_a_second_without_requests) {
+  auto loop = boost::asio::io_context{};
+  auto lag = loop_lag{loop};
+  auto const start = std::chrono::steady_clock::now() - 1h;
+  EXPECT_EQ(lag.look(start), 0ms);
+  EXPECT_EQ(lag.look(start + 40ms), 40ms) << "the probe is under way for so long";
+  loop.run();
+  auto const told = lag.look(std::chrono::steady_clock::now());
+  EXPECT_GE(told, 1h);
+  EXPECT_EQ(lag.look(std::chrono::steady_clock::now() + 2s), 0ms);
+}
+
+}  // namespace
+}  // namespace chepiao::http::test

@@ -1,0 +1,92 @@
+#include <gtest/gtest.h>
+#include <openssl/ssl.h>
+
+#include <string>
+#include <system_error>
+
+#include "test/platform/http_server/test_server.h"
+#include "test/support/certificate_files.h"
+#include "test/support/tls_client.h"
+
+namespace chepiao::http::test {
+namespace {
+
+using chepiao::test::certificate_files;
+using chepiao::test::tls_client;
+
+tls_files files_of(certificate_files const& made) {
+  return {.certificate_chain = made.certificate(), .private_key = made.key()};
+}
+
+server_options over_tls(certificate_files const& files) {
+  return {.tls = files_of(files)};
+}
+
+class tls_version : public testing::TestWithParam<int> {};
+
+TEST_P(tls_version, makes_a_round_trip) {
+  auto const files = certificate_files{};
+  auto server = test_server{{post("/echo", echo(), 1'000'000)}, over_tls(files)};
+  auto connection = server.connect();
+  auto client = tls_client{connection, GetParam()};
+  ASSERT_EQ(client.connect(), 1);
+  EXPECT_EQ(client.protocol(), "http/1.1");
+  auto const body = std::string(500'000, 'x');
+  client.send("POST /echo HTTP/1.1\r\nHost: a\r\nContent-Length: 3\r\n\r\nabc");
+  client.send(
+      "POST /echo HTTP/1.1\r\nHost: a\r\nConnection: close\r\nContent-Length: 500000\r\n\r\n" +
+      body);
+  auto const text = client.receive_all();
+  EXPECT_TRUE(text.starts_with("HTTP/1.1 200 OK\r\n"));
+  EXPECT_NE(text.find("\r\n\r\nabcHTTP/1.1 200 OK\r\n"), std::string::npos);
+  EXPECT_TRUE(text.ends_with("\r\n\r\n" + body));
+}
+
+INSTANTIATE_TEST_SUITE_P(tls, tls_version, testing::Values(TLS1_2_VERSION, TLS1_3_VERSION));
+
+TEST(tls, refuses_old_versions) {
+  auto const files = certificate_files{};
+  auto server = test_server{{}, over_tls(files)};
+  auto connection = server.connect();
+  auto client = tls_client{connection, TLS1_1_VERSION};
+  EXPECT_NE(client.connect(), 1);
+}
+
+TEST(tls, drops_who_speaks_plainly) {
+  auto const files = certificate_files{};
+  auto server = test_server{{}, over_tls(files)};
+  auto client = server.connect();
+  client.send("GET / HTTP/1.1\r\nHost: a\r\n\r\n");
+  EXPECT_THROW(client.receive(), std::exception);
+}
+
+TEST(tls, drops_who_does_not_shake_hands) {
+  auto const files = certificate_files{};
+  auto options = over_tls(files);
+  options.header_deadline = milliseconds{50};
+  auto server = test_server{{}, options};
+  EXPECT_TRUE(server.connect().closed_by_server());
+}
+
+TEST(tls, stops_with_a_connection_open) {
+  auto const files = certificate_files{};
+  auto server = test_server{{}, over_tls(files)};
+  auto connection = server.connect();
+  auto client = tls_client{connection};
+  ASSERT_EQ(client.connect(), 1);
+  server->stop();
+  EXPECT_EQ(client.receive_all(), "");
+}
+
+TEST(tls, wants_files_that_belong_together) {
+  auto const files = certificate_files{};
+  auto mixed =
+      server{{.port = 0, .tls = tls_files{files.certificate(), files.other_key()}}, {}, {}};
+  EXPECT_THROW(mixed.start(), std::system_error);
+  auto missing =
+      server{{.port = 0, .tls = tls_files{files.certificate(), files.key() / "missing"}}, {}, {}};
+  EXPECT_THROW(missing.start(), std::system_error);
+}
+
+}  // namespace
+}  // namespace chepiao::http::test

@@ -1,0 +1,92 @@
+#include "platform/runtime/job_board.h"
+
+#include <chrono>
+#include <stdexcept>
+
+#include <gtest/gtest.h>
+
+#include "test/support/manual_clock.h"
+#include "test/support/temporary_folder.h"
+
+namespace chepiao {
+namespace {
+
+// The clock begins at 06:26:40 in this zone.
+instant midnight(instant now, int days) {
+  constexpr auto kZone = std::chrono::hours{8};
+  return std::chrono::floor<std::chrono::days>(now + kZone) + std::chrono::days{days} - kZone;
+}
+
+class job_board_at_work : public testing::Test {
+ protected:
+  job_board open() {
+    return {{{.name = "sweep",
+              .text_zh = "扫地",
+              .text_en = "Sweeps",
+              .at = std::chrono::hours{5},
+              .work = [this] { return "swept " + std::to_string(++swept_); }},
+             {.name = "fall",
+              .text_zh = "摔跤",
+              .text_en = "Falls",
+              .at = std::chrono::hours{9},
+              .work = []() -> std::string { throw std::runtime_error{"a stone"}; }}},
+            folder_.path() / "jobs",
+            files_,
+            clock_,
+            midnight};
+  }
+  void run_all(job_board& board) {
+    while (board.run_next()) {
+    }
+  }
+
+  test::temporary_folder folder_;
+  system_io files_;
+  test::manual_clock clock_;
+  int swept_ = 0;
+};
+
+TEST_F(job_board_at_work, does_each_once_a_day_at_its_time) {
+  auto board = open();
+  run_all(board);  // what yesterday and this morning left undone
+  EXPECT_EQ(swept_, 1);
+  EXPECT_FALSE(board.run_next());
+  EXPECT_EQ(board.list()[0].next, midnight(clock_.now(), 1) + std::chrono::hours{5});
+  clock_.advance(std::chrono::hours{24 * 3});
+  run_all(board);  // three days late, once
+  EXPECT_EQ(swept_, 2);
+}
+
+TEST_F(job_board_at_work, remembers_over_restarts_what_was_done) {
+  {
+    auto board = open();
+    run_all(board);
+  }
+  auto board = open();
+  EXPECT_FALSE(board.run_next());
+  EXPECT_EQ(board.list()[0].history.said, "swept 1");
+  EXPECT_EQ(board.list()[1].history.outcome, job_outcome::failed);
+  EXPECT_EQ(board.list()[1].history.said, "a stone");
+}
+
+TEST_F(job_board_at_work, leaves_out_what_is_paused_unless_asked) {
+  auto board = open();
+  ASSERT_TRUE(board.pause("sweep").has_value());
+  run_all(board);
+  EXPECT_EQ(swept_, 0);
+  ASSERT_TRUE(board.ask_for("sweep").has_value());
+  EXPECT_EQ(board.ask_for("sweep").error().code, refusal_code::job_running);
+  run_all(board);
+  EXPECT_EQ(swept_, 1);
+  EXPECT_TRUE(open().list()[0].history.is_paused);
+  ASSERT_TRUE(board.resume("sweep").has_value());
+  EXPECT_EQ(board.ask_for("dance").error().code, refusal_code::unknown_job);
+}
+
+TEST_F(job_board_at_work, starts_afresh_when_its_file_is_damaged) {
+  files_.write_atomic(folder_.path() / "jobs", std::as_bytes(std::span{"jobs", 4}));
+  EXPECT_EQ(open().list()[0].history, job_history{});
+}
+
+}  // namespace
+}  // namespace chepiao

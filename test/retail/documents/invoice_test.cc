@@ -1,0 +1,113 @@
+#include <gtest/gtest.h>
+
+#include "retail/documents/invoice_pdf.h"
+#include "retail/documents/invoice_terms.h"
+#include "retail/documents/invoice_ubl.h"
+
+namespace chepiao {
+namespace {
+
+paper_invoice some_invoice() {
+  auto out = paper_invoice{.number = "2026-000012",
+                           .date = "2026-11-23",
+                           .order = "0194f7a1c5d2700083b65a1f0c9e4d27",
+                           .seller = {.name = "示范铁路", .tax_number = "91110000MA001"},
+                           .buyer = {.name = "Smith & <Sons>", .tax_number = "DE123456789"},
+                           .money = {},
+                           .tax_permille = 90,
+                           .lines = {{.text = "G1 北京南 - 上海虹桥", .gross = minor_units{55'300}},
+                                     {.text = "G1, child", .gross = minor_units{27'700}},
+                                     {.text = "K9", .gross = minor_units{1}}}};
+  take_tax_out(out);
+  return out;
+}
+
+TEST(invoice, has_lines_that_add_up_to_the_whole_without_tax) {
+  for (auto permille = 0; permille <= 250; permille += 5) {
+    for (auto price = 1; price < 400; ++price) {
+      auto i = some_invoice();
+      i.tax_permille = permille;
+      i.lines[1].gross = minor_units{price};
+      take_tax_out(i);
+      auto const gross = count(i.gross());
+      auto const exact_times_1000 = gross * 1'000'000 / (1000 + permille);
+      EXPECT_LE(std::abs(count(i.net()) * 1000 - exact_times_1000), 501)
+          << permille << " " << price;
+    }
+  }
+}
+
+TEST(invoice, comes_back_as_it_was_kept) {
+  auto i = some_invoice();
+  i.what = paper_invoice::kind::credit_note;
+  i.corrects = "2026-000001";
+  auto again = invoice_in(to_bytes(i));
+  EXPECT_TRUE(again.number.empty()) << "it is given when it is kept";
+  again.number = i.number;
+  EXPECT_EQ(again, i);
+}
+
+TEST(invoice, is_written_in_the_words_of_the_european_standard) {
+  auto const text = ubl_of(some_invoice());
+  for (auto const* part :
+       {"<cbc:CustomizationID>urn:cen.eu:en16931:2017</cbc:CustomizationID>",
+        "<cbc:ID>2026-000012</cbc:ID>", "<cbc:InvoiceTypeCode>380</cbc:InvoiceTypeCode>",
+        "Smith &amp; &lt;Sons&gt;", R"(<cbc:TaxInclusiveAmount currencyID="CNY">830.01<)",
+        R"(<cbc:TaxExclusiveAmount currencyID="CNY">761.48<)",
+        R"(<cbc:TaxAmount currencyID="CNY">68.53<)", "<cbc:Percent>9.0</cbc:Percent>",
+        R"(<cbc:PayableAmount currencyID="CNY">0.00<)"}) {
+    EXPECT_NE(text.find(part), std::string::npos) << part << "\n" << text;
+  }
+  auto note = some_invoice();
+  note.what = paper_invoice::kind::credit_note;
+  note.corrects = "2026-000001";
+  note.tax_permille = 0;
+  auto const back = ubl_of(note);
+  EXPECT_NE(back.find("<CreditNote "), std::string::npos);
+  EXPECT_NE(back.find("<cbc:ID>2026-000001</cbc:ID>"), std::string::npos);
+  EXPECT_NE(back.find("<cbc:ID>O</cbc:ID>"), std::string::npos);
+}
+
+TEST(invoice, goes_on_to_another_page_when_there_are_many_tickets) {
+  auto const pages = [](std::string const& pdf) {
+    auto const at = pdf.find("/Count ");
+    return at == std::string::npos ? 0 : std::stoi(pdf.substr(at + 7));
+  };
+  auto i = some_invoice();
+  EXPECT_EQ(pages(pdf_of(std::vector{i})), 1);
+  EXPECT_EQ(pages(pdf_of(std::vector{i, i})), 2);
+  i.lines.resize(64, i.lines.front());
+  EXPECT_EQ(pages(pdf_of(std::vector{i})), 3);
+}
+
+TEST(invoice_terms, say_what_part_of_a_price_is_tax_on_a_day) {
+  auto const terms = invoice_terms::parse(R"(
+[seller]
+name = "Demo Rail"
+country = "CH"
+[[tax]]
+from = 2027-01-01
+permille = 60
+[[tax]]
+from = 2019-04-01
+permille = 90
+)",
+                                          "invoices.toml");
+  EXPECT_EQ(terms.seller.country, "CH");
+  EXPECT_EQ(terms.permille_on("2019-03-31"), 0);
+  EXPECT_EQ(terms.permille_on("2026-12-31"), 90);
+  EXPECT_EQ(terms.permille_on("2027-01-01"), 60);
+}
+
+TEST(invoice_terms, are_refused_when_they_are_no_terms) {
+  for (auto const* text :
+       {"", "[seller]\nname = \"\"", "[seller]\nname = \"A\"\ncountry = \"China\"",
+        "[seller]\nname = \"A\"\nvat = 1", "[seller]\nname = \"A\"\n[[tax]]\npermille = 90",
+        "[seller]\nname = \"A\"\n[[tax]]\nfrom = 2026-01-01\npermille = 900",
+        "tax = 3\n[seller]\nname = \"A\"", "seller = \"A"}) {
+    EXPECT_THROW(invoice_terms::parse(text, "invoices.toml"), std::runtime_error) << text;
+  }
+}
+
+}  // namespace
+}  // namespace chepiao

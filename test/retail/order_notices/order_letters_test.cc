@@ -1,0 +1,312 @@
+#include "retail/order_notices/order_letters.h"
+
+#include <gtest/gtest.h>
+
+#include <chrono>
+#include <memory>
+#include <mutex>
+#include <string>
+#include <thread>
+#include <utility>
+#include <vector>
+
+#include "notify/outbox/letter_bytes.h"
+#include "platform/db/sqlite.h"
+#include "retail/watch/watch_order.h"
+#include "test/notify/outbox/letters.h"
+#include "test/retail/order_notices/a_journey.h"
+#include "test/sales/read_model/some_orders.h"
+#include "test/support/manual_clock.h"
+#include "test/support/temporary_folder.h"
+
+namespace chepiao {
+namespace {
+
+using outbound::letter;
+using outbound::letter_kind;
+using test::kAlice;
+using test::kBob;
+using test::order_number;
+
+// What is written about orders, read off the seal that the outbox puts on it.
+class written_letters {
+ public:
+  outbound::letter_seal seal() {
+    return {.seal =
+                [this](std::string_view plain, std::uint64_t row) {
+                  note(plain);
+                  return plain_.seal(plain, row);
+                },
+            .open = plain_.open};
+  }
+  std::vector<letter> take() {
+    auto const guard = std::lock_guard{mutex_};
+    return std::exchange(written_, {});
+  }
+
+ private:
+  void note(std::string_view plain) {
+    try {
+      auto const guard = std::lock_guard{mutex_};
+      written_.push_back(outbound::letter_in(plain));
+    } catch (corrupt_bytes const&) {  // what is left of a letter, not the letter
+    }
+  }
+
+  outbound::letter_seal const plain_ = outbound::test::plain_seal();
+  std::mutex mutex_;
+  std::vector<letter> written_;
+};
+
+class letters_about_orders : public testing::Test {
+ protected:
+  letters_about_orders() { open(); }
+  ~letters_about_orders() override { close(); }
+
+  void open() {
+    projected_ = std::make_unique<projector>(store_);
+    box_ = std::make_unique<outbound::outbox>(
+        folder_.path(), outbound::outbox_options{.from = {"Demo Rail", "tickets@rail.example"}},
+        written_.seal(), way_, time_);
+    letters_ = std::make_unique<order_letters>(
+        order_letters::parts{.schedule = world_.schedule,
+                             .projected = *projected_,
+                             .orders = store_,
+                             .data_folder = folder_.path(),
+                             .jobs = jobs_,
+                             .time = time_,
+                             .box = *box_,
+                             .who = [](account_id who, letter_kind) -> std::vector<recipient> {
+                               if (who == kBob) {  // has confirmed no address
+                                 return {};
+                               }
+                               return {{"alice@example.org", outbound::language::en}};
+                             }},
+        box_->position().value_or(0));
+  }
+  void close() {
+    letters_.reset();
+    box_.reset();
+    projected_.reset();
+  }
+
+  // One row of the journal.
+  void happens(std::vector<event> events) {
+    auto const records = test::shared({test::record_of(std::move(events))});
+    ++seq_;
+    projected_->on_durable(seq_, records);
+    letters_->on_durable(seq_, records);
+  }
+  void buy(std::uint64_t n, account_id who) {
+    happens({order_reserved{.order = order_number(n),
+                            .account = who,
+                            .money = {},
+                            .expires_at = test::kMorning + seconds{600},
+                            .tickets = {test::ticket_from_to(0, 0, 1)}}});
+  }
+  // All letters about what happened until now.
+  std::vector<letter> told() {
+    while (box_->position().value_or(0) < newest_news_) {
+      std::this_thread::yield();
+    }
+    return written_.take();
+  }
+  std::vector<letter> told_of(std::vector<event> events) {
+    happens(std::move(events));
+    newest_news_ = seq_;
+    return told();
+  }
+
+  test::small_world const world_ = test::two_trains();
+  test::temporary_folder folder_;
+  test::manual_clock time_;
+  order_store store_{folder_.path()};
+  watch_records jobs_{folder_.path()};
+  // Takes every letter at once.
+  class quick_carrier final : public outbound::carrier {
+   public:
+    void carry(outbound::mail, on_receipt tell) override {
+      tell({.is = outbound::receipt::outcome::taken, .said = "250 fine"});
+    }
+  } way_;
+  written_letters written_;
+  std::unique_ptr<projector> projected_;
+  std::unique_ptr<outbound::outbox> box_;
+  std::unique_ptr<order_letters> letters_;
+  std::uint64_t seq_ = 0;
+  std::uint64_t newest_news_ = 0;
+};
+
+TEST_F(letters_about_orders, say_what_was_bought) {
+  buy(1, kAlice);
+  auto const all = told_of({order_ticketed{order_number(1)}});
+  ASSERT_EQ(all.size(), 1U);
+  EXPECT_EQ(all[0].kind, letter_kind::order_ticketed);
+  EXPECT_EQ(all[0].to, "alice@example.org");
+  EXPECT_EQ(all[0].in, outbound::language::en);
+  EXPECT_EQ(all[0].facts.at("journey"), "G1 Aton – Bton, 2026-11-22 08:00");
+  EXPECT_EQ(all[0].facts.at("total"), "CNY 10.00");
+  EXPECT_EQ(all[0].facts.at("order"), to_text(order_number(1)));
+}
+
+TEST_F(letters_about_orders, say_until_when_to_pay_for_what_a_watch_job_has_ordered) {
+  auto const job = watch_id{77};
+  jobs_.add({.id = job, .account = kAlice, .wish = {}, .created_at = test::kMorning});
+  auto ordered = order_reserved{.order = order_id_for(job, test::kMorning),
+                                .account = kAlice,
+                                .money = {},
+                                .expires_at = time_.now() + seconds{600},
+                                .tickets = {test::ticket_from_to(0, 0, 1)}};
+  auto const all = told_of({ordered});
+  ASSERT_EQ(all.size(), 1U);
+  EXPECT_EQ(all[0].kind, letter_kind::seats_held);
+  EXPECT_EQ(all[0].facts.at("journey"), "G1 Aton – Bton, 2026-11-22 08:00");
+  EXPECT_EQ(all[0].facts.at("until"), "2026-11-22 06:36");
+  EXPECT_EQ(all[0].facts.at("order"), to_text(ordered.order));
+
+  ordered.order.high += 1U << 16U;
+  ordered.expires_at = time_.now();
+  EXPECT_TRUE(told_of({ordered}).empty()) << "it is too late";
+  ordered.order = order_id_for(watch_id{78}, test::kMorning);
+  ordered.expires_at = time_.now() + seconds{600};
+  EXPECT_TRUE(told_of({ordered}).empty()) << "there is no such job: it only looks like one's";
+}
+
+TEST_F(letters_about_orders, are_not_given_up_while_the_seats_are_held) {
+  auto const job = watch_id{77};
+  jobs_.add({.id = job, .account = kAlice, .wish = {}, .created_at = test::kMorning});
+  auto const until = time_.now() + seconds{3600};
+  told_of({order_reserved{.order = order_id_for(job, test::kMorning),
+                          .account = kAlice,
+                          .money = {},
+                          .expires_at = until,
+                          .tickets = {test::ticket_from_to(0, 0, 1)}}});
+  auto kept = sqlite::connection{folder_.path() / "outbox.db", sqlite::connection::mode::read_only};
+  EXPECT_EQ(kept.query_text("SELECT give_up_at FROM letters"),
+            std::to_string(until.time_since_epoch().count()));
+}
+
+TEST_F(letters_about_orders, say_that_a_watch_job_waits_once_the_deposit_is_paid) {
+  auto const job = watch_id{77};
+  jobs_.add({.id = job, .account = kAlice, .wish = {}, .created_at = test::kMorning});
+  auto const order = waiting_order_id_for(job, test::kMorning);
+  auto const all = told_of(
+      {order_waitlisted{.order = order,
+                        .account = kAlice,
+                        .money = {},
+                        .pay_by = time_.now() + seconds{1'800},
+                        .ends_at = time_.now() + seconds{3'600},
+                        .deposit = minor_units{1'500},
+                        .passengers = {{passenger_id{7}, document_hash{8}, {}}},
+                        .wishes = {{.departure = {.service = service_id{1}, .day = test::kToday},
+                                    .from = stop_index{0},
+                                    .to = stop_index{1},
+                                    .prices = {minor_units{1'500}}}}}});
+  ASSERT_EQ(all.size(), 1U);
+  EXPECT_EQ(all[0].kind, letter_kind::waitlist_joined);
+  EXPECT_EQ(all[0].facts.at("journey"), "G2 Bton – Cton, 2026-11-22 10:00");
+  EXPECT_EQ(all[0].facts.at("until"), "2026-11-22 06:56");
+  EXPECT_EQ(all[0].facts.at("order"), to_text(order));
+}
+
+TEST_F(letters_about_orders, say_what_goes_back_and_why) {
+  buy(1, kAlice);
+  auto refund = tickets_refunded{.order = order_number(1),
+                                 .tickets = {0},
+                                 .amount = minor_units{900},
+                                 .fee = minor_units{100}};
+  auto const asked = told_of({refund});
+  ASSERT_EQ(asked.size(), 1U);
+  EXPECT_EQ(asked[0].kind, letter_kind::order_refunded);
+  EXPECT_EQ(asked[0].facts.at("amount"), "CNY 9.00");
+  EXPECT_EQ(asked[0].facts.at("fee"), "CNY 1.00");
+  buy(2, kAlice);
+  refund.order = order_number(2);
+  refund.cause = refund_cause::disruption;
+  EXPECT_EQ(told_of({refund}).at(0).kind, letter_kind::train_cancelled);
+}
+
+// The new order is ticketed in the same record: one letter tells both.
+TEST_F(letters_about_orders, tell_once_who_was_moved) {
+  buy(1, kAlice);
+  happens({order_reserved{.order = order_number(2),
+                          .account = kAlice,
+                          .money = {},
+                          .expires_at = {},
+                          .tickets = {test::ticket_from_to(1, 0, 1)},
+                          .replaces = exchange{.order = order_number(1), .tickets = {0}}}});
+  auto const all = told_of({tickets_changed{.order = order_number(2),
+                                            .credit = minor_units{1'000},
+                                            .cause = refund_cause::disruption,
+                                            .old_order = order_number(1)},
+                            order_ticketed{order_number(2)}});
+  ASSERT_EQ(all.size(), 1U);
+  EXPECT_EQ(all[0].kind, letter_kind::order_moved);
+  EXPECT_EQ(all[0].facts.at("journey"), "G2 Bton – Cton, 2026-11-22 10:00");
+}
+
+TEST_F(letters_about_orders, tell_who_waited_what_came_of_it) {
+  auto const wait = [&](std::uint64_t n) {
+    happens({order_waitlisted{.order = order_number(n),
+                              .account = kAlice,
+                              .money = {},
+                              .pay_by = test::kMorning,
+                              .ends_at = test::kMorning,
+                              .deposit = minor_units{1'500},
+                              .passengers = {{passenger_id{7}, document_hash{8}, {}}},
+                              .wishes = {}}});
+    happens({payment_captured{order_number(n), payment_method::sandbox, minor_units{1'500}}});
+  };
+  wait(1);
+  auto const found = told_of({order_granted{.order = order_number(1),
+                                            .tickets = {test::ticket_from_to(0, 0, 1)},
+                                            .returned = minor_units{500}}});
+  ASSERT_EQ(found.size(), 1U);
+  EXPECT_EQ(found[0].kind, letter_kind::seats_found);
+  EXPECT_EQ(found[0].facts.at("journey"), "G1 Aton – Bton, 2026-11-22 08:00");
+  wait(2);
+  auto const ended = told_of({order_expired{.order = order_number(2)}});
+  ASSERT_EQ(ended.size(), 1U);
+  EXPECT_EQ(ended[0].kind, letter_kind::waitlist_ended);
+  EXPECT_EQ(ended[0].facts.at("amount"), "CNY 15.00");
+}
+
+// Paid when the order was over: there is no silence about money.
+TEST_F(letters_about_orders, say_that_late_money_goes_back) {
+  buy(1, kAlice);
+  auto const begun = payment_begun{.payment = {.high = 1, .low = 2},
+                                   .order = order_number(1),
+                                   .account = kAlice,
+                                   .method = payment_method::alipay,
+                                   .money = {},
+                                   .amount = minor_units{1'000}};
+  happens({begun});
+  happens({order_expired{.order = order_number(1)}});
+  auto const all =
+      told_of({payment_received{.payment = begun.payment, .pays_for = {}, .reference = "2026"}});
+  ASSERT_EQ(all.size(), 1U);
+  EXPECT_EQ(all[0].kind, letter_kind::money_returned);
+  EXPECT_EQ(all[0].facts.at("amount"), "CNY 10.00");
+  EXPECT_EQ(all[0].facts.at("order"), to_text(order_number(1)));
+}
+
+TEST_F(letters_about_orders, are_not_written_to_everybody_about_everything) {
+  buy(1, kBob);
+  EXPECT_TRUE(told_of({order_ticketed{order_number(1)}}).empty());
+  buy(2, kAlice);
+  EXPECT_TRUE(told_of({order_expired{.order = order_number(2)}}).empty()) << "nobody paid";
+}
+
+TEST_F(letters_about_orders, are_written_once_though_the_journal_is_read_again) {
+  buy(1, kAlice);
+  EXPECT_EQ(told_of({order_ticketed{order_number(1)}}).size(), 1U);
+  buy(2, kAlice);  // nothing to tell, and not to be read again either
+  close();
+  open();
+  EXPECT_EQ(box_->position(), 2U + 1U);
+  EXPECT_TRUE(written_.take().empty());
+  EXPECT_EQ(told_of({order_ticketed{order_number(2)}}).size(), 1U);
+}
+
+}  // namespace
+}  // namespace chepiao

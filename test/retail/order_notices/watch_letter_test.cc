@@ -1,0 +1,43 @@
+#include "retail/order_notices/watch_letter.h"
+
+#include <gtest/gtest.h>
+
+#include "test/support/small_world.h"
+
+namespace chepiao::test {
+namespace {
+
+struct watch_letter : testing::Test {
+  watch_letter() {
+    world.add(
+        {.number = "G1", .stops = {"Aton", "Bton"}, .classes = {{.code = "second", .seats = 1}}});
+    world.finish();
+  }
+
+  small_world world;
+  recipient to{.address = "lina@example.org", .speaks = outbound::language::en};
+  direct_journey way{.departure = {service_id{0}, kToday + 1},
+                     .from = stop_index{0},
+                     .to = stop_index{1},
+                     .departs = {},
+                     .arrives = {}};
+};
+
+TEST_F(watch_letter, names_both_trains_where_there_is_a_change) {
+  auto later = way;
+  later.departure.day = kToday + 2;
+  auto const about =
+      letter_about(world.schedule, {.account = account_id{1}, .way = way, .then = later}, to);
+  EXPECT_EQ(about.facts.at("journey"),
+            "G1 Aton – Bton, 2026-11-23 08:00; G1 Aton – Bton, 2026-11-24 08:00");
+}
+
+TEST_F(watch_letter, says_that_there_are_seats) {
+  auto const about = letter_about(world.schedule, {.account = account_id{1}, .way = way}, to);
+  EXPECT_EQ(about.kind, outbound::letter_kind::seats_seen);
+  EXPECT_EQ(about.to, "lina@example.org");
+  EXPECT_EQ(about.facts.at("journey"), "G1 Aton – Bton, 2026-11-23 08:00");
+}
+
+}  // namespace
+}  // namespace chepiao::test

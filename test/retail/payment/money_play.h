@@ -1,0 +1,177 @@
+#pragma once
+
+#include <algorithm>
+#include <array>
+#include <cstdint>
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "test/retail/payment/ticket_shop.h"
+#include "test/support/seeded_rng.h"
+
+namespace chepiao::test {
+
+struct money_wish {
+  std::uint64_t payments = 0;
+  std::uint64_t seed = 1;
+  std::function<void(std::uint64_t done)> progress = {};
+};
+
+struct money_report {
+  std::uint64_t begun = 0;
+  std::uint64_t paid = 0;  // by buyers, at a provider
+  std::uint64_t tickets = 0;
+  std::uint64_t returned = 0;      // came too late, or twice
+  std::uint64_t bought_again = 0;  // came too late, and the seat was still there
+  std::uint64_t refunded = 0;      // tickets given back
+  std::uint64_t crashes = 0;
+  std::uint64_t records_lost = 0;
+  std::uint64_t notices = 0;
+  std::uint64_t forgeries = 0;
+  std::uint64_t forgeries_taken = 0;
+  std::vector<std::string> unsettled;  // payments that did not end as they must
+};
+
+// Buyers who pay in time, late, twice or never, cancel and give back; providers that lose, repeat,
+// delay, refuse and are impersonated; a server that dies now and then. In the end everything is
+// looked at.
+class money_play {
+ public:
+  explicit money_play(money_wish wish)
+      : wish_{std::move(wish)},
+        chance_{wish_.seed},
+        shop_{railway_for(wish_.payments), pay_world_of<engine_till>::quick_keys(), wish_.seed} {}
+
+  money_report run() {
+    shop_.world.till.on_waiting = [this] { flush_or_die(); };
+    for (auto const by : kAll) {
+      shop_.world.provider_of(by).spoil = {.requests_lost = 20,
+                                           .answers_lost = 20,
+                                           .notices_twice = 50,
+                                           .notices_late = 100,
+                                           .notices_forged = 50,
+                                           .refunds_refused = 100,
+                                           .refunds_slow = 100};
+    }
+    while (out_.begun < wish_.payments) {
+      sell_one();
+      shop_.world.run_for(milliseconds{chance_.below(pause_max_)});
+      if (wish_.progress && out_.begun % 10'000 == 0) {
+        wish_.progress(out_.begun);
+      }
+    }
+    for (auto const by : kAll) {
+      shop_.world.provider_of(by).spoil = {};
+    }
+    shop_.world.run_for(std::chrono::hours{96});
+    count();
+    return out_;
+  }
+
+ private:
+  static constexpr auto kAll =
+      std::array{payment::brand::alipay, payment::brand::wechat_pay, payment::brand::stripe};
+  static constexpr auto kDays = std::uint64_t{10};
+
+  // Few enough seats that some are gone when late money comes.
+  static small_world railway_for(std::uint64_t payments) {
+    auto railway = small_world{};
+    auto const trains = payments / 15'000 + 1;
+    auto const seats = static_cast<std::uint16_t>(payments < 15'000 ? payments / 18 + 1 : 1'000);
+    for (auto i = std::uint64_t{0}; i < trains; ++i) {
+      railway.add({.number = "G" + std::to_string(i + 1),
+                   .stops = {"A", "B", "C"},
+                   .classes = {{"second", seats}}});
+    }
+    railway.limits.documents = sale_limits::document_rule::any_journeys;
+    railway.finish();
+    return railway;
+  }
+
+  std::optional<order_id> hold() {
+    auto const from = static_cast<std::uint16_t>(chance_.below(2));
+    auto const to = static_cast<std::uint16_t>(from + 1 + chance_.below(2 - from));
+    auto const today = shop_.railway.schedule.today(shop_.world.time.now());
+    auto const day = today + static_cast<std::int32_t>(1 + chance_.below(kDays));
+    auto const train = chance_.below(shop_.railway.schedule.services.size());
+    return shop_.hold(leg_of(service_id{static_cast<std::uint32_t>(train)}, from, to, day));
+  }
+
+  // Now and then the process dies when something is decided, and not yet durable.
+  void flush_or_die() {
+    auto& future = shop_.world.future;
+    if (chance_.below(batches_per_crash_) == 0) {
+      ++out_.crashes;
+      return future.after(milliseconds{1}, [this] { shop_.crash(); });
+    }
+    future.after(milliseconds{3}, [this] { shop_.world.till.flush(); });
+  }
+
+  void later(std::uint64_t within_ms, std::move_only_function<void()> deed) {
+    shop_.world.future.after(milliseconds{chance_.below(within_ms)}, std::move(deed));
+  }
+
+  void sell_one() {
+    auto const order = hold();
+    if (!order) {
+      return;
+    }
+    begin(*order);
+    if (chance_.below(20) == 0) {  // changes their mind, and pays both
+      begin(*order);
+    }
+    auto const account = account_id{order->low};
+    if (chance_.below(10) == 0) {
+      later(600'000, [this, order = *order, account] {
+        (void)shop_.world.till.ask(cancel_order{.order = order, .account = account});
+      });
+    }
+    if (chance_.below(5) == 0) {
+      later(20'000'000, [this, order = *order, account] {
+        auto const given =
+            shop_.world.till.ask(refund_tickets{.order = order, .account = account, .tickets = {}});
+        out_.refunded += given ? 1 : 0;
+      });
+    }
+  }
+
+  void begin(order_id order) {
+    ++out_.begun;
+    auto bought = shop_.begin(order, kAll[chance_.below(kAll.size())]);
+    if (chance_.below(10) != 0) {
+      later(660'000,
+            [this, bought = std::move(bought)] { out_.paid += shop_.pay(bought) ? 1 : 0; });
+    }
+  }
+
+  void count() {
+    out_.unsettled = shop_.unsettled();
+    out_.tickets = shop_.trail.tickets();
+    for (auto const& [id, p] : shop_.trail.payments()) {
+      out_.returned += p.is_received && !p.pays_for ? 1 : 0;
+      out_.bought_again += p.pays_for && *p.pays_for != p.begun_for ? 1 : 0;
+    }
+    out_.records_lost = shop_.world.till.lost();
+    for (auto const by : kAll) {
+      auto const& each = shop_.world.provider_of(by);
+      out_.notices += each.notices_sent;
+      out_.forgeries += each.forgeries_sent;
+      out_.forgeries_taken += each.forgeries_taken;
+    }
+  }
+
+  money_wish wish_;
+  // Hours of selling, however few payments there are; about a batch each.
+  std::uint64_t pause_max_ = std::max<std::uint64_t>(400, 60'000'000 / wish_.payments);  // ms
+  std::uint64_t batches_per_crash_ = wish_.payments / (20 + wish_.payments / 5'000);
+  seeded_rng chance_;
+  ticket_shop shop_;
+  money_report out_;
+};
+
+inline money_report play_money(money_wish wish) {
+  return money_play{std::move(wish)}.run();
+}
+
+}  // namespace chepiao::test

@@ -1,0 +1,165 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "test/retail/payment/engine_till.h"
+#include "test/retail/payment/pay_world.h"
+#include "test/sales/engine/desk.h"
+
+namespace chepiao::test {
+
+// Follows the money by what is durable, without the engine's help.
+class money_trail {
+ public:
+  struct payment {
+    minor_units amount{};
+    payment_method method{};
+    order_id begun_for;
+    bool is_received = false;
+    bool is_ended = false;
+    std::optional<order_id> pays_for{};
+    minor_units given_back{};
+  };
+
+  void follow(record const& r) {
+    for (auto const& one : r.events) {
+      if (auto const* const begun = std::get_if<payment_begun>(&one)) {
+        payments_[begun->payment] = {
+            .amount = begun->amount, .method = begun->method, .begun_for = begun->order};
+      } else if (auto const* const received = std::get_if<payment_received>(&one)) {
+        auto& p = payments_.at(received->payment);
+        twice_ += p.is_received ? 1 : 0;
+        p.is_received = true;
+        p.pays_for = received->pays_for;
+      } else if (auto const* const ended = std::get_if<payment_ended>(&one)) {
+        payments_.at(ended->payment).is_ended = true;
+      } else if (auto const* const back = std::get_if<payout_settled>(&one)) {
+        payments_.at(back->payment).given_back += back->amount;
+      } else if (auto const* const ticketed = std::get_if<order_ticketed>(&one)) {
+        twice_ += ++ticketed_[ticketed->order] == 1 ? 0 : 1;
+      } else if (auto const* const refunded = std::get_if<tickets_refunded>(&one)) {
+        owed_[refunded->order] += refunded->amount;
+      }
+    }
+  }
+
+  std::map<payment_id, payment> const& payments() const { return payments_; }
+  std::uint64_t twice() const { return twice_; }  // what must happen once, and happened again
+  std::uint64_t tickets() const { return ticketed_.size(); }
+
+  // What the operator is to keep of it when all is over.
+  minor_units earned(payment const& p) const {
+    if (!p.is_received || !p.pays_for || !ticketed_.contains(*p.pays_for)) {
+      return {};
+    }
+    auto const owed = owed_.find(*p.pays_for);
+    return p.amount - (owed == owed_.end() ? minor_units{} : owed->second);
+  }
+
+ private:
+  std::map<payment_id, payment> payments_;
+  std::map<order_id, int> ticketed_;
+  std::map<order_id, minor_units> owed_;
+  std::uint64_t twice_ = 0;
+};
+
+// Sells tickets with the real engine to buyers who pay with emulated providers, in virtual time.
+class ticket_shop {
+ public:
+  struct purchase {
+    payment::brand by{};
+    payment::charge what;
+    account_id account{};
+    std::string number;  // what the provider calls it; empty: the buyer never got there
+  };
+
+  explicit ticket_shop(
+      small_world lines,
+      pay_world_of<engine_till>::keys const& keys = pay_world_of<engine_till>::good_keys(),
+      std::uint64_t seed = 1)
+      : railway{std::move(lines)}, world{keys, seed} {
+    world.till.sell(railway);
+    world.till.on_durable = [this](record const& r) { trail.follow(r); };
+    world.till.on_waiting = [this] {
+      world.future.after(milliseconds{3}, [this] { world.till.flush(); });
+    };
+  }
+
+  // Nothing when there are no such seats.
+  std::optional<order_id> hold(leg_request leg) {
+    auto const n = ++orders_;
+    auto const held =
+        world.till.ask_durably(hold_of(n, {std::move(leg)}, 1, account_id{n}), key_of(n));
+    return held ? std::optional{held->order} : std::nullopt;
+  }
+  purchase begin(order_id order, payment::brand by) {
+    auto const id = payment_id{.high = ++payments_, .low = payments_ * 0x9E3779B97F4A7C15ULL};
+    auto const account = account_id{order.low};
+    auto const begun = world.till.ask_durably(begin_payment{
+        .order = order, .account = account, .method = engine_till::method_of(by), .payment = id});
+    (void)begun.value();  // an order that was held a moment ago
+    auto const page = world.till.read(id);
+    auto const what = page->open.at(0).what;
+    return {.by = by, .what = what, .account = account, .number = world.show(what, by)};
+  }
+  bool pay(purchase const& p) { return !p.number.empty() && theirs(p).pay(p.number); }
+
+  emulators::emulator& theirs(purchase const& p) { return world.provider_of(p.by); }
+  minor_units kept(purchase const& p) { return theirs(p).kept(to_text(p.what.id)); }
+  payment_view view(purchase const& p) {
+    return world.till.machine().find_payment(p.what.id, p.account).value();
+  }
+
+  // The process dies between what it decided and what it told, and is there again at once.
+  void crash() {
+    world.till.crash();
+    world.open_desk();
+  }
+
+  // After everything is over: every payment has ended as a ticket or with its buyer, and the
+  // providers' books say the same. Tells those that did not.
+  std::vector<std::string> unsettled() {
+    auto out = std::vector<std::string>{};
+    if (trail.twice() > 0) {
+      out.push_back(std::to_string(trail.twice()) + " things happened twice");
+    }
+    for (auto const& [id, p] : trail.payments()) {
+      auto const has = world.provider_of(engine_till::brand_of(p.method)).kept(to_text(id));
+      auto const left = p.is_received ? p.amount - p.given_back : minor_units{};
+      if ((!p.is_received && !p.is_ended) || has != trail.earned(p) || has != left) {
+        out.push_back(to_text(id) +
+                      (p.is_received ? " received"
+                       : p.is_ended  ? " ended"
+                                     : " open") +
+                      ", the provider has " + std::to_string(count(has)) + ", earned " +
+                      std::to_string(count(trail.earned(p))) + ", left " +
+                      std::to_string(count(left)));
+      }
+    }
+    return out;
+  }
+
+  small_world railway;
+  money_trail trail;
+  pay_world_of<engine_till> world;
+
+ private:
+  // An order is remembered for as long as its key: a day.
+  static command_identity key_of(std::uint64_t n) {
+    auto out = command_identity{};
+    for (auto i = std::size_t{0}; i < 8; ++i) {
+      out.id.value[i] = static_cast<std::byte>(n >> (8 * i));
+    }
+    return out;
+  }
+
+  std::uint64_t orders_ = 0;
+  std::uint64_t payments_ = 0;
+};
+
+}  // namespace chepiao::test

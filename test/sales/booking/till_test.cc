@@ -1,0 +1,146 @@
+#include "sales/booking/till.h"
+
+#include <gtest/gtest.h>
+
+#include "platform/base/bytes.h"
+
+namespace chepiao {
+namespace {
+
+constexpr auto kFen = std::int64_t{100};
+
+instant at(std::int64_t s) {
+  return instant{seconds{s}};
+}
+payment_id payment(std::uint64_t n) {
+  return {n, 0};
+}
+order_id order(std::uint64_t n) {
+  return {n, 1};
+}
+
+class desk {
+ public:
+  void begin(std::uint64_t n, std::uint64_t of, std::int64_t yuan, payment_method by) {
+    box.apply(payment_begun{.payment = payment(n),
+                            .order = order(of),
+                            .account = account_id{7},
+                            .method = by,
+                            .money = {},
+                            .amount = minor_units{yuan * kFen}},
+              at(0));
+  }
+  void pay(std::uint64_t n,
+           std::uint64_t of,
+           std::int64_t yuan,
+           payment_method by = payment_method::alipay) {
+    begin(n, of, yuan, by);
+    box.apply(payment_received{.payment = payment(n), .pays_for = order(of), .reference = "ref"},
+              at(1));
+  }
+  void settle(std::uint64_t n, std::uint16_t number) {
+    box.apply(payout_settled{.payment = payment(n),
+                             .number = number,
+                             .amount = box.find(payment(n))->payouts.at(number - 1U).amount,
+                             .reference = {}},
+              at(9));
+  }
+  till::returned back(std::uint64_t of, std::int64_t yuan) {
+    return box.give_back(order(of), minor_units{yuan * kFen}, at(5));
+  }
+
+  till box;
+};
+
+std::int64_t yuan(minor_units amount) {
+  return count(amount) / kFen;
+}
+
+TEST(till, gives_back_where_the_money_came_from) {
+  auto d = desk{};
+  d.pay(1, 1, 100);
+  auto const back = d.back(1, 30);
+  EXPECT_EQ(yuan(back.due), 30);
+  EXPECT_EQ(yuan(back.rest), 0);
+  ASSERT_EQ(d.box.find(payment(1))->payouts.size(), 1U);
+  EXPECT_TRUE(d.box.under_way().contains(payment(1)));
+  d.settle(1, 1);
+  EXPECT_FALSE(d.box.under_way().contains(payment(1)));
+}
+
+TEST(till, knows_nothing_of_money_from_the_sandbox) {
+  auto d = desk{};
+  auto const back = d.back(1, 30);
+  EXPECT_EQ(yuan(back.rest), 30);
+  EXPECT_EQ(yuan(back.due), 0);
+}
+
+TEST(till, follows_the_money_through_changes_of_tickets) {
+  auto d = desk{};
+  d.pay(1, 1, 100);  // two tickets of 50
+  d.pay(2, 2, 20, payment_method::stripe);
+  d.box.move(order(1), order(2), minor_units{50 * kFen});  // one was changed for one of 70
+  auto const back = d.back(2, 70);
+  EXPECT_EQ(yuan(back.due), 70);
+  EXPECT_EQ(yuan(d.box.find(payment(1))->payouts.at(0).amount), 50);
+  EXPECT_EQ(yuan(d.box.find(payment(2))->payouts.at(0).amount), 20);
+  EXPECT_EQ(yuan(d.back(1, 50).due), 50);
+  EXPECT_EQ(yuan(d.back(1, 1).rest), 1) << "more than was paid comes from nowhere";
+}
+
+TEST(till, returns_what_an_account_had_paid_in_at_once) {
+  auto d = desk{};
+  d.box.change_balance(account_id{7}, {}, minor_units{10 * kFen});
+  d.pay(1, 1, 60, payment_method::balance);
+  EXPECT_EQ(yuan(d.back(1, 25).to_balance), 25);
+  EXPECT_EQ(yuan(d.box.balance(account_id{7}, {})), 35);
+  EXPECT_FALSE(d.box.under_way().contains(payment(1)));
+}
+
+TEST(till, owes_all_of_what_came_too_late) {
+  auto d = desk{};
+  d.begin(1, 1, 100, payment_method::wechat_pay);
+  EXPECT_EQ(d.box.open_for(order(1)), 1U);
+  d.box.apply(payment_ended{payment(1)}, at(2));
+  EXPECT_EQ(d.box.open_for(order(1)), 0U);
+  d.box.apply(payment_received{.payment = payment(1), .pays_for = {}, .reference = "late"}, at(3));
+  EXPECT_EQ(yuan(d.box.find(payment(1))->payouts.at(0).amount), 100);
+}
+
+TEST(till, forgets_what_is_over_for_long_and_nothing_else) {
+  auto d = desk{};
+  d.pay(1, 1, 100);
+  d.begin(2, 2, 5, payment_method::alipay);
+  EXPECT_FALSE(d.box.next_forgetting()) << "one pays for an order, the other is open";
+  d.box.release(order(1));
+  ASSERT_TRUE(d.box.next_forgetting());
+  auto const due = *d.box.next_forgetting();
+  EXPECT_TRUE(d.box.forgotten_by(due - milliseconds{1}, 9).empty());
+  EXPECT_EQ(d.box.forgotten_by(due, 9), std::vector{payment(1)});
+  d.box.apply(payments_forgotten{{payment(1)}});
+  EXPECT_EQ(d.box.find(payment(1)), nullptr);
+  EXPECT_EQ(d.box.size(), 1U);
+}
+
+TEST(till, is_the_same_after_a_snapshot) {
+  auto d = desk{};
+  d.pay(1, 1, 100);
+  d.pay(2, 2, 40, payment_method::stripe);
+  d.begin(3, 3, 5, payment_method::alipay);
+  d.back(1, 30);
+  d.box.change_balance(account_id{7}, {}, minor_units{10});
+  auto first = byte_writer{};
+  d.box.save(first);
+  auto in = byte_reader{first.bytes()};
+  auto copy = till{};
+  copy.load(in);
+  auto second = byte_writer{};
+  copy.save(second);
+  EXPECT_TRUE(std::ranges::equal(first.bytes(), second.bytes()));
+  EXPECT_EQ(copy.under_way(), d.box.under_way());
+  EXPECT_EQ(copy.open_for(order(3)), 1U);
+  EXPECT_EQ(yuan(copy.give_back(order(1), minor_units{100 * kFen}, at(5)).due), 70);
+}
+
+}  // namespace
+}  // namespace chepiao

@@ -1,0 +1,25 @@
+#pragma once
+
+#include <memory>
+#include <vector>
+
+#include <gtest/gtest.h>
+
+#include "platform/journal/memory_log.h"
+#include "sales/event/record.h"
+#include "sales/verify/audit.h"
+
+namespace chepiao::test {
+
+// What happened, written as a journal, has nothing that the independent checker finds wrong.
+inline void expect_clean(std::vector<record> const& history) {
+  auto log = journal::memory_log{std::make_shared<journal::memory_disk>()};
+  log.begin_epoch(history.front().at, "test");
+  for (auto const& one : history) {
+    log.append(one.at, 1, encode(std::vector{one}));
+  }
+  auto const report = audit(log);
+  EXPECT_TRUE(report.clean()) << report.findings.at(0).code << ' ' << report.findings.at(0).detail;
+}
+
+}  // namespace chepiao::test

@@ -1,0 +1,287 @@
+#pragma once
+
+#include <vector>
+
+#include "sales/event/record.h"
+
+namespace chepiao::test {
+
+// A batch in which every event kind of journal format 1 occurs, each field with a value of its own.
+inline std::vector<record> every_kind_of_event() {
+  auto const order = order_id{0x0123456789ABCDEFULL, 0xFEDCBA9876543210ULL};
+  auto const departure = departure_id{service_id{1042}, service_day{20'779}};
+  auto const at = [](std::int64_t ms) { return instant{milliseconds{ms}}; };
+  auto identity = command_identity{};
+  for (auto i = std::size_t{0}; i < 16; ++i) {
+    identity.id.value[i] = static_cast<std::byte>(i + 1);
+    identity.digest[i] = static_cast<std::byte>(255 - i);
+  }
+  auto const ticket = [&](std::uint8_t n, passenger_type type, char const* label) {
+    return held_ticket{.passenger = passenger_id{0xA0A0A0A0A0A0A0A0ULL + n},
+                       .document = document_hash{0xB0B0B0B0B0B0B0B0ULL + n},
+                       .type = type,
+                       .leg = n,
+                       .departure = departure,
+                       .place_class = place_class_id{2},
+                       .from = stop_index{3},
+                       .to = stop_index{66},
+                       .seat = seat_index{static_cast<std::uint16_t>(1199 + n)},
+                       .price = minor_units{55'350 + n},
+                       .coach = "05",
+                       .label = label};
+  };
+  return {
+      record{.at = at(1'795'312'800'123),
+             .identity = identity,
+             .result = recorded_result{order, order_status::reserved, 0},
+             .events = {departure_opened{
+                            .departure = departure,
+                            .stops = 67,
+                            .layout = 0xDEADBEEFCAFEF00DULL,
+                            .classes = {{place_class_id{0}, 24}, {place_class_id{2}, 1200}}},
+                        order_reserved{.order = order,
+                                       .account = account_id{77},
+                                       .money = {{'C', 'N', 'Y'}},
+                                       .expires_at = at(1'795'313'400'123),
+                                       .tickets = {ticket(0, passenger_type::adult, "12F"),
+                                                   ticket(1, passenger_type::child, "12上铺"),
+                                                   ticket(2, passenger_type::student, ""),
+                                                   ticket(3, passenger_type::disabled, "1")}}}},
+      record{.at = at(1'795'312'801'000),
+             .identity = identity,
+             .result = recorded_result{order, order_status::ticketed, 0},
+             .events = {payment_captured{order, payment_method::sandbox, minor_units{221'406}},
+                        order_ticketed{order}}},
+      record{.at = at(1'795'312'802'000),
+             .identity = identity,
+             .result = recorded_result{order, order_status::ticketed, 0b1010},
+             .events = {tickets_refunded{order, {1, 3}, minor_units{110'000}, minor_units{704}}}},
+      record{.at = at(1'795'312'803'000),
+             .identity = identity,
+             .result = recorded_result{order, order_status::cancelled, 0},
+             .events = {order_cancelled{order}}},
+      record{.at = at(1'795'312'804'000),
+             .identity = {},
+             .result = {},
+             .events = {order_expired{order}, keys_forgotten{at(1'795'226'404'000)}}},
+  };
+}
+
+// Kinds and fields that came after the format was introduced.
+inline std::vector<record> later_kinds_of_event() {
+  auto const at = [](std::int64_t ms) { return instant{milliseconds{ms}}; };
+  auto const departure = departure_id{service_id{70'000}, service_day{20'779}};
+  return {
+      record{.at = at(1'795'312'800'123),
+             .identity = {},
+             .result = {},
+             .events = {departure_opened{.departure = departure,
+                                         .stops = 2,
+                                         .layout = 1,
+                                         .classes = {{place_class_id{0}, 24}},
+                                         .closes_at = at(1'795'486'500'000)}}},
+      record{.at = at(1'795'486'500'001),
+             .identity = {},
+             .result = {},
+             .events = {departure_closed{departure}}},
+      record{.at = at(1'795'486'560'001),
+             .identity = {},
+             .result = {},
+             .events = {orders_settled{{{1, 2}, {0xFFFF'FFFF'FFFF'FFFFULL, 3}}}}},
+  };
+}
+
+// What changes of tickets, the waitlist and standing places brought.
+inline std::vector<record> selling_rules_events() {
+  auto const at = [](std::int64_t ms) { return instant{milliseconds{ms}}; };
+  auto const departure = departure_id{service_id{1042}, service_day{20'779}};
+  auto const ticket = held_ticket{.passenger = passenger_id{1},
+                                  .document = document_hash{2},
+                                  .type = passenger_type::student,
+                                  .leg = 1,
+                                  .departure = departure,
+                                  .place_class = place_class_id{2},
+                                  .from = stop_index{3},
+                                  .to = stop_index{66},
+                                  .seat = {},
+                                  .price = minor_units{55'350},
+                                  .coach = "05",
+                                  .label = "",
+                                  .place = ticket_place::standing,
+                                  .boards_after = 2,
+                                  .public_price = minor_units{73'800},
+                                  .rules = rule_set_id{300},
+                                  .marks = 5};
+  return {
+      record{.at = at(1),
+             .identity = {},
+             .result = {},
+             .events = {departure_opened{.departure = departure,
+                                         .stops = 67,
+                                         .layout = 1,
+                                         .classes = {{place_class_id{2}, 1200, 240}},
+                                         .closes_at = at(9)},
+                        order_reserved{.order = {5, 6},
+                                       .account = account_id{77},
+                                       .money = {{'C', 'N', 'Y'}},
+                                       .expires_at = at(3),
+                                       .tickets = {ticket},
+                                       .replaces = exchange{.order = {7, 8},
+                                                            .tickets = {0, 3},
+                                                            .fee = minor_units{7'450},
+                                                            .difference_fee = minor_units{1'100}},
+                                       .channel = sales_channel::agency},
+                        tickets_changed{{5, 6},
+                                        minor_units{55'300},
+                                        minor_units{4'400},
+                                        refund_cause::disruption,
+                                        {7, 8}},
+                        order_cancelled{
+                            .order = {5, 6}, .counted_on = service_day{20'779}, .fifths = 1},
+                        tickets_refunded{.order = {5, 6},
+                                         .tickets = {0},
+                                         .amount = minor_units{1},
+                                         .fee = minor_units{2},
+                                         .cause = refund_cause::waived,
+                                         .staff = account_id{3}}}},
+      record{
+          .at = at(2),
+          .identity = {},
+          .result = recorded_result{{5, 6}, order_status::changed, 1},
+          .events = {order_waitlisted{
+                         .order = {9, 10},
+                         .account = account_id{77},
+                         .money = {{'C', 'N', 'Y'}},
+                         .pay_by = at(1'800'000),
+                         .ends_at = at(9'000'000),
+                         .deposit = minor_units{110'700},
+                         .passengers = {{passenger_id{1}, document_hash{2}, passenger_type::child}},
+                         .wishes = {{.departure = departure,
+                                     .place_class = place_class_id{2},
+                                     .from = stop_index{3},
+                                     .to = stop_index{66},
+                                     .standing = true,
+                                     .closes_at = at(9'000'000),
+                                     .prices = {minor_units{55'350}, minor_units{}},
+                                     .boards_after = 1,
+                                     .rules = rule_set_id{2}}}},
+                     order_waitlisted{.order = {11, 12},
+                                      .account = account_id{77},
+                                      .money = {{'C', 'N', 'Y'}},
+                                      .pay_by = at(1'800'000),
+                                      .ends_at = at(9'000'000),
+                                      .deposit = minor_units{20'000},
+                                      .passengers = {},
+                                      .wishes = {{.departure = departure,
+                                                  .closes_at = at(9'000'000),
+                                                  .prices = {minor_units{20'000}},
+                                                  .public_price = minor_units{20'500},
+                                                  .berths = {{.level = berth_level::upper,
+                                                              .public_price = minor_units{19'500},
+                                                              .prices = {minor_units{19'000}}}}}},
+                                      .added = added_trains{.known = 10'139,
+                                                            .before = seconds{3600},
+                                                            .moment = at(8'000'000)}},
+                     order_widened{.order = {11, 12},
+                                   .known = 10'140,
+                                   .wishes = {{.departure = departure,
+                                               .closes_at = at(9'000'000),
+                                               .prices = {minor_units{20'000}}}}},
+                     order_granted{
+                         .order = {9, 10}, .tickets = {ticket}, .returned = minor_units{55'350}},
+                     waitlist_served{departure}}},
+      record{.at = at(3),
+             .identity = {},
+             .result = {},
+             .events = {departure_cancelled{departure, {{service_id{7}, service_day{20'780}}}},
+                        departure_shortened{departure, stop_index{2}, stop_index{9}, {}},
+                        order_cancelled{.order = {5, 6}, .cause = refund_cause::disruption},
+                        disruption_served{departure}}},
+      record{.at = at(4),
+             .identity = {},
+             .result = {},
+             .events = {departure_restocked{.departure = departure,
+                                            .formation = "CR400AF",
+                                            .layout = 77,
+                                            .classes = {{place_class_id{2}, 576, 115}},
+                                            .places = {{.order = {5, 6},
+                                                        .ticket = 1,
+                                                        .place = ticket_place::seat,
+                                                        .seat = seat_index{9},
+                                                        .coach = "03",
+                                                        .label = "02F"},
+                                                       {.order = {5, 6},
+                                                        .ticket = 2,
+                                                        .place = ticket_place::none,
+                                                        .seat = {},
+                                                        .coach = {},
+                                                        .label = {}}},
+                                            .replacements = {{service_id{7}, service_day{20'780}}}},
+                        tickets_refunded{.order = {5, 6},
+                                         .tickets = {2},
+                                         .amount = minor_units{1},
+                                         .cause = refund_cause::waived,
+                                         .staff = account_id{3},
+                                         .reason = waiver_reason::strike}}},
+      record{.at = at(5),
+             .identity = {},
+             .result = {},
+             .events = {ticket_checked_in{.departure = departure,
+                                          .order = {5, 6},
+                                          .ticket = 1,
+                                          .seen_at = at(4),
+                                          .staff = account_id{9}}}},
+  };
+}
+
+// What payment providers and waiting rooms brought.
+inline std::vector<record> money_and_halls() {
+  auto const at = [](std::int64_t ms) { return instant{milliseconds{ms}}; };
+  auto const payment = payment_id{0x1122'3344'5566'7788ULL, 9};
+  return {
+      record{.at = at(1),
+             .identity = {},
+             .result = {},
+             .events = {payment_begun{.payment = payment,
+                                      .order = {5, 6},
+                                      .account = account_id{77},
+                                      .method = payment_method::wechat_pay,
+                                      .money = {{'C', 'N', 'Y'}},
+                                      .amount = minor_units{55'350},
+                                      .staff = account_id{9}},
+                        payment_received{
+                            .payment = payment, .pays_for = order_id{5, 6}, .reference = "4200001"},
+                        payment_captured{{5, 6}, payment_method::wechat_pay, minor_units{55'350}},
+                        payment_ended{payment},
+                        payout_settled{.payment = payment,
+                                       .number = 2,
+                                       .amount = minor_units{300},
+                                       .reference = "5030000",
+                                       .staff = account_id{9}},
+                        payments_forgotten{{payment, {1, 2}}},
+                        balance_changed{.account = account_id{77},
+                                        .money = {{'C', 'N', 'Y'}},
+                                        .amount = minor_units{-100},
+                                        .staff = account_id{9}},
+                        day_closed{.day = service_day{20'779},
+                                   .balances = {{{{'C', 'N', 'Y'}}, 5, minor_units{-55'350}},
+                                                {{{'C', 'N', 'Y'}}, 2, minor_units{55'350}}}}}},
+      record{.at = at(2),
+             .identity = {},
+             .result = {},
+             .events = {hall_opened{.sale = 3,
+                                    .first_day = service_day{20'779},
+                                    .last_day = service_day{20'780},
+                                    .services = {service_id{7}, service_id{1042}},
+                                    .ends_at = at(9)},
+                        hall_closed{3},
+                        order_reserved{.order = {5, 6},
+                                       .account = account_id{77},
+                                       .money = {{'C', 'N', 'Y'}},
+                                       .expires_at = at(3),
+                                       .tickets = {},
+                                       .admitted = hall_admission{.sale = 3, .number = 600}}}},
+  };
+}
+
+}  // namespace chepiao::test

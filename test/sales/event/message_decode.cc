@@ -1,0 +1,566 @@
+#include <bit>
+#include <limits>
+#include <utility>
+
+#include "platform/base/bytes.h"
+#include "proto/event.pb.h"
+#include "test/sales/event/message_codec.h"
+
+namespace chepiao::test {
+namespace {
+
+namespace wire = events::v1;
+
+template <typename Domain, typename Wire>
+Domain from_wire(Wire value, Domain last) {
+  auto const number = static_cast<int>(value) - 1;
+  if (number < 0 || number > static_cast<int>(std::to_underlying(last))) {
+    throw corrupt_bytes{"event: an enumerator that this release does not know"};
+  }
+  return static_cast<Domain>(number);
+}
+
+// A field added by a later release is a fact that this one cannot fold.
+template <typename Message>
+Message const& known(Message const& in) {
+  if (!in.GetReflection()->GetUnknownFields(in).empty()) {
+    throw corrupt_bytes{"event: a field that this release does not know"};
+  }
+  return in;
+}
+
+void require(bool holds, char const* what) {
+  if (!holds) {
+    throw corrupt_bytes{what};
+  }
+}
+
+template <typename Small>
+Small narrow(std::uint32_t value) {
+  require(value <= std::numeric_limits<Small>::max(), "event: a number out of range");
+  return static_cast<Small>(value);
+}
+
+template <typename Id>
+Id narrow_id(std::uint32_t value) {
+  return Id{narrow<std::underlying_type_t<Id>>(value)};
+}
+
+instant from_ms(std::int64_t ms) {
+  return instant{milliseconds{ms}};
+}
+
+order_id take(bool present, wire::OrderId const& in) {
+  require(present, "event: no order id");
+  known(in);
+  return {in.high(), in.low()};
+}
+
+departure_id take(bool present, wire::DepartureId const& in) {
+  require(present, "event: no departure id");
+  known(in);
+  return {service_id{in.service()}, service_day{in.day()}};
+}
+
+command_identity take(wire::CommandIdentity const& in) {
+  known(in);
+  return {
+      .id = {std::bit_cast<digest128>(message_halves{in.id_first(), in.id_last()})},
+      .digest = std::bit_cast<digest128>(message_halves{in.digest_first(), in.digest_last()}),
+  };
+}
+
+recorded_result take(wire::Result const& in) {
+  known(in);
+  return {
+      .order = take(in.has_order(), in.order()),
+      .status = from_wire(in.status(), order_status::changed),
+      .refunded = in.refunded(),
+  };
+}
+
+// Enumerators that came later are numbered alike, and one that is missing is the first.
+template <typename Domain, typename Wire>
+Domain from_wire_or_first(Wire value, Domain last) {
+  auto const number = static_cast<int>(value);
+  if (number < 0 || number > static_cast<int>(std::to_underlying(last))) {
+    throw corrupt_bytes{"event: an enumerator that this release does not know"};
+  }
+  return static_cast<Domain>(number);
+}
+
+held_ticket take(wire::HeldTicket const& in) {
+  known(in);
+  auto const& terms = known(in.terms());
+  return {
+      .passenger = passenger_id{in.passenger()},
+      .document = document_hash{in.document()},
+      .type = from_wire(in.type(), passenger_type::disabled),
+      .leg = narrow<std::uint8_t>(in.leg()),
+      .departure = take(in.has_departure(), in.departure()),
+      .place_class = narrow_id<place_class_id>(in.place_class()),
+      .from = narrow_id<stop_index>(in.from()),
+      .to = narrow_id<stop_index>(in.to()),
+      .seat = narrow_id<seat_index>(in.seat()),
+      .price = minor_units{in.price()},
+      .coach = in.coach(),
+      .label = in.label(),
+      .place = from_wire_or_first(terms.place(), ticket_place::none),
+      .boards_after = narrow<std::uint8_t>(terms.boards_after()),
+      .public_price = minor_units{terms.public_price()},
+      .rules = narrow_id<rule_set_id>(terms.rules()),
+      .marks = narrow<std::uint8_t>(terms.marks()),
+  };
+}
+
+departure_opened::class_stock take(wire::ClassStock const& in) {
+  known(in);
+  return {narrow_id<place_class_id>(in.place_class()), narrow<std::uint16_t>(in.seats()),
+          narrow<std::uint16_t>(in.standing())};
+}
+
+departure_opened take(wire::DepartureOpened const& in) {
+  known(in);
+  auto out = departure_opened{
+      .departure = take(in.has_departure(), in.departure()),
+      .stops = narrow<std::uint16_t>(in.stops()),
+      .layout = in.layout(),
+      .classes = {},
+      .closes_at = from_ms(in.closes_at_ms()),
+  };
+  for (auto const& stock : in.classes()) {
+    out.classes.push_back(take(stock));
+  }
+  return out;
+}
+
+currency take_currency(std::string const& text) {
+  auto out = currency{};
+  require(text.size() == out.code.size(), "event: a currency is three letters");
+  std::copy(text.begin(), text.end(), out.code.begin());
+  return out;
+}
+
+std::optional<hall_admission> take_admission(bool present, wire::Admission const& in) {
+  known(in);
+  return present ? std::optional{hall_admission{in.sale(), in.number()}} : std::nullopt;
+}
+
+order_reserved take(wire::OrderReserved const& in) {
+  known(in);
+  auto out = order_reserved{
+      .order = take(in.has_order(), in.order()),
+      .account = account_id{in.account()},
+      .money = take_currency(in.currency()),
+      .expires_at = from_ms(in.expires_at_ms()),
+      .tickets = {},
+      .replaces = {},
+      .channel = from_wire_or_first(in.channel(), sales_channel::agency),
+  };
+  for (auto const& ticket : in.tickets()) {
+    out.tickets.push_back(take(ticket));
+  }
+  if (in.has_replaces()) {
+    auto const& old = known(in.replaces());
+    out.replaces = exchange{.order = take(old.has_order(), old.order()),
+                            .tickets = {old.tickets().begin(), old.tickets().end()},
+                            .fee = minor_units{old.fee()},
+                            .difference_fee = minor_units{old.difference_fee()}};
+  }
+  out.admitted = take_admission(in.has_admitted(), in.admitted());
+  return out;
+}
+
+order_cancelled take(wire::OrderCancelled const& in) {
+  known(in);
+  return {.order = take(in.has_order(), in.order()),
+          .counted_on = service_day{in.counted_on()},
+          .fifths = narrow<std::uint8_t>(in.fifths()),
+          .cause = from_wire_or_first(in.cause(), refund_cause::disruption)};
+}
+
+tickets_changed take(wire::TicketsChanged const& in) {
+  known(in);
+  return {.order = take(in.has_order(), in.order()),
+          .credit = minor_units{in.credit()},
+          .returned = minor_units{in.returned()},
+          .cause = from_wire_or_first(in.cause(), refund_cause::disruption),
+          .old_order = take(in.has_old_order(), in.old_order())};
+}
+
+waiting_wish take(wire::WaitingWish const& in) {
+  known(in);
+  require(in.standing() <= 1, "event: neither yes nor no");
+  auto out = waiting_wish{
+      .departure = take(in.has_departure(), in.departure()),
+      .place_class = narrow_id<place_class_id>(in.place_class()),
+      .from = narrow_id<stop_index>(in.from()),
+      .to = narrow_id<stop_index>(in.to()),
+      .standing = in.standing() == 1,
+      .closes_at = from_ms(in.closes_at_ms()),
+      .prices = {},
+      .boards_after = narrow<std::uint8_t>(in.boards_after()),
+      .rules = narrow_id<rule_set_id>(in.rules()),
+      .public_price = minor_units{in.public_price()},
+      .berths = {},
+  };
+  for (auto const& price : in.prices()) {
+    out.prices.push_back(minor_units{known(price).minor()});
+  }
+  for (auto const& berth : in.berths()) {
+    auto& part = out.berths.emplace_back();
+    require(known(berth).level() <= std::to_underlying(berth_level::upper),
+            "event: an enumerator that this release does not know");
+    part.level = static_cast<berth_level>(berth.level());
+    part.public_price = minor_units{berth.public_price()};
+    for (auto const& price : berth.prices()) {
+      part.prices.push_back(minor_units{known(price).minor()});
+    }
+  }
+  return out;
+}
+
+order_waitlisted take(wire::OrderWaitlisted const& in) {
+  known(in);
+  auto out = order_waitlisted{
+      .order = take(in.has_order(), in.order()),
+      .account = account_id{in.account()},
+      .money = take_currency(in.currency()),
+      .pay_by = from_ms(in.pay_by_ms()),
+      .ends_at = from_ms(in.ends_at_ms()),
+      .deposit = minor_units{in.deposit()},
+      .passengers = {},
+      .wishes = {},
+  };
+  for (auto const& who : in.passengers()) {
+    known(who);
+    out.passengers.push_back({.passenger = passenger_id{who.passenger()},
+                              .document = document_hash{who.document()},
+                              .type = from_wire(who.type(), passenger_type::disabled)});
+  }
+  for (auto const& wish : in.wishes()) {
+    out.wishes.push_back(take(wish));
+  }
+  if (in.has_added()) {
+    known(in.added());
+    out.added = added_trains{.known = in.added().known(),
+                             .before = seconds{in.added().before_s()},
+                             .moment = from_ms(in.added().moment_ms())};
+  }
+  out.admitted = take_admission(in.has_admitted(), in.admitted());
+  return out;
+}
+
+order_granted take(wire::OrderGranted const& in) {
+  known(in);
+  auto out = order_granted{.order = take(in.has_order(), in.order()),
+                           .tickets = {},
+                           .returned = minor_units{in.returned()}};
+  for (auto const& ticket : in.tickets()) {
+    out.tickets.push_back(take(ticket));
+  }
+  return out;
+}
+
+template <typename Wire>
+std::vector<departure_id> take_replacements(Wire const& in) {
+  auto out = std::vector<departure_id>{};
+  for (auto const& other : in.replacements()) {
+    out.push_back(take(true, other));
+  }
+  return out;
+}
+
+event take(departure_id departure, wire::Restocked const& in) {
+  known(in);
+  auto out = departure_restocked{.departure = departure,
+                                 .formation = in.formation(),
+                                 .layout = in.layout(),
+                                 .classes = {},
+                                 .places = {},
+                                 .replacements = take_replacements(in)};
+  for (auto const& stock : in.classes()) {
+    out.classes.push_back(take(stock));
+  }
+  for (auto const& place : in.places()) {
+    known(place);
+    out.places.push_back({.order = take(place.has_order(), place.order()),
+                          .ticket = narrow<std::uint8_t>(place.ticket()),
+                          .place = from_wire_or_first(place.place(), ticket_place::none),
+                          .seat = narrow_id<seat_index>(place.seat()),
+                          .coach = place.coach(),
+                          .label = place.label()});
+  }
+  return out;
+}
+
+event take(wire::DepartureChanged const& in) {
+  known(in);
+  auto const departure = take(in.has_departure(), in.departure());
+  switch (in.how_case()) {
+    case wire::DepartureChanged::kCancelled:
+      known(in.cancelled());
+      return departure_cancelled{departure, take_replacements(in.cancelled())};
+    case wire::DepartureChanged::kShortened:
+      known(in.shortened());
+      return departure_shortened{departure, narrow_id<stop_index>(in.shortened().from()),
+                                 narrow_id<stop_index>(in.shortened().to()),
+                                 take_replacements(in.shortened())};
+    case wire::DepartureChanged::kServed:
+      known(in.served());
+      return disruption_served{departure};
+    case wire::DepartureChanged::kRestocked:
+      return take(departure, in.restocked());
+    case wire::DepartureChanged::kCheckedIn: {
+      auto const& one = known(in.checked_in());
+      return ticket_checked_in{.departure = departure,
+                               .order = take(one.has_order(), one.order()),
+                               .ticket = narrow<std::uint8_t>(one.ticket()),
+                               .seen_at = from_ms(one.seen_at_ms()),
+                               .staff = account_id{one.staff()}};
+    }
+    case wire::DepartureChanged::HOW_NOT_SET:
+      break;
+  }
+  throw corrupt_bytes{"event: a kind that this release does not know"};
+}
+
+event take(wire::WaitlistChanged const& in) {
+  known(in);
+  switch (in.what_case()) {
+    case wire::WaitlistChanged::kServed:
+      return waitlist_served{take(true, in.served())};
+    case wire::WaitlistChanged::kWidened: {
+      auto const& widened = known(in.widened());
+      auto out = order_widened{.order = take(widened.has_order(), widened.order()),
+                               .known = widened.known(),
+                               .wishes = {}};
+      for (auto const& wish : widened.wishes()) {
+        out.wishes.push_back(take(wish));
+      }
+      return out;
+    }
+    case wire::WaitlistChanged::WHAT_NOT_SET:
+      break;
+  }
+  throw corrupt_bytes{"event: a kind that this release does not know"};
+}
+
+payment_id take_payment(bool present, wire::OrderId const& in) {
+  auto const id = take(present, in);
+  return {id.high, id.low};
+}
+
+event take(wire::MoneyMoved const& in) {
+  known(in);
+  switch (in.what_case()) {
+    case wire::MoneyMoved::kBegun: {
+      auto const& one = known(in.begun());
+      return payment_begun{.payment = take_payment(one.has_payment(), one.payment()),
+                           .order = take(one.has_order(), one.order()),
+                           .account = account_id{one.account()},
+                           .method = from_wire(one.method(), payment_method::balance),
+                           .money = take_currency(one.currency()),
+                           .amount = minor_units{one.amount()},
+                           .staff = account_id{one.staff()}};
+    }
+    case wire::MoneyMoved::kReceived: {
+      auto const& one = known(in.received());
+      auto out = payment_received{.payment = take_payment(one.has_payment(), one.payment()),
+                                  .pays_for = {},
+                                  .reference = one.reference()};
+      if (one.has_pays_for()) {
+        out.pays_for = take(true, one.pays_for());
+      }
+      return out;
+    }
+    case wire::MoneyMoved::kEnded:
+      return payment_ended{take_payment(true, in.ended())};
+    case wire::MoneyMoved::kPaidOut: {
+      auto const& one = known(in.paid_out());
+      return payout_settled{.payment = take_payment(one.has_payment(), one.payment()),
+                            .number = narrow<std::uint16_t>(one.number()),
+                            .amount = minor_units{one.amount()},
+                            .reference = one.reference(),
+                            .staff = account_id{one.staff()}};
+    }
+    case wire::MoneyMoved::kForgotten: {
+      auto out = payments_forgotten{};
+      for (auto const& one : known(in.forgotten()).payments()) {
+        out.payments.push_back(take_payment(true, one));
+      }
+      return out;
+    }
+    case wire::MoneyMoved::kBalance: {
+      auto const& one = known(in.balance());
+      return balance_changed{.account = account_id{one.account()},
+                             .money = take_currency(one.currency()),
+                             .amount = minor_units{one.amount()},
+                             .staff = account_id{one.staff()}};
+    }
+    case wire::MoneyMoved::kDayClosed: {
+      auto const& one = known(in.day_closed());
+      auto out = day_closed{.day = service_day{one.day()}, .balances = {}};
+      for (auto const& line : one.balances()) {
+        known(line);
+        out.balances.push_back({.money = take_currency(line.currency()),
+                                .account = narrow<std::uint8_t>(line.account()),
+                                .balance = minor_units{line.balance()}});
+      }
+      return out;
+    }
+    case wire::MoneyMoved::WHAT_NOT_SET:
+      break;
+  }
+  throw corrupt_bytes{"event: a kind that this release does not know"};
+}
+
+event take(wire::HallChanged const& in) {
+  known(in);
+  switch (in.how_case()) {
+    case wire::HallChanged::kOpened: {
+      auto const& one = known(in.opened());
+      auto out = hall_opened{.sale = in.sale(),
+                             .first_day = service_day{one.first_day()},
+                             .last_day = service_day{one.last_day()},
+                             .services = {},
+                             .ends_at = from_ms(one.ends_at_ms())};
+      for (auto const& service : one.services()) {
+        out.services.push_back(service_id{known(service).number()});
+      }
+      return out;
+    }
+    case wire::HallChanged::kClosed:
+      known(in.closed());
+      return hall_closed{in.sale()};
+    case wire::HallChanged::HOW_NOT_SET:
+      break;
+  }
+  throw corrupt_bytes{"event: a kind that this release does not know"};
+}
+
+order_expired take(wire::OrderExpired const& in) {
+  known(in);
+  return {.order = take(in.has_order(), in.order()),
+          .counted_on = service_day{in.counted_on()},
+          .fifths = narrow<std::uint8_t>(in.fifths())};
+}
+
+payment_captured take(wire::PaymentCaptured const& in) {
+  known(in);
+  return {
+      .order = take(in.has_order(), in.order()),
+      .method = from_wire(in.method(), payment_method::balance),
+      .amount = minor_units{in.amount()},
+  };
+}
+
+tickets_refunded take(wire::TicketsRefunded const& in) {
+  known(in);
+  return {
+      .order = take(in.has_order(), in.order()),
+      .tickets = {in.tickets().begin(), in.tickets().end()},
+      .amount = minor_units{in.amount()},
+      .fee = minor_units{in.fee()},
+      .cause = from_wire_or_first(in.cause(), refund_cause::disruption),
+      .staff = account_id{in.staff()},
+      .reason = from_wire_or_first(in.reason(), waiver_reason::other),
+  };
+}
+
+departure_closed take(wire::DepartureClosed const& in) {
+  known(in);
+  return {.departure = take(in.has_departure(), in.departure())};
+}
+
+orders_settled take(wire::OrdersSettled const& in) {
+  known(in);
+  auto out = orders_settled{};
+  for (auto const& order : in.orders()) {
+    out.orders.push_back(take(true, order));
+  }
+  return out;
+}
+
+// An event that says no more than which order it is about.
+template <typename Domain, typename Wire>
+Domain take_order_event(Wire const& in) {
+  known(in);
+  return {.order = take(in.has_order(), in.order())};
+}
+
+event take(wire::Event const& in) {
+  known(in);
+  switch (in.kind_case()) {
+    case wire::Event::kDepartureOpened:
+      return take(in.departure_opened());
+    case wire::Event::kOrderReserved:
+      return take(in.order_reserved());
+    case wire::Event::kOrderCancelled:
+      return take(in.order_cancelled());
+    case wire::Event::kOrderExpired:
+      return take(in.order_expired());
+    case wire::Event::kPaymentCaptured:
+      return take(in.payment_captured());
+    case wire::Event::kOrderTicketed:
+      return take_order_event<order_ticketed>(in.order_ticketed());
+    case wire::Event::kTicketsRefunded:
+      return take(in.tickets_refunded());
+    case wire::Event::kKeysForgotten:
+      return keys_forgotten{.up_to = from_ms(known(in.keys_forgotten()).up_to_ms())};
+    case wire::Event::kDepartureClosed:
+      return take(in.departure_closed());
+    case wire::Event::kOrdersSettled:
+      return take(in.orders_settled());
+    case wire::Event::kTicketsChanged:
+      return take(in.tickets_changed());
+    case wire::Event::kOrderWaitlisted:
+      return take(in.order_waitlisted());
+    case wire::Event::kOrderGranted:
+      return take(in.order_granted());
+    case wire::Event::kWaitlistChanged:
+      return take(in.waitlist_changed());
+    case wire::Event::kDepartureChanged:
+      return take(in.departure_changed());
+    case wire::Event::kMoneyMoved:
+      return take(in.money_moved());
+    case wire::Event::kHallChanged:
+      return take(in.hall_changed());
+    case wire::Event::KIND_NOT_SET:
+      break;
+  }
+  throw corrupt_bytes{"event: a kind that this release does not know"};
+}
+
+record take(wire::Record const& in) {
+  known(in);
+  auto out = record{.at = from_ms(in.at_ms()), .identity = {}, .result = {}, .events = {}};
+  if (in.has_identity()) {
+    out.identity = take(in.identity());
+  }
+  if (in.has_result()) {
+    out.result = take(in.result());
+  }
+  for (auto const& happened : in.events()) {
+    out.events.push_back(take(happened));
+  }
+  return out;
+}
+
+}  // namespace
+
+std::vector<record> decode_messages(std::span<std::byte const> bytes) {
+  require(!bytes.empty(), "event: empty batch");
+  require(bytes.front() == std::byte{1}, "event: a format that this release does not know");
+  auto batch = wire::Batch{};
+  require(batch.ParseFromArray(bytes.data() + 1, static_cast<int>(bytes.size() - 1)),
+          "event: damaged batch");
+  known(batch);
+  auto out = std::vector<record>{};
+  for (auto const& one : batch.records()) {
+    out.push_back(take(one));
+  }
+  return out;
+}
+
+}  // namespace chepiao::test

@@ -1,0 +1,386 @@
+#include <bit>
+#include <utility>
+
+#include "platform/base/check.h"
+#include "proto/event.pb.h"
+#include "test/sales/event/message_codec.h"
+
+namespace chepiao::test {
+namespace {
+
+namespace wire = events::v1;
+
+template <typename Wire, typename Domain>
+Wire to_wire(Domain value) {
+  return static_cast<Wire>(std::to_underlying(value) + 1);
+}
+
+void put(wire::OrderId* out, order_id const& in) {
+  out->set_high(in.high);
+  out->set_low(in.low);
+}
+
+void put(wire::DepartureId* out, departure_id const& in) {
+  out->set_service(std::to_underlying(in.service));
+  out->set_day(in.day.days);
+}
+
+void put(wire::CommandIdentity* out, command_identity const& in) {
+  auto const id = std::bit_cast<message_halves>(in.id.value);
+  auto const digest = std::bit_cast<message_halves>(in.digest);
+  out->set_id_first(id.first);
+  out->set_id_last(id.last);
+  out->set_digest_first(digest.first);
+  out->set_digest_last(digest.last);
+}
+
+void put(wire::Result* out, recorded_result const& in) {
+  put(out->mutable_order(), in.order);
+  out->set_status(to_wire<wire::OrderStatus>(in.status));
+  out->set_refunded(in.refunded);
+}
+
+void put(wire::HeldTicket* out, held_ticket const& in) {
+  out->set_passenger(std::to_underlying(in.passenger));
+  out->set_document(std::to_underlying(in.document));
+  out->set_type(to_wire<wire::PassengerType>(in.type));
+  out->set_leg(in.leg);
+  put(out->mutable_departure(), in.departure);
+  out->set_place_class(std::to_underlying(in.place_class));
+  out->set_from(std::to_underlying(in.from));
+  out->set_to(std::to_underlying(in.to));
+  out->set_seat(std::to_underlying(in.seat));
+  out->set_price(count(in.price));
+  out->set_coach(in.coach);
+  out->set_label(in.label);
+  auto const plain = held_ticket{};
+  if (in.place != plain.place || in.boards_after != plain.boards_after ||
+      in.public_price != plain.public_price || in.rules != plain.rules || in.marks != plain.marks) {
+    auto* const terms = out->mutable_terms();
+    terms->set_place(static_cast<wire::TicketPlace>(in.place));
+    terms->set_boards_after(in.boards_after);
+    terms->set_public_price(count(in.public_price));
+    terms->set_rules(std::to_underlying(in.rules));
+    terms->set_marks(in.marks);
+  }
+}
+
+void put(wire::WaitingWish* out, waiting_wish const& in) {
+  put(out->mutable_departure(), in.departure);
+  out->set_place_class(std::to_underlying(in.place_class));
+  out->set_from(std::to_underlying(in.from));
+  out->set_to(std::to_underlying(in.to));
+  out->set_standing(in.standing ? 1 : 0);
+  out->set_closes_at_ms(in.closes_at.time_since_epoch().count());
+  for (auto const price : in.prices) {
+    out->add_prices()->set_minor(count(price));
+  }
+  out->set_boards_after(in.boards_after);
+  out->set_rules(std::to_underlying(in.rules));
+  out->set_public_price(count(in.public_price));
+  for (auto const& berth : in.berths) {
+    auto* const part = out->add_berths();
+    part->set_level(std::to_underlying(berth.level));
+    part->set_public_price(count(berth.public_price));
+    for (auto const price : berth.prices) {
+      part->add_prices()->set_minor(count(price));
+    }
+  }
+}
+
+void put(wire::OrderId* out, payment_id const& in) {
+  put(out, order_id{in.high, in.low});
+}
+
+void put(wire::Admission* out, hall_admission const& in) {
+  out->set_sale(in.sale);
+  out->set_number(in.number);
+}
+
+void put(wire::ClassStock* out, departure_opened::class_stock const& in) {
+  out->set_place_class(std::to_underlying(in.place_class));
+  out->set_seats(in.seats);
+  out->set_standing(in.standing);
+}
+
+struct put_event {
+  wire::Event* out;
+
+  void operator()(departure_opened const& in) const {
+    auto* const to = out->mutable_departure_opened();
+    put(to->mutable_departure(), in.departure);
+    to->set_stops(in.stops);
+    to->set_layout(in.layout);
+    for (auto const& stock : in.classes) {
+      put(to->add_classes(), stock);
+    }
+    to->set_closes_at_ms(in.closes_at.time_since_epoch().count());
+  }
+  void operator()(order_reserved const& in) const {
+    auto* const to = out->mutable_order_reserved();
+    put(to->mutable_order(), in.order);
+    to->set_account(std::to_underlying(in.account));
+    to->set_currency(in.money.code.data(), in.money.code.size());
+    to->set_expires_at_ms(in.expires_at.time_since_epoch().count());
+    for (auto const& ticket : in.tickets) {
+      put(to->add_tickets(), ticket);
+    }
+    if (in.replaces) {
+      auto* const old = to->mutable_replaces();
+      put(old->mutable_order(), in.replaces->order);
+      old->set_tickets(in.replaces->tickets.data(), in.replaces->tickets.size());
+      old->set_fee(count(in.replaces->fee));
+      old->set_difference_fee(count(in.replaces->difference_fee));
+    }
+    to->set_channel(static_cast<wire::SalesChannel>(in.channel));
+    if (in.admitted) {
+      put(to->mutable_admitted(), *in.admitted);
+    }
+  }
+  void operator()(order_cancelled const& in) const {
+    auto* const to = out->mutable_order_cancelled();
+    put(to->mutable_order(), in.order);
+    to->set_counted_on(in.counted_on.days);
+    to->set_fifths(in.fifths);
+    to->set_cause(static_cast<wire::RefundCause>(in.cause));
+  }
+  void operator()(order_expired const& in) const {
+    auto* const to = out->mutable_order_expired();
+    put(to->mutable_order(), in.order);
+    to->set_counted_on(in.counted_on.days);
+    to->set_fifths(in.fifths);
+  }
+  void operator()(payment_captured const& in) const {
+    auto* const to = out->mutable_payment_captured();
+    put(to->mutable_order(), in.order);
+    to->set_method(to_wire<wire::PaymentMethod>(in.method));
+    to->set_amount(count(in.amount));
+  }
+  void operator()(order_ticketed const& in) const {
+    put(out->mutable_order_ticketed()->mutable_order(), in.order);
+  }
+  void operator()(tickets_refunded const& in) const {
+    auto* const to = out->mutable_tickets_refunded();
+    put(to->mutable_order(), in.order);
+    to->set_tickets(in.tickets.data(), in.tickets.size());
+    to->set_amount(count(in.amount));
+    to->set_fee(count(in.fee));
+    to->set_cause(static_cast<wire::RefundCause>(in.cause));
+    to->set_staff(std::to_underlying(in.staff));
+    to->set_reason(static_cast<wire::WaiverReason>(in.reason));
+  }
+  void operator()(tickets_changed const& in) const {
+    auto* const to = out->mutable_tickets_changed();
+    put(to->mutable_order(), in.order);
+    put(to->mutable_old_order(), in.old_order);
+    to->set_credit(count(in.credit));
+    to->set_returned(count(in.returned));
+    to->set_cause(static_cast<wire::RefundCause>(in.cause));
+  }
+  void operator()(order_waitlisted const& in) const {
+    auto* const to = out->mutable_order_waitlisted();
+    put(to->mutable_order(), in.order);
+    to->set_account(std::to_underlying(in.account));
+    to->set_currency(in.money.code.data(), in.money.code.size());
+    to->set_pay_by_ms(in.pay_by.time_since_epoch().count());
+    to->set_ends_at_ms(in.ends_at.time_since_epoch().count());
+    to->set_deposit(count(in.deposit));
+    for (auto const& who : in.passengers) {
+      auto* const part = to->add_passengers();
+      part->set_passenger(std::to_underlying(who.passenger));
+      part->set_document(std::to_underlying(who.document));
+      part->set_type(to_wire<wire::PassengerType>(who.type));
+    }
+    for (auto const& wish : in.wishes) {
+      put(to->add_wishes(), wish);
+    }
+    if (in.added) {
+      auto* const part = to->mutable_added();
+      part->set_known(in.added->known);
+      part->set_before_s(in.added->before.count());
+      part->set_moment_ms(in.added->moment.time_since_epoch().count());
+    }
+    if (in.admitted) {
+      put(to->mutable_admitted(), *in.admitted);
+    }
+  }
+  void operator()(order_widened const& in) const {
+    auto* const to = out->mutable_waitlist_changed()->mutable_widened();
+    put(to->mutable_order(), in.order);
+    to->set_known(in.known);
+    for (auto const& wish : in.wishes) {
+      put(to->add_wishes(), wish);
+    }
+  }
+  void operator()(order_granted const& in) const {
+    auto* const to = out->mutable_order_granted();
+    put(to->mutable_order(), in.order);
+    for (auto const& ticket : in.tickets) {
+      put(to->add_tickets(), ticket);
+    }
+    to->set_returned(count(in.returned));
+  }
+  void operator()(departure_cancelled const& in) const {
+    auto* const to = out->mutable_departure_changed();
+    put(to->mutable_departure(), in.departure);
+    to->mutable_cancelled();
+    for (auto const& other : in.replacements) {
+      put(to->mutable_cancelled()->add_replacements(), other);
+    }
+  }
+  void operator()(departure_shortened const& in) const {
+    auto* const to = out->mutable_departure_changed();
+    put(to->mutable_departure(), in.departure);
+    to->mutable_shortened()->set_from(std::to_underlying(in.from));
+    to->mutable_shortened()->set_to(std::to_underlying(in.to));
+    for (auto const& other : in.replacements) {
+      put(to->mutable_shortened()->add_replacements(), other);
+    }
+  }
+  void operator()(departure_restocked const& in) const {
+    auto* const changed = out->mutable_departure_changed();
+    put(changed->mutable_departure(), in.departure);
+    auto* const to = changed->mutable_restocked();
+    to->set_formation(in.formation);
+    to->set_layout(in.layout);
+    for (auto const& stock : in.classes) {
+      put(to->add_classes(), stock);
+    }
+    for (auto const& place : in.places) {
+      auto* const part = to->add_places();
+      put(part->mutable_order(), place.order);
+      part->set_ticket(place.ticket);
+      part->set_place(static_cast<wire::TicketPlace>(place.place));
+      part->set_seat(std::to_underlying(place.seat));
+      part->set_coach(place.coach);
+      part->set_label(place.label);
+    }
+    for (auto const& other : in.replacements) {
+      put(to->add_replacements(), other);
+    }
+  }
+  void operator()(disruption_served const& in) const {
+    auto* const to = out->mutable_departure_changed();
+    put(to->mutable_departure(), in.departure);
+    to->mutable_served();
+  }
+  void operator()(ticket_checked_in const& in) const {
+    auto* const changed = out->mutable_departure_changed();
+    put(changed->mutable_departure(), in.departure);
+    auto* const to = changed->mutable_checked_in();
+    put(to->mutable_order(), in.order);
+    to->set_ticket(in.ticket);
+    to->set_seen_at_ms(in.seen_at.time_since_epoch().count());
+    to->set_staff(std::to_underlying(in.staff));
+  }
+  void operator()(payment_begun const& in) const {
+    auto* const to = out->mutable_money_moved()->mutable_begun();
+    put(to->mutable_payment(), in.payment);
+    put(to->mutable_order(), in.order);
+    to->set_account(std::to_underlying(in.account));
+    to->set_method(to_wire<wire::PaymentMethod>(in.method));
+    to->set_currency(in.money.code.data(), in.money.code.size());
+    to->set_amount(count(in.amount));
+    to->set_staff(std::to_underlying(in.staff));
+  }
+  void operator()(payment_received const& in) const {
+    auto* const to = out->mutable_money_moved()->mutable_received();
+    put(to->mutable_payment(), in.payment);
+    if (in.pays_for) {
+      put(to->mutable_pays_for(), *in.pays_for);
+    }
+    to->set_reference(in.reference);
+  }
+  void operator()(payment_ended const& in) const {
+    put(out->mutable_money_moved()->mutable_ended(), in.payment);
+  }
+  void operator()(payout_settled const& in) const {
+    auto* const to = out->mutable_money_moved()->mutable_paid_out();
+    put(to->mutable_payment(), in.payment);
+    to->set_number(in.number);
+    to->set_amount(count(in.amount));
+    to->set_reference(in.reference);
+    to->set_staff(std::to_underlying(in.staff));
+  }
+  void operator()(payments_forgotten const& in) const {
+    auto* const to = out->mutable_money_moved()->mutable_forgotten();
+    for (auto const& payment : in.payments) {
+      put(to->add_payments(), payment);
+    }
+  }
+  void operator()(balance_changed const& in) const {
+    auto* const to = out->mutable_money_moved()->mutable_balance();
+    to->set_account(std::to_underlying(in.account));
+    to->set_currency(in.money.code.data(), in.money.code.size());
+    to->set_amount(count(in.amount));
+    to->set_staff(std::to_underlying(in.staff));
+  }
+  void operator()(day_closed const& in) const {
+    auto* const to = out->mutable_money_moved()->mutable_day_closed();
+    to->set_day(in.day.days);
+    for (auto const& line : in.balances) {
+      auto* const one = to->add_balances();
+      one->set_currency(line.money.code.data(), line.money.code.size());
+      one->set_account(line.account);
+      one->set_balance(count(line.balance));
+    }
+  }
+  void operator()(hall_opened const& in) const {
+    auto* const hall = out->mutable_hall_changed();
+    hall->set_sale(in.sale);
+    auto* const to = hall->mutable_opened();
+    to->set_first_day(in.first_day.days);
+    to->set_last_day(in.last_day.days);
+    for (auto const service : in.services) {
+      to->add_services()->set_number(std::to_underlying(service));
+    }
+    to->set_ends_at_ms(in.ends_at.time_since_epoch().count());
+  }
+  void operator()(hall_closed const& in) const {
+    out->mutable_hall_changed()->set_sale(in.sale);
+    out->mutable_hall_changed()->mutable_closed();
+  }
+  void operator()(waitlist_served const& in) const {
+    put(out->mutable_waitlist_changed()->mutable_served(), in.departure);
+  }
+  void operator()(keys_forgotten const& in) const {
+    out->mutable_keys_forgotten()->set_up_to_ms(in.up_to.time_since_epoch().count());
+  }
+  void operator()(departure_closed const& in) const {
+    put(out->mutable_departure_closed()->mutable_departure(), in.departure);
+  }
+  void operator()(orders_settled const& in) const {
+    auto* const to = out->mutable_orders_settled();
+    for (auto const& order : in.orders) {
+      put(to->add_orders(), order);
+    }
+  }
+};
+
+void put(wire::Record* out, record const& in) {
+  out->set_at_ms(in.at.time_since_epoch().count());
+  if (in.identity) {
+    put(out->mutable_identity(), *in.identity);
+  }
+  if (in.result) {
+    put(out->mutable_result(), *in.result);
+  }
+  for (auto const& happened : in.events) {
+    std::visit(put_event{out->add_events()}, happened);
+  }
+}
+
+}  // namespace
+
+std::vector<std::byte> encode_messages(std::span<record const> records) {
+  auto batch = wire::Batch{};
+  for (auto const& one : records) {
+    put(batch.add_records(), one);
+  }
+  auto out = std::vector<std::byte>(1 + batch.ByteSizeLong());
+  out.front() = std::byte{1};
+  CHECK(batch.SerializeToArray(out.data() + 1, static_cast<int>(out.size() - 1)));
+  return out;
+}
+
+}  // namespace chepiao::test

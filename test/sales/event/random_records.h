@@ -1,0 +1,280 @@
+#pragma once
+
+#include <algorithm>
+#include <limits>
+#include <string>
+#include <vector>
+
+#include "sales/event/record.h"
+#include "test/support/seeded_rng.h"
+
+namespace chepiao::test {
+
+class random_events {
+ public:
+  explicit random_events(std::uint64_t seed) : chance_{seed} {}
+
+  std::vector<record> batch() {
+    auto out = std::vector<record>(chance_.below(6));
+    for (auto& one : out) {
+      one = {.at = moment(), .identity = {}, .result = {}, .events = {}};
+      if (chance_.below(3) != 0) {
+        one.identity = command_identity{{any<digest128>()}, any<digest128>()};
+        one.result =
+            recorded_result{order(), static_cast<order_status>(chance_.below(8)), number()};
+      }
+      one.events.resize(chance_.below(5));
+      for (auto& happened : one.events) {
+        happened = any_event();
+      }
+    }
+    return out;
+  }
+
+ private:
+  template <typename Bytes>
+  Bytes any() {
+    auto out = Bytes{};
+    chance_.fill(out);
+    return out;
+  }
+  // Small numbers and extremes are more likely than chance would have them.
+  std::uint64_t number() {
+    switch (chance_.below(4)) {
+      case 0:
+        return chance_.below(3);
+      case 1:
+        return std::numeric_limits<std::uint64_t>::max() - chance_.below(3);
+      default:
+        return chance_.next_u64() >> chance_.below(64);
+    }
+  }
+  instant moment() { return instant{milliseconds{static_cast<std::int64_t>(number())}}; }
+  minor_units amount() { return minor_units{static_cast<std::int64_t>(number())}; }
+  order_id order() { return {number(), number()}; }
+  departure_id departure() {
+    return {service_id{static_cast<std::uint32_t>(number())},
+            service_day{static_cast<std::int32_t>(number())}};
+  }
+  std::string text() {
+    auto out = std::string(chance_.below(20), '\0');
+    for (auto& c : out) {
+      c = static_cast<char>(chance_.below(256));
+    }
+    return out;
+  }
+  held_ticket ticket() {
+    return {.passenger = passenger_id{number()},
+            .document = document_hash{number()},
+            .type = static_cast<passenger_type>(chance_.below(4)),
+            .leg = static_cast<std::uint8_t>(number()),
+            .departure = departure(),
+            .place_class = place_class_id{static_cast<std::uint8_t>(number())},
+            .from = stop_index{static_cast<std::uint16_t>(number())},
+            .to = stop_index{static_cast<std::uint16_t>(number())},
+            .seat = seat_index{static_cast<std::uint16_t>(number())},
+            .price = amount(),
+            .coach = text(),
+            .label = text(),
+            .place = static_cast<ticket_place>(chance_.below(4)),
+            .boards_after = static_cast<std::uint8_t>(number()),
+            .public_price = amount(),
+            .rules = rule_set_id{static_cast<std::uint16_t>(number())},
+            .marks = static_cast<std::uint8_t>(number())};
+  }
+  std::vector<std::uint8_t> indices() {
+    return std::vector<std::uint8_t>(chance_.below(9), static_cast<std::uint8_t>(number()));
+  }
+  refund_cause cause() { return static_cast<refund_cause>(chance_.below(3)); }
+  exchange old_tickets() { return {order(), indices(), amount(), amount()}; }
+  waiting_wish wish() {
+    return {.departure = departure(),
+            .place_class = place_class_id{static_cast<std::uint8_t>(number())},
+            .from = stop_index{static_cast<std::uint16_t>(number())},
+            .to = stop_index{static_cast<std::uint16_t>(number())},
+            .standing = chance_.below(2) == 1,
+            .closes_at = moment(),
+            .prices = std::vector<minor_units>(chance_.below(4), amount()),
+            .boards_after = static_cast<std::uint8_t>(number()),
+            .rules = rule_set_id{static_cast<std::uint16_t>(number())},
+            .public_price = amount(),
+            .berths = std::vector<berth_fare>(
+                chance_.below(3), {static_cast<berth_level>(chance_.below(3)), amount(),
+                                   std::vector<minor_units>(chance_.below(3), amount())})};
+  }
+  std::optional<added_trains> added() {
+    if (chance_.below(2) == 0) {
+      return std::nullopt;
+    }
+    return added_trains{static_cast<std::uint32_t>(number()),
+                        seconds{static_cast<std::int64_t>(number())}, moment()};
+  }
+  waiting_passenger who() {
+    return {passenger_id{number()}, document_hash{number()},
+            static_cast<passenger_type>(chance_.below(4))};
+  }
+  order_waitlisted waitlisted() {
+    auto out = order_waitlisted{order(),
+                                account_id{number()},
+                                {{'E', 'U', 'R'}},
+                                moment(),
+                                moment(),
+                                amount(),
+                                {},
+                                {},
+                                added(),
+                                admitted()};
+    out.passengers.resize(chance_.below(4));
+    std::generate(out.passengers.begin(), out.passengers.end(), [&] { return who(); });
+    out.wishes.resize(chance_.below(4));
+    std::generate(out.wishes.begin(), out.wishes.end(), [&] { return wish(); });
+    return out;
+  }
+  order_granted granted() {
+    auto out = order_granted{order(), {}, amount()};
+    out.tickets.resize(chance_.below(4));
+    std::generate(out.tickets.begin(), out.tickets.end(), [&] { return ticket(); });
+    return out;
+  }
+  departure_restocked restocked() {
+    auto out = departure_restocked{departure(), text(), number(), {}, {}, {departure()}};
+    out.classes.resize(chance_.below(4), {place_class_id{3}, static_cast<std::uint16_t>(number()),
+                                          static_cast<std::uint16_t>(number())});
+    out.places.resize(chance_.below(4));
+    std::generate(out.places.begin(), out.places.end(), [&] {
+      return departure_restocked::new_place{order(),
+                                            static_cast<std::uint8_t>(number()),
+                                            static_cast<ticket_place>(chance_.below(4)),
+                                            seat_index{static_cast<std::uint16_t>(number())},
+                                            text(),
+                                            text()};
+    });
+    return out;
+  }
+  payment_id payment() { return {number(), number()}; }
+  std::optional<hall_admission> admitted() {
+    return chance_.below(2) == 0
+               ? std::nullopt
+               : std::optional{hall_admission{number(), static_cast<std::uint32_t>(number())}};
+  }
+  event any_event() {
+    switch (chance_.below(std::variant_size_v<event>)) {
+      case 0: {
+        auto out = departure_opened{
+            departure(), static_cast<std::uint16_t>(number()), number(), {}, moment()};
+        out.classes.resize(chance_.below(4),
+                           {place_class_id{3}, static_cast<std::uint16_t>(number()),
+                            static_cast<std::uint16_t>(number())});
+        return out;
+      }
+      case 1: {
+        auto out = order_reserved{.order = order(),
+                                  .account = account_id{number()},
+                                  .money = {{'E', 'U', 'R'}},
+                                  .expires_at = moment(),
+                                  .tickets = {},
+                                  .replaces = {},
+                                  .channel = static_cast<sales_channel>(chance_.below(3)),
+                                  .admitted = admitted()};
+        if (chance_.below(2) == 1) {
+          out.replaces = old_tickets();
+        }
+        out.tickets.resize(chance_.below(6));
+        std::generate(out.tickets.begin(), out.tickets.end(), [&] { return ticket(); });
+        return out;
+      }
+      case 2:
+        return order_cancelled{order(), service_day{static_cast<std::int32_t>(number())},
+                               static_cast<std::uint8_t>(number()), cause()};
+      case 3:
+        return order_expired{order(), service_day{static_cast<std::int32_t>(number())},
+                             static_cast<std::uint8_t>(number())};
+      case 4:
+        return payment_captured{order(), static_cast<payment_method>(chance_.below(6)), amount()};
+      case 5:
+        return order_ticketed{order()};
+      case 6:
+        return tickets_refunded{order(),
+                                indices(),
+                                amount(),
+                                amount(),
+                                cause(),
+                                account_id{number()},
+                                static_cast<waiver_reason>(chance_.below(15))};
+      case 7:
+        return departure_closed{departure()};
+      case 8:
+        return orders_settled{{order(), order()}};
+      case 9:
+        return tickets_changed{order(), amount(), amount(), cause(), order()};
+      case 10:
+        return waitlisted();
+      case 11:
+        return granted();
+      case 12:
+        return waitlist_served{departure()};
+      case 13:
+        return departure_cancelled{departure(), {departure(), departure()}};
+      case 14:
+        return departure_shortened{departure(),
+                                   stop_index{static_cast<std::uint16_t>(number())},
+                                   stop_index{static_cast<std::uint16_t>(number())},
+                                   {departure()}};
+      case 15:
+        return disruption_served{departure()};
+      case 16: {
+        auto out = order_widened{order(), static_cast<std::uint32_t>(number()), {}};
+        out.wishes.resize(chance_.below(4));
+        std::generate(out.wishes.begin(), out.wishes.end(), [&] { return wish(); });
+        return out;
+      }
+      case 17:
+        return restocked();
+      case 18:
+        return ticket_checked_in{departure(), order(), static_cast<std::uint8_t>(number()),
+                                 moment(), account_id{number()}};
+      case 19:
+        return payment_begun{payment(),
+                             order(),
+                             account_id{number()},
+                             static_cast<payment_method>(chance_.below(6)),
+                             {{'E', 'U', 'R'}},
+                             amount(),
+                             account_id{number()}};
+      case 20: {
+        auto out = payment_received{payment(), {}, text()};
+        if (chance_.below(2) == 1) {
+          out.pays_for = order();
+        }
+        return out;
+      }
+      case 21:
+        return payment_ended{payment()};
+      case 22:
+        return payout_settled{payment(), static_cast<std::uint16_t>(number()), amount(), text(),
+                              account_id{number()}};
+      case 23:
+        return payments_forgotten{std::vector<payment_id>(chance_.below(4), payment())};
+      case 24:
+        return balance_changed{
+            account_id{number()}, {{'E', 'U', 'R'}}, amount(), account_id{number()}};
+      case 25:
+        return hall_opened{number(), service_day{static_cast<std::int32_t>(number())},
+                           service_day{static_cast<std::int32_t>(number())},
+                           std::vector<service_id>(chance_.below(4), service_id{7}), moment()};
+      case 27:
+        return day_closed{service_day{static_cast<std::int32_t>(number())},
+                          std::vector<day_closed::line>(
+                              chance_.below(4),
+                              {{{'E', 'U', 'R'}}, static_cast<std::uint8_t>(number()), amount()})};
+      case 26:
+        return hall_closed{number()};
+      default:
+        return keys_forgotten{moment()};
+    }
+  }
+
+  seeded_rng chance_;
+};
+
+}  // namespace chepiao::test

@@ -1,0 +1,230 @@
+#include <optional>
+#include <string>
+
+#include <gtest/gtest.h>
+
+#include "retail/payment/pipeline_till.h"
+#include "test/retail/payment/pay_world.h"
+#include "test/server/api/contract.h"
+#include "test/server/api/shop.h"
+
+// Real money over HTTP: what buyers, providers and staff do with it.
+
+namespace chepiao::test::provider_payments_tests {
+namespace {
+
+using payment::brand;
+
+// The till of a shop that is there by the time somebody asks.
+class shop_till final : public payment::till {
+ public:
+  explicit shop_till(clock const&) {}
+  void open(pipeline& sales) { till_.emplace(sales); }
+
+  result<page> read(payment_id from) override { return till_->read(from); }
+  bool is_due(payment_id id, std::uint32_t number) override { return till_->is_due(id, number); }
+  void take(payment_id id, payment::money_seen const& seen, done tell) override {
+    till_->take(id, seen, std::move(tell));
+  }
+  void end(payment_id id, done tell) override { till_->end(id, std::move(tell)); }
+  void settle(payment_id id, std::uint32_t number, std::string reference, done tell) override {
+    till_->settle(id, number, std::move(reference), std::move(tell));
+  }
+
+ private:
+  std::optional<api::pipeline_till> till_;
+};
+
+// A shop with real providers, emulated. Both clocks go alike.
+struct paying_shop {
+  pay_world_of<shop_till> town;
+  shop world{};
+  std::string wei = world.sign_up("wei");
+  http_client client = world.connect();
+
+  paying_shop() {
+    town.till.open(world.sales());
+    world.use({town.all, *town.cashier, api::payment_counter::sandbox::shut});
+  }
+  void advance(milliseconds by) {
+    world.advance(by);
+    town.time.advance(by);
+  }
+  std::string hold() {
+    auto const held = client.post("/api/v1/orders", order_body(departure()), as(wei, "h"));
+    EXPECT_EQ(held.status, 201) << held.body;
+    return text_at(held, "/order_id");
+  }
+  http_response begin(std::string const& order,
+                      std::string const& method,
+                      std::string const& key = "p") {
+    return client.post("/api/v1/orders/" + order + "/payments", R"({"method":")" + method + "\"}",
+                       as(wei, key));
+  }
+  http_response tell(outbound::call const& notice) {
+    return client.request("POST", notice.url.substr(notice.url.find("/api/")), notice.body,
+                          notice.headers);
+  }
+  outbound::call notice_of(brand by, std::string const& payment) {
+    auto& theirs = town.provider_of(by);
+    return theirs.notice_of(theirs.trades().at(payment));
+  }
+  // Until nothing is under way any more.
+  void let_cashier_work() {
+    for (auto i = 0; i < 4; ++i) {
+      advance(seconds{21});
+      town.cashier->work();
+    }
+  }
+};
+
+// How the answer differs from what the contract says of it.
+std::string difference_from(std::string_view name, http_response const& answer) {
+  auto const contract = load_contract();
+  return difference(contract, contract.at("components").at("schemas").at(name).as_object(),
+                    parsed(answer));
+}
+
+TEST(provider_payment, begins_here_is_made_there_and_ends_as_a_ticket) {
+  auto s = paying_shop{};
+  auto const order = s.hold();
+  auto const begun = s.begin(order, "wechat_pay");
+  ASSERT_EQ(begun.status, 201) << begun.body;
+  auto const payment = text_at(begun, "/payment_id");
+  EXPECT_EQ(difference_from("Payment", begun), "");
+  EXPECT_EQ(text_at(begun, "/status"), "open");
+  EXPECT_EQ(text_at(begun, "/way/kind"), "qr");
+  EXPECT_TRUE(text_at(begun, "/way/svg").starts_with("<svg"));
+  EXPECT_EQ(text_at(s.begin(order, "wechat_pay"), "/payment_id"), payment) << "the same key";
+
+  EXPECT_EQ(s.town.wechat.scan(text_at(begun, "/way/text")), payment);
+  ASSERT_TRUE(s.town.wechat.pay(payment));
+  auto const notice = s.notice_of(brand::wechat_pay, payment);
+  for (auto i = 0; i < 3; ++i) {
+    EXPECT_EQ(s.tell(notice).status, 200);
+  }
+  auto const told = s.client.get("/api/v1/payments/" + payment, as(s.wei));
+  EXPECT_EQ(text_at(told, "/status"), "paid") << told.body;
+  EXPECT_EQ(difference_from("Payment", told), "");
+  EXPECT_EQ(text_at(s.client.get("/api/v1/orders/" + order, as(s.wei)), "/status"), "TICKETED");
+  EXPECT_EQ(text_at(s.begin(order, "wechat_pay"), "/status"), "paid") << "the same key, later";
+  EXPECT_EQ(s.client.get("/api/v1/payments/" + payment, as(s.world.sign_up("hong"))).status, 404);
+}
+
+TEST(provider_payment, is_not_made_by_who_only_says_so) {
+  auto s = paying_shop{};
+  auto const order = s.hold();
+  auto const payment = text_at(s.begin(order, "stripe"), "/payment_id");
+  auto& theirs = s.town.card;
+  for (auto const& forgery : theirs.forgeries_of(theirs.trades().at(payment))) {
+    auto const answer = s.tell(forgery);
+    EXPECT_EQ(answer.status, 401) << answer.body;
+    EXPECT_EQ(text_at(answer, "/code"), "notice_invalid");
+  }
+  EXPECT_EQ(text_at(s.client.get("/api/v1/orders/" + order, as(s.wei)), "/status"), "RESERVED");
+}
+
+TEST(provider_payment, fails_plainly_while_the_provider_is_down) {
+  auto s = paying_shop{};
+  auto const order = s.hold();
+  s.town.line.tamper = [](outbound::answer& said) { said = {.status = 500}; };
+  auto const begun = s.begin(order, "alipay");
+  EXPECT_EQ(begun.status, 502) << begun.body;
+  EXPECT_EQ(text_at(begun, "/code"), "payment_provider_failed");
+  s.town.line.tamper = {};
+  EXPECT_EQ(s.begin(order, "alipay").status, 201) << "the same key";
+}
+
+TEST(play_money, buys_nothing_where_real_money_is_taken) {
+  auto s = paying_shop{};
+  auto const settings = s.client.get("/api/v1/settings");
+  EXPECT_EQ(text_at(settings, "/payment_methods"), R"(["alipay","wechat_pay","stripe","balance"])");
+  auto const order = s.hold();
+  for (auto const* const wrong : {"sandbox", "counter", "gold"}) {
+    EXPECT_EQ(text_at(s.begin(order, wrong), "/code"), "unsupported_payment_method") << wrong;
+  }
+  EXPECT_EQ(text_at(s.begin(order, "balance"), "/code"), "insufficient_balance");
+  EXPECT_EQ(text_at(s.client.get("/api/v1/balance", as(s.wei)), "/balance/amount"), "0");
+}
+
+TEST(payouts, are_sent_until_the_provider_has_them_and_shown_to_staff_meanwhile) {
+  auto s = paying_shop{};
+  auto const order = s.hold();
+  auto const payment = text_at(s.begin(order, "stripe"), "/payment_id");
+  ASSERT_TRUE(s.town.card.pay(payment));
+  ASSERT_EQ(s.tell(s.notice_of(brand::stripe, payment)).status, 200);
+  s.town.card.spoil.refunds_refused = 1000;
+  ASSERT_EQ(s.client.post("/api/v1/orders/" + order + "/refunds", "{}", as(s.wei, "r")).status,
+            200);
+  s.let_cashier_work();
+
+  auto const staff = s.world.hire("finance", {.username = {}, .role = "finance"});
+  auto const due = s.client.get("/api/v1/admin/payouts", as(staff));
+  ASSERT_EQ(due.status, 200) << due.body;
+  EXPECT_EQ(text_at(due, "/payouts/0/payout_id"), payment + "-1");
+  EXPECT_NE(text_at(due, "/payouts/0/trouble/said"), "");
+  EXPECT_EQ(difference_from("Payouts", due), "");
+  s.town.card.spoil.refunds_refused = 0;
+  auto const one = "/api/v1/admin/payouts/" + payment + "-1";
+  EXPECT_EQ(s.client.request("POST", one + "/retry", "", as(staff)).status, 204);
+  s.let_cashier_work();
+  EXPECT_EQ(text_at(s.client.get("/api/v1/admin/payouts", as(staff)), "/payouts"), "[]");
+  EXPECT_EQ(s.town.card.kept(payment), minor_units{0});
+  EXPECT_EQ(s.client.request("POST", one + "/retry", "", as(staff)).status, 404);
+}
+
+TEST(balances, are_changed_by_staff_who_saw_them_and_pay_for_tickets) {
+  auto world = shop{};
+  auto const wei = world.sign_up("wei");
+  auto const finance = world.hire("finance", {.username = {}, .role = "finance"});
+  auto client = world.connect();
+  auto const put = [&](std::string const& whose, int balance, int was) {
+    auto headers = as(finance);
+    headers.emplace_back("Content-Type", "application/json");
+    return client.request("PUT", "/api/v1/admin/balances/" + whose,
+                          fmt::format(R"({{"balance":{},"was":{}}})", balance, was), headers);
+  };
+  EXPECT_EQ(text_at(put("Wei", 50'000, 0), "/balance/amount"), "50000");
+  EXPECT_EQ(text_at(put("wei", 50'000, 0), "/balance/amount"), "50000") << "asked again";
+  EXPECT_EQ(text_at(put("wei", 70'000, 0), "/code"), "quote_outdated");
+  EXPECT_EQ(put("finance", 1, 0).status, 403);
+  auto const held = client.post("/api/v1/orders", order_body(departure()), as(wei, "h"));
+  auto const paid = client.post("/api/v1/orders/" + text_at(held, "/order_id") + "/payments",
+                                R"({"method":"balance"})", as(wei, "p"));
+  EXPECT_EQ(text_at(paid, "/status"), "TICKETED") << paid.body;
+  auto const left = 50'000 - std::stoi(text_at(held, "/total/amount"));
+  EXPECT_EQ(text_at(client.get("/api/v1/balance", as(wei)), "/balance/amount"),
+            std::to_string(left));
+}
+
+TEST(cash, is_taken_and_given_back_by_staff) {
+  auto world = shop{};
+  auto const wei = world.sign_up("wei");
+  auto const clerk = world.hire("clerk", {.username = {}, .role = "clerk"});
+  auto client = world.connect();
+  auto const buy = [&](std::string const& who) {
+    return text_at(client.post("/api/v1/orders", order_body(departure(1)), as(who, "h")),
+                   "/order_id");
+  };
+  auto const order = buy(wei);
+  auto const cash = std::string{R"({"method":"counter"})"};
+  auto const at = [](std::string const& id) { return "/api/v1/admin/orders/" + id + "/payments"; };
+  EXPECT_EQ(text_at(client.post(at(buy(clerk)), cash, as(clerk, "own")), "/code"), "own_order");
+  auto const paid = client.post(at(order), cash, as(clerk, "c"));
+  ASSERT_EQ(paid.status, 200) << paid.body;
+  EXPECT_EQ(text_at(paid, "/status"), "TICKETED");
+  EXPECT_EQ(client.post(at(order), cash, as(clerk, "c")).header("idempotency-replayed"), "true");
+
+  ASSERT_EQ(client.post("/api/v1/orders/" + order + "/refunds", "{}", as(wei, "r")).status, 200);
+  auto const finance = world.hire("finance", {.username = {}, .role = "finance"});
+  auto const due = client.get("/api/v1/admin/payouts", as(finance));
+  EXPECT_EQ(text_at(due, "/payouts/0/method"), "counter") << due.body;
+  auto const settle = "/api/v1/admin/payouts/" + text_at(due, "/payouts/0/payout_id") + "/settle";
+  for (auto i = 0; i < 2; ++i) {
+    EXPECT_EQ(client.post(settle, R"({"reference":"receipt 7"})", as(finance)).status, 204);
+  }
+  EXPECT_EQ(text_at(client.get("/api/v1/admin/payouts", as(finance)), "/payouts"), "[]");
+}
+
+}  // namespace
+}  // namespace chepiao::test::provider_payments_tests

@@ -1,0 +1,15 @@
+#!/usr/bin/env bash
+# Runs one test suite for CTest, and keeps its output and exit status in BUILD/log.
+# Usage: tools/run-suite.sh BUILD NAME COMMAND...
+set -uo pipefail
+export CHEPIAO=$1/chepiao
+log=$1/log/$2
+shift 2
+mkdir -p "$(dirname "$log")"
+# fontconfig, Pango and Cairo keep memory until the end that is not ours to free.
+export LSAN_OPTIONS="suppressions='$PWD/test/leaks.txt':print_suppressions=0"
+"$@" >"$log.log" 2>&1 </dev/null
+status=$?
+echo "$status" >"$log.status"
+cat "$log.log"
+exit "$status"
