@@ -1,4 +1,4 @@
-# The Debian package: ./dev package. What each file of deploy/ is for is told in docs/operating.md.
+# The Debian package: ./dev package. What each file of deploy/ is for is told in docs/operations/install-and-configure.md.
 set(CPACK_GENERATOR DEB)
 set(CPACK_VERBATIM_VARIABLES ON)
 set(CPACK_PACKAGE_NAME chepiao)

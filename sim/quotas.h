@@ -12,8 +12,9 @@
 
 namespace chepiao::sim {
 
-// What an operator would write down about who may have seats (docs/quota-format.md), as plain data:
-// lines by number, days from that of kStart, stations by number. No code of the product's.
+// What an operator would write down about who may have seats (docs/reference/quota-format.md), as
+// plain data: lines by number, days from that of kStart, stations by number. No code of the
+// product's.
 struct quota_rule {
   std::uint16_t seats = 0;  // kept on each segment; the larger of the two
   std::uint16_t percent = 0;

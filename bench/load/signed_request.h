@@ -10,7 +10,8 @@ struct api_secret {
   std::string secret;
 };
 
-// A POST of JSON, signed in the way C of docs/agency-signing.md. `nonce`: another one each time.
+// A POST of JSON, signed in the way C of docs/agencies/api-and-signing.md. `nonce`: another one
+// each time.
 std::string signed_post(api_secret const& by,
                         std::string_view path,
                         std::string_view body,

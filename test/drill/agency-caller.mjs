@@ -1,4 +1,4 @@
-// An agency's own program: it signs by docs/agency-signing.md, and nothing here is of the server's code.
+// An agency's own program: it signs by docs/agencies/api-and-signing.md, and nothing here is of the server's code.
 import { createHash, createHmac } from 'node:crypto'
 import { Client } from './client.mjs'
 

@@ -29,7 +29,7 @@ function draw(svg, file) {
   return file
 }
 
-// docs/ticket-barcode.md: CP1, then what it says and 64 bytes of signature in base64url.
+// docs/reference/barcode-format.md: CP1, then what it says and 64 bytes of signature in base64url.
 function isGood(key, barcode) {
   const bytes = Buffer.from(barcode.slice(3), 'base64url')
   return verify(null, bytes.subarray(0, -64), key, bytes.subarray(-64))

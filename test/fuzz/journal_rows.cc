@@ -7,7 +7,8 @@
 #include "platform/journal/chain.h"
 #include "test/fuzz/fuzz.h"
 
-// Rows of a journal, honest and not: the chain accepts exactly what docs/journal-format.md says.
+// Rows of a journal, honest and not: the chain accepts exactly what
+// docs/reference/journal-format.md says.
 
 namespace chepiao::fuzz {
 namespace {

@@ -15,9 +15,9 @@
 #include "sales/command/sale_limits.h"
 
 // The host session: a desk of a travel agency, worked by short typed commands
-// (docs/host-session.md). It sells by the same commands as /api/v1 does; what only agencies want to
-// know of a booking (contact, remarks, who else may read it, queues) it keeps itself, sealed, in
-// DIR/host.db.
+// (docs/agencies/host-commands.md). It sells by the same commands as /api/v1 does; what only
+// agencies want to know of a booking (contact, remarks, who else may read it, queues) it keeps
+// itself, sealed, in DIR/host.db.
 //
 //   auto desk = host::sessions{{...}};
 //   desk.type({.at = {user, "WEB"}, .text = "AV:BJPSHH/25NOV"}, [](host::screen s) { ... });

@@ -8,8 +8,8 @@
 #include "agency/signing/parameters.h"
 #include "platform/base/instant.h"
 
-// Three ways to sign a request. The reference calls them A, B and C; docs/agency-signing.md shows
-// them to callers.
+// Three ways to sign a request. The reference calls them A, B and C;
+// docs/agencies/api-and-signing.md shows them to callers.
 
 namespace chepiao::signing {
 

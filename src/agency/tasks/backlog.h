@@ -19,7 +19,7 @@ class book_fold;
 
 // Rows of the journal that the books do not have yet. One task changes some twenty pages of them,
 // and the next one mostly the same: in a rush many rows are entered in one transaction
-// (docs/adr/0013). The writer's thread only.
+// (docs/internals/adr/0013). The writer's thread only.
 class backlog {
  public:
   // `lag`: by the machine's own clock, between two transactions that nobody has called for.

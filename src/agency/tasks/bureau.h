@@ -24,7 +24,7 @@
 
 // Runs the agencies' dispatcher on a journal of its own. One thread decides a batch of requests,
 // makes it durable and only then answers; the books follow before anybody reads them. How a task
-// lives: docs/agency-tasks.md.
+// lives: docs/agencies/overview.md.
 
 namespace chepiao {
 class cipher;

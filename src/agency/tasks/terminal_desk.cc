@@ -18,7 +18,7 @@ namespace chepiao::bureau {
 namespace {
 
 constexpr auto kTerminalsMax = 10'000;
-// As terminals tell it: docs/agency-terminals.md.
+// As terminals tell it: docs/agencies/terminals.md.
 constexpr auto kTicketedAlready = std::string_view{R"({"code":"already_ticketed"})"};
 constexpr auto kEveryTerminal =
     "SELECT id, office, team, types, slots, queue_max, weight, mode, is_online, since, "

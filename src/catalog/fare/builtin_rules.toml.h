@@ -1,7 +1,8 @@
 #pragma once
 
-// The built-in after-sale rules, in the format of docs/timetable-format.md: 12306's published ones.
-// A set that tickets were sold under never changes; a release that knows better adds a set.
+// The built-in after-sale rules, in the format of docs/reference/timetable-format.md: 12306's
+// published ones. A set that tickets were sold under never changes; a release that knows better
+// adds a set.
 
 namespace chepiao {
 

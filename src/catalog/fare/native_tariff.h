@@ -9,7 +9,7 @@
 
 namespace chepiao {
 
-// The fare files of our own format (docs/timetable-format.md): rates.csv, fares.csv,
+// The fare files of our own format (docs/reference/timetable-format.md): rates.csv, fares.csv,
 // bands.csv, areas.csv and area_fares.csv, passengers.csv, fares.toml. Rows that name an unknown
 // station, class, kind of passenger or amount are rejected in the report. Nothing when the folder
 // holds no prices. Throws unusable_feed "bad_fares".

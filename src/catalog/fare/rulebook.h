@@ -14,7 +14,7 @@
 namespace chepiao {
 
 // All after-sale rules of an operator, of yesterday and today: the format of
-// docs/timetable-format.md, rules.toml.
+// docs/reference/timetable-format.md, rules.toml.
 struct rulebook {
   std::vector<after_sale_rules> sets;  // in the order in which they are tried
   std::map<std::string, std::vector<day_range>, std::less<>> festivals;

@@ -8,7 +8,8 @@
 
 namespace chepiao {
 
-// Reads rules.toml of docs/timetable-format.md. Every method throws unusable_feed "bad_rules".
+// Reads rules.toml of docs/reference/timetable-format.md. Every method throws unusable_feed
+// "bad_rules".
 class rulebook_reader {
  public:
   // `name` is what errors call the text.

@@ -32,7 +32,7 @@ imported import_cn(std::filesystem::path const& folder,
                    timetable const* previous,
                    import_options const&,
                    import_progress const&);
-// Our own format: docs/timetable-format.md; the demo data is written in it.
+// Our own format: docs/reference/timetable-format.md; the demo data is written in it.
 imported import_native(std::filesystem::path const& folder,
                        timetable const* previous,
                        import_options const&,

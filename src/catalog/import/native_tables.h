@@ -11,8 +11,8 @@
 
 namespace chepiao {
 
-// stations.csv, services.csv and stops.csv of docs/timetable-format.md. A service with a row that
-// cannot be used is left out whole, every one of its rows with a reason.
+// stations.csv, services.csv and stops.csv of docs/reference/timetable-format.md. A service with a
+// row that cannot be used is left out whole, every one of its rows with a reason.
 class native_tables {
  public:
   // All outlive this.

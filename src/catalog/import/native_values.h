@@ -8,7 +8,7 @@
 
 namespace chepiao {
 
-// The values of docs/timetable-format.md. All read the whole text or give nothing.
+// The values of docs/reference/timetable-format.md. All read the whole text or give nothing.
 
 // "18:07" and "26:40:30": seconds after the service day's start, below 336 h.
 std::optional<std::int32_t> parse_day_time(std::string_view);

@@ -7,8 +7,8 @@
 
 namespace chepiao {
 
-// Reads the format of docs/timetable-format.md, formations. Every method throws unusable_feed
-// "bad_formations".
+// Reads the format of docs/reference/timetable-format.md, formations. Every method throws
+// unusable_feed "bad_formations".
 class formation_reader {
  public:
   // `name` is what errors call the text.

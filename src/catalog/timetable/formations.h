@@ -14,8 +14,9 @@
 
 namespace chepiao {
 
-// Coach types, formations and which service gets which: the format of docs/timetable-format.md.
-// The built-in one knows Chinese trains, a coach (bus) and a plain train for any other feed.
+// Coach types, formations and which service gets which: the format of
+// docs/reference/timetable-format.md. The built-in one knows Chinese trains, a coach (bus) and a
+// plain train for any other feed.
 class formation_catalog {
  public:
   // One class of places in a coach type, with the seats as the coach's drawing has them.

@@ -45,7 +45,7 @@ struct heartbeat {
   std::optional<std::string> screen = {};
 };
 
-// The calls of docs/agency-terminals.md, each made once: who wants an answer asks again.
+// The calls of docs/agencies/terminals.md, each made once: who wants an answer asks again.
 class agency_server {
  public:
   template <typename T>

@@ -3,7 +3,7 @@
 namespace chepiao::agent {
 
 std::string_view own_playbook() {
-  return R"toml(# What a terminal types at the host: docs/agency-agent.md. Where both hold, `done` counts.
+  return R"toml(# What a terminal types at the host: docs/agencies/terminals.md. Where both hold, `done` counts.
 
 begin = ["IG", "SI:{own_office}"]
 again = ["failed", "finish_first", "idle", "in_progress", "modified", "overloaded", "sign_in_first", "stopping",

@@ -8,8 +8,8 @@
 #include <string_view>
 #include <vector>
 
-// What a terminal types at its host to do a task: docs/agency-agent.md explains the file. {name}
-// stands for something of the task: command_words.h.
+// What a terminal types at its host to do a task: docs/agencies/terminals.md explains the file.
+// {name} stands for something of the task: command_words.h.
 
 namespace chepiao::agent {
 

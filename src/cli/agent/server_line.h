@@ -45,7 +45,7 @@ struct server_call {
   bool is_for_now = false;   // it must not arrive later: never sent a second time
 };
 
-// Signed requests to the server, one after the other: docs/agency-terminals.md. The time is the
+// Signed requests to the server, one after the other: docs/agencies/terminals.md. The time is the
 // server's, whatever this machine's clock says.
 class server_line {
  public:

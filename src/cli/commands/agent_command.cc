@@ -37,7 +37,7 @@ agent::playbook playbook_for(agent_arguments const& a, io& files) {
 
 void add_agent(CLI::App& app, agent_arguments& a, std::function<int()>& run) {
   auto& command = *app.add_subcommand(
-      "agent", "do an agency's tasks at a host, until it is stopped: docs/agency-agent.md");
+      "agent", "do an agency's tasks at a host, until it is stopped: docs/agencies/terminals.md");
   command.add_option("--folder", a.folder, "of this terminal alone")->capture_default_str();
   auto* const server = command.add_option("--server", a.server, "https://HOST, to enrol at");
   auto* const code = command.add_option("--code", a.code, "that invites this terminal; works once");

@@ -10,7 +10,7 @@ class App;
 
 namespace chepiao::app {
 
-// `chepiao agent`: this machine does an agency's tasks at a host (docs/agency-agent.md).
+// `chepiao agent`: this machine does an agency's tasks at a host (docs/agencies/terminals.md).
 struct agent_arguments {
   std::filesystem::path folder = "agent";
   std::string server;  // with `code`: to enrol; else it is that of terminal.toml

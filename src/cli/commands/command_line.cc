@@ -45,7 +45,7 @@ void add_import(CLI::App& app, import_arguments& a, chosen& choice) {
   for (auto const& f :
        {form{"gtfs", "a GTFS feed, zip or folder", "PATH", import_arguments::format::gtfs},
         form{"cn", "the national tables (info.csv ...)", "DIR", import_arguments::format::cn},
-        form{"native", "our own format, docs/timetable-format.md", "DIR",
+        form{"native", "our own format, docs/reference/timetable-format.md", "DIR",
              import_arguments::format::native}}) {
     auto& command = *import.add_subcommand(f.name, f.what);
     command.add_option("path", a.source, "where the feed is")->required()->type_name(f.path);
@@ -190,7 +190,8 @@ void add_staff(CLI::App& app, staff_arguments& s, chosen& choice) {
     command.callback([&s, change] { s.change = change; });
   }
   auto& appoint = *group.get_subcommand("appoint");
-  appoint.add_option("--role", s.role, "docs/permissions.md lists them")->capture_default_str();
+  appoint.add_option("--role", s.role, "docs/operations/accounts-and-access.md lists them")
+      ->capture_default_str();
   appoint.add_option("--scope", s.scope, "/ is the whole operator, /acme an agency of it")
       ->capture_default_str();
 }

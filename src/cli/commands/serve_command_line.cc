@@ -28,14 +28,16 @@ void add_changes(CLI::App& command, serve_arguments& a) {
       ->check(CLI::Range(1, 48))
       ->capture_default_str();
   command.add_option("--changes-table", a.changes_table,
-                     "CSV of exceptions: from, to, minutes (docs/timetable-format.md)");
+                     "CSV of exceptions: from, to, minutes (docs/reference/timetable-format.md)");
 }
 
 void add_daily(CLI::App& command, serve_arguments& a) {
   command.add_option("--sale-times", a.sale_times,
                      "CSV: station, time at which the newest day goes on sale there "
-                     "(docs/timetable-format.md)");
-  command.add_option("--sign-on", a.sign_on, "an OpenID provider: docs/single-sign-on.md")
+                     "(docs/reference/timetable-format.md)");
+  command
+      .add_option("--sign-on", a.sign_on,
+                  "an OpenID provider: docs/operations/accounts-and-access.md")
       ->check(CLI::ExistingFile);
   auto* backups = command.add_option("--backups", a.backups, "folder for a backup each night");
   command.add_option("--backups-kept", a.backups_kept, "so many days back; older ones are removed")
@@ -68,7 +70,7 @@ void add_mail(CLI::App& command, serve_arguments& a) {
 void add_wire12306(CLI::App& command, serve_arguments& a) {
   auto* wire = command.add_option("--wire12306", a.wire12306,
                                   "HOST:PORT where existing 12306 clients are served, over TLS: "
-                                  "docs/12306-wire.md");
+                                  "docs/clients/12306-compatibility.md");
   auto* certificate = command
                           .add_option("--wire12306-certificate", a.wire12306_certificate,
                                       "PEM chain; else one is made in the data folder")
@@ -103,7 +105,7 @@ void add_wire12306(CLI::App& command, serve_arguments& a) {
 void add_host_lines(CLI::App& command, serve_arguments& a) {
   command.add_option("--host-lines", a.host_lines,
                      "HOST:PORT where programs type host commands line by line, over TLS: "
-                     "docs/host-session.md");
+                     "docs/agencies/host-commands.md");
 }
 
 // What holds when nobody says otherwise, as comments: a newer release may have better defaults.
@@ -174,8 +176,9 @@ void add_serve(CLI::App& app, serve_arguments& a, std::function<int()>& run) {
                      "address or range of a proxy whose X-Forwarded-For is to be believed");
   command.add_option("--callback-network", a.callback_networks,
                      "address or range inside your network that agencies' callbacks may reach");
-  command.add_option("--payments", a.payments,
-                     "payment providers (TOML, docs/payments.md); else only the sandbox");
+  command.add_option(
+      "--payments", a.payments,
+      "payment providers (TOML, docs/operations/payments.md); else only the sandbox");
   command.add_option("--io-threads", a.io_threads, "0: one per core but one, and two at least")
       ->check(CLI::Range(0, 64))
       ->capture_default_str();

@@ -49,7 +49,8 @@ void add_new_job(CLI::App& command, watch_arguments& a) {
 
 void add_watch(CLI::App& app, watch_arguments& a, std::function<int()>& run) {
   auto& group = *app.add_subcommand(
-      "watch", "get tickets for yourself at hosts that speak the 12306 wire: docs/assistant.md");
+      "watch",
+      "get tickets for yourself at hosts that speak the 12306 wire: docs/clients/watch-client.md");
   group.require_subcommand(1);
   group.fallthrough();  // --folder is understood after "run", too
   group.add_option("--folder", a.folder, "where its TOML files are")->capture_default_str();

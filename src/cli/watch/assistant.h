@@ -18,7 +18,7 @@
 #include "platform/http_client/caller.h"
 #include "platform/http_client/dialer.h"
 
-// Gets tickets for one person at hosts that speak the 12306 wire: docs/assistant.md.
+// Gets tickets for one person at hosts that speak the 12306 wire: docs/clients/watch-client.md.
 
 namespace chepiao::upstream {
 

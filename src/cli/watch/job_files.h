@@ -17,7 +17,8 @@ struct job_text {
   std::string toml;
 };
 job_text text_of_job(wanted_journey const&);
-// An object with the keys that docs/assistant.md gives for [[job]]. Throws std::runtime_error.
+// An object with the keys that docs/clients/watch-client.md gives for [[job]]. Throws
+// std::runtime_error.
 job_text job_of_json(std::string_view);
 
 // Jobs with a file of their own, job-NAME.toml. All or nothing: the folder is read with what is

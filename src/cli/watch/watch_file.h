@@ -11,7 +11,7 @@
 #include "platform/base/instant.h"
 #include "platform/base/service_day.h"
 
-// What a person wants of the assistant: the TOML files of a folder, docs/assistant.md.
+// What a person wants of the assistant: the TOML files of a folder, docs/clients/watch-client.md.
 
 namespace chepiao::upstream {
 

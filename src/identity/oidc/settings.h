@@ -24,8 +24,8 @@ struct settings {
   std::string role_claim;
   std::map<std::string, std::string> roles;
 
-  // docs/single-sign-on.md describes the file. Throws std::runtime_error with the line that is
-  // wrong.
+  // docs/operations/accounts-and-access.md describes the file. Throws std::runtime_error with the
+  // line that is wrong.
   static settings load(std::filesystem::path const&);
 };
 

@@ -9,7 +9,7 @@
 
 namespace chepiao::channels {
 
-// One way to reach a person, as its owner wrote it down: docs/channels.md.
+// One way to reach a person, as its owner wrote it down: docs/guide/notifications.md.
 struct channel_settings {
   std::string name;  // what its owner calls it
   // dingtalk, wecom, feishu, telegram, serverchan, pushdeer, bark, ntfy, aliyun_voice, webhook,

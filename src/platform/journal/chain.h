@@ -8,7 +8,7 @@
 namespace chepiao::journal {
 
 // Walks along the rows of a book and checks each against the one before it, by the rules of
-// docs/journal-format.md. After a throw it is of no more use.
+// docs/reference/journal-format.md. After a throw it is of no more use.
 class chain {
  public:
   // From the beginning of the book.

@@ -13,7 +13,7 @@
 #include "platform/base/instant.h"
 
 // The durable log: rows of (seq, epoch, kind, count, time, durable_seq, prev, hash, payload), each
-// proving its predecessor by a hash chain. docs/journal-format.md is the contract.
+// proving its predecessor by a hash chain. docs/reference/journal-format.md is the contract.
 
 namespace chepiao::journal {
 

@@ -9,7 +9,7 @@
 namespace chepiao::journal {
 
 // The highest acknowledged row, kept beside the log without flushes: a lower bound that survives
-// the death of the process. Format: docs/journal-format.md.
+// the death of the process. Format: docs/reference/journal-format.md.
 class mark_file {
  public:
   struct mark {

@@ -10,7 +10,7 @@
 
 namespace chepiao {
 
-// A snapshot as bytes; the format is in docs/journal-format.md.
+// A snapshot as bytes; the format is in docs/reference/journal-format.md.
 struct snapshot {
   std::uint32_t book = 1;
   journal::position at;  // the row after which this was the state

@@ -22,8 +22,8 @@ struct sqlite_log_options {
   std::string vfs{};  // SQLite's default when empty; tests name one that injects faults
 };
 
-// The log in DIR/journal.db, see docs/journal-format.md. One connection, exclusive: nobody else can
-// open the file. Used by one thread at a time.
+// The log in DIR/journal.db, see docs/reference/journal-format.md. One connection, exclusive:
+// nobody else can open the file. Used by one thread at a time.
 class sqlite_log final : public log {
  public:
   // Opens or creates, and checks the last row and the mark. The folder must exist. Throws

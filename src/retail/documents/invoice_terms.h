@@ -10,7 +10,8 @@
 
 namespace chepiao {
 
-// Who sells, and what part of a price is tax: DIR/invoices.toml (docs/invoices.md).
+// Who sells, and what part of a price is tax: DIR/invoices.toml
+// (docs/guide/tickets-and-invoices.md).
 struct invoice_terms {
   struct rate {
     std::string from;  // day, 2026-01-01

@@ -27,7 +27,7 @@ struct ticket_claims {
   friend bool operator==(ticket_claims const&, ticket_claims const&) = default;
 };
 
-// The format of docs/ticket-barcode.md. claims_in() throws corrupt_bytes.
+// The format of docs/reference/barcode-format.md. claims_in() throws corrupt_bytes.
 std::vector<std::byte> to_bytes(ticket_claims const&);
 ticket_claims claims_in(std::span<std::byte const>);
 

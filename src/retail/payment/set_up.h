@@ -10,8 +10,9 @@
 
 namespace chepiao::payment {
 
-// The providers that a settings file names (docs/payments.md); keys lie in files beside it. Throws
-// std::runtime_error that tells what is wrong with which entry, and never shows a secret.
+// The providers that a settings file names (docs/operations/payments.md); keys lie in files beside
+// it. Throws std::runtime_error that tells what is wrong with which entry, and never shows a
+// secret.
 providers load_providers(
     std::filesystem::path const& file, io&, outbound::caller&, clock const&, rng&);
 

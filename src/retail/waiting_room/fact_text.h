@@ -7,7 +7,7 @@
 #include "platform/base/ids.h"
 #include "retail/waiting_room/fact.h"
 
-// The record of a sale is text in pages, for anybody to check: docs/waiting-room.md is its
+// The record of a sale is text in pages, for anybody to check: docs/guide/waiting-room.md is its
 // contract. Each page ends with a seal over the page and the seal before it.
 
 namespace chepiao {

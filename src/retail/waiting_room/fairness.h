@@ -14,7 +14,7 @@
 #include "sales/verify/findings.h"
 
 // Was a sale fair? Recomputed from the record of its waiting room, which anybody may have, by the
-// rules of docs/waiting-room.md. Shares no code with the room that decided.
+// rules of docs/guide/waiting-room.md. Shares no code with the room that decided.
 
 namespace chepiao {
 

@@ -9,7 +9,8 @@
 namespace chepiao {
 
 // How good the chances are of an order that waits, wish by wish: an estimate by the formula of
-// docs/waitlist.md, from what the book knows now. Empty for an order that is not in the queue.
+// docs/guide/waitlist.md, from what the book knows now. Empty for an order that is not in the
+// queue.
 std::vector<wish_outlook> outlook_of(book const&, std::uint32_t slot);
 
 }  // namespace chepiao

@@ -26,9 +26,9 @@ std::optional<ticket_place> place_for(awaited_departure const&,
                                       waiting_wish const&,
                                       std::size_t people);
 
-// Who waits and may be given a place now, by the rule of docs/waitlist.md: of all requests for the
-// departure that fit, the one with the lowest rank; of its wishes for the departure that fit, the
-// one it likes best.
+// Who waits and may be given a place now, by the rule of docs/guide/waitlist.md: of all requests
+// for the departure that fit, the one with the lowest rank; of its wishes for the departure that
+// fit, the one it likes best.
 struct next_in_line {
   std::uint32_t order = 0;  // slot
   waiting_wish const* wish = nullptr;

@@ -13,8 +13,8 @@
 
 namespace chepiao {
 
-// Quotas as operators write them (docs/quota-format.md): for which departures, in the words of the
-// timetable. Unchanging once read.
+// Quotas as operators write them (docs/reference/quota-format.md): for which departures, in the
+// words of the timetable. Unchanging once read.
 class quota_book {
  public:
   struct line {  // a protection; stations and class by code

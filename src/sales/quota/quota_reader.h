@@ -8,8 +8,8 @@
 
 namespace chepiao {
 
-// Reads the format of docs/quota-format.md. Every method throws unusable_feed "bad_quotas". Private
-// to this room.
+// Reads the format of docs/reference/quota-format.md. Every method throws unusable_feed
+// "bad_quotas". Private to this room.
 class quota_reader {
  public:
   explicit quota_reader(std::string name) : file_{.name = std::move(name), .code = "bad_quotas"} {}

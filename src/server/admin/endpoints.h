@@ -158,7 +158,7 @@ struct get_logbook {
   void operator()(http::request const&, reply_to) const;
 };
 
-// For whoever keeps it elsewhere: docs/operating.md.
+// For whoever keeps it elsewhere: docs/operations/install-and-configure.md.
 struct get_checkpoint {
   identity const& people;
   logbook& book;

@@ -8,7 +8,7 @@ namespace chepiao::api {
 struct agency_cloud;
 }
 
-// What terminals ask for: docs/agency-terminals.md is the contract.
+// What terminals ask for: docs/agencies/terminals.md is the contract.
 
 namespace chepiao::api::cloud {
 

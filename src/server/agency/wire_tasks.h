@@ -9,7 +9,8 @@ namespace chepiao::api {
 struct agency_cloud;
 }
 
-// What users' programs ask for: the paths that existing callers know (docs/agency-api.md).
+// What users' programs ask for: the paths that existing callers know
+// (docs/agencies/api-and-signing.md).
 
 namespace chepiao::api::cloud {
 

@@ -3,7 +3,7 @@
 #include "server/compat12306/desk.h"
 
 // The steps of this wire, each as its clients call it. Every one takes GET and POST. The addresses
-// stand in routes.cc; what clients need of each answer is in docs/12306-wire.md.
+// stand in routes.cc; what clients need of each answer is in docs/clients/12306-compatibility.md.
 
 namespace chepiao::api::wire12306 {
 

@@ -17,7 +17,7 @@
 namespace chepiao::api::wire12306 {
 
 // What this wire tells of a train between two of its stops. Which field means what stands in
-// docs/12306-wire.md.
+// docs/clients/12306-compatibility.md.
 using ticket_fields = std::array<std::string, 57>;
 
 // Between bars, as answers about a day have them.

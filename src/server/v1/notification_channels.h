@@ -8,7 +8,8 @@
 #include "server/common/answers.h"
 #include "server/v1/endpoints.h"
 
-// How somebody wants to be told, besides by mail, of what their watch jobs did: docs/channels.md.
+// How somebody wants to be told, besides by mail, of what their watch jobs did:
+// docs/guide/notifications.md.
 
 namespace chepiao {
 class own_channels;

@@ -54,7 +54,7 @@ struct serve_arguments {
   std::optional<std::filesystem::path> backups;
   int backups_kept = 7;
   std::optional<std::filesystem::path> payments;  // providers; none: only the sandbox
-  std::optional<std::filesystem::path> sign_on;   // docs/single-sign-on.md
+  std::optional<std::filesystem::path> sign_on;   // docs/operations/accounts-and-access.md
   std::filesystem::path tls_certificate;
   std::filesystem::path tls_key;
   std::string wire12306;                        // HOST:PORT for existing 12306 clients; empty: none

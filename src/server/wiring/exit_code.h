@@ -2,7 +2,7 @@
 
 namespace chepiao::app {
 
-// What a command ends with. docs/operating.md lists them.
+// What a command ends with. docs/operations/install-and-configure.md lists them.
 enum exit_code : int {
   kDone = 0,
   kFailed = 1,  // the world broke: disk, network, permissions

@@ -11,15 +11,15 @@
 #include "test/agency/signing/request_text.h"
 #include "test/support/temporary_folder.h"
 
-// The samples of docs/agency-signing.md, run as they stand there.
+// The samples of docs/agencies/api-and-signing.md, run as they stand there.
 
 namespace chepiao::signing::test {
 namespace {
 
-constexpr auto kSignature = std::string_view{"v1=Unt7JShUufpOZjeXCnSK95tnQrv1X7/jB2ycFOr/bFE="};
+constexpr auto kSignature = std::string_view{"v1=48VSC4vA6pP1B1uiPmdDmfi+KxSlVQPzH0nQ9VhTarc="};
 
 std::string sample(std::string const& language) {
-  auto file = std::ifstream{CHEPIAO_SOURCE_DIR "/docs/agency-signing.md"};
+  auto file = std::ifstream{CHEPIAO_SOURCE_DIR "/docs/agencies/api-and-signing.md"};
   auto const text = std::string{std::istreambuf_iterator<char>{file}, {}};
   auto const fence = "```" + language + "\n";
   auto const start = text.find(fence) + fence.size();
@@ -65,7 +65,7 @@ TEST_F(samples, of_python_sign) {
   ASSERT_TRUE(has("python3"));  // ./dev installs it
   auto const after = R"(
 body = b'{"from":"BJP","to":"SHH","date":"2026-11-25"}'
-print(signed_headers("POST", "/api/v1/tasks", body, "ak_7Q2mVb1x", "secret_test", "20261120-000003", 1795190400)["X-CP-Signature"])
+print(signed_headers("POST", "/api/query_av", body, "ak_7Q2mVb1x", "secret_test", "20261120-000003", 1795190400)["X-CP-Signature"])
 said = {"username": "agency01", "api_key": "ak_7Q2mVb1x", "requestId": "20261120-000001", "callbackUrl": None, "max": 1.0,
         "sure": True, "passengers": [{"name": "张\n三", "b": None, "a": 2}], "sign_type": "HMAC-SHA256", "timestamp": 1795190400}
 said["sign"] = sign(said, "md5k_test_0123456789")
@@ -88,7 +88,7 @@ TEST_F(samples, of_java_sign) {
   auto const main = R"(
   public static void main(String[] arguments) throws Exception {
     byte[] body = "{\"from\":\"BJP\",\"to\":\"SHH\",\"date\":\"2026-11-25\"}".getBytes(StandardCharsets.UTF_8);
-    System.out.println(of("POST", "/api/v1/tasks", 1795190400L, "20261120-000003", body, "secret_test"));
+    System.out.println(of("POST", "/api/query_av", 1795190400L, "20261120-000003", body, "secret_test"));
   }
 }
 )";

@@ -6,7 +6,7 @@
 #include "agency/signing/signature.h"
 #include "test/agency/signing/request_text.h"
 
-// What callers can compare their own code with; docs/agency-signing.md shows the same.
+// What callers can compare their own code with; docs/agencies/api-and-signing.md shows the same.
 
 namespace chepiao::signing::test {
 namespace {

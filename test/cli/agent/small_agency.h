@@ -25,8 +25,8 @@ namespace chepiao::test {
 // The machine of the terminal dies.
 struct killed : std::exception {};
 
-// A server that gives its tasks to one terminal, as docs/agency-terminals.md says, with a real host
-// behind it. Every call has to be signed. What it does not know for certain it has looked at.
+// A server that gives its tasks to one terminal, as docs/agencies/terminals.md says, with a real
+// host behind it. Every call has to be signed. What it does not know for certain it has looked at.
 class small_agency final : public outbound::caller {
  public:
   static constexpr auto kSecret = std::string_view{"ts_secret"};

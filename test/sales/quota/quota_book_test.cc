@@ -180,7 +180,7 @@ TEST(quota_book, is_refused_with_line_and_reason) {
 }
 
 TEST(quota_book, is_the_one_in_the_documentation) {
-  auto const file = std::filesystem::path{CHEPIAO_SOURCE_DIR} / "docs/quota-format.md";
+  auto const file = std::filesystem::path{CHEPIAO_SOURCE_DIR} / "docs/reference/quota-format.md";
   auto in = std::ifstream{file};
   auto toml = std::string{};
   for (auto text = std::string{}; std::getline(in, text) && !text.starts_with("## ");) {

@@ -8,7 +8,8 @@
 #include "test/server/api/shop.h"
 
 // An agency that sells for the operator: office BJP001, run by "chief"; wei has tasks done there,
-// by terminal A1. Programs sign here as docs/agency-signing.md says, with nothing of agency/signing.
+// by terminal A1. Programs sign here as docs/agencies/api-and-signing.md says, with nothing of
+// agency/signing.
 
 namespace chepiao::test {
 

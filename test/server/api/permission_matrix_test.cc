@@ -279,7 +279,7 @@ answer expected(row const& r, subject const& who, object const& about) {
   return there;
 }
 
-// The same table for people, as it stands at the end of docs/permissions.md.
+// The same table for people, as it stands at the end of test/golden/permission-matrix.md.
 class printed_matrix {
  public:
   explicit printed_matrix(std::vector<subject> const& all) {
@@ -327,7 +327,7 @@ class printed_matrix {
 };
 
 std::string printed_in_documentation() {
-  auto file = std::ifstream{CHEPIAO_SOURCE_DIR "/docs/permissions.md"};
+  auto file = std::ifstream{CHEPIAO_SOURCE_DIR "/test/golden/permission-matrix.md"};
   auto const all = std::string{std::istreambuf_iterator{file}, {}};
   auto const at = all.find("| operation | about |");
   return at == std::string::npos ? "" : all.substr(at);
@@ -377,7 +377,8 @@ TEST(permission_matrix, has_no_cell_that_is_wrong) {
   if (printed.text() != printed_in_documentation()) {
     auto const newer = testing::TempDir() + "permissions-table.md";
     std::ofstream{newer} << printed.text();
-    ADD_FAILURE() << "the table at the end of docs/permissions.md is another one: " << newer;
+    ADD_FAILURE() << "the table at the end of test/golden/permission-matrix.md is another one: "
+                  << newer;
   }
   RecordProperty("cells", cells);
   EXPECT_GE(cells, 1'500);

@@ -217,7 +217,7 @@ export interface paths {
         put?: never;
         /**
          * How a task stands
-         * @description With `offset` it tells a part of the result instead: docs/agency-api.md.
+         * @description With `offset` it tells a part of the result instead: docs/agencies/api-and-signing.md.
          */
         post: operations["askTaskStatus"];
         delete?: never;
@@ -4227,7 +4227,7 @@ export interface components {
             for_each?: boolean;
             /** @description Of terminals. */
             group?: string;
-            /** @description What the operation is about: docs/agency-api.md. */
+            /** @description What the operation is about: docs/agencies/api-and-signing.md. */
             params: {
                 [key: string]: unknown;
             };
@@ -4738,7 +4738,7 @@ export interface components {
         };
         HostCommand: {
             idempotencyKey?: string;
-            /** @description One or several commands: docs/host-session.md. */
+            /** @description One or several commands: docs/agencies/host-commands.md. */
             text: string;
         };
         HostScreen: {
@@ -5092,7 +5092,7 @@ export interface components {
             /** @enum {string} */
             language?: "zh" | "en";
             name: string;
-            /** @description What this kind needs: docs/channels.md. */
+            /** @description What this kind needs: docs/guide/notifications.md. */
             settings: {
                 [key: string]: string;
             };
@@ -5828,7 +5828,7 @@ export interface components {
             };
             taskId?: string;
         };
-        /** @description The parameters of the operation (docs/agency-api.md) and, unless headers sign it, those that sign it (docs/agency-signing.md). */
+        /** @description The parameters of the operation (docs/agencies/api-and-signing.md) and, unless headers sign it, those that sign it (docs/agencies/api-and-signing.md). */
         SignedParameters: {
             [key: string]: unknown;
         };
@@ -5908,7 +5908,7 @@ export interface components {
             /** @description Station name. */
             name: string;
         };
-        /** @description docs/agency-terminals.md */
+        /** @description docs/agencies/terminals.md */
         TerminalRequest: {
             [key: string]: unknown;
         };
@@ -5966,7 +5966,7 @@ export interface components {
                  */
                 algorithm: "Ed25519" | "ES256";
                 /**
-                 * @description What the barcodes are written in, see docs/ticket-barcode.md.
+                 * @description What the barcodes are written in, see docs/reference/barcode-format.md.
                  * @enum {string}
                  */
                 format: "CP1" | "U2";
@@ -6007,7 +6007,7 @@ export interface components {
              * @description No seat is given from then on.
              */
             ends_at: string;
-            /** @description An estimate of the chances, by the formula in docs/waitlist.md; null like `ahead`. */
+            /** @description An estimate of the chances, by the formula in docs/guide/waitlist.md; null like `ahead`. */
             estimated_permille: number | null;
             from: components["schemas"]["StationRef"];
             price: components["schemas"]["Money"];
@@ -12083,7 +12083,7 @@ export interface operations {
     getTicketsPdf: {
         parameters: {
             query?: {
-                /** @description How the barcode is written, see docs/ticket-barcode.md: `CP1`, or `U2` for gates that read the codes of European railways. */
+                /** @description How the barcode is written, see docs/reference/barcode-format.md: `CP1`, or `U2` for gates that read the codes of European railways. */
                 format?: "CP1" | "U2";
                 /** @description Language of the page. */
                 lang?: "zh" | "en";
@@ -12115,7 +12115,7 @@ export interface operations {
     getTicketAztec: {
         parameters: {
             query?: {
-                /** @description How the barcode is written, see docs/ticket-barcode.md: `CP1`, or `U2` for gates that read the codes of European railways. */
+                /** @description How the barcode is written, see docs/reference/barcode-format.md: `CP1`, or `U2` for gates that read the codes of European railways. */
                 format?: "CP1" | "U2";
             };
             header?: never;
@@ -12129,7 +12129,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description What a gate reads, see docs/ticket-barcode.md: ticket, journey and seat, nothing about the person. */
+            /** @description What a gate reads, see docs/reference/barcode-format.md: ticket, journey and seat, nothing about the person. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -12158,7 +12158,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description What a gate reads, see docs/ticket-barcode.md: ticket, journey and seat, nothing about the person. */
+            /** @description What a gate reads, see docs/reference/barcode-format.md: ticket, journey and seat, nothing about the person. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -12457,7 +12457,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Lines of text (docs/waiting-room.md). */
+            /** @description Lines of text (docs/guide/waiting-room.md). */
             200: {
                 headers: {
                     /** @description the last page in this answer */
