@@ -1,0 +1,52 @@
+// Checks of references to pages: links in Markdown, paths in source files, and the README's table of pages.
+import { existsSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { files, read, root } from '../../tools/reference/repository.mjs'
+import { anchors, linkTargets, parse } from './markdown.mjs'
+
+const proseOf = (page) => parse(read(page)).prose
+
+function localLinks(page, prose) {
+  return linkTargets(prose)
+    .filter((target) => !/^[a-z]+:/.test(target))
+    .map((target) => {
+      const [path, anchor] = target.split('#').map(decodeURIComponent)
+      return { target, anchor, path: path ? join(dirname(page), path) : page }
+    })
+}
+
+export function brokenLinks(page, prose = proseOf(page)) {
+  return localLinks(page, prose).flatMap(({ target, path, anchor }) => {
+    if (path.startsWith('..') || !existsSync(join(root, path))) return [`${target}: no such file`]
+    const isMissing = anchor && path.endsWith('.md') && !anchors(proseOf(path)).includes(anchor)
+    return isMissing ? [`${target}: no such heading`] : []
+  })
+}
+
+// A path at the start of a word or of a string. That excludes URLs, which name the pages of other projects.
+const mention = /(?<![\w./-])(?:\.\.\/)*\/?(docs\/[\w./-]*\w)/g
+
+export function missingPaths(text) {
+  // A decision record may be cited by its number alone.
+  const exists = (path) =>
+    existsSync(join(root, path)) || (/\/\d{4}$/.test(path) && files.some((file) => file.startsWith(`${path}-`)))
+  return [...new Set([...text.matchAll(mention)].map((match) => match[1]))].filter((path) => !exists(path))
+}
+
+export function missingPathsInFiles() {
+  // The compatibility fixture is frozen output of an old release, with that release's paths.
+  return files
+    .filter((file) => !file.startsWith('test/compat/'))
+    .flatMap((file) => {
+      const text = read(file)
+      return text.includes('\0') ? [] : missingPaths(text).map((path) => `${file}: ${path}`)
+    })
+}
+
+// A link to a folder stands for the pages directly in it.
+export function pagesMissingFromTable(readme) {
+  const rows = proseOf(readme).split('\n').filter((line) => line.startsWith('|'))
+  const linked = new Set(localLinks(readme, rows.join('\n')).map(({ path }) => path.replace(/\/(README\.md)?$/, '')))
+  const isPage = (file) => file.endsWith('.md') && (file.startsWith('docs/') || /^(?!README)[^/]+$/.test(file))
+  return files.filter((file) => isPage(file) && !linked.has(file) && !linked.has(dirname(file)))
+}
