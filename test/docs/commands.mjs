@@ -16,7 +16,9 @@ function invocationProblems(tree, text) {
     if (!command) return [`chepiao ${text}: no command "${word}"`]
     options.push(...optionsOf(command))
   }
-  return flagsIn(text).filter((flag) => !options.includes(flag)).map((flag) => `chepiao ${text}: no option ${flag}`)
+  // A quoted value may be another program's command line.
+  const flags = flagsIn(text.replace(/"[^"]*"|'[^']*'/g, ''))
+  return flags.filter((flag) => !options.includes(flag)).map((flag) => `chepiao ${text}: no option ${flag}`)
 }
 
 // "chepiao" where a shell expects a command, up to the end of that command.
