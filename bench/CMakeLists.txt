@@ -4,7 +4,7 @@ list(FILTER sources EXCLUDE REGEX "/main\\.cc$")
 add_library(bench STATIC)
 chepiao_sources(bench standard ${sources})
 target_link_libraries(bench PUBLIC domain_server load)
-chepiao_program(chepiao_bench SOURCES main.cc LINKS bench)
+chepiao_program(chepiao_bench SOURCES main.cc LINKS bench spdlog::spdlog)
 
 # The HTTP load generators know the API and none of the product's code.
 file(GLOB sources CONFIGURE_DEPENDS load/*.cc)

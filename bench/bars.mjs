@@ -4,7 +4,7 @@ import { shown } from './figures.mjs'
 const best = (seen, prefix) => Math.max(...Object.entries(seen).filter(([name]) => name.startsWith(prefix)).map(([, each]) => each.perSecond))
 
 // `at_least` or `at_most` is about the ratio where there is a rival, else about our own figure.
-export function rows(seen) {
+export function rows(seen, baseline = {}) {
   const holds = seen.holds_256.perSecond
   return [
     { measure: 'durable holds over HTTP, c=16', ours: seen.holds_16.perSecond, unit: '/s' },
@@ -41,6 +41,7 @@ export function rows(seen) {
     { measure: 'revenue with bid prices against hindsight, model wrong by 20 %', ours: seen.admission.revenue_bid_prices_wrong, unit: '' },
     { measure: '  static quota, fitted to other days', ours: seen.admission.revenue_static_quota, unit: '' },
     { measure: '  first come, first served', ours: seen.admission.revenue_first_come, unit: '' },
+    ...Object.entries(baseline).map(([name, each]) => ({ measure: `${name} against the baseline`, ours: each.ours, rival: each.baseline, unit: '/s', atLeast: 0.95 })),
   ].map(judged)
 }
 

@@ -2,6 +2,8 @@
 #include <filesystem>
 
 #include <fmt/format.h>
+#include <spdlog/sinks/stdout_sinks.h>
+#include <spdlog/spdlog.h>
 #include <CLI/CLI.hpp>
 
 #include "bench/admission.h"
@@ -132,6 +134,8 @@ int run(int argc, char** argv) {
 
 int main(int argc, char** argv) {
   try {
+    // Standard output is for the figures, which programs read.
+    spdlog::set_default_logger(spdlog::stderr_logger_mt("bench"));
     return chepiao::bench::run(argc, argv);
   } catch (std::exception const& e) {
     fmt::print(stderr, "chepiao_bench: {}\n", e.what());

@@ -12,6 +12,9 @@ export const shape = { lines: 5, services: 20, stations: 16 }
 export const departures = shape.lines * shape.services * 13
 export const seats = 1040 // of the class that is sold
 
+// A smoke run lowers these: an unoptimised server on a busy machine would shed load.
+export const limits = { connections: Infinity, warmUpSeconds: 1 }
+
 export function importTimetable(name, wanted) {
   const feed = join(folder, `${name}-feed`)
   const data = join(folder, name)
@@ -30,8 +33,8 @@ export function unsold(imported, name) {
 }
 
 // Identity, limits, orders, metrics: everything is on; the limits are only wide enough for few accounts to buy much.
-export async function serve(data) {
-  const server = start(program, [
+export async function serve(data, binary = program) {
+  const server = start(binary, [
     'serve', '--data', data, '--listen', '127.0.0.1:0', '--hold-seconds', '3600', '--log-level', 'warn',
     '--unpaid-orders-per-account', '1000000', '--open-orders-per-account', '1000000000',
     '--documents', 'any', '--cancellations-per-day', '0', '--unguarded',
@@ -47,7 +50,7 @@ export async function serve(data) {
 }
 
 export async function load(port, { scenario, connections, seconds, lines = shape.lines, more = [] }) {
-  const given = ['--port', port, '--scenario', scenario, '-c', connections, '--seconds', seconds, '--warm-up', 1, '--accounts', 8, '--json', ...more]
+  const given = ['--port', port, '--scenario', scenario, '-c', Math.min(connections, limits.connections), '--seconds', seconds, '--warm-up', limits.warmUpSeconds, '--accounts', 8, '--json', ...more]
   for (let n = 0; n < lines; ++n) given.push('--line', line(n, shape.stations))
   return JSON.parse(await finish(join(build, 'chepiao_load'), given.map(String)))
 }

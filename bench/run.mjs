@@ -1,12 +1,12 @@
 // ./dev bench: ours and its rivals in one run, one after the other, several rounds; prints the table, keeps the figures.
-import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import { cpus, loadavg, release, totalmem } from 'node:os'
 import { dirname, join } from 'node:path'
 import { parseArgs } from 'node:util'
+import { compareWithBaseline } from './baseline.mjs'
 import { rows, tableText } from './bars.mjs'
-import { chart } from './chart.mjs'
 import { median, shown } from './figures.mjs'
-import { importTimetable, shape } from './ours.mjs'
+import { importTimetable, limits, shape } from './ours.mjs'
 import { run } from './programs.mjs'
 import { measureInProcess, measureNation, measureNginx, measureOurs, measurePostgres, measureRedis, searchReplyBytes } from './rounds.mjs'
 
@@ -17,12 +17,17 @@ const { values: wish } = parseArgs({
     rounds: { type: 'string' },
     national: { type: 'string' }, // a folder that `chepiao import cn` reads
     out: { type: 'string', default: join(here, '../build/bench-result.json') },
-    'no-history': { type: 'boolean', default: false },
+    smoke: { type: 'boolean', default: false }, // every step once, too briefly to mean anything
+    baseline: { type: 'string' }, // the build folder of another version
   },
 })
 const plan = wish.quick
   ? { rounds: 1, seconds: 2, rivalSeconds: 2, inProcess: { commands: 200_000, rounds: 5, days: 5 } }
   : { rounds: 3, seconds: 5, rivalSeconds: 4, inProcess: { commands: 1_000_000, rounds: 20, days: 50 } }
+if (wish.smoke) {
+  Object.assign(plan, { rounds: 1, seconds: 1, rivalSeconds: 1, inProcess: { commands: 4_000, rounds: 1, days: 1 } })
+  Object.assign(limits, { connections: 4, warmUpSeconds: 0 })
+}
 if (wish.rounds) plan.rounds = Number(wish.rounds)
 
 const say = (text) => process.stderr.write(`${text}\n`)
@@ -60,7 +65,8 @@ for (const name of Object.keys(rounds[0])) {
   const of = (field) => median(rounds.map((round) => round[name][field]))
   seen[name] = { perSecond: of('perSecond'), p99Ms: of('p99Ms') }
 }
-const table = rows(seen)
+const baseline = wish.baseline ? await compareWithBaseline(imported, wish.baseline, wish.smoke ? 1 : 5, plan.seconds, say) : undefined
+const table = rows(seen, baseline)
 const git = (...args) => run('git', ['-C', here, ...args]).trim()
 const result = {
   date: new Date().toISOString(),
@@ -82,12 +88,7 @@ const result = {
   },
 }
 mkdirSync(dirname(wish.out), { recursive: true })
-writeFileSync(wish.out, `${JSON.stringify({ ...result, table, rounds, alone, nation, searchBytes }, null, 1)}\n`)
-if (!wish['no-history']) {
-  const history = join(here, 'history.jsonl')
-  appendFileSync(history, `${JSON.stringify(result, (_, value) => (typeof value === 'number' ? Number(value.toPrecision(5)) : value))}\n`)
-  writeFileSync(join(here, 'history.svg'), chart(readFileSync(history, 'utf8').trim().split('\n').map((text) => JSON.parse(text))))
-}
+writeFileSync(wish.out, `${JSON.stringify({ ...result, table, rounds, baseline, alone, nation, searchBytes }, null, 1)}\n`)
 console.log(`\n${result.machine.cpu}, ${result.machine.cores} cores, Linux ${result.machine.kernel}; commit ${result.commit}${busy ? '; the machine was busy' : ''}`)
 console.log(`median of ${plan.rounds} round${plan.rounds > 1 ? 's' : ''}; client and server on the same cores, loopback, no TLS\n`)
 console.log(tableText(table))
