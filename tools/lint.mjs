@@ -1,0 +1,41 @@
+// `./dev lint`: formatters and linters over the files added since the first release, and the web's type check.
+import { execFileSync, spawnSync } from 'node:child_process'
+import { existsSync, readFileSync } from 'node:fs'
+import { runClangTidy } from './lint/clang-tidy.mjs'
+import { root } from './test/suites.mjs'
+import { Tally } from './test/tally.mjs'
+
+const firstRelease = '003bb6a'
+process.chdir(root)
+
+const git = (...words) => execFileSync('git', words, { encoding: 'utf8', maxBuffer: 1 << 26 }).split('\0').filter(Boolean)
+
+// A moved file is not new. A short one changes by half when its includes are rewritten, so the
+// threshold is below git's usual one.
+const added = git('diff', '-z', '--name-only', '--diff-filter=A', '--find-renames=35%', '-l0', firstRelease)
+const files = [...added, ...git('ls-files', '-z', '--others', '--exclude-standard')].filter(existsSync).sort()
+if (process.argv.includes('--list')) {
+  console.log(files.join('\n'))
+} else {
+  const cpp = files.filter((file) => /\.(cc|h)$/.test(file))
+  const scripts = files.filter((file) => /\.(js|mjs|ts|vue)$/.test(file))
+  // These two were rewritten under their old names.
+  const shell = [...files, 'dev', '.ci/run'].filter((file) => file.endsWith('.sh') || /^#!.*\b(ba)?sh\b/.test(readFileSync(file, 'latin1')))
+
+  const tally = new Tally()
+  const report = (name, isClean) => tally.add(name, isClean ? '1 passed, 0 failed' : '0 passed, 1 failed', 0)
+  const run = (program, ...words) => {
+    const { stdout, stderr, status, error } = spawnSync(program, words, { encoding: 'utf8', maxBuffer: 1 << 26 })
+    if (status !== 0) console.log(error?.message ?? stdout + stderr)
+    return status === 0
+  }
+  const withPackages = (folder, ...command) => run('bash', '-c', 'bash tools/npm-install.sh "$0" && exec "$@"', folder, ...command)
+
+  report(`clang-format, ${cpp.length} files`, run('clang-format-19', '--dry-run', '-Werror', ...cpp))
+  report(`ShellCheck, ${shell.length} files`, run('shellcheck', '--external-sources', ...shell))
+  report(`ESLint, ${scripts.length} files`,
+    withPackages('tools/lint', 'tools/lint/node_modules/.bin/eslint', '--config', 'tools/lint/eslint.config.js', '--max-warnings', '0', ...scripts))
+  report('vue-tsc', withPackages('web', 'npm', '--prefix', 'web', 'run', '--silent', 'check:types'))
+  report(`clang-tidy, ${cpp.length} files`, await runClangTidy(cpp))
+  tally.finish()
+}
