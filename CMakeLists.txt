@@ -10,6 +10,7 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")
 include(cmake/options.cmake)
 include(cmake/packages.cmake)
 include(cmake/compile.cmake)
+include(cmake/proto.cmake)
 include(cmake/library.cmake)
 include(cmake/embed.cmake)
 

@@ -19,18 +19,27 @@ set(sales/event LINKS proto)
 set(sales/quota INPUTS docs)
 set(server/api SOURCES agency/reports/readers.cc LINKS emulators cli_watch SECONDS 120)
 
+set(threaded platform/http_server platform/runtime sales/pipeline) # these run with TSan too
+
 file(GLOB folders CONFIGURE_DEPENDS RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" */*)
 foreach(folder IN LISTS folders)
   get_filename_component(domain "${folder}" DIRECTORY)
-  if(TARGET domain_${domain})
+  if(TARGET domain_${domain} AND (NOT CHEPIAO_TSAN OR folder IN_LIST threaded))
     file(GLOB sources CONFIGURE_DEPENDS "${folder}/*.cc")
     chepiao_unit_suite(${folder} SOURCES ${sources} LINKS domain_${domain} ${${folder}})
   endif()
 endforeach()
 
-file(GLOB sources CONFIGURE_DEPENDS load/*.cc)
-chepiao_unit_suite(tools/load SOURCES ${sources} LINKS load)
-chepiao_unit_suite(tools/history SOURCES history/history_test.cc LINKS history)
+# Single sign-on is tested against a real provider from npm.
+add_custom_target(provider_packages COMMAND bash tools/npm-install.sh test/provider
+                  WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
+
+if(NOT CHEPIAO_TSAN)
+  add_dependencies(identity_oidc_test provider_packages)
+  file(GLOB sources CONFIGURE_DEPENDS load/*.cc)
+  chepiao_unit_suite(tools/load SOURCES ${sources} LINKS load)
+  chepiao_unit_suite(tools/history SOURCES history/history_test.cc LINKS history)
+endif()
 
 # The sanitizer presets run the GoogleTest programs and the fuzz targets only.
 if(NOT CHEPIAO_SANITIZE AND NOT CHEPIAO_TSAN)

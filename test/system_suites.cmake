@@ -1,0 +1,41 @@
+# Suites other than GoogleTest programs: the simulators, the real program, the web application, the tools.
+
+foreach(first RANGE 1 9001 1000)
+  math(EXPR last "${first} + 999")
+  if(first GREATER 1)
+    set(long LONG)
+  endif()
+  chepiao_suite(sim/seeds-${first} ${long} PROGRAMS chepiao_sim SECONDS 30
+                COMMAND $<TARGET_FILE:chepiao_sim> --seeds ${first}..${last})
+endforeach()
+chepiao_suite(sim/stories PROGRAMS chepiao_sim COMMAND $<TARGET_FILE:chepiao_sim> --story test/seeds)
+chepiao_suite(sim/checks PROGRAMS chepiao_sim SECONDS 20 COMMAND bash tools/sim-test.sh $<TARGET_FILE:chepiao_sim>)
+chepiao_suite(sim/mutants INPUTS src COMMAND node tools/mutants.mjs --check)
+chepiao_suite(sim/agency-seeds PROGRAMS chepiao_agency_sim SECONDS 20
+              COMMAND $<TARGET_FILE:chepiao_agency_sim> --seeds 1..20)
+chepiao_suite(sim/agency-mutants INPUTS src COMMAND node tools/mutants.mjs --agency --check)
+chepiao_suite(crash PROGRAMS chepiao_crash SECONDS 200 COMMAND $<TARGET_FILE:chepiao_crash> --every 13 --jobs 2)
+
+set(drill_programs chepiao chepiao_bench chepiao_crowd chepiao_forget chepiao_history chepiao_load chepiao_terminals)
+add_custom_target(drill_programs DEPENDS ${drill_programs})
+chepiao_read(drill_list "${CMAKE_CURRENT_SOURCE_DIR}/drill/run.mjs")
+string(REGEX MATCHALL "from '\\./[a-z0-9-]+" drills "${drill_list}")
+list(TRANSFORM drills REPLACE ".*/" "")
+foreach(drill IN LISTS drills)
+  chepiao_suite(drill/${drill} PROGRAMS ${drill_programs} SECONDS 15 COMMAND node test/drill/run.mjs --short ${drill})
+endforeach()
+
+chepiao_suite(compat PROGRAMS chepiao SECONDS 30 COMMAND node test/compat/run.mjs)
+chepiao_suite(docs/examples PROGRAMS chepiao INPUTS . SECONDS 20 COMMAND node test/docs/run.mjs)
+chepiao_suite(docs/reference PROGRAMS chepiao INPUTS . COMMAND node tools/generate-reference.mjs --check)
+
+chepiao_suite(web/browser PROGRAMS chepiao INPUTS web SECONDS 150 COMMAND bash tools/browser-test.sh)
+chepiao_suite(web/components INPUTS web SECONDS 60
+              COMMAND bash -c "bash tools/npm-install.sh web && node tools/vitest-count.mjs")
+chepiao_suite(web/contract INPUTS web COMMAND bash tools/check-contract.sh)
+
+chepiao_suite(tools/layers INPUTS src COMMAND node test/dev/layers.mjs)
+chepiao_suite(tools/runner COMMAND node test/dev/runner.mjs)
+chepiao_suite(tools/commands PROGRAMS ${drill_programs} chepiao_sim chepiao_agency_sim chepiao_money chepiao_crash
+              chepiao_providers platform_base_test SECONDS 180 COMMAND node test/dev/commands.mjs)
+chepiao_suite(tools/libfuzzer LONG INPUTS src test/fuzz SECONDS 200 COMMAND ./dev fuzz --minutes 1 header_gate)

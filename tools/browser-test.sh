@@ -3,11 +3,12 @@
 # staff does with trains and orders, then accounts and their devices, then passengers whose names are scripts.
 set -euo pipefail
 cd "$(dirname "$0")/.."
+program=${CHEPIAO:-build/dev/chepiao}
 data=$(mktemp -d)
 log=$data/server.log
 trap 'kill "${server:-}" 2>/dev/null || true; wait 2>/dev/null || true; rm -rf "$data"' EXIT
-build/release/chepiao import native demo --data "$data/data"
-build/release/chepiao serve --data "$data/data" --listen 127.0.0.1:0 --demo --unguarded >"$log" 2>&1 &
+"$program" import native demo --data "$data/data"
+"$program" serve --data "$data/data" --listen 127.0.0.1:0 --demo --unguarded >"$log" 2>&1 &
 server=$!
 for _ in $(seq 300); do
   url=$(grep -oE 'http://127\.0\.0\.1:[0-9]+' "$log" | head -n 1 || true)

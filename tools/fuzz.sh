@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # The targets of test/fuzz, ASan and UBSan on.
-#   tools/fuzz.sh --short               as built by the preset dev: a fixed number of runs of every target, ends with
+#   tools/fuzz.sh --short [TARGET...]   as built by the preset asan: a fixed number of runs of every target, ends with
 #                                       "N passed, M failed"
 #   tools/fuzz.sh [--minutes M] [TARGET...]   with libFuzzer, as built by the preset fuzz: each that long (default 1);
 #                                       new inputs stay in build/fuzz/corpus
@@ -39,7 +39,7 @@ export LSAN_OPTIONS="suppressions='$PWD/test/leaks.txt':print_suppressions=0"
 short_run() { # TARGET
   local options=(--runs "${runs[$1]}" --longest "${longest[$1]:-1500}" --finding "$findings/$1")
   [[ -n ${words[$1]:-} ]] && options+=(--words "test/fuzz/${words[$1]}.dict")
-  build/dev/test/fuzz/fuzz_"$1" "${options[@]}" "test/fuzz/corpus/$1"
+  build/asan/fuzz_"$1" "${options[@]}" "test/fuzz/corpus/$1"
 }
 
 long_run() { # TARGET
@@ -47,7 +47,7 @@ long_run() { # TARGET
     "-artifact_prefix=$findings/$1-" -print_final_stats=1 -verbosity=1 "-max_total_time=$((minutes * 60))")
   [[ -n ${words[$1]:-} ]] && options+=("-dict=test/fuzz/${words[$1]}.dict")
   mkdir -p "build/fuzz/corpus/$1"
-  build/fuzz/test/fuzz/fuzz_"$1" "${options[@]}" "build/fuzz/corpus/$1" "test/fuzz/corpus/$1"
+  build/fuzz/fuzz_"$1" "${options[@]}" "build/fuzz/corpus/$1" "test/fuzz/corpus/$1"
 }
 
 way=long_run

@@ -2,6 +2,7 @@
 // source, changed and compiled by itself, linked with everything else of the simulator, which must find it.
 //   node tools/mutants.mjs [NAME...] [--seeds N] [--jobs N]   build, play, write sim/mutants/found.md
 //     --agency           those of sim/agency/mutants, for the simulator of the agency cloud
+//     --no-table         leave found.md as it is
 //     --keep NAME,NAME   what these are found by, shrunk, becomes test/seeds/NAME.txt
 //   node tools/mutants.mjs --check                                     only: is every anchor there exactly once?
 import { execFileSync, spawn } from 'node:child_process'
@@ -11,7 +12,9 @@ import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)))
-const build = path.join(root, 'build/mutants')
+// An existing build serves for a few bugs. For many, one without batches is quicker.
+const preset = process.env.CHEPIAO_PRESET
+const build = path.join(root, 'build', preset ?? 'mutants')
 
 const args = process.argv.slice(2)
 const take = (name, otherwise) => {
@@ -25,6 +28,7 @@ const flag = (name) => {
 const seeds = Number(take('--seeds', 20000))
 const jobs = Number(take('--jobs', os.availableParallelism?.() ?? os.cpus().length))
 const keep = take('--keep', '').split(',')
+const noTable = flag('--no-table')
 const onlyCheck = flag('--check')
 const suite = flag('--agency')
   ? { folder: 'sim/agency/mutants', simulator: 'chepiao_agency_sim', perSeed: 5000, unit: 'tasks', options: [], command: './dev mutants --agency' }
@@ -103,8 +107,9 @@ const shell = (command) => run('bash', ['-c', command])
 
 const commit = execFileSync('git', ['rev-parse', '--short', 'HEAD'], { cwd: root, encoding: 'utf8' }).trim()
 console.log('building the simulator')
-execFileSync('cmake', ['--preset', 'release', '-B', build, '-DCMAKE_UNITY_BUILD=OFF'], { cwd: root, stdio: 'ignore' })
-const built = await run('ninja', [suite.simulator])
+const configuration = preset ? ['--preset', preset] : ['--preset', 'release', '-B', build, '-DCHEPIAO_UNITY=OFF']
+execFileSync('cmake', configuration, { cwd: root, stdio: 'ignore' })
+const built = await run('ninja', ['-j', String(jobs), suite.simulator])
 if (built.status !== 0) {
   console.log(built.said.slice(-4000))
   process.exit(1)
@@ -124,10 +129,17 @@ async function make(mutant) {
   const object = `${source}.o`
   const program = path.join(place, 'sim')
   fs.writeFileSync(source, mutate(mutant))
-  const original = path.join(root, mutant.file)
+  let original = path.join(root, mutant.file)
+  let unit = source
+  if (!compiled.has(original)) {
+    const included = new RegExp(`"[./]*${mutant.file}"`)
+    original = [...compiled.keys()].find((each) => each.includes('/unity/') && included.test(fs.readFileSync(each, 'utf8')))
+    unit = `${source}.batch.cc`
+    fs.writeFileSync(unit, fs.readFileSync(original, 'utf8').replace(included, `"${source}"`))
+  }
   const compile = compiled
     .get(original)
-    .replace(/ -o \S+ -c \S+$/, ` -w -o ${object} -c ${source}`)
+    .replace(/ -o \S+ -c \S+$/, ` -w -iquote ${path.dirname(original)} -o ${object} -c ${unit}`)
     .replace(' -Werror', '')
   const built = await shell(compile)
   if (built.status !== 0) throw new Error(`${mutant.name} does not compile:\n${built.said}`)
@@ -195,6 +207,11 @@ await Promise.all(
 )
 results.sort((a, b) => a.mutant.name.localeCompare(b.mutant.name))
 const missed = results.filter((r) => !r.found)
+function finish() {
+  console.log(`${results.length - missed.length} passed, ${missed.length} failed`)
+  process.exit(missed.length ? 1 : 0)
+}
+if (noTable) finish()
 
 // The table keeps one row a bug: those played now are new, the others stay as they were found.
 const page = path.join(folder, 'found.md')
@@ -232,5 +249,4 @@ fs.writeFileSync(
     ''
   ].join('\n')
 )
-console.log(`${results.length - missed.length} passed, ${missed.length} failed`)
-process.exit(missed.length ? 1 : 0)
+finish()

@@ -3,7 +3,7 @@
 # Usage: tools/sim-test.sh [PROGRAM]
 set -uo pipefail
 cd "$(dirname "$0")/.."
-program=${1:-build/release/chepiao_sim}
+program=${1:-build/dev/chepiao_sim}
 passed=0
 failed=0
 

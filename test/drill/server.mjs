@@ -5,7 +5,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 
-export const program = process.env.CHEPIAO ?? new URL('../../build/release/chepiao', import.meta.url).pathname
+export const program = process.env.CHEPIAO ?? new URL('../../build/dev/chepiao', import.meta.url).pathname
 
 export const newFolder = (name) => mkdtempSync(join(tmpdir(), `chepiao-${name}-`))
 export const removeFolder = (folder) => rmSync(folder, { recursive: true, force: true })

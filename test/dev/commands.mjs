@@ -1,0 +1,80 @@
+// Smoke test of every command in `./dev help`, on the programs that `./dev test` has built.
+import assert from 'node:assert/strict'
+import { execFileSync, spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
+import { copyFileSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { root } from '../../tools/test/suites.mjs'
+import { runCases } from './cases.mjs'
+
+const scratch = mkdtempSync(join(tmpdir(), 'chepiao-commands-'))
+process.on('exit', () => rmSync(scratch, { recursive: true }))
+const env = { ...process.env, CHEPIAO_PRESET: 'dev' }
+
+function dev(...words) {
+  const { status, stdout, stderr } = spawnSync('./dev', words, { cwd: root, env, encoding: 'utf8', maxBuffer: 1 << 26 })
+  assert.equal(status, 0, `./dev ${words.join(' ')}\n${stdout}${stderr}`)
+  return stdout
+}
+const passes = (...words) => assert.match(dev(...words), /^[1-9]\d* passed, 0 failed/m)
+
+/** Starts a demo, asks it for a station, and stops it. @returns {Promise<string>} what it printed */
+async function tryDemo(program, words, cwd) {
+  const child = spawn(program, [...words, '--port', '0'], { cwd, env, stdio: ['ignore', 'pipe', 'inherit'] })
+  const exit = once(child, 'exit')
+  let output = ''
+  try {
+    const url = await new Promise((resolve, reject) => {
+      child.stdout.on('data', (chunk) => {
+        const found = (output += chunk).match(/(http:\/\/127\.0\.0\.1:\d+)\s/)
+        if (found) resolve(found[1])
+      })
+      exit.then(() => reject(new Error(`it ended: ${output}`)))
+    })
+    assert.match(await (await fetch(`${url}/api/v1/stations?q=beijing`)).text(), /北京南/)
+    assert.match(await (await fetch(url)).text(), /<script type="module"/)
+  } finally {
+    child.kill()
+    await exit
+  }
+  return output
+}
+
+const commands = {
+  run: () => tryDemo('./dev', ['run', '--data', join(scratch, 'run')], root),
+  test: () => assert.match(dev('test', '--list', 'drill'), /^drill\/kill$/m),
+  repeat: () => passes('repeat', '--rounds', '2', 'platform/base'),
+  lint: () => assert.match(dev('lint', '--list'), /^tools\/lint\.mjs$/m),
+  async build() {
+    copyFileSync(join(root, dev('build').trim()), join(scratch, 'chepiao'))
+    assert.match(await tryDemo('./chepiao', ['demo'], scratch), /Loading the demo/, 'a copy runs anywhere')
+    assert.doesNotMatch(await tryDemo('./chepiao', ['demo'], scratch), /Loading the demo/, 'and imports once')
+  },
+  package() {
+    const contents = execFileSync('dpkg-deb', ['--contents', dev('package').trim()], { encoding: 'utf8' })
+    for (const file of ['usr/bin/chepiao', 'etc/chepiao/serve.toml', 'doc/chepiao/quickstart.md']) assert.ok(contents.includes(file), file)
+  },
+  drill: () => passes('drill', '--short', 'long-run'),
+  crash: () => passes('crash', '--every', '997', 'errors'),
+  bench() {
+    const out = join(scratch, 'bench.json')
+    assert.match(dev('bench', '--smoke', '--baseline', 'build/dev', '--out', out), /against the baseline/)
+    for (const [name, value] of Object.entries(JSON.parse(readFileSync(out, 'utf8')).figures)) assert.ok(value > 0, name)
+    assert.ok(JSON.parse(dev('bench', 'seats', '--rounds', '1', '--json')).best_fit_of_bound > 0)
+  },
+  sim: () => passes('sim', '--seeds', '1..2'),
+  'sim-money': () => passes('sim-money', '--payments', '300'),
+  'sim-agency': () => passes('sim-agency', '--seeds', '1..1'),
+  mutants: () => assert.match(dev('mutants', '--no-table', 'account_never_leaves'), /^found by seed/m),
+  // Its build needs clang and minutes, so only the full run has it.
+  fuzz: () => assert.match(dev('test', '--list', 'tools/libfuzzer'), /^tools\/libfuzzer$/m),
+}
+
+await runCases({
+  'every command has a smoke test'() {
+    const listed = new Set([...dev('help').matchAll(/^ {2}([a-z-]+) /gm)].map((match) => match[1]))
+    assert.deepEqual([...listed].sort(), Object.keys(commands).sort())
+  },
+  ...commands,
+})

@@ -1,0 +1,57 @@
+// Tests of the test runner: no failure may be counted as a pass, and no change may be overlooked.
+import assert from 'node:assert/strict'
+import { execFileSync } from 'node:child_process'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { PassRecord } from '../../tools/test/changes.mjs'
+import { countTests } from '../../tools/test/tally.mjs'
+import { runCases } from './cases.mjs'
+
+const project = mkdtempSync(join(tmpdir(), 'chepiao-runner-'))
+process.on('exit', () => rmSync(project, { recursive: true }))
+execFileSync('git', ['init', '--quiet', project])
+
+let version = 0
+function change(file) {
+  mkdirSync(dirname(join(project, file)), { recursive: true })
+  writeFileSync(join(project, file), String(++version))
+}
+writeFileSync(join(project, '.gitignore'), '/build/\n')
+change('build/program')
+
+const suite = { name: 'a', programs: [join(project, 'build/program')], inputs: ['docs'] }
+const record = () => new PassRecord(project, join(project, 'build'))
+function isAffectedBy(file) {
+  record().record(suite, true)
+  change(file)
+  return record().hasChanged(suite)
+}
+
+await runCases({
+  'the last closing line counts'() {
+    assert.deepEqual(countTests('1 passed, 0 failed\n7 passed, 2 failed\n', 1), { passed: 7, failed: 2, skipped: 0 })
+  },
+  "GoogleTest's summary counts"() {
+    const output = '[==========] 6 tests ran.\n[  PASSED  ] 3 tests.\n[  SKIPPED ] 1 test, listed below:\n[  FAILED  ] 2 tests, listed below:\n'
+    assert.deepEqual(countTests(output, 1), { passed: 3, failed: 2, skipped: 1 })
+  },
+  'a suite that dies, or counts nothing, has failed'() {
+    assert.equal(countTests('5 passed, 0 failed\n', 134).failed, 1)
+    assert.equal(countTests('[==========] Running 9 tests.\n', 139).failed, 1)
+    assert.equal(countTests('0 passed, 0 failed\n', 0).failed, 1)
+    assert.equal(countTests('', 0).failed, 1)
+  },
+  'a suite that failed runs again'() {
+    record().record(suite, true)
+    assert.equal(record().hasChanged(suite), false)
+    record().record(suite, false)
+    assert.equal(record().hasChanged(suite), true)
+  },
+  'a program, a data file and a named input affect a suite'() {
+    for (const file of ['build/program', 'test/scenario/new.txt', 'docs/page.md']) assert.ok(isAffectedBy(file), file)
+  },
+  'sources that leave its programs as they are do not'() {
+    for (const file of ['src/other.cc', 'web/src/App.vue', 'README.md']) assert.ok(!isAffectedBy(file), file)
+  },
+})

@@ -1,0 +1,22 @@
+#!/usr/bin/env bash
+# Configures a CMake preset if need be, and builds targets of it. Progress goes to standard error.
+# Usage: tools/build.sh PRESET [TARGET...]   (without a target it only configures)
+set -euo pipefail
+cd "$(dirname "$0")/.."
+preset=$1
+shift
+folder=build/$preset
+mkdir -p "$folder"
+
+# A folder left by a release with other presets would keep its old settings.
+if [[ ! -e $folder/build.ninja ]] || ! cmp -s CMakePresets.json "$folder/presets.json"; then
+  cmake --preset "$preset" --fresh >"$folder/configure.log" 2>&1 || { cat "$folder/configure.log" >&2; exit 1; }
+  cp CMakePresets.json "$folder/presets.json"
+fi
+
+build() { ninja -C "$folder" -j "$(nproc)" -k 0 "${@:-build.ninja}"; }
+if [[ -t 2 ]]; then
+  build "$@" >&2
+else
+  build "$@" | { grep -vE '^(\[[0-9]+/[0-9]+\]|-- |ninja: (Entering|no work))' || true; } >&2
+fi

@@ -1,0 +1,47 @@
+// Counts of passed and failed tests, read from what suites print.
+
+/**
+ * A suite that exits with an error, or counts nothing, has at least one failure.
+ * @param {string} output of a GoogleTest program, or text that ends with "N passed, M failed"
+ * @param {number} status its exit status
+ * @returns {{ passed: number, failed: number, skipped: number }}
+ */
+export function countTests(output, status) {
+  const last = (pattern) => [...output.matchAll(pattern)].at(-1)
+  const gtest = (label) => Number(last(new RegExp(`^\\[ +${label} +\\] (\\d+) tests?\\b`, 'gm'))?.[1] ?? 0)
+  const plain = last(/^(\d+) passed, (\d+) failed(?:, (\d+) skipped)?/gm)
+  const counts = /^\[==========\]/m.test(output)
+    ? { passed: gtest('PASSED'), failed: gtest('FAILED'), skipped: gtest('SKIPPED') }
+    : { passed: Number(plain?.[1] ?? 0), failed: Number(plain?.[2] ?? 0), skipped: Number(plain?.[3] ?? 0) }
+  if (counts.failed === 0 && (status !== 0 || counts.passed === 0)) counts.failed = 1
+  return counts
+}
+
+const sentence = ({ passed, failed, skipped }) => `${passed} passed, ${failed} failed${skipped ? `, ${skipped} skipped` : ''}`
+
+/** What failed may be far from the end of the output. */
+function excerpt(output) {
+  const lines = output.trimEnd().split('\n')
+  const found = lines.flatMap((line, at) =>
+    /Failure$|CHECK failed|ERROR: |SUMMARY: |FAILED|^not ok/.test(line) ? lines.slice(at, at + 7) : [])
+  return [...found.slice(0, 80), '...', ...lines.slice(-25)].map((line) => `      | ${line}`).join('\n')
+}
+
+export class Tally {
+  total = { passed: 0, failed: 0, skipped: 0 }
+
+  /** Prints a line for the suite, and its output if it failed. @returns {boolean} whether it passed */
+  add(name, output, status) {
+    const counts = countTests(output, status)
+    for (const key of Object.keys(counts)) this.total[key] += counts[key]
+    console.log(`  ${name.padEnd(34)} ${sentence(counts)}`)
+    if (counts.failed > 0) console.log(excerpt(output))
+    return counts.failed === 0
+  }
+
+  /** Prints the closing line and sets the exit code. */
+  finish() {
+    console.log(sentence(this.total))
+    process.exitCode = this.total.failed === 0 ? 0 : 1
+  }
+}
