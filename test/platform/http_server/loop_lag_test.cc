@@ -58,12 +58,13 @@ TEST(loop_lag, is_what_a_busy_thread_lets_others_wait) {
 TEST(loop_lag, is_nothing_after_a_second_without_requests) {
   auto loop = boost::asio::io_context{};
   auto lag = loop_lag{loop};
-  auto const start = std::chrono::steady_clock::now() - 1h;
+  // Not long ago: this clock starts with the machine.
+  auto const start = std::chrono::steady_clock::now() - 2s;
   EXPECT_EQ(lag.look(start), 0ms);
   EXPECT_EQ(lag.look(start + 40ms), 40ms) << "the probe is under way for so long";
   loop.run();
   auto const told = lag.look(std::chrono::steady_clock::now());
-  EXPECT_GE(told, 1h);
+  EXPECT_GE(told, 2s);
   EXPECT_EQ(lag.look(std::chrono::steady_clock::now() + 2s), 0ms);
 }
 
