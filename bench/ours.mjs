@@ -13,7 +13,7 @@ export const departures = shape.lines * shape.services * 13
 export const seats = 1040 // of the class that is sold
 
 // A smoke run lowers these: an unoptimised server on a busy machine would shed load.
-export const limits = { connections: Infinity, warmUpSeconds: 1 }
+export const limits = { connections: Infinity, warmUpSeconds: 1, rivalDepartures: departures, nationLines: 500 }
 
 export function importTimetable(name, wanted) {
   const feed = join(folder, `${name}-feed`)
@@ -77,7 +77,7 @@ export const inProcess = async (...args) => JSON.parse(await finish(join(build, 
 
 // A national feed, when somebody has one; else as many made-up trains.
 export function importNation(feed) {
-  if (!feed) return importTimetable('nation', { lines: 500, services: 20, stations: 16 })
+  if (!feed) return importTimetable('nation', { lines: limits.nationLines, services: 20, stations: 16 })
   const data = join(folder, 'nation')
   run(program, ['import', 'cn', feed, '--data', data])
   return data

@@ -4,6 +4,8 @@ import { startNginx } from './rivals/nginx.mjs'
 import { Postgres } from './rivals/postgres.mjs'
 import { Redis } from './rivals/redis.mjs'
 
+const clients = (count) => Math.min(count, ours.limits.connections)
+
 export async function measureOurs(imported, seconds) {
   const seen = {}
   // Each on a server of its own with nothing sold, so that no measurement pays for the one before.
@@ -45,11 +47,11 @@ export async function searchReplyBytes(imported) {
 
 export async function measurePostgres(seconds) {
   const server = new Postgres()
-  await server.start({ departures: ours.departures, seats: ours.seats })
+  await server.start({ departures: ours.limits.rivalDepartures, seats: ours.seats })
   const seen = {}
-  for (const c of [16, 64, 256]) seen[`postgres_one_${c}`] = await server.measure('hold_one_statement.sql', { clients: c, seconds })
-  for (const c of [16, 64, 256]) seen[`postgres_three_${c}`] = await server.measure('hold_three_statements.sql', { clients: c, seconds })
-  seen.postgres_counters_64 = await server.measure('hold_counters.sql', { clients: 64, seconds })
+  for (const c of [16, 64, 256]) seen[`postgres_one_${c}`] = await server.measure('hold_one_statement.sql', { clients: clients(c), seconds })
+  for (const c of [16, 64, 256]) seen[`postgres_three_${c}`] = await server.measure('hold_three_statements.sql', { clients: clients(c), seconds })
+  seen.postgres_counters_64 = await server.measure('hold_counters.sql', { clients: clients(64), seconds })
   await server.stop()
   return seen
 }
@@ -59,22 +61,22 @@ export async function measureRedis(seconds) {
   for (const flush of ['always', 'everysec']) {
     const server = new Redis()
     await server.start(flush)
-    for (const c of [64, 256]) seen[`redis_${flush}_${c}`] = await server.measure({ clients: c, seconds })
+    for (const c of [64, 256]) seen[`redis_${flush}_${c}`] = await server.measure({ clients: clients(c), seconds })
     await server.stop()
   }
   return seen
 }
 
-export async function measureInProcess(imported, { commands, rounds, days }) {
+export async function measureInProcess(imported, { commands, rounds, days, admission = [], tickets = 300 }) {
   const seen = {}
   const flow = (data, count, inFlight) => ours.inProcess('pipeline', '--data', data, '--commands', count, '--in-flight', inFlight)
   seen.pipeline_64 = await flow(ours.unsold(imported, 'flow'), commands / 4, 64)
   const sold = ours.unsold(imported, 'flow')
   seen.pipeline_1024 = await flow(sold, commands, 1024)
   seen.replay = await ours.inProcess('replay', '--data', sold) // of the same journal: three events a purchase
-  seen.memory = await ours.inProcess('memory', '--data', ours.unsold(imported, 'weighed'), '--tickets', 300)
+  seen.memory = await ours.inProcess('memory', '--data', ours.unsold(imported, 'weighed'), '--tickets', tickets)
   seen.seats = await ours.inProcess('seats', '--rounds', rounds)
-  seen.admission = await ours.inProcess('admission', '--days', days)
+  seen.admission = await ours.inProcess('admission', '--days', days, ...admission)
   return seen
 }
 

@@ -6,11 +6,15 @@ set(CPACK_PACKAGE_CONTACT "chepiao maintainers <maintainers@chepiao.invalid>" CA
 set(CPACK_PACKAGING_INSTALL_PREFIX /)
 set(CPACK_INSTALL_DEFAULT_DIRECTORY_PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE GROUP_READ GROUP_EXECUTE WORLD_READ WORLD_EXECUTE)
 set(CPACK_STRIP_FILES ON)
-set(CPACK_OUTPUT_FILE_PREFIX "${PROJECT_SOURCE_DIR}/build")
-set(CPACK_PACKAGE_DIRECTORY "${PROJECT_SOURCE_DIR}/build") # where it works
+set(CPACK_PACKAGE_DIRECTORY "${PROJECT_BINARY_DIR}") # where it works
+if(CMAKE_CXX_FLAGS MATCHES "-O2")
+  set(CPACK_OUTPUT_FILE_PREFIX "${PROJECT_SOURCE_DIR}/build")
+  set(CPACK_DEBIAN_COMPRESSION_TYPE xz)
+else() # a smoke test: quick, and not to be mistaken for the real package
+  set(CPACK_DEBIAN_COMPRESSION_TYPE zstd)
+endif()
 
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
-set(CPACK_DEBIAN_COMPRESSION_TYPE xz)
 set(CPACK_DEBIAN_PACKAGE_SECTION net)
 set(CPACK_DEBIAN_PACKAGE_DESCRIPTION "ticket office for trains and coaches
 Sells seats: search, hold, pay, ticket, change, refund and waitlist, in a

@@ -30,10 +30,10 @@ target_compile_definitions(test_main PRIVATE CHEPIAO_PROJECT_ROOT="${PROJECT_SOU
                            INTERFACE CHEPIAO_SOURCE_DIR=".")
 target_include_directories(test_main INTERFACE "${PROJECT_SOURCE_DIR}")
 
-# chepiao_unit_suite(NAME SOURCES file... LINKS target... [INPUTS folder...] [SECONDS n]): a GoogleTest
-# program, NAME_test with "_" for "/".
+# chepiao_unit_suite(NAME SOURCES file... LINKS target... [INPUTS folder...] [SHARDS n]): a GoogleTest
+# program, NAME_test with "_" for "/". A slow one is run as the suites NAME/1 to NAME/n, side by side.
 function(chepiao_unit_suite name)
-  cmake_parse_arguments(PARSE_ARGV 1 arg "" "SECONDS" "SOURCES;LINKS;INPUTS")
+  cmake_parse_arguments(PARSE_ARGV 1 arg "" "SHARDS" "SOURCES;LINKS;INPUTS")
   string(REPLACE "/" "_" target "${name}_test")
   add_executable(${target})
   if(name MATCHES "^(server|cli)/")
@@ -43,6 +43,14 @@ function(chepiao_unit_suite name)
   endif()
   target_compile_options(${target} PRIVATE -O0)
   target_link_libraries(${target} PRIVATE test_main ${arg_LINKS} Boost::json OpenSSL::SSL SQLite::SQLite3 z)
-  chepiao_suite(${name} PROGRAMS ${target} INPUTS ${arg_INPUTS} SECONDS ${arg_SECONDS}
-                COMMAND $<TARGET_FILE:${target}> --gtest_color=no)
+  set(run $<TARGET_FILE:${target}> --gtest_color=no)
+  if(NOT arg_SHARDS)
+    chepiao_suite(${name} PROGRAMS ${target} INPUTS ${arg_INPUTS} SECONDS 16 COMMAND ${run})
+    return()
+  endif()
+  foreach(shard RANGE 1 ${arg_SHARDS})
+    math(EXPR index "${shard} - 1")
+    chepiao_suite(${name}/${shard} PROGRAMS ${target} INPUTS ${arg_INPUTS} SECONDS 40
+                  COMMAND env GTEST_TOTAL_SHARDS=${arg_SHARDS} GTEST_SHARD_INDEX=${index} ${run})
+  endforeach()
 endfunction()

@@ -6,7 +6,7 @@ add_subdirectory(fuzz)
 add_subdirectory(history)
 
 # Every folder test/DOMAIN/NAME is one GoogleTest program, which may use DOMAIN and all below it.
-# These are the few that need more, or that should start early.
+# These are the few that need more.
 set(agency/dispatch SOURCES sales/engine/story_words.cc)
 set(agency/reports SOURCES agency/tasks/house.cc)
 set(agency/signing INPUTS docs)
@@ -17,14 +17,17 @@ set(retail/payment LINKS emulators)
 set(sales/engine SOURCES scenarios/after_sale_case.cc)
 set(sales/event LINKS proto)
 set(sales/quota INPUTS docs)
-set(server/api SOURCES agency/reports/readers.cc LINKS emulators cli_watch SECONDS 120)
+set(server/api SOURCES agency/reports/readers.cc LINKS emulators cli_watch SHARDS 4)
 
 set(threaded platform/http_server platform/runtime sales/pipeline) # these run with TSan too
 
-file(GLOB folders CONFIGURE_DEPENDS RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" */*)
+get_target_property(domains domain_cli VISIBLE_DOMAINS)
+list(REMOVE_DUPLICATES domains)
+list(TRANSFORM domains APPEND "/*")
+file(GLOB folders CONFIGURE_DEPENDS RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" ${domains})
 foreach(folder IN LISTS folders)
   get_filename_component(domain "${folder}" DIRECTORY)
-  if(TARGET domain_${domain} AND (NOT CHEPIAO_TSAN OR folder IN_LIST threaded))
+  if(NOT CHEPIAO_TSAN OR folder IN_LIST threaded)
     file(GLOB sources CONFIGURE_DEPENDS "${folder}/*.cc")
     chepiao_unit_suite(${folder} SOURCES ${sources} LINKS domain_${domain} ${${folder}})
   endif()

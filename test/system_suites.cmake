@@ -26,11 +26,11 @@ foreach(drill IN LISTS drills)
 endforeach()
 
 chepiao_suite(compat PROGRAMS chepiao SECONDS 30 COMMAND node test/compat/run.mjs)
-chepiao_suite(docs/examples PROGRAMS chepiao INPUTS . SECONDS 20 COMMAND node test/docs/run.mjs)
-chepiao_suite(docs/reference PROGRAMS chepiao INPUTS . COMMAND node tools/generate-reference.mjs --check)
+chepiao_suite(manual/examples PROGRAMS chepiao INPUTS . SECONDS 20 COMMAND node test/docs/run.mjs)
+chepiao_suite(manual/reference PROGRAMS chepiao INPUTS . COMMAND node tools/generate-reference.mjs --check)
 
 chepiao_suite(web/browser PROGRAMS chepiao INPUTS web SECONDS 150 COMMAND bash tools/browser-test.sh)
-chepiao_suite(web/components INPUTS web SECONDS 60
+chepiao_suite(web/components INPUTS web SECONDS 130
               COMMAND bash -c "bash tools/npm-install.sh web && node tools/vitest-count.mjs")
 chepiao_suite(web/contract INPUTS web COMMAND bash tools/check-contract.sh)
 

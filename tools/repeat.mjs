@@ -14,7 +14,9 @@ if (!/^[1-9]\d{0,3}$/.test(options.rounds)) {
   console.error('--rounds takes a number from 1 to 9999')
   process.exit(2)
 }
-const units = listSuites('dev').filter((suite) => suite.unit)
+// A program that is run in shards is repeated as a whole.
+const units = listSuites('dev').filter((suite) => suite.unit).map((suite) => ({ ...suite, name: suite.name.replace(/\/1$/, '') }))
+  .filter((suite) => !/\/\d+$/.test(suite.name))
 requireKnown(words, units)
 const suites = units.filter((suite) => words.length === 0 || words.some((word) => answersTo(suite, word)))
 if (!build('dev', suites.flatMap((suite) => suite.programs))) process.exit(1)

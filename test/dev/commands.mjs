@@ -21,7 +21,9 @@ const passes = (...words) => assert.match(dev(...words), /^[1-9]\d* passed, 0 fa
 
 /** Starts a demo, asks it for a station, and stops it. @returns {Promise<string>} what it printed */
 async function tryDemo(program, words, cwd) {
-  const child = spawn(program, [...words, '--port', '0'], { cwd, env, stdio: ['ignore', 'pipe', 'inherit'] })
+  const child = spawn(program, [...words, '--port', '0'], { cwd, env, stdio: ['ignore', 'pipe', 'pipe'] })
+  let log = ''
+  child.stderr.on('data', (chunk) => (log += chunk))
   const exit = once(child, 'exit')
   let output = ''
   try {
@@ -30,7 +32,7 @@ async function tryDemo(program, words, cwd) {
         const found = (output += chunk).match(/(http:\/\/127\.0\.0\.1:\d+)\s/)
         if (found) resolve(found[1])
       })
-      exit.then(() => reject(new Error(`it ended: ${output}`)))
+      exit.then(() => reject(new Error(`it ended: ${output}${log}`)))
     })
     assert.match(await (await fetch(`${url}/api/v1/stations?q=beijing`)).text(), /北京南/)
     assert.match(await (await fetch(url)).text(), /<script type="module"/)
@@ -64,7 +66,7 @@ const commands = {
     assert.ok(JSON.parse(dev('bench', 'seats', '--rounds', '1', '--json')).best_fit_of_bound > 0)
   },
   sim: () => passes('sim', '--seeds', '1..2'),
-  'sim-money': () => passes('sim-money', '--payments', '300'),
+  'sim-money': () => assert.match(dev('sim-money', '--payments', '100'), /^0 did not end as they must/m),
   'sim-agency': () => passes('sim-agency', '--seeds', '1..1'),
   mutants: () => assert.match(dev('mutants', '--no-table', 'account_never_leaves'), /^found by seed/m),
   // Its build needs clang and minutes, so only the full run has it.

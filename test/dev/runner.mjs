@@ -49,7 +49,7 @@ await runCases({
     assert.equal(record().hasChanged(suite), true)
   },
   'a program, a data file and a named input affect a suite'() {
-    for (const file of ['build/program', 'test/scenario/new.txt', 'docs/page.md']) assert.ok(isAffectedBy(file), file)
+    for (const file of ['build/program', 'test/scenario/new.txt', 'docs/quickstart.md']) assert.ok(isAffectedBy(file), file)
   },
   'sources that leave its programs as they are do not'() {
     for (const file of ['src/other.cc', 'web/src/App.vue', 'README.md']) assert.ok(!isAffectedBy(file), file)

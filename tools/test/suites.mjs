@@ -33,8 +33,8 @@ export function listSuites(preset) {
   })
 }
 
-/** A suite answers to its whole name and to either half: sales/booking, sales, booking. */
-export const answersTo = (suite, word) => suite.name === word || suite.name.split('/').includes(word)
+/** A suite answers to any run of the parts of its name: sales/booking, sales, booking. */
+export const answersTo = (suite, word) => `/${suite.name}/`.includes(`/${word}/`)
 
 /** Ends the process if a word names none of the suites. */
 export function requireKnown(words, suites) {
