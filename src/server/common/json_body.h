@@ -1,15 +1,13 @@
 #pragma once
 
 #include <cstddef>
-#include <cstdint>
-#include <initializer_list>
 #include <string>
-#include <string_view>
 
 #include <boost/json.hpp>
 
 #include "platform/base/result.h"
 #include "platform/http_server/server.h"
+#include "platform/text/json_fields.h"
 #include "platform/text/strict_json.h"
 
 // Strict reading of request bodies: one object, at most kJsonDepthMax deep, no key twice, no
@@ -30,36 +28,5 @@ result<boost::json::object> parse_optional_body(http::request const&, json_memor
 std::string canonical_text(boost::json::value const&);
 std::string canonical_text(boost::json::object const&);
 std::string canonical_text(boost::json::array const&);
-
-// Where an element of a list stands in the body: "legs[0]".
-std::string path_in(std::string list, std::size_t index);
-
-// One object's fields by name. Refusals are invalid_field with the path of the field. Views into
-// the object, which must live as long.
-class json_fields {
- public:
-  // `path`: where the object stands in the body, e.g. "legs[0]"; empty for the body itself.
-  json_fields(boost::json::object const& object, std::string path)
-      : object_{object}, path_{std::move(path)} {}
-  // Refuses what is no object.
-  static result<json_fields> of(boost::json::value const&, std::string path);
-
-  result<void> only(std::initializer_list<std::string_view> known) const;
-  bool has(std::string_view name) const { return object_.if_contains(name) != nullptr; }
-  // A text of 1 to `bytes_max` bytes.
-  result<std::string_view> text(std::string_view name, std::size_t bytes_max) const;
-  // A whole number within these bounds.
-  result<std::int64_t> number(std::string_view name, std::int64_t least, std::int64_t most) const;
-  result<bool> flag(std::string_view name) const;
-  // A list of `size_min` to `size_max` elements.
-  result<boost::json::array const*> list(std::string_view name,
-                                         std::size_t size_min,
-                                         std::size_t size_max) const;
-  std::string path_of(std::string_view name) const;
-
- private:
-  boost::json::object const& object_;
-  std::string path_;
-};
 
 }  // namespace chepiao::api
