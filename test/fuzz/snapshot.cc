@@ -28,7 +28,10 @@ void load_state(std::span<std::byte const> bytes) {
 
 void parse_file(std::string_view input) {
   auto const seen = parse_snapshot(bytes_of(input));
-  CHECK(text_of(to_bytes(seen)) == input);
+  auto const written = to_bytes(seen);
+  // The legacy format is read but never written.
+  CHECK(input.starts_with("chpbrau1") ? input.ends_with(text_of(parse_snapshot(written).state))
+                                      : text_of(written) == input);
 }
 
 template <typename Try>

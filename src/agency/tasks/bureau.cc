@@ -4,8 +4,6 @@
 #include <stdexcept>
 #include <utility>
 
-#include <fmt/format.h>
-
 #include "agency/tasks/book_fold.h"
 #include "agency/tasks/callback_sender.h"
 #include "agency/tasks/handing.h"
@@ -21,24 +19,13 @@
 #include "agency/tasks/writer.h"
 #include "platform/base/catching_up_clock.h"
 #include "platform/journal/journal.h"
+#include "platform/journal/recovery.h"
 
 namespace chepiao::bureau {
 namespace {
 
 constexpr auto kFile = "bureau.db";
 constexpr auto kSnapshots = "snapshots";
-constexpr auto kClockBehindMax = std::chrono::hours{1};
-
-// Log time never falls back: behind a journal that was written with a clock far ahead, every
-// deadline would be over.
-instant time_to_begin(instant end_of_log, instant clock) {
-  if (end_of_log - clock > kClockBehindMax) {
-    throw std::runtime_error{fmt::format(
-        "the clock is behind the agencies' journal (clock {}, journal {}): set the clock",
-        to_rfc3339_utc(clock), to_rfc3339_utc(end_of_log))};
-  }
-  return std::max(end_of_log, clock);
-}
 
 }  // namespace
 
@@ -127,8 +114,8 @@ task_bureau::impl::impl(parts p, bureau_options const& o)
 }
 
 recovered_state task_bureau::impl::begin() {
-  auto const now = time_to_begin(given.log.end().at, given.time.now());
-  auto out = recover(options.rules, given.log, shelf, db, books);
+  auto const now = journal::epoch_start_time(given.log, given.time.now(), kJournalName);
+  auto out = recover(options.rules, given.log, shelf.folder(), db, books);
   out.state->resume(now);
   given.log.begin_epoch(now, "bureau");
   if (out.report.rows_folded > 0) {  // now, while nobody waits

@@ -2,49 +2,21 @@
 
 #include <algorithm>
 #include <optional>
-#include <system_error>
 #include <utility>
 
 #include <fmt/format.h>
 
 #include "agency/dispatch/codec.h"
 #include "agency/tasks/replay.h"
-#include "agency/tasks/sql.h"
-#include "platform/base/bytes.h"
 #include "platform/db/transaction.h"
+#include "platform/db/values.h"
+#include "platform/journal/recovery.h"
+#include "platform/journal/replay.h"
 
 namespace chepiao::bureau {
 namespace {
 
 constexpr auto kRowsAtOnce = 500;  // of the journal, in one transaction of the books
-
-void demand_row(journal::log& log, journal::position const& seen, std::string_view by) {
-  auto const there = log.find(seen.seq);
-  if (!there || there->hash != seen.hash) {
-    throw journal::corrupt_journal{
-        seen.seq, fmt::format("{} prove that it was durable, but it is missing or another", by)};
-  }
-}
-
-void use_newest_snapshot(agency::dispatch_rules rules,
-                         journal::log& log,
-                         snapshots const& shelf,
-                         recovered_state& into) {
-  for (auto const seq : shelf.seqs()) {
-    try {
-      auto const s = shelf.read(seq);
-      demand_row(log, s.at, "snapshots");
-      into.state = state_in(rules, s);
-      into.report.snapshot_seq = seq;
-      return;
-    } catch (corrupt_bytes const& e) {
-      into.report.notes.push_back(fmt::format("snapshot {} passed over: {}", seq, e.what()));
-    } catch (std::system_error const& e) {
-      into.report.notes.push_back(fmt::format("snapshot {} passed over: {}", seq, e.what()));
-    }
-  }
-  into.state = std::make_unique<agency::dispatcher>(rules);
-}
 
 // Enters rows in the books, many in one transaction.
 class catching_up {
@@ -53,11 +25,11 @@ class catching_up {
       : db_{db}, books_{books}, seen_{books.position().seq} {}
 
   std::uint64_t seen() const { return seen_; }
-  void take(journal::row const& row, std::vector<agency::record> const& records) {
+  void take(journal::decoded_row<agency::record> const& row) {
     if (!open_) {
       open_.emplace(db_);
     }
-    books_.enter(journal::position_of(row), records);
+    books_.enter(row.at, row.records);
     if (++rows_ % kRowsAtOnce == 0) {
       finish();
     }
@@ -94,29 +66,31 @@ std::uint64_t remove_orphans(sqlite::connection& db) {
 
 recovered_state recover(agency::dispatch_rules rules,
                         journal::log& log,
-                        snapshots const& shelf,
+                        snapshot_folder const& folder,
                         sqlite::connection& db,
                         book_fold& books) {
   auto out = recovered_state{};
-  use_newest_snapshot(rules, log, shelf, out);
+  auto chosen = journal::load_newest_snapshot(
+      log, folder, [&](snapshot const& s) { out.state = state_in(rules, s.state); });
+  if (!out.state) {
+    out.state = std::make_unique<agency::dispatcher>(rules);
+  }
+  out.report.snapshot_seq = chosen.seq;
+  out.report.notes = std::move(chosen.notes);
   auto entering = catching_up{db, books};
   if (entering.seen() > 0) {
-    demand_row(log, books.position(), "the books");
+    journal::require_row(log, entering.seen(), books.position().hash, "bureau.db");
   }
-  auto const folded = out.report.snapshot_seq;
-  log.read_after(std::min(folded, entering.seen()), [&](journal::row const& row) {
-    if (row.kind != journal::row_kind::data) {
-      return;
-    }
-    auto const records = agency::decode(row.payload);
-    if (row.seq > folded) {
-      apply_all(*out.state, records);
+  auto const apply = [&](journal::decoded_row<agency::record> const& row) {
+    if (row.is_data && row.at.seq > chosen.seq) {
+      apply_all(*out.state, row.records);
       ++out.report.rows_folded;
     }
-    if (row.seq > entering.seen()) {
-      entering.take(row, records);
+    if (row.is_data && row.at.seq > entering.seen()) {
+      entering.take(row);
     }
-  });
+  };
+  journal::replay(log, std::min(chosen.seq, entering.seen()), agency::decode, apply);
   out.report.rows_entered = entering.finish();
   out.report.papers_removed = remove_orphans(db);
   return out;

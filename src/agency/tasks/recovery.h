@@ -5,9 +5,9 @@
 #include "agency/dispatch/dispatcher.h"
 #include "agency/tasks/book_fold.h"
 #include "agency/tasks/bureau.h"
-#include "agency/tasks/snapshots.h"
 #include "platform/db/sqlite.h"
 #include "platform/journal/journal.h"
+#include "platform/journal/snapshot_folder.h"
 
 namespace chepiao::bureau {
 
@@ -20,6 +20,6 @@ struct recovered_state {
 // papers of tasks that were never accepted are removed. Throws journal::corrupt_journal, also when
 // a snapshot or the books prove that the journal lost rows, and sqlite::error.
 recovered_state recover(
-    agency::dispatch_rules, journal::log&, snapshots const&, sqlite::connection&, book_fold&);
+    agency::dispatch_rules, journal::log&, snapshot_folder const&, sqlite::connection&, book_fold&);
 
 }  // namespace chepiao::bureau

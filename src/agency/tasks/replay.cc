@@ -5,9 +5,9 @@
 namespace chepiao::bureau {
 
 std::unique_ptr<agency::dispatcher> state_in(agency::dispatch_rules const& rules,
-                                             snapshot const& s) {
+                                             std::span<std::byte const> saved) {
   auto out = std::make_unique<agency::dispatcher>(rules);
-  auto in = byte_reader{s.state};
+  auto in = byte_reader{saved};
   out->load(in);
   if (!in.at_end()) {
     throw corrupt_bytes{"bytes are left over"};
@@ -15,7 +15,7 @@ std::unique_ptr<agency::dispatcher> state_in(agency::dispatch_rules const& rules
   return out;
 }
 
-snapshot snapshot_of(agency::dispatcher const& state, journal::position const& at) {
+saved_state snapshot_of(agency::dispatcher const& state, journal::position const& at) {
   auto out = byte_writer{};
   state.save(out);
   return {.at = at, .state = out.take()};

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstddef>
 #include <memory>
 #include <span>
 
@@ -12,8 +13,9 @@
 namespace chepiao::bureau {
 
 // Throws corrupt_bytes.
-std::unique_ptr<agency::dispatcher> state_in(agency::dispatch_rules const&, snapshot const&);
-snapshot snapshot_of(agency::dispatcher const&, journal::position const&);
+std::unique_ptr<agency::dispatcher> state_in(agency::dispatch_rules const&,
+                                             std::span<std::byte const> saved);
+saved_state snapshot_of(agency::dispatcher const&, journal::position const&);
 
 void apply_all(agency::dispatcher&, std::span<agency::record const>);
 

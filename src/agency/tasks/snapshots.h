@@ -6,17 +6,18 @@
 #include <filesystem>
 #include <mutex>
 #include <optional>
-#include <span>
+#include <variant>
 #include <vector>
 
 #include "agency/dispatch/dispatcher.h"
 #include "platform/base/io.h"
 #include "platform/journal/journal.h"
+#include "platform/journal/snapshot_folder.h"
 #include "platform/runtime/bell_thread.h"
 
 namespace chepiao::bureau {
 
-struct snapshot {
+struct saved_state {
   journal::position at;  // the row after which this was the state
   std::vector<std::byte> state{};
 };
@@ -27,21 +28,18 @@ struct journal_tail {
   std::vector<std::vector<std::byte>> rows{};  // their payloads
 };
 
-// The dispatcher's state in files "<seq>.snap"; the newest two are kept. They are written on a
-// thread of their own, since answers must not wait for that.
+// Writes the dispatcher's snapshots on a thread of its own, since answers must not wait for that.
+// The newest two are kept.
 class snapshots {
  public:
-  snapshots(io& files, std::filesystem::path folder, agency::dispatch_rules);
+  snapshots(io& files, std::filesystem::path const& folder, agency::dispatch_rules);
   ~snapshots();
 
-  std::vector<std::uint64_t> seqs() const;  // newest first
-  // Throws corrupt_bytes when it is not whole, std::system_error.
-  snapshot read(std::uint64_t seq) const;
-  void write(snapshot const&);  // std::system_error
+  snapshot_folder const& folder() const { return folder_; }
 
   // None of these while it is busy.
   bool is_busy() const { return is_busy_; }
-  void write_later(snapshot);
+  void write_later(saved_state);
   // To save a million tasks takes a second, in which nobody would be answered. So the next snapshot
   // is made of the last one and of what came since, beside the state at work; that needs as much
   // memory once more for as long.
@@ -54,15 +52,13 @@ class snapshots {
   void stop();  // after the last one is written
 
  private:
-  using order = std::variant<snapshot, journal_tail>;
+  using order = std::variant<saved_state, journal_tail>;
 
   void take(order);
   milliseconds work();
-  snapshot made_of(order) const;
-  std::filesystem::path path_of(std::uint64_t seq) const;
+  saved_state made_of(order) const;
 
-  io& files_;
-  std::filesystem::path folder_;
+  snapshot_folder folder_;
   agency::dispatch_rules rules_;
   std::optional<std::uint64_t> last_;
   std::mutex mutex_;

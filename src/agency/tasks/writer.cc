@@ -2,26 +2,22 @@
 
 #include <algorithm>
 #include <chrono>
-#include <cstdio>
 #include <iterator>
 
 #include <pthread.h>
 #include <sqlite3.h>
-#include <unistd.h>
 
 #include "agency/dispatch/codec.h"
 #include "agency/tasks/replay.h"
 #include "platform/base/bytes.h"
 #include "platform/base/check.h"
 #include "platform/db/transaction.h"
+#include "platform/journal/durable_write.h"
 
 namespace chepiao::bureau {
 namespace {
 
-constexpr auto kExitFatal = 70;
 constexpr auto kSleepMax = milliseconds{500};  // the wall clock may be set
-constexpr auto kRetryRoomAfter = milliseconds{200};
-constexpr auto kIdleAfter = std::chrono::seconds{1};
 constexpr auto kDeafAfter = std::chrono::seconds{5};  // of one flush: a backup, a disk that hangs
 // One request for a thousand terminals leads to two thousand events. A row of the journal has not
 // many more, for it is decoded in one piece, and `moment` numbers all lines that follow from it.
@@ -29,18 +25,13 @@ constexpr auto kEventsOfRow = std::size_t{10'000};
 constexpr auto kLogPages = 16'384;                   // 64 MiB
 constexpr auto kTailMax = std::uint64_t{256} << 20;  // bytes; a snapshot is due much earlier
 
-[[noreturn]] void end_process(std::string const& why) {
-  std::fprintf(stderr, "chepiao: the agencies' journal can no longer be trusted: %s\n",
-               why.c_str());
-  ::_exit(kExitFatal);
-}
-
 }  // namespace
 
 writer::writer(parts given, limits most)
     : given_{given},
       limits_{most},
-      on_fatal_{end_process},
+      on_fatal_{
+          [](std::string const& why) { journal::exit_after_failed_write(kJournalName, why); }},
       backlog_{given.db, given.books, given.gate, most.books_lag},
       checkpoints_{given.db, kLogPages},
       end_{given.log.end()} {
@@ -394,27 +385,22 @@ void writer::remember(std::vector<std::byte> payload) {
 
 // Tries until there is room on the disk; false: the bureau ends before.
 bool writer::make(std::function<void()> const& write) {
-  for (;;) {
+  auto const attempt = [&] {
     try {
       write();
-      if (is_full_.exchange(false)) {
-        given_.gate.set_stuck(false);
+    } catch (sqlite::error const& e) {  // of bureau.db
+      if (e.primary_code() == SQLITE_FULL) {
+        throw journal::storage_full{e.what()};
       }
-      return true;
-    } catch (journal::storage_full const&) {
-    } catch (sqlite::error const& e) {
-      if (e.primary_code() != SQLITE_FULL) {
-        fail(e.what());
-        return false;
-      }
-    } catch (std::exception const& e) {
-      fail(e.what());
-      return false;
+      throw;
     }
-    if (!wait_for_room()) {
-      return false;
-    }
+  };
+  auto const is_written = journal::write_durably(
+      attempt, [&] { return wait_for_room(); }, [&](char const* why) { fail(why); });
+  if (is_written && is_full_.exchange(false)) {
+    given_.gate.set_stuck(false);
   }
+  return is_written;
 }
 
 // Who comes meanwhile is refused: nothing can be decided on top of what may never be written.
@@ -432,7 +418,7 @@ bool writer::wait_for_room() {
     one(refusal_code::storage_full);
   }
   lock.lock();
-  bell_.wait_for(lock, kRetryRoomAfter, [&] { return is_stopping_; });
+  bell_.wait_for(lock, journal::kFullDiskRetry, [&] { return is_stopping_; });
   is_dead_ = is_stopping_;
   return !is_dead_;
 }
@@ -468,7 +454,7 @@ void writer::take_snapshot() {
 }
 
 void writer::keep_house(std::chrono::steady_clock::time_point now, bool wrote) {
-  auto const is_idle = !wrote && !is_house_kept_ && now - last_wrote_ > kIdleAfter;
+  auto const is_idle = !wrote && !is_house_kept_ && now - last_wrote_ > journal::kIdleAfter;
   if (!wrote && !is_idle) {
     return;
   }

@@ -31,6 +31,8 @@ namespace chepiao::bureau {
 
 class book_fold;
 
+inline constexpr auto kJournalName = "the agencies' journal";  // in error messages
+
 // Something that has to be done at its time, on the writer's thread.
 class chore {
  public:

@@ -10,9 +10,11 @@ namespace chepiao {
 namespace {
 
 constexpr auto kMagic = std::string_view{"chpsnap1"};
+// The agency journal's snapshots up to release 003bb6a: no book, state root or length. Only read.
+constexpr auto kLegacyMagic = std::string_view{"chpbrau1"};
 
-std::span<std::byte const> magic() {
-  return std::as_bytes(std::span{kMagic});
+std::span<std::byte const> magic_bytes(std::string_view magic) {
+  return std::as_bytes(std::span{magic});
 }
 
 digest256 get_digest(byte_reader& in) {
@@ -25,7 +27,7 @@ digest256 get_digest(byte_reader& in) {
 
 std::vector<std::byte> to_bytes(snapshot const& s) {
   auto out = byte_writer{};
-  out.put_bytes(magic());
+  out.put_bytes(magic_bytes(kMagic));
   out.put(s.book);
   out.put(s.at.seq);
   out.put(s.at.epoch);
@@ -40,25 +42,35 @@ std::vector<std::byte> to_bytes(snapshot const& s) {
 
 snapshot parse_snapshot(std::span<std::byte const> bytes) {
   auto in = byte_reader{bytes};
-  if (!std::ranges::equal(in.get_bytes(kMagic.size()), magic())) {
+  auto const magic = in.get_bytes(kMagic.size());
+  auto const is_legacy = std::ranges::equal(magic, magic_bytes(kLegacyMagic));
+  if (!is_legacy && !std::ranges::equal(magic, magic_bytes(kMagic))) {
     throw corrupt_bytes{"not a snapshot of this version"};
   }
   auto s = snapshot{};
-  s.book = in.get<std::uint32_t>();
+  if (!is_legacy) {
+    s.book = in.get<std::uint32_t>();
+  }
   s.at.seq = in.get<std::uint64_t>();
   s.at.epoch = in.get<std::uint64_t>();
   s.at.at = instant{milliseconds{in.get<std::int64_t>()}};
   s.at.hash = get_digest(in);
-  s.state_root = get_digest(in);
-  auto const size = in.get<std::uint64_t>();
+  auto size = std::uint64_t{0};
+  if (!is_legacy) {
+    s.state_root = get_digest(in);
+    size = in.get<std::uint64_t>();
+  }
   auto const header = bytes.first(bytes.size() - in.left());
   auto const sum = get_digest(in);
-  if (in.left() != size) {
+  if (!is_legacy && in.left() != size) {
     throw corrupt_bytes{"the snapshot has the wrong length"};
   }
   s.state = in.get_bytes(in.left());
   if (sum != sha256{}.update(header).update(s.state).finish()) {
     throw corrupt_bytes{"the snapshot's checksum does not match"};
+  }
+  if (is_legacy) {
+    s.state_root = sha256_of(s.state);
   }
   return s;
 }

@@ -20,7 +20,8 @@ struct snapshot {
 
 std::vector<std::byte> to_bytes(snapshot const&);
 
-// The state points into the bytes. Throws corrupt_bytes when they are not whole.
+// Reads the current format and the legacy one of the agency journal. The state points into the
+// bytes. Throws corrupt_bytes when they are not whole.
 snapshot parse_snapshot(std::span<std::byte const>);
 
 }  // namespace chepiao

@@ -1,17 +1,12 @@
 #include <algorithm>
 #include <utility>
 
+#include "platform/journal/durable_write.h"
 #include "sales/pipeline/impl.h"
 
 // The flushing thread of the pipeline.
 
 namespace chepiao {
-namespace {
-
-constexpr auto kIdleAfter = std::chrono::seconds{1};
-constexpr auto kRetryRoomAfter = std::chrono::milliseconds{200};
-
-}  // namespace
 
 void pipeline::impl::flush_loop() {
   for (;;) {
@@ -36,7 +31,7 @@ pipeline::impl::work pipeline::impl::next_work() {
     flusher_idle = true;
     if (house_kept) {
       flusher_bell.wait(lock, something);
-    } else if (!flusher_bell.wait_for(lock, kIdleAfter, something)) {
+    } else if (!flusher_bell.wait_for(lock, journal::kIdleAfter, something)) {
       house_kept = true;
       next.idle = true;
       return next;
@@ -78,19 +73,12 @@ bool pipeline::impl::make_durable(batch& b) {
   auto const payload = encode(b.records);
   auto const count = static_cast<std::uint32_t>(b.records.size());
   auto const begin = std::chrono::steady_clock::now();
-  for (;;) {
-    try {
-      auto const end = given.log.append(b.at, count, payload);
-      durable_seq.store(end.seq, std::memory_order_relaxed);
-      break;
-    } catch (journal::storage_full const&) {
-      if (!wait_for_room(b)) {
-        return false;
-      }
-    } catch (std::exception const& e) {
-      fail(e.what());
-      return false;
-    }
+  auto const append = [&] {
+    durable_seq.store(given.log.append(b.at, count, payload).seq, std::memory_order_relaxed);
+  };
+  if (!journal::write_durably(
+          append, [&] { return wait_for_room(b); }, [&](char const* why) { fail(why); })) {
+    return false;
   }
   room_again();
   durable_records.store(b.records_so_far, std::memory_order_release);
@@ -114,7 +102,7 @@ bool pipeline::impl::wait_for_room(batch& b) {
     stuck = orders_of(b.records);
     decider_bell.notify_one();
   }
-  flusher_bell.wait_for(lock, kRetryRoomAfter, [&] { return stopping.load(); });
+  flusher_bell.wait_for(lock, journal::kFullDiskRetry, [&] { return stopping.load(); });
   // A copy is of what is durable, and the way to make room by moving it elsewhere.
   while (!stopping && !jobs.empty()) {
     auto asked = std::move(jobs.front());

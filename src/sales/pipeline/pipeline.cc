@@ -1,44 +1,26 @@
 #include "sales/pipeline/pipeline.h"
 
 #include <algorithm>
-#include <cstdio>
 #include <stdexcept>
 #include <utility>
 
-#include <fmt/format.h>
 #include <pthread.h>
-#include <unistd.h>
 
 #include "platform/base/check.h"
+#include "platform/journal/durable_write.h"
 #include "platform/journal/journal.h"
-#include "sales/pipeline/decoded_rows.h"
+#include "platform/journal/recovery.h"
+#include "platform/journal/replay.h"
+#include "sales/event/record.h"
 #include "sales/pipeline/impl.h"
 
 namespace chepiao {
 namespace {
 
 constexpr auto kWriterName = "chepiao";
-constexpr auto kExitFatal = 70;
+constexpr auto kJournalName = "the journal";
 // While fewer wait, nobody passes anybody: nothing would be gained.
 constexpr auto kFirstComeFirstServed = std::size_t{256};
-constexpr auto kClockBehindMax = std::chrono::hours{1};
-
-[[noreturn]] void end_process(std::string const& why) {
-  std::fprintf(stderr, "chepiao: the journal can no longer be trusted: %s\n", why.c_str());
-  ::_exit(kExitFatal);
-}
-
-// Log time never falls back: behind a journal that was once written with a clock far ahead, every
-// deadline would be over.
-instant time_to_begin(instant end_of_log, instant clock) {
-  if (end_of_log - clock > kClockBehindMax) {
-    throw std::runtime_error{
-        fmt::format("the clock is behind the journal by {} s (clock {}, journal {}): set the clock",
-                    std::chrono::floor<seconds>(end_of_log - clock).count(), to_rfc3339_utc(clock),
-                    to_rfc3339_utc(end_of_log))};
-  }
-  return clock;
-}
 
 }  // namespace
 
@@ -53,13 +35,14 @@ pipeline::impl::impl(parts p, pipeline_options o)
                         given.log,
                         snapshot_folder{given.files, given.snapshot_folder})},
       state{*recovered.state},
-      decider{
-          state,
-          given.log.begin_epoch(time_to_begin(given.log.end().at, given.time.now()), kWriterName)
-              .at,
-          {.batch_records_max = o.batch_records_max, .batch_bytes_max = o.batch_bytes_max}},
+      decider{state,
+              given.log
+                  .begin_epoch(journal::epoch_start_time(given.log, given.time.now(), kJournalName),
+                               kWriterName)
+                  .at,
+              {.batch_records_max = o.batch_records_max, .batch_bytes_max = o.batch_bytes_max}},
       snapshots{snapshot_folder{given.files, given.snapshot_folder}, o.snapshots_kept},
-      on_fatal{end_process},
+      on_fatal{[](std::string const& why) { journal::exit_after_failed_write(kJournalName, why); }},
       last_snapshot{given.time.now()} {
   recovered.report.epoch = given.log.end().epoch;
   durable_seq = given.log.end().seq;
@@ -69,8 +52,8 @@ pipeline::impl::impl(parts p, pipeline_options o)
 
 void pipeline::impl::tell_listeners_the_past() {
   for (auto const& one : listeners) {
-    read_decoded(given.log, one.after, [&](decoded_row&& r) {
-      one.listener->on_durable(r.seq,
+    journal::replay<record>(given.log, one.after, decode, [&](journal::decoded_row<record> r) {
+      one.listener->on_durable(r.at.seq,
                                std::make_shared<std::vector<record> const>(std::move(r.records)));
     });
   }

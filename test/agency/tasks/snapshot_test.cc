@@ -1,3 +1,4 @@
+#include <algorithm>
 #include <filesystem>
 #include <thread>
 
@@ -7,6 +8,8 @@
 #include "agency/tasks/checkpoints.h"
 #include "agency/tasks/replay.h"
 #include "agency/tasks/snapshots.h"
+#include "platform/base/bytes.h"
+#include "platform/crypto/hash.h"
 #include "platform/db/sqlite.h"
 #include "test/agency/tasks/house.h"
 
@@ -62,8 +65,9 @@ TEST_F(a_shelf, makes_a_snapshot_of_the_last_one_and_of_what_came_since) {
     shelf_.write_later(std::exchange(desk_.tail, {}));
     wait();
     ASSERT_EQ(shelf_.failed(), 0U);
-    ASSERT_EQ(shelf_.seqs().front(), number);
-    EXPECT_EQ(shelf_.read(number).state, snapshot_of(desk_.state, {}).state);
+    ASSERT_EQ(shelf_.folder().seqs().front(), number);
+    auto const file = shelf_.folder().read(number);
+    EXPECT_TRUE(std::ranges::equal(parse_snapshot(file).state, snapshot_of(desk_.state, {}).state));
   }
 }
 
@@ -99,6 +103,63 @@ TEST(bureau, starts_from_snapshots_that_were_made_beside_the_work) {
   EXPECT_EQ(home->recovered().notes, std::vector<std::string>{});
   EXPECT_EQ(home->figures().tasks.remembered, 50U);
   EXPECT_TRUE(home.try_to_publish(home.wish(kAlice, "r-7"))->is_repeated);
+}
+
+// As release 003bb6a wrote the agency journal's snapshots.
+std::vector<std::byte> in_legacy_format(snapshot const& s) {
+  auto out = byte_writer{};
+  out.put_bytes(std::as_bytes(std::span{std::string_view{"chpbrau1"}}));
+  out.put(s.at.seq);
+  out.put(s.at.epoch);
+  out.put(std::int64_t{s.at.at.time_since_epoch().count()});
+  out.put_bytes(s.at.hash);
+  out.put_bytes(sha256{}.update(out.bytes()).update(s.state).finish());
+  out.put_bytes(s.state);
+  return out.take();
+}
+
+TEST(bureau, starts_from_a_legacy_snapshot_and_builds_the_next_one_on_it) {
+  auto home = house{{.snapshot_every_bytes = 1}};
+  home.recharge(kAlice, 1000);
+  home.publish(home.wish(kAlice, "r-1"));
+  home.close();
+  home.open();  // writes a snapshot of the last row, if the first run did not
+  home.close();
+  auto files = system_io{};
+  auto const path = home.folder.path() / "snapshots";
+  auto const folder = snapshot_folder{files, path.string()};
+  auto const legacy = folder.seqs().front();
+  files.write_atomic(path / fmt::format("{:020}.snap", legacy),
+                     in_legacy_format(parse_snapshot(folder.read(legacy))));
+
+  home.open();
+  EXPECT_EQ(home->recovered().snapshot_seq, legacy);
+  EXPECT_EQ(home->recovered().rows_folded, 0U);
+  home.publish(home.wish(kAlice, "r-2"));
+  home.close();
+
+  home.open();
+  EXPECT_GT(home->recovered().snapshot_seq, legacy);
+  EXPECT_EQ(home->recovered().notes, std::vector<std::string>{});
+  EXPECT_TRUE(home.try_to_publish(home.wish(kAlice, "r-1"))->is_repeated);
+  EXPECT_TRUE(home.try_to_publish(home.wish(kAlice, "r-2"))->is_repeated);
+}
+
+TEST(bureau, replays_a_journal_that_is_long_enough_to_be_read_ahead) {
+  constexpr auto kRows = 1100U;
+  auto home = house{};
+  home.recharge(kAlice, 1000);
+  for (auto i = 0U; i < kRows; ++i) {
+    home.recharge(kAlice, 1, fmt::format("c-{}", i));
+  }
+  home.publish(home.wish(kAlice, "r-1"));
+  home.close();
+  std::filesystem::remove_all(home.folder.path() / "snapshots");
+  std::filesystem::remove(home.folder.path() / "bureau.db");
+  home.open();
+  EXPECT_GT(home->recovered().rows_folded, kRows);
+  EXPECT_EQ(home->recovered().rows_entered, home->recovered().rows_folded);
+  EXPECT_EQ(home->figures().tasks.remembered, 1U);
 }
 
 TEST(checkpoints, keep_the_log_short_unless_somebody_reads_it) {

@@ -1,13 +1,16 @@
-#include "sales/pipeline/decoded_rows.h"
+#include "platform/journal/replay.h"
 
 #include <stdexcept>
 
 #include <gtest/gtest.h>
 
 #include "platform/journal/memory_log.h"
+#include "sales/event/record.h"
 
 namespace chepiao {
 namespace {
+
+using decoded_row = journal::decoded_row<record>;
 
 constexpr auto kRows = std::uint64_t{5000};
 
@@ -36,12 +39,12 @@ struct long_journal {
   std::vector<std::uint64_t> seqs(std::uint64_t after) const {
     auto log = journal::memory_log{disk};
     auto seen = std::vector<std::uint64_t>{};
-    read_decoded(log, after, [&](decoded_row&& r) {
-      seen.push_back(r.seq);
-      EXPECT_EQ(r.records.size(), r.seq == 1 ? 0U : 2U);
-      EXPECT_EQ(r.bytes > 0, r.seq > 1);
-      if (r.seq > 1) {
-        EXPECT_EQ(r.records[1], expiry_of(r.seq));
+    journal::replay(log, after, decode, [&](decoded_row const& r) {
+      seen.push_back(r.at.seq);
+      EXPECT_EQ(r.records.size(), r.at.seq == 1 ? 0U : 2U);
+      EXPECT_EQ(r.bytes > 0, r.at.seq > 1);
+      if (r.at.seq > 1) {
+        EXPECT_EQ(r.records[1], expiry_of(r.at.seq));
       }
     });
     return seen;
@@ -73,7 +76,7 @@ TEST(decoded_rows, end_at_a_damaged_row_after_those_before_it) {
     auto log = journal::memory_log{world.disk};
     auto last = std::uint64_t{0};
     try {
-      read_decoded(log, 0, [&](decoded_row&& r) { last = r.seq; });
+      journal::replay(log, 0, decode, [&](decoded_row const& r) { last = r.at.seq; });
       FAIL() << "row " << damaged << ": not noticed";
     } catch (journal::corrupt_journal const& e) {
       EXPECT_EQ(e.seq(), damaged);
@@ -86,12 +89,12 @@ TEST(decoded_rows, end_at_a_damaged_row_after_those_before_it) {
 TEST(decoded_rows, end_with_what_their_reader_throws) {
   auto const world = long_journal{};
   auto log = journal::memory_log{world.disk};
-  EXPECT_THROW(read_decoded(log, 0,
-                            [](decoded_row&& r) {
-                              if (r.seq == 100) {
-                                throw std::runtime_error{"enough"};
-                              }
-                            }),
+  EXPECT_THROW(journal::replay(log, 0, decode,
+                               [](decoded_row const& r) {
+                                 if (r.at.seq == 100) {
+                                   throw std::runtime_error{"enough"};
+                                 }
+                               }),
                std::runtime_error);
 }
 
@@ -102,7 +105,7 @@ TEST(decoded_rows, name_the_row_whose_payload_is_no_records) {
   auto const nonsense = std::vector<std::byte>(9, std::byte{0xFF});
   log.append(log.end().at, 1, nonsense);
   try {
-    read_decoded(log, 0, [](decoded_row&&) {});
+    journal::replay(log, 0, decode, [](decoded_row const&) {});
     FAIL() << "not noticed";
   } catch (journal::corrupt_journal const& e) {
     EXPECT_EQ(e.seq(), kRows + 2);
