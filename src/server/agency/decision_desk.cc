@@ -7,11 +7,11 @@
 
 #include "agency/directory/amount.h"
 #include "agency/directory/task_names.h"
-#include "server/agency/cloud.h"
+#include "agency/service/cloud.h"
+#include "agency/service/numbers.h"
+#include "agency/service/publishing.h"
+#include "agency/service/told_by.h"
 #include "server/agency/endpoints.h"
-#include "server/agency/numbers.h"
-#include "server/agency/publishing.h"
-#include "server/agency/told_by.h"
 #include "server/agency/wanted_rows.h"
 #include "server/common/json_body.h"
 

@@ -11,11 +11,11 @@
 
 #include "agency/reports/money.h"
 #include "agency/reports/tasks.h"
+#include "agency/service/cloud.h"
+#include "agency/service/task_words.h"
 #include "identity/accounts/access_control.h"
 #include "platform/render/write_table.h"
-#include "server/agency/cloud.h"
 #include "server/agency/endpoints.h"
-#include "server/agency/task_words.h"
 #include "server/agency/wanted_rows.h"
 #include "server/common/answers.h"
 #include "server/common/query.h"

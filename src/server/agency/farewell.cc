@@ -1,11 +1,10 @@
 #include "server/agency/farewell.h"
 
-#include <exception>
 #include <memory>
 #include <utility>
 
-#include "server/agency/cloud.h"
-#include "server/agency/told_by.h"
+#include "agency/service/account_erasure.h"
+#include "agency/service/cloud.h"
 #include "server/common/caller.h"
 
 namespace chepiao::api::cloud {
@@ -32,7 +31,7 @@ class last_reply final : public http::responder {
         : all{a}, who{w}, to{std::move(t)}, answer{std::move(r)} {}
 
     void forget_and_tell() {
-      forget(all, who);
+      agency::erase_account_data(all, who);
       tell();
     }
     void tell() { to->respond(std::move(answer)); }
@@ -49,21 +48,6 @@ class last_reply final : public http::responder {
 };
 
 }  // namespace
-
-void forget(agency_cloud& all, account_id who) {
-  try {
-    auto const erased =
-        told_by<void>([&](auto tell) { all.tasks.tasks().erase(who, std::move(tell)); });
-    if (!erased) {
-      return;
-    }
-    all.host_sessions.forget(who);
-    all.calls.forget(who);
-    // Last: whoever is no member any more is not looked for again.
-    static_cast<void>(all.back.members.forget(who));
-  } catch (std::exception const&) {  // the disk: the account is gone, and the next day tries again
-  }
-}
 
 http::route with_farewell(http::route plain, agency_cloud& all) {
   auto const endpoint = std::make_shared<http::handler const>(std::move(plain.handle));

@@ -8,13 +8,13 @@
 
 #include <fmt/format.h>
 
+#include "agency/service/cloud.h"
+#include "agency/service/numbers.h"
+#include "agency/service/talk_places.h"
 #include "identity/accounts/access_control.h"
 #include "identity/accounts/api_clients.h"
 #include "platform/crypto/hash.h"
 #include "platform/text/utf8.h"
-#include "server/agency/cloud.h"
-#include "server/agency/numbers.h"
-#include "server/agency/talk_places.h"
 
 namespace chepiao::api {
 namespace {

@@ -5,10 +5,10 @@
 #include <string_view>
 #include <utility>
 
+#include "agency/service/cloud.h"
 #include "identity/accounts/api_clients.h"
 #include "platform/http_server/characters.h"
 #include "platform/http_server/talk.h"
-#include "server/agency/cloud.h"
 #include "server/agency/host_typing.h"
 #include "server/common/answers.h"
 #include "server/common/caller.h"

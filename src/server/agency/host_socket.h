@@ -2,8 +2,8 @@
 
 #include <memory>
 
+#include "agency/service/talk_places.h"
 #include "platform/http_server/server.h"
-#include "server/agency/talk_places.h"
 
 namespace chepiao::api {
 struct agency_cloud;

@@ -5,7 +5,7 @@
 
 #include <boost/json.hpp>
 
-#include "server/agency/outcome.h"
+#include "agency/service/outcome.h"
 #include "server/agency/terminal_call.h"
 #include "server/common/answers.h"
 #include "server/common/caller.h"

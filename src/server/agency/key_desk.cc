@@ -4,10 +4,10 @@
 
 #include <boost/json.hpp>
 
+#include "agency/service/cloud.h"
+#include "agency/service/numbers.h"
 #include "agency/signing/debugger.h"
-#include "server/agency/cloud.h"
 #include "server/agency/endpoints.h"
-#include "server/agency/numbers.h"
 #include "server/agency/read_types.h"
 #include "server/agency/task_text.h"
 #include "server/common/json_body.h"

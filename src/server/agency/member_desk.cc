@@ -4,12 +4,12 @@
 #include <boost/json.hpp>
 
 #include "agency/directory/amount.h"
-#include "server/agency/cloud.h"
+#include "agency/service/cloud.h"
+#include "agency/service/settings_in_force.h"
+#include "agency/service/told_by.h"
 #include "server/agency/endpoints.h"
 #include "server/agency/read_types.h"
-#include "server/agency/settings_in_force.h"
 #include "server/agency/task_text.h"
-#include "server/agency/told_by.h"
 #include "server/common/json_body.h"
 
 // Users of agencies: whoever publishes tasks.

@@ -6,12 +6,12 @@
 #include <boost/json.hpp>
 
 #include "agency/directory/amount.h"
+#include "agency/service/cloud.h"
+#include "agency/service/numbers.h"
+#include "agency/service/told_by.h"
 #include "platform/base/service_day.h"
-#include "server/agency/cloud.h"
 #include "server/agency/endpoints.h"
-#include "server/agency/numbers.h"
 #include "server/agency/task_text.h"
-#include "server/agency/told_by.h"
 #include "server/agency/wanted_rows.h"
 #include "server/common/caller.h"
 #include "server/common/json_body.h"

@@ -6,9 +6,9 @@
 
 #include <boost/json.hpp>
 
+#include "agency/service/cloud.h"
+#include "agency/service/numbers.h"
 #include "identity/accounts/access_control.h"
-#include "server/agency/cloud.h"
-#include "server/agency/numbers.h"
 #include "server/common/answers.h"
 #include "server/common/caller.h"
 #include "server/common/json_body.h"

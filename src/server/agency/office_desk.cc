@@ -3,7 +3,7 @@
 
 #include <boost/json.hpp>
 
-#include "server/agency/cloud.h"
+#include "agency/service/cloud.h"
 #include "server/agency/endpoints.h"
 #include "server/agency/task_text.h"
 #include "server/common/json_body.h"

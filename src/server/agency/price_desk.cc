@@ -6,10 +6,10 @@
 #include "agency/directory/amount.h"
 #include "agency/directory/limits.h"
 #include "agency/directory/task_names.h"
-#include "server/agency/cloud.h"
+#include "agency/service/cloud.h"
+#include "agency/service/numbers.h"
+#include "agency/service/settings_in_force.h"
 #include "server/agency/endpoints.h"
-#include "server/agency/numbers.h"
-#include "server/agency/settings_in_force.h"
 #include "server/agency/task_text.h"
 #include "server/common/json_body.h"
 

@@ -6,7 +6,7 @@
 #include "agency/directory/task_names.h"
 #include "agency/host/class_letters.h"
 #include "agency/nlu/proposal.h"
-#include "server/agency/cloud.h"
+#include "agency/service/cloud.h"
 #include "server/agency/endpoints.h"
 #include "server/common/json_body.h"
 

@@ -1,7 +1,7 @@
 #include <utility>
 
+#include "agency/service/cloud.h"
 #include "agency/tasks/terminal_talk.h"
-#include "server/agency/cloud.h"
 #include "server/agency/endpoints.h"
 #include "server/agency/task_text.h"
 #include "server/agency/wanted_rows.h"

@@ -5,13 +5,13 @@
 
 #include <boost/json.hpp>
 
-#include "server/agency/cloud.h"
+#include "agency/service/cloud.h"
+#include "agency/service/numbers.h"
+#include "agency/service/outcome.h"
+#include "agency/service/task_order.h"
+#include "agency/service/told_by.h"
 #include "server/agency/endpoints.h"
-#include "server/agency/numbers.h"
-#include "server/agency/outcome.h"
-#include "server/agency/task_order.h"
 #include "server/agency/task_text.h"
-#include "server/agency/told_by.h"
 #include "server/common/json_body.h"
 
 // Tasks that publish themselves when their time has come.

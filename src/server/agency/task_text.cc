@@ -8,11 +8,11 @@
 
 #include "agency/directory/amount.h"
 #include "agency/directory/task_names.h"
+#include "agency/service/cloud.h"
+#include "agency/service/numbers.h"
+#include "agency/service/outcome.h"
+#include "agency/service/task_words.h"
 #include "agency/signing/text.h"
-#include "server/agency/cloud.h"
-#include "server/agency/numbers.h"
-#include "server/agency/outcome.h"
-#include "server/agency/task_words.h"
 
 namespace chepiao::api::cloud {
 namespace {

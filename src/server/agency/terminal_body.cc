@@ -9,8 +9,8 @@
 #include <boost/json.hpp>
 
 #include "agency/directory/amount.h"
-#include "server/agency/cloud.h"
-#include "server/agency/numbers.h"
+#include "agency/service/cloud.h"
+#include "agency/service/numbers.h"
 #include "server/common/json_body.h"
 #include "server/common/query.h"
 

@@ -1,7 +1,7 @@
 #include "server/agency/terminal_call.h"
 
+#include "agency/service/numbers.h"
 #include "platform/text/utf8.h"
-#include "server/agency/numbers.h"
 #include "server/agency/signed_request.h"
 
 namespace chepiao::api::cloud {

@@ -7,8 +7,8 @@
 #include <utility>
 
 #include "agency/dispatch/ids.h"
+#include "agency/service/cloud.h"
 #include "platform/http_server/server.h"
-#include "server/agency/cloud.h"
 #include "server/agency/wire_answer.h"
 
 namespace chepiao::api::cloud {

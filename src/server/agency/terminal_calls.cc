@@ -7,10 +7,10 @@
 
 #include "agency/directory/amount.h"
 #include "agency/directory/task_names.h"
-#include "server/agency/numbers.h"
-#include "server/agency/outcome.h"
+#include "agency/service/numbers.h"
+#include "agency/service/outcome.h"
+#include "agency/service/settings_in_force.h"
 #include "server/agency/read_types.h"
-#include "server/agency/settings_in_force.h"
 #include "server/agency/terminal_body.h"
 #include "server/agency/terminal_call.h"
 #include "server/common/json_body.h"

@@ -4,12 +4,12 @@
 #include <boost/json.hpp>
 
 #include "agency/directory/limits.h"
-#include "server/agency/cloud.h"
+#include "agency/service/cloud.h"
+#include "agency/service/numbers.h"
+#include "agency/service/told_by.h"
 #include "server/agency/endpoints.h"
-#include "server/agency/numbers.h"
 #include "server/agency/read_types.h"
 #include "server/agency/task_text.h"
-#include "server/agency/told_by.h"
 #include "server/common/json_body.h"
 
 // Terminals, as those who administer their office see them.

@@ -4,8 +4,8 @@
 #include <array>
 #include <utility>
 
+#include "agency/service/cloud.h"
 #include "platform/text/utf8.h"
-#include "server/agency/cloud.h"
 #include "server/agency/signed_request.h"
 
 namespace chepiao::api::cloud {

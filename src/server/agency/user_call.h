@@ -5,10 +5,10 @@
 #include <optional>
 
 #include "agency/directory/config_desk.h"
+#include "agency/service/call_log.h"
+#include "agency/service/signed_callbacks.h"
 #include "agency/signing/verifier.h"
 #include "platform/http_server/server.h"
-#include "server/agency/call_log.h"
-#include "server/agency/signed_callbacks.h"
 #include "server/agency/wire_answer.h"
 
 namespace chepiao::api {

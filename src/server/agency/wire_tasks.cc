@@ -7,11 +7,11 @@
 #include <boost/json.hpp>
 
 #include "agency/directory/amount.h"
-#include "server/agency/cloud.h"
-#include "server/agency/numbers.h"
-#include "server/agency/publishing.h"
+#include "agency/service/cloud.h"
+#include "agency/service/numbers.h"
+#include "agency/service/publishing.h"
+#include "agency/service/task_words.h"
 #include "server/agency/task_text.h"
-#include "server/agency/task_words.h"
 #include "server/agency/user_call.h"
 
 namespace chepiao::api::cloud {

@@ -4,9 +4,9 @@
 
 #include <boost/json.hpp>
 
-#include "server/agency/cloud.h"
+#include "agency/service/cloud.h"
+#include "agency/service/numbers.h"
 #include "server/agency/endpoints.h"
-#include "server/agency/numbers.h"
 #include "server/agency/read_types.h"
 #include "server/agency/task_text.h"
 

@@ -1,12 +1,12 @@
-#include "server/agency/grant_reminder.h"
+#include "agency/service/grant_reminder.h"
 
 #include <algorithm>
 #include <chrono>
 #include <string>
 #include <utility>
 
-#include "server/agency/cloud.h"
-#include "server/agency/told_by.h"
+#include "agency/service/cloud.h"
+#include "agency/service/told_by.h"
 
 namespace chepiao::api::cloud {
 namespace {

@@ -1,11 +1,11 @@
-#include "server/agency/planned_tasks.h"
+#include "agency/service/planned_tasks.h"
 
 #include <exception>
 
 #include <boost/json.hpp>
 
-#include "server/agency/publishing.h"
-#include "server/agency/task_order.h"
+#include "agency/service/publishing.h"
+#include "agency/service/task_order.h"
 
 namespace chepiao::api::cloud {
 

@@ -1,4 +1,4 @@
-#include "server/agency/office_caretakers.h"
+#include "agency/service/office_caretakers.h"
 
 #include <algorithm>
 #include <cstddef>

@@ -20,8 +20,8 @@
 #include "sales/read_model/order_store.h"
 #include "sales/read_model/projector.h"
 
-// The agency cloud as the rest of the house sees it. What it is made of stands in cloud.h, for the
-// endpoints of this folder alone.
+// The agency module as the server's wiring sees it. Its components are in cloud.h, which only this
+// library and server/agency include.
 
 namespace chepiao::api {
 

@@ -1,10 +1,10 @@
-#include "server/agency/settings_in_force.h"
+#include "agency/service/settings_in_force.h"
 
 #include <mutex>
 #include <utility>
 
-#include "server/agency/cloud.h"
-#include "server/agency/told_by.h"
+#include "agency/service/cloud.h"
+#include "agency/service/told_by.h"
 
 namespace chepiao::api::cloud {
 namespace {

@@ -1,4 +1,4 @@
-#include "server/agency/screen_log.h"
+#include "agency/service/screen_log.h"
 
 #include <algorithm>
 #include <chrono>

@@ -6,7 +6,7 @@
 #include <mutex>
 
 #include "agency/directory/terminal_watch.h"
-#include "server/agency/trace_file.h"
+#include "agency/service/trace_file.h"
 
 namespace chepiao::api::cloud {
 

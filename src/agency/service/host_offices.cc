@@ -1,10 +1,10 @@
-#include "server/agency/host_offices.h"
+#include "agency/service/host_offices.h"
 
 #include <algorithm>
 #include <ranges>
 #include <utility>
 
-#include "server/agency/publishing.h"
+#include "agency/service/publishing.h"
 
 namespace chepiao::api::cloud {
 namespace {

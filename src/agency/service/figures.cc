@@ -1,6 +1,6 @@
-#include "server/agency/figures.h"
+#include "agency/service/figures.h"
 
-#include "server/agency/cloud.h"
+#include "agency/service/cloud.h"
 
 namespace chepiao::api {
 

@@ -1,4 +1,4 @@
-#include "server/agency/cloud.h"
+#include "agency/service/cloud.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -87,7 +87,7 @@ agency_cloud::agency_cloud(agency_parts parts)
              .signer = callbacks,
              .clerk = planned,
              .zones = zones,
-             .listener = &news,
+             .listener = &changes,
              .staff = &caretakers},
             {.rules = back.now()->settings->dispatch_rules()}},
       host_offices{back, with.people.access(), with.time},

@@ -1,4 +1,4 @@
-#include "server/agency/task_order.h"
+#include "agency/service/task_order.h"
 
 #include <algorithm>
 #include <array>
@@ -11,9 +11,9 @@
 
 #include "agency/directory/amount.h"
 #include "agency/directory/task_names.h"
+#include "agency/service/numbers.h"
 #include "platform/base/service_day.h"
-#include "server/agency/numbers.h"
-#include "server/common/json_body.h"
+#include "platform/text/json_fields.h"
 
 namespace chepiao::api::cloud {
 namespace {

@@ -1,4 +1,4 @@
-#include "server/agency/call_log.h"
+#include "agency/service/call_log.h"
 
 #include <algorithm>
 #include <functional>

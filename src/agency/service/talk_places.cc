@@ -1,4 +1,4 @@
-#include "server/agency/talk_places.h"
+#include "agency/service/talk_places.h"
 
 namespace chepiao::api::cloud {
 

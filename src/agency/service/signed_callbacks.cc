@@ -1,4 +1,4 @@
-#include "server/agency/signed_callbacks.h"
+#include "agency/service/signed_callbacks.h"
 
 #include <algorithm>
 #include <string>
@@ -7,10 +7,10 @@
 #include <boost/json.hpp>
 
 #include "agency/directory/task_names.h"
+#include "agency/service/numbers.h"
+#include "agency/service/outcome.h"
+#include "agency/service/task_words.h"
 #include "agency/signing/callback.h"
-#include "server/agency/numbers.h"
-#include "server/agency/outcome.h"
-#include "server/agency/task_words.h"
 
 namespace chepiao::api::cloud {
 namespace {

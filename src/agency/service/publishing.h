@@ -3,10 +3,10 @@
 #include <string>
 
 #include "agency/directory/member.h"
+#include "agency/service/task_order.h"
 #include "agency/tasks/publication.h"
 #include "agency/tasks/told.h"
 #include "identity/accounts/access_control.h"
-#include "server/agency/task_order.h"
 
 namespace chepiao::api {
 struct agency_cloud;

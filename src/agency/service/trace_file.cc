@@ -1,4 +1,4 @@
-#include "server/agency/trace_file.h"
+#include "agency/service/trace_file.h"
 
 #include <fmt/format.h>
 

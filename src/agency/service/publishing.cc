@@ -1,4 +1,4 @@
-#include "server/agency/publishing.h"
+#include "agency/service/publishing.h"
 
 #include <algorithm>
 #include <array>
@@ -8,7 +8,7 @@
 #include <boost/json.hpp>
 
 #include "agency/directory/amount.h"
-#include "server/agency/cloud.h"
+#include "agency/service/cloud.h"
 
 namespace chepiao::api::cloud {
 namespace {

@@ -1,4 +1,4 @@
-#include "server/agency/outcome.h"
+#include "agency/service/outcome.h"
 
 #include <algorithm>
 #include <array>

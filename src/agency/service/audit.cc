@@ -1,4 +1,4 @@
-#include "server/agency/audit.h"
+#include "agency/service/audit.h"
 
 #include "agency/dispatch/codec.h"
 #include "agency/dispatch/dispatcher.h"

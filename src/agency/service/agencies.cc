@@ -1,4 +1,4 @@
-#include "server/agency/agencies.h"
+#include "agency/service/agencies.h"
 
 #include <algorithm>
 #include <string>
@@ -6,10 +6,10 @@
 
 #include <fmt/format.h>
 
+#include "agency/service/account_erasure.h"
+#include "agency/service/cloud.h"
+#include "agency/service/settings_in_force.h"
 #include "agency/tasks/schema.h"
-#include "server/agency/cloud.h"
-#include "server/agency/farewell.h"
-#include "server/agency/settings_in_force.h"
 
 namespace chepiao::api {
 namespace {
@@ -54,7 +54,7 @@ void agencies::start() {
 }
 
 void agencies::stop() {
-  rooms_->news.close();
+  rooms_->changes.close();
   rooms_->tasks.stop();
   rooms_->tracer.stop();
   write_traces(*rooms_);
@@ -70,7 +70,7 @@ std::string agencies::tidy() {
   auto const records = rooms_->back.now();
   for (auto const& [user, member] : records->members->members) {
     if (!rooms_->with.people.username_of(user)) {
-      cloud::forget(*rooms_, user);
+      agency::erase_account_data(*rooms_, user);
       ++gone;
     }
   }

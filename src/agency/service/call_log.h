@@ -9,9 +9,9 @@
 #include <string_view>
 #include <vector>
 
+#include "agency/service/trace_file.h"
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
-#include "server/agency/trace_file.h"
 
 namespace chepiao::api::cloud {
 

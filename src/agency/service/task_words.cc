@@ -1,4 +1,4 @@
-#include "server/agency/task_words.h"
+#include "agency/service/task_words.h"
 
 #include <algorithm>
 #include <array>

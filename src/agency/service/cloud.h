@@ -6,25 +6,25 @@
 
 #include "agency/directory/back_office.h"
 #include "agency/host/host.h"
+#include "agency/service/agencies.h"
+#include "agency/service/call_log.h"
+#include "agency/service/call_quota.h"
+#include "agency/service/change_feed.h"
+#include "agency/service/copied_log.h"
+#include "agency/service/grant_reminder.h"
+#include "agency/service/host_offices.h"
+#include "agency/service/machine_zones.h"
+#include "agency/service/office_caretakers.h"
+#include "agency/service/planned_tasks.h"
+#include "agency/service/screen_log.h"
+#include "agency/service/signed_callbacks.h"
+#include "agency/service/trace_file.h"
+#include "agency/service/turns.h"
 #include "agency/signing/verifier.h"
 #include "agency/tasks/bureau.h"
 #include "platform/crypto/cipher.h"
 #include "platform/runtime/bell_thread.h"
 #include "platform/runtime/worker_pool.h"
-#include "server/agency/agencies.h"
-#include "server/agency/call_log.h"
-#include "server/agency/call_quota.h"
-#include "server/agency/copied_log.h"
-#include "server/agency/grant_reminder.h"
-#include "server/agency/host_offices.h"
-#include "server/agency/machine_zones.h"
-#include "server/agency/news_board.h"
-#include "server/agency/office_caretakers.h"
-#include "server/agency/planned_tasks.h"
-#include "server/agency/screen_log.h"
-#include "server/agency/signed_callbacks.h"
-#include "server/agency/trace_file.h"
-#include "server/agency/turns.h"
 
 namespace chepiao::api {
 
@@ -40,7 +40,7 @@ struct agency_cloud {
   cloud::machine_zones zones;
   cloud::signed_callbacks callbacks;
   cloud::planned_tasks planned;
-  cloud::news_board news;
+  agency::change_feed changes;
   cloud::office_caretakers caretakers;
 
   // Of who asks: programs of users, and terminals. Before the bureau, which begins an epoch.

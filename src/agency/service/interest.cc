@@ -1,9 +1,9 @@
-#include "server/agency/interest.h"
+#include "agency/service/interest.h"
 
 #include <optional>
 
+#include "agency/service/cloud.h"
 #include "identity/accounts/access_control.h"
-#include "server/agency/cloud.h"
 
 namespace chepiao::api::cloud {
 namespace {
@@ -54,7 +54,7 @@ class staff_interest {
 
 }  // namespace
 
-news_board::interest interest_of_user(agency_cloud& all, account_id who) {
+agency::change_filter interest_of_user(agency_cloud& all, account_id who) {
   return [&all, who](bureau::news const& one) {
     if (one.about != subject::terminal) {
       return one.user == who;
@@ -65,7 +65,7 @@ news_board::interest interest_of_user(agency_cloud& all, account_id who) {
   };
 }
 
-news_board::interest interest_of_staff(agency_cloud& all, account_id who) {
+agency::change_filter interest_of_staff(agency_cloud& all, account_id who) {
   return staff_interest{all, who};
 }
 
