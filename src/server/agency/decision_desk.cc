@@ -6,10 +6,9 @@
 #include <boost/json.hpp>
 
 #include "agency/directory/amount.h"
-#include "agency/directory/task_names.h"
 #include "agency/service/cloud.h"
 #include "agency/service/numbers.h"
-#include "agency/service/publishing.h"
+#include "agency/service/task_retry.h"
 #include "agency/service/told_by.h"
 #include "server/agency/endpoints.h"
 #include "server/agency/wanted_rows.h"
@@ -22,7 +21,6 @@ namespace {
 
 constexpr auto kReasonMax = std::size_t{500};
 constexpr auto kDecisionWordMax = std::size_t{64};
-constexpr auto kAgainMax = 20;
 
 struct decision {
   json_memory memory{};
@@ -80,76 +78,11 @@ result<agency::settle_task> read_verdict(json_fields const& fields, bureau::task
   return agency::settle_task{.task = task.id, .says = agency::settle_task::verdict::was_not_done};
 }
 
-std::string name_of_next(bureau::task_row const& task) {
-  return "again-" + text_of(task.id);
-}
-
-// The last of those that were published in its place, or itself.
-result<bureau::task_row> latest_of(agency_cloud& all, bureau::task_row task) {
-  for (auto i = 0; i < kAgainMax; ++i) {
-    auto next = all.tasks.tasks().find(task.user, name_of_next(task));
-    if (!next) return task;
-    task = *std::move(next);
-  }
-  return refuse(refusal_code::not_allowed, "task");  // it comes to nothing
-}
-
-// As it was asked for; of a task for several terminals only the part that failed.
-result<task_order> order_of(agency_cloud& all,
-                            bureau::task_row const& task,
-                            bureau::filed_terms const& filed) {
-  auto const parameters = all.tasks.tasks().parameters(task.id);
-  auto failed = boost::system::error_code{};
-  auto const params = boost::json::parse(parameters.value_or(""), failed);
-  if (failed) return refuse(refusal_code::not_allowed, "params");  // they were erased
-  auto body =
-      filed.choices.empty() ? boost::json::object{} : boost::json::parse(filed.choices).as_object();
-  body["type"] = offices::name_of(task.type);
-  body["params"] = params;
-  auto out = TRY(read_order(body));
-  if (task.part_of) {
-    out.terminals = {task.terminal};
-  }
-  if (task.type == agency::task_type::issue_ticket) {
-    out.fare_most = task.fare_most;
-  }
-  return out;
-}
-
-// Its user has agreed to one price for it, which may have been taken though it failed.
-result<bureau::publication> once_more(agency_cloud& all, bureau::task_row const& task) {
-  auto filed = all.tasks.tasks().terms_of(task.id).value_or(bureau::filed_terms{});
-  auto const order = TRY(order_of(all, task, filed));
-  auto out = TRY(draw_up(all, task.user, order));
-  if (out.wish.fee + task.fee_paid > task.fee) return refuse(refusal_code::quote_outdated);
-  out.source = task.source;
-  out.request_id = name_of_next(task);
-  out.known_as = task.request_id;
-  out.callback_url = std::move(filed.callback_url);
-  out.credential = filed.credential;
-  out.tells_when_done = true;  // they did not ask for it
-  return out;
-}
-
-// As a task of its own, unless that is under way or was done meanwhile. What its user has cancelled
-// only they can want again.
 result<told> published_again(asking const& a, bureau::task_row const& old) {
-  auto const latest = TRY(latest_of(a.all, old));
-  auto id = latest.id;
-  if (latest.state == agency::task_state::cancelled) {
-    return refuse(refusal_code::not_allowed, "state");
-  }
-  if (latest.parts > 0) return refuse(refusal_code::not_allowed, "parts");  // one by one
-  auto const has_failed = agency::is_over(latest.state) && latest.state != agency::task_state::done;
-  if (has_failed) {
-    auto wanted = TRY(once_more(a.all, latest));
-    auto const accepted = TRY(told_by<bureau::published_task>(
-        [&](auto tell) { a.all.tasks.tasks().publish(std::move(wanted), std::move(tell)); }));
-    id = accepted.task;
-  }
-  return told{.body = boost::json::object{{"task_id", text_of(id)}},
-              .changed = "task " + text_of(old.id) + (has_failed ? " again as " : ": there is ") +
-                         text_of(id)};
+  auto const retry = TRY(agency::republish_task(a.all, old));
+  return told{.body = boost::json::object{{"task_id", text_of(retry.task)}},
+              .changed = "task " + text_of(old.id) + (retry.is_new ? " again as " : ": there is ") +
+                         text_of(retry.task)};
 }
 
 }  // namespace

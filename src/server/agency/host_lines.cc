@@ -1,19 +1,14 @@
 #include "server/agency/host_lines.h"
 
 #include <memory>
-#include <optional>
-#include <span>
 #include <string_view>
 #include <utility>
 
 #include <fmt/format.h>
 
 #include "agency/service/cloud.h"
-#include "agency/service/numbers.h"
+#include "agency/service/host_authentication.h"
 #include "agency/service/talk_places.h"
-#include "identity/accounts/access_control.h"
-#include "identity/accounts/api_clients.h"
-#include "platform/crypto/hash.h"
 #include "platform/text/utf8.h"
 
 namespace chepiao::api {
@@ -28,41 +23,6 @@ constexpr auto kGreeting = std::string_view{
     "请登录：会话令牌，或接口密钥（或终端编号）和密文\n"
     "Sign in: the token of a session, or an API key (or a terminal's number) and its secret\n"
     "# sign_in\n"};
-
-bool is_same(std::string_view secret, std::string_view shown) {
-  return !secret.empty() &&
-         equal_in_constant_time(std::as_bytes(std::span{secret}), std::as_bytes(std::span{shown}));
-}
-
-bool opens(signing::credential const& known, std::string_view secret, std::string_view peer) {
-  return known.is_enabled && known.addresses.allows(peer) &&
-         (is_same(known.secret, secret) || is_same(known.previous_secret, secret));
-}
-
-std::optional<account_id> owner_of_token(identity const& people, std::string_view token) {
-  auto const who = people.account_of(token);
-  auto const is_idle_program = who && api_clients::is_token(token) &&
-                               !people.access().may_somewhere(*who, permission_of("typeAtHost"));
-  return is_idle_program || (who && is_terminal(*who)) ? std::nullopt : who;
-}
-
-// Whom the line that signs in belongs to now: "TOKEN", or "NAME SECRET".
-std::optional<account_id> typist_by(agency_cloud& all,
-                                    std::string_view line,
-                                    std::string_view peer) {
-  auto const blank = line.find(' ');
-  if (blank == std::string_view::npos) {
-    return owner_of_token(all.with.people, line);
-  }
-  auto const name = line.substr(0, blank);
-  auto const secret = line.substr(blank + 1);
-  if (auto const caller = all.back.configs.find(name)) {
-    return opens(caller->credential, secret, peer) ? std::optional{caller->user} : std::nullopt;
-  }
-  auto const terminal = id_in<agency::terminal_id>(name);
-  auto const known = terminal ? all.back.terminals.credential_of(*terminal) : std::nullopt;
-  return known && opens(*known, secret, peer) ? std::optional{typist_of(*terminal)} : std::nullopt;
-}
 
 http::talk::answer refused_with(refusal_code code) {
   auto const& row = row_of(code);
@@ -98,7 +58,7 @@ class line_typist {
     if (!place_) {
       return tell(sign_in(std::move(line)));
     }
-    auto const who = typist_by(*all_, shown_, peer_);
+    auto const who = agency::authenticate_host_user(*all_, shown_, peer_);
     if (!who) {  // signed out, or may not any more
       return tell(refused_with(refusal_code::unauthenticated));
     }
@@ -112,7 +72,7 @@ class line_typist {
 
  private:
   http::talk::answer sign_in(std::string line) {
-    auto const who = typist_by(*all_, line, peer_);
+    auto const who = agency::authenticate_host_user(*all_, line, peer_);
     if (!who) {
       return refused_with(refusal_code::unauthenticated);
     }

@@ -5,8 +5,7 @@
 
 #include "agency/directory/amount.h"
 #include "agency/service/cloud.h"
-#include "agency/service/settings_in_force.h"
-#include "agency/service/told_by.h"
+#include "agency/service/directory_updates.h"
 #include "server/agency/endpoints.h"
 #include "server/agency/read_types.h"
 #include "server/agency/task_text.h"
@@ -74,15 +73,6 @@ result<offices::member> read(http::request const& request, offices::member m) {
   return m;
 }
 
-// The dispatcher keeps the limits that money has.
-result<void> tell_limits(asking const& a, offices::member const& m) {
-  auto& money = a.all.tasks.money();
-  TRY(told_by<void>([&](auto tell) {
-    money.set_credit({.user = m.account, .limit = m.credit, .staff = a.who}, std::move(tell));
-  }));
-  return tell_low_marks(a.all, m.account);
-}
-
 }  // namespace
 
 result<told> get_membership(asking const& a) {
@@ -105,7 +95,7 @@ result<told> join(asking const& a) {
   TRY(a.all.back.members.join(a.who, *name, *where));
   auto const now = a.all.back.now();
   auto const& made = *now->members->find(a.who);
-  TRY(tell_limits(a, made));
+  TRY(agency::apply_member_limits(a.all, made, a.who));
   return told{.body = json_of(a, made), .status = 201};
 }
 
@@ -126,13 +116,7 @@ result<told> put_member(asking const& a) {
   auto const fresh = offices::member{
       .account = *account, .username = a.all.with.people.username_of(*account).value_or("")};
   auto next = TRY(read(a.request, known != nullptr ? *known : fresh));
-  auto const made = TRY(a.all.back.members.put(next, a.by()));
-  if (auto const heard = tell_limits(a, next); !heard) {
-    if (known != nullptr) {  // who owes more than the new limit keeps the old one, and all else
-      TRY(a.all.back.members.put(*known, a.by()));
-    }
-    return std::unexpected{heard.error()};
-  }
+  auto const made = TRY(agency::save_member(a.all, next, known, a.by()));
   auto const now = a.all.back.now();
   return told{.body = json_of(a, *now->members->find(*account)), .changed = made.text()};
 }

@@ -5,6 +5,7 @@
 
 #include "agency/directory/limits.h"
 #include "agency/service/cloud.h"
+#include "agency/service/directory_updates.h"
 #include "agency/service/numbers.h"
 #include "agency/service/told_by.h"
 #include "server/agency/endpoints.h"
@@ -150,17 +151,6 @@ result<offices::terminal_details> read(http::request const& request, offices::te
   return d;
 }
 
-// The dispatcher and the terminal itself hear of it.
-result<void> tell_terms(asking const& a, agency::terminal_id id) {
-  auto const terms = a.all.back.now()->terminals->find(id)->details.terms;
-  TRY(told_by<void>([&](auto tell) {
-    a.all.tasks.terminals().put({.terminal = id, .terms = terms}, std::move(tell));
-  }));
-  auto const now = std::chrono::floor<seconds>(a.all.with.time.now()).time_since_epoch().count();
-  a.all.tasks.terminals().set_configuration(id, static_cast<std::uint32_t>(now));
-  return {};
-}
-
 }  // namespace
 
 result<told> list_terminals(asking const& a) {
@@ -187,7 +177,7 @@ result<told> get_terminal(asking const& a) {
 result<told> add_terminal(asking const& a) {
   auto asked = TRY(read(a.request, {.kind = "host"}));
   auto const made = TRY(a.all.back.terminals.add(std::move(asked), a.by()));
-  TRY(tell_terms(a, made.id));
+  TRY(agency::apply_terminal_terms(a.all, made.id));
   auto const records = a.all.back.now();
   return told{.body = line_of(a, *records->terminals->find(made.id)),
               .status = 201,
@@ -198,7 +188,7 @@ result<told> change_terminal(asking const& a) {
   auto const found = TRY(terminal_in(a));
   auto next = TRY(read(a.request, found.details));
   auto const what = TRY(a.all.back.terminals.update(found.id, std::move(next), a.by()));
-  TRY(tell_terms(a, found.id));
+  TRY(agency::apply_terminal_terms(a.all, found.id));
   auto const records = a.all.back.now();
   return told{.body = line_of(a, *records->terminals->find(found.id)), .changed = what.text()};
 }

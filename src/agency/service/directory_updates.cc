@@ -1,0 +1,48 @@
+#include "agency/service/directory_updates.h"
+
+#include <chrono>
+#include <cstdint>
+#include <utility>
+
+#include "agency/service/cloud.h"
+#include "agency/service/settings_in_force.h"
+#include "agency/service/told_by.h"
+
+namespace chepiao::agency {
+
+result<void> apply_member_limits(api::agency_cloud& service,
+                                 offices::member const& member,
+                                 account_id staff) {
+  TRY(api::cloud::told_by<void>([&](auto done) {
+    service.tasks.money().set_credit(
+        {.user = member.account, .limit = member.credit, .staff = staff}, std::move(done));
+  }));
+  return api::cloud::tell_low_marks(service, member.account);
+}
+
+result<offices::change> save_member(api::agency_cloud& service,
+                                    offices::member const& member,
+                                    offices::member const* previous,
+                                    offices::editor const& editor) {
+  auto change = TRY(service.back.members.put(member, editor));
+  if (auto const applied = apply_member_limits(service, member, editor.who); !applied) {
+    if (previous != nullptr) {
+      TRY(service.back.members.put(*previous, editor));
+    }
+    return std::unexpected{applied.error()};
+  }
+  return change;
+}
+
+result<void> apply_terminal_terms(api::agency_cloud& service, terminal_id id) {
+  auto const terms = service.back.now()->terminals->find(id)->details.terms;
+  TRY(api::cloud::told_by<void>([&](auto done) {
+    service.tasks.terminals().put({.terminal = id, .terms = terms}, std::move(done));
+  }));
+  auto const version =
+      std::chrono::floor<seconds>(service.with.time.now()).time_since_epoch().count();
+  service.tasks.terminals().set_configuration(id, static_cast<std::uint32_t>(version));
+  return {};
+}
+
+}  // namespace chepiao::agency
