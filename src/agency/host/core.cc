@@ -3,35 +3,9 @@
 #include <string>
 
 #include "platform/crypto/hash.h"
-#include "sales/read_model/order_store.h"
+#include "sales/read_model/order_view.h"
 
 namespace chepiao::host {
-namespace {
-
-// Of an order that is put away nothing is looked at but what it was.
-order_view view_of_stored(stored_order stored) {
-  auto out = order_view{.order = stored.order,
-                        .account = stored.account,
-                        .status = stored.status,
-                        .money = stored.money,
-                        .total = stored.total,
-                        .returned = stored.returned,
-                        .created_at = stored.created_at,
-                        .expires_at = stored.expires_at,
-                        .refunded = stored.refunded,
-                        .tickets = std::move(stored.tickets),
-                        .changed = stored.changed};
-  if (stored.waits_for) {
-    auto& waited = *stored.waits_for;
-    out.waits_for = waiting_view{.passengers = std::move(waited.passengers),
-                                 .wishes = std::move(waited.wishes),
-                                 .ends_at = waited.ends_at,
-                                 .deposit = waited.deposit};
-  }
-  return out;
-}
-
-}  // namespace
 
 command named_command(account_id account,
                       std::string_view name,
@@ -64,7 +38,7 @@ result<order_view> find_order(parts const& with, order_id order, account_id acco
   if (!stored || stored->account != account) {
     return refuse(refusal_code::unknown_order);
   }
-  return view_of_stored(*std::move(stored));
+  return view_of(*std::move(stored));
 }
 
 }  // namespace chepiao::host

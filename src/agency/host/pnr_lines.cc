@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "identity/accounts/document.h"
+#include "sales/read_model/order_view.h"
 
 namespace chepiao::host {
 namespace {
@@ -337,7 +338,7 @@ boost::json::object booking_json(turn const& t,
     out["order_id"] = to_text(work.saved->order);
   }
   if (work.order) {
-    out["status"] = status_word(work.order->status);
+    out["status"] = status_name(work.order->status);
     out["total"] = amount_text(work.order->total, work.order->money);
     out["currency"] = work.order->money.text();
     if (work.order->status == order_status::reserved) {
@@ -395,28 +396,6 @@ std::string_view ticket_status(order_view const& order, std::size_t ticket) {
   if ((order.changed >> ticket & 1U) != 0) return "EXCHANGED";
   if (is_gone(order, ticket)) return "REFUNDED";
   return (order.checked_in >> ticket & 1U) != 0 ? "CHECKED IN" : "OPEN FOR USE";
-}
-
-std::string_view status_word(order_status status) {
-  switch (status) {
-    case order_status::init:
-      return "INIT";
-    case order_status::reserved:
-      return "RESERVED";
-    case order_status::paid:
-      return "PAID";
-    case order_status::ticketed:
-      return "TICKETED";
-    case order_status::cancelled:
-      return "CANCELLED";
-    case order_status::expired:
-      return "EXPIRED";
-    case order_status::refunded:
-      return "REFUNDED";
-    case order_status::changed:
-      return "CHANGED";
-  }
-  std::unreachable();
 }
 
 std::vector<booked_journey> journeys_of(turn const& t, draft const& work) {

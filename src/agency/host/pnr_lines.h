@@ -53,6 +53,5 @@ std::vector<std::uint8_t> tickets_of(order_view const&, person const&);
 bool is_issued(order_view const&);
 // "OPEN FOR USE", "REFUNDED" ...
 std::string_view ticket_status(order_view const&, std::size_t ticket);
-std::string_view status_word(order_status);
 
 }  // namespace chepiao::host

@@ -7,6 +7,7 @@
 #include "agency/host/pnr_lines.h"
 #include "agency/host/reading.h"
 #include "agency/host/words.h"
+#include "sales/read_model/order_view.h"
 
 namespace chepiao::host {
 namespace {
@@ -47,7 +48,7 @@ page list_page(turn const& t, std::vector<draft> const& all) {
                                     each.text.people.empty() ? "" : each.text.people.front().name,
                                     journeys.empty() ? "" : journeys.front().line.text()));
     found.push_back(
-        boost::json::object{{"pnr", code}, {"status", status_word(each.order->status)}});
+        boost::json::object{{"pnr", code}, {"status", status_name(each.order->status)}});
   }
   out.data = {{"found", std::move(found)}};
   return out;

@@ -14,6 +14,7 @@
 #include "agency/host/words.h"
 #include "platform/base/bytes.h"
 #include "platform/crypto/hash.h"
+#include "sales/read_model/order_view.h"
 
 namespace chepiao::host {
 namespace {
@@ -145,7 +146,7 @@ page issued_page(turn const& t, draft const& booking) {
     out.lines.emplace_back("DEPOSIT PAID - THE SEATS ARE WAITED FOR");
   }
   out.data = {{"pnr", code},
-              {"status", status_word(booking.order->status)},
+              {"status", status_name(booking.order->status)},
               {"total", amount_text(paid, booking.order->money)},
               {"currency", booking.order->money.text()},
               {"tickets", std::move(numbers)}};
@@ -155,7 +156,7 @@ page issued_page(turn const& t, draft const& booking) {
 page cancelled_page(turn const& t, draft const& booking) {
   auto const code = t.names.pnr_code(booking.saved->number);
   return {.lines = {fmt::format("PNR CANCELLED {}", code)},
-          .data = {{"pnr", code}, {"status", status_word(booking.order->status)}}};
+          .data = {{"pnr", code}, {"status", status_name(booking.order->status)}}};
 }
 
 bool is_given_up(order_status status) {

@@ -13,28 +13,6 @@
 namespace chepiao::api {
 namespace {
 
-std::string_view text_of(order_status status) {
-  switch (status) {
-    case order_status::init:
-      return "INIT";
-    case order_status::reserved:
-      return "RESERVED";
-    case order_status::paid:
-      return "PAID";
-    case order_status::ticketed:
-      return "TICKETED";
-    case order_status::cancelled:
-      return "CANCELLED";
-    case order_status::expired:
-      return "EXPIRED";
-    case order_status::refunded:
-      return "REFUNDED";
-    case order_status::changed:
-      return "CHANGED";
-  }
-  std::unreachable();
-}
-
 // What is left of a person who was erased is the type that priced the ticket.
 void append_passenger(std::string& out, order_text const& with, held_ticket const& ticket) {
   auto const known = readable(with.people, ticket.passenger);
@@ -106,7 +84,9 @@ void append_ticket(std::string& out,
   out += "\",\"price\":";
   append_money(out, ticket.price, order.money);
   out += ",\"status\":\"";
-  out += text_of(changed ? order_status::changed : gone ? order_status::refunded : order.status);
+  out += status_name(changed ? order_status::changed
+                     : gone  ? order_status::refunded
+                             : order.status);
   out += (order.checked_in >> index & 1U) != 0 ? "\",\"checked_in\":true}" : "\"}";
 }
 
@@ -206,7 +186,7 @@ void order_text::append(std::string& out, order_view const& order) const {
   out += "{\"order_id\":\"";
   append_text(out, order.order);
   out += "\",\"status\":\"";
-  out += text_of(order.status);
+  out += status_name(order.status);
   out += "\",\"created_at\":";
   append_time(out, order.created_at, offset);
   out += ",\"hold_expires_at\":";
@@ -248,7 +228,7 @@ bool order_text::is_at_hand(order_view const& order) const {
 
 std::string state_text(order_view const& order) {
   auto out = std::string{"{\"status\":\""};
-  out += text_of(order.status);
+  out += status_name(order.status);
   out += "\",\"tickets\":";
   append_number(out, order.tickets.size());
   out += ",\"given_back\":";
@@ -258,38 +238,6 @@ std::string state_text(order_view const& order) {
   out += ",\"returned\":";
   append_money(out, order.returned, order.money);
   return out + '}';
-}
-
-order_view view_of(stored_order stored) {
-  auto out = order_view{.order = stored.order,
-                        .account = stored.account,
-                        .status = stored.status,
-                        .money = stored.money,
-                        .total = stored.total,
-                        .returned = stored.returned,
-                        .created_at = stored.created_at,
-                        .expires_at = stored.expires_at,
-                        .refunded = stored.refunded,
-                        .tickets = std::move(stored.tickets),
-                        .changed = stored.changed};
-  if (stored.replaces) {
-    out.replaces = exchange_view{.order = stored.replaces->order,
-                                 .tickets = {},
-                                 .credit = stored.credit,
-                                 .fee = stored.replaces->fee + stored.replaces->difference_fee};
-    for (auto const index : stored.replaces->tickets) {
-      out.replaces->tickets |= std::uint64_t{1} << index;
-    }
-  }
-  if (stored.waits_for) {
-    auto& w = *stored.waits_for;
-    out.waits_for = waiting_view{.passengers = std::move(w.passengers),
-                                 .wishes = std::move(w.wishes),
-                                 .ends_at = w.ends_at,
-                                 .deposit = w.deposit,
-                                 .added_trains = w.added.has_value()};
-  }
-  return out;
 }
 
 }  // namespace chepiao::api

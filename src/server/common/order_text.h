@@ -7,7 +7,7 @@
 #include "catalog/timetable/timetable.h"
 #include "identity/accounts/identity.h"
 #include "sales/command/reply.h"
-#include "sales/read_model/order_store.h"
+#include "sales/read_model/order_view.h"
 #include "server/common/wire_names.h"
 
 namespace chepiao::api {
@@ -30,8 +30,6 @@ std::string state_text(order_view const&);
 std::string_view text_of(document_type);
 // The first letter of each word: "M**** N****", "王*".
 std::string masked_name(std::string_view);
-
-order_view view_of(stored_order);
 
 // Nothing for somebody who was erased. One damaged row must not hide the order it belongs to: that
 // is nothing, too. Throws sqlite::error.

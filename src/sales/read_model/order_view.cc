@@ -1,0 +1,62 @@
+#include "sales/read_model/order_view.h"
+
+#include <cstdint>
+#include <utility>
+
+namespace chepiao {
+
+order_view view_of(stored_order stored) {
+  auto out = order_view{.order = stored.order,
+                        .account = stored.account,
+                        .status = stored.status,
+                        .money = stored.money,
+                        .total = stored.total,
+                        .returned = stored.returned,
+                        .created_at = stored.created_at,
+                        .expires_at = stored.expires_at,
+                        .refunded = stored.refunded,
+                        .tickets = std::move(stored.tickets),
+                        .changed = stored.changed};
+  if (stored.replaces) {
+    out.replaces = exchange_view{.order = stored.replaces->order,
+                                 .tickets = {},
+                                 .credit = stored.credit,
+                                 .fee = stored.replaces->fee + stored.replaces->difference_fee};
+    for (auto const index : stored.replaces->tickets) {
+      out.replaces->tickets |= std::uint64_t{1} << index;
+    }
+  }
+  if (stored.waits_for) {
+    auto& waiting = *stored.waits_for;
+    out.waits_for = waiting_view{.passengers = std::move(waiting.passengers),
+                                 .wishes = std::move(waiting.wishes),
+                                 .ends_at = waiting.ends_at,
+                                 .deposit = waiting.deposit,
+                                 .added_trains = waiting.added.has_value()};
+  }
+  return out;
+}
+
+std::string_view status_name(order_status status) {
+  switch (status) {
+    case order_status::init:
+      return "INIT";
+    case order_status::reserved:
+      return "RESERVED";
+    case order_status::paid:
+      return "PAID";
+    case order_status::ticketed:
+      return "TICKETED";
+    case order_status::cancelled:
+      return "CANCELLED";
+    case order_status::expired:
+      return "EXPIRED";
+    case order_status::refunded:
+      return "REFUNDED";
+    case order_status::changed:
+      return "CHANGED";
+  }
+  std::unreachable();
+}
+
+}  // namespace chepiao

@@ -1,0 +1,17 @@
+#pragma once
+
+#include <string_view>
+
+#include "sales/command/reply.h"
+#include "sales/read_model/order_store.h"
+
+namespace chepiao {
+
+// A stored order in the form that the engine gives a live one. The store does not keep `due`,
+// `checked_in` or `outlook`, so those are empty.
+order_view view_of(stored_order);
+
+// The name of a status in every interface: "RESERVED".
+std::string_view status_name(order_status);
+
+}  // namespace chepiao
