@@ -1,27 +1,61 @@
 #include "agency/host/core.h"
 
-#include <string>
-
-#include "platform/crypto/hash.h"
+#include "agency/host/turn.h"
 #include "sales/read_model/order_view.h"
 
 namespace chepiao::host {
+namespace {
 
-command named_command(account_id account,
-                      std::string_view name,
-                      std::string_view meaning,
-                      command_body what) {
-  auto who = std::string{"host "};
-  append_hex(who, std::to_underlying(account));
-  return {.identity =
-              command_identity{
-                  .id = {first_half(sha256{}.update(who).update(" ").update(name).finish())},
-                  .digest = first_half(sha256{}.update(meaning).finish())},
-          .body = std::move(what)};
+sales::order_service host_orders(parts const& with) {
+  return {with.sales, sales::order_source::host};
 }
 
-result<reply> submit(parts const& with, command asked) {
-  return wait_for<reply>([&](auto told) { with.sales.submit(std::move(asked), std::move(told)); });
+}  // namespace
+
+sales::request_key command_key(std::string_view name, std::string_view meaning) {
+  return {.name = name, .content = sales::content_digest({meaning})};
+}
+
+result<reply> place_order(parts const& with,
+                          sales::request_key const& key,
+                          sales::order_request request) {
+  return wait_for<reply>(
+      [&](auto done) { host_orders(with).place(std::move(request), key, std::move(done)); });
+}
+
+result<reply> submit(parts const& with,
+                     sales::request_key const& key,
+                     sales::order_command request) {
+  return wait_for<reply>(
+      [&](auto done) { host_orders(with).submit(std::move(request), key, std::move(done)); });
+}
+
+result<quote_view> cost_of(parts const& with, sales::order_request request) {
+  return wait_for<quote_view>(
+      [&](auto done) { host_orders(with).quote(std::move(request), std::move(done)); });
+}
+
+result<quote_view> cost_of(parts const& with, refund_tickets request) {
+  return wait_for<quote_view>(
+      [&](auto done) { with.sales.quote(std::move(request), std::move(done)); });
+}
+
+sales::order_request order_request_of(draft const& work,
+                                      order_id order,
+                                      account_id account,
+                                      std::vector<passenger_ref> passengers) {
+  auto out = sales::order_request{
+      .order = order, .account = account, .legs = {}, .passengers = std::move(passengers)};
+  out.legs.reserve(work.legs.size());
+  for (auto const& leg : work.legs) {
+    out.legs.push_back({.departure = leg.way.departure,
+                        .from = leg.way.from,
+                        .to = leg.way.to,
+                        .place_class = leg.place_class,
+                        .seats = {},
+                        .standing = leg.stands ? standing_choice::only : standing_choice::never});
+  }
+  return out;
 }
 
 result<order_view> find_order(parts const& with, order_id order, account_id account) {

@@ -4,17 +4,20 @@
 #include <memory>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "agency/host/host.h"
 #include "agency/host/pnr.h"
 #include "platform/base/result.h"
 #include "sales/command/command.h"
 #include "sales/command/reply.h"
-#include "sales/pipeline/pipeline.h"
+#include "sales/orders/order_service.h"
 
 // The booking core as a session sees it: asked, and waited for. Only for threads that may block.
 
 namespace chepiao::host {
+
+struct draft;
 
 // What `ask(callback)` answers.
 template <typename Answer, typename Ask>
@@ -28,16 +31,19 @@ result<Answer> wait_for(Ask ask) {
   return answered.get();
 }
 
-// What an office asks for once, under a name of its own among all commands of its account.
-// `meaning` holds nothing about people.
-command named_command(account_id, std::string_view name, std::string_view meaning, command_body);
+// `name` is unique among the commands of the account; `meaning` holds no personal data.
+sales::request_key command_key(std::string_view name, std::string_view meaning);
 
-result<reply> submit(parts const&, command);
-template <typename Asked>
-result<quote_view> cost_of(parts const& with, Asked asked) {
-  return wait_for<quote_view>(
-      [&](auto told) { with.sales.quote(std::move(asked), std::move(told)); });
-}
+result<reply> place_order(parts const&, sales::request_key const&, sales::order_request);
+result<reply> submit(parts const&, sales::request_key const&, sales::order_command);
+result<quote_view> cost_of(parts const&, sales::order_request);
+result<quote_view> cost_of(parts const&, refund_tickets);
+
+// The order for the legs of a new booking.
+sales::order_request order_request_of(draft const&,
+                                      order_id,
+                                      account_id,
+                                      std::vector<passenger_ref>);
 
 // As it is now, also when the core has put it away. Refusals: unknown_order, overloaded.
 result<order_view> find_order(parts const&, order_id, account_id);

@@ -13,7 +13,6 @@
 #include "agency/host/reading.h"
 #include "agency/host/refunds.h"
 #include "identity/accounts/document.h"
-#include "platform/crypto/hash.h"
 
 // The end of a transaction. A new booking is one command to the core. It is written down before
 // that is sent, with the id of the order that it asks for: after a sudden end the core is asked
@@ -110,33 +109,25 @@ std::string meaning_of(draft const& work, std::vector<passenger_ref> const& peop
   return out;
 }
 
-command_body order_of(draft const& work, pnr const& p, std::vector<passenger_ref> people) {
-  if (work.legs.front().waits) {
-    auto const& leg = work.legs.front();
-    return join_waitlist{.order = p.order,
-                         .account = p.account,
-                         .wishes = {{.departure = leg.way.departure,
-                                     .from = leg.way.from,
-                                     .to = leg.way.to,
-                                     .place_class = leg.place_class,
-                                     .standing = leg.stands}},
-                         .passengers = std::move(people)};
+result<reply> submit_booking(turn const& t,
+                             pnr const& p,
+                             sales::request_key const& key,
+                             std::vector<passenger_ref> people) {
+  auto const& work = t.work();
+  if (auto const& leg = work.legs.front(); leg.waits) {
+    return submit(t.with, key,
+                  join_waitlist{.order = p.order,
+                                .account = p.account,
+                                .wishes = {{.departure = leg.way.departure,
+                                            .from = leg.way.from,
+                                            .to = leg.way.to,
+                                            .place_class = leg.place_class,
+                                            .standing = leg.stands}},
+                                .passengers = std::move(people)});
   }
-  auto out = hold_seats{.order = p.order,
-                        .account = p.account,
-                        .legs = {},
-                        .passengers = std::move(people),
-                        .channel = sales_channel::agency};
-  out.quoted = work.quoted;
-  for (auto const& leg : work.legs) {
-    out.legs.push_back({.departure = leg.way.departure,
-                        .from = leg.way.from,
-                        .to = leg.way.to,
-                        .place_class = leg.place_class,
-                        .seats = {},
-                        .standing = leg.stands ? standing_choice::only : standing_choice::never});
-  }
-  return out;
+  auto request = order_request_of(work, p.order, p.account, std::move(people));
+  request.quoted = work.quoted;
+  return place_order(t.with, key, std::move(request));
 }
 
 // What is told of a new booking, also when it is told again.
@@ -201,10 +192,9 @@ answer book(turn const& t) {
                     .made_at = t.now,
                     .last_day = t.with.schedule.today(work.legs.back().way.arrives),
                     .text = work.text};
-  auto const meaning = meaning_of(work, *people);
+  auto const content = sales::content_digest({meaning_of(work, *people)});
   auto const name = t.name_of("EOT", to_text(wanted.order));
-  auto const once =
-      done_once{.id = id_of(t, name), .meaning = first_half(sha256{}.update(meaning).finish())};
+  auto const once = done_once{.id = id_of(t, name), .meaning = content};
   auto const alone = t.doing.begin(once.id);
   if (!alone) return no(why_not::in_progress);
 
@@ -218,8 +208,7 @@ answer book(turn const& t) {
     // Only of an order that there never was it is certain that it can be asked for again.
     if (order.error().code != refusal_code::unknown_order) return no(order.error());
   }
-  auto answered = submit(
-      t.with, named_command(made.account, name, meaning, order_of(work, made, *std::move(people))));
+  auto answered = submit_booking(t, made, {.name = name, .content = content}, *std::move(people));
   if (!answered) {
     // Who stops may have done it all the same.
     if (answered.error().code != refusal_code::stopping) {
@@ -256,8 +245,8 @@ answer split(turn const& t) {
   for (auto const& who : part.text.people) {
     meaning += fmt::format(" {:x}", std::to_underlying(who.id));
   }
-  auto const once = done_once{.id = id_of(t, t.name_of("SP", {})),
-                              .meaning = first_half(sha256{}.update(meaning).finish())};
+  auto const once =
+      done_once{.id = id_of(t, t.name_of("SP", {})), .meaning = sales::content_digest({meaning})};
   auto const made =
       t.records.split(rest, part, t.session.key.empty() ? std::nullopt : std::optional{once});
   if (!made) return no(why_not::modified);

@@ -1,11 +1,11 @@
 #include "agency/host/once.h"
 
-#include "agency/host/core.h"
+#include "sales/orders/idempotency.h"
 
 namespace chepiao::host {
 
 digest128 id_of(turn const& t, std::string_view name) {
-  return named_command(t.office->account, name, {}, cancel_order{}).identity->id.value;
+  return sales::identify(sales::order_source::host, t.office->account, {.name = name}).id.value;
 }
 
 void note_done(turn const& t, std::string_view verb, pnr const& about) {

@@ -26,7 +26,7 @@ asked<std::optional<quote_view>> give_back(turn const& t,
   }
   // Also when it can be refunded no more: it may have been this that did it.
   auto const done =
-      submit(t.with, named_command(from.account, t.name_of(verb, meaning), meaning, wanted));
+      submit(t.with, command_key(t.name_of(verb, meaning), meaning), std::move(wanted));
   if (!done) return no(done.error());
   return cost ? std::optional{*cost} : std::nullopt;
 }

@@ -40,28 +40,17 @@ std::string_view type_letters(passenger_type type) {
 }
 
 // The price does not depend on who it is, so the documents may still be missing.
-hold_seats priced_party(turn const& t, draft const& work) {
-  auto out = hold_seats{.order = t.with.chance.next_order_id(t.now),
-                        .account = t.office->account,
-                        .legs = {},
-                        .passengers = {},
-                        .channel = sales_channel::agency};
-  for (auto const& leg : work.legs) {
-    out.legs.push_back({.departure = leg.way.departure,
-                        .from = leg.way.from,
-                        .to = leg.way.to,
-                        .place_class = leg.place_class,
-                        .seats = {},
-                        .standing = leg.stands ? standing_choice::only : standing_choice::never});
-  }
+sales::order_request priced_party(turn const& t, draft const& work) {
+  auto passengers = std::vector<passenger_ref>{};
   for (auto const& who : work.text.people) {
-    auto const number = out.passengers.size() + 1;
-    out.passengers.push_back({.passenger = passenger_id{number},
-                              .document = document_hash{number},
-                              .type = who.type,
-                              .on_lap = who.on_lap});
+    auto const number = passengers.size() + 1;
+    passengers.push_back({.passenger = passenger_id{number},
+                          .document = document_hash{number},
+                          .type = who.type,
+                          .on_lap = who.on_lap});
   }
-  return out;
+  return order_request_of(work, t.with.chance.next_order_id(t.now), t.office->account,
+                          std::move(passengers));
 }
 
 // What its people pay, ticket by ticket.
@@ -281,11 +270,11 @@ answer issue_tickets(turn const& t, std::string_view argument) {
   auto const& saved = *booking->saved;
   note_done(t, "ETDZ", saved);
   auto const name = t.name_of("ETDZ", to_text(saved.order));
-  auto paid = submit(t.with, named_command(saved.account, name, to_text(saved.order),
-                                           pay_order{.order = saved.order,
-                                                     .account = saved.account,
-                                                     .method = payment_method::balance,
-                                                     .payment = payment_named(saved.order, name)}));
+  auto paid = submit(t.with, command_key(name, to_text(saved.order)),
+                     pay_order{.order = saved.order,
+                               .account = saved.account,
+                               .method = payment_method::balance,
+                               .payment = payment_named(saved.order, name)});
   if (!paid) {
     auto const is_ticketed = booking->order->status == order_status::ticketed;
     return is_ticketed ? answer{no(why_not::ticketed_already)} : answer{no(paid.error())};
@@ -304,9 +293,8 @@ answer cancel_booking(turn const& t, std::string_view argument) {
   if (status == order_status::ticketed) return no(why_not::ticketed);
   if (!is_given_up(status)) {
     auto done =
-        submit(t.with, named_command(saved.account, t.name_of("XEPNR", to_text(saved.order)),
-                                     to_text(saved.order),
-                                     cancel_order{.order = saved.order, .account = saved.account}));
+        submit(t.with, command_key(t.name_of("XEPNR", to_text(saved.order)), to_text(saved.order)),
+               cancel_order{.order = saved.order, .account = saved.account});
     // Its time may have run out at this moment.
     auto now = done ? result<order_view>{std::move(done->order)}
                     : find_order(t.with, saved.order, saved.account);

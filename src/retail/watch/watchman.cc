@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 
-#include "platform/crypto/hash.h"
 #include "retail/watch/watch_order.h"
 #include "sales/inventory/seat_wish.h"
 
@@ -40,15 +39,6 @@ bool is_in(List const& list, refusal_code code) {
 // The job under whose key this one asks.
 watch_id asks_as(watch_job const& job) {
   return job.wish.asks_as == watch_id{} ? job.id : job.wish.asks_as;
-}
-
-// The same for every order that a job asks for, and for all of its group.
-command_identity identity_of(watch_job const& job) {
-  auto text = std::string{"watch job "};
-  append_hex(text, std::to_underlying(job.account));
-  text += ' ' + to_text(asks_as(job));
-  auto const hash = first_half(sha256{}.update(text).finish());
-  return {.id = {hash}, .digest = hash};
 }
 
 watch_state state_after(watch_news::step what) {
@@ -101,7 +91,8 @@ std::vector<leg_request> legs_of(watch_option const& option,
 
 }  // namespace
 
-watchman::watchman(parts with) : with_{std::move(with)} {}
+watchman::watchman(parts with)
+    : with_{std::move(with)}, orders_{with_.sales, sales::order_source::watch} {}
 
 void watchman::begin(std::function<found_out(account_id, watch_id)> const& find_out) {
   auto left = with_.records.watching();
@@ -340,9 +331,9 @@ void watchman::remember_when_due(place_in_line place, live_job& job) {
   due_.emplace(next, place);
 }
 
-hold_seats watchman::order_for(watch_job const& job,
-                               watch_option const& option,
-                               watch_chance const& chance) const {
+sales::order_request watchman::order_for(watch_job const& job,
+                                         watch_option const& option,
+                                         watch_chance const& chance) const {
   auto const& people = job.wish.passengers;
   return {
       .order = order_id_for(job.id, with_.time.now()),
@@ -355,27 +346,27 @@ hold_seats watchman::order_for(watch_job const& job,
 void watchman::order(place_in_line place, live_job& job, watch_chance const& chance) {
   job.is_asking = true;
   ++asking_;
-  with_.sales.submit({.identity = identity_of(job.what),
-                      .body = order_for(job.what, job.options[chance.option], chance)},
-                     [this, place, chance](result<reply> told) {
-                       inbox_.put({.job = place, .to = chance, .told = std::move(told)});
-                       wake_();
-                     });
+  // One key for the job's whole group and no content: whatever the train, it orders once.
+  orders_.place(order_for(job.what, job.options[chance.option], chance),
+                {.name = to_text(asks_as(job.what))}, [this, place, chance](result<reply> told) {
+                  inbox_.put({.job = place, .to = chance, .told = std::move(told)});
+                  wake_();
+                });
 }
 
 void watchman::try_out(place_in_line place, live_job& job, watch_chance const& chance) {
   job.is_asking = true;
   ++asking_;
-  with_.sales.quote(order_for(job.what, job.options[chance.option], chance),
-                    [this, place, chance](result<quote_view> const& cost) {
-                      auto told = cost ? result<reply>{} : std::unexpected{cost.error()};
-                      inbox_.put({.job = place,
-                                  .to = chance,
-                                  .told = std::move(told),
-                                  .is_joining = false,
-                                  .is_trial = true});
-                      wake_();
-                    });
+  orders_.quote(order_for(job.what, job.options[chance.option], chance),
+                [this, place, chance](result<quote_view> const& cost) {
+                  auto told = cost ? result<reply>{} : std::unexpected{cost.error()};
+                  inbox_.put({.job = place,
+                              .to = chance,
+                              .told = std::move(told),
+                              .is_joining = false,
+                              .is_trial = true});
+                  wake_();
+                });
 }
 
 void watchman::hear(order_step const& step) {

@@ -23,6 +23,7 @@
 #include "retail/watch/watch_options.h"
 #include "retail/watch/watch_records.h"
 #include "retail/watch/watched_departures.h"
+#include "sales/orders/order_service.h"
 #include "sales/pipeline/pipeline.h"
 #include "sales/quota/quota_policies.h"
 
@@ -118,7 +119,7 @@ class watchman final : public durable_listener {
   void take_order(place_in_line, live_job&, watch_chance const&, order_view const&);
   void take_refusal(live_job&, watch_chance const&, refusal const&);
   void look_after(place_in_line, live_job&);
-  hold_seats order_for(watch_job const&, watch_option const&, watch_chance const&) const;
+  sales::order_request order_for(watch_job const&, watch_option const&, watch_chance const&) const;
   void order(place_in_line, live_job&, watch_chance const&);
   void try_out(place_in_line, live_job&, watch_chance const&);
   void remember_when_due(place_in_line, live_job&);
@@ -142,6 +143,7 @@ class watchman final : public durable_listener {
   void write_changes();
 
   parts with_;
+  sales::order_service orders_;
   std::function<void()> wake_;
   mutable std::mutex mutex_;
   std::map<place_in_line, live_job> jobs_;

@@ -1,8 +1,8 @@
 #include <algorithm>
 #include <array>
+#include <string>
 #include <utility>
 
-#include "platform/crypto/hash.h"
 #include "retail/watch/watch_order.h"
 #include "retail/watch/watchman.h"
 
@@ -27,16 +27,8 @@ constexpr auto kNotNow =
                                  refusal_code::stopping, refusal_code::storage_full});
 
 // One for each request: the same when it is asked for again after a crash, or by another node.
-command_identity waiting_key(watch_job const& job,
-                             std::string_view what,
-                             std::optional<order_id> const& order) {
-  auto text = std::string{"watch job "};
-  text += what;
-  text += ' ';
-  append_hex(text, std::to_underlying(job.account));
-  text += ' ' + to_text(job.id) + ' ' + to_text(order.value_or(order_id{}));
-  auto const hash = first_half(sha256{}.update(text).finish());
-  return {.id = {hash}, .digest = hash};
+std::string waiting_key(watch_job const& job, std::optional<order_id> const& order) {
+  return to_text(job.id) + ' ' + to_text(order.value_or(order_id{}));
 }
 
 }  // namespace
@@ -76,8 +68,8 @@ void watchman::ask_to_join() {
       continue;
     }
     auto const& job = found->second.what;
-    with_.sales.submit(
-        {.identity = waiting_key(job, "waits after", job.waits.last), .body = std::move(asked)},
+    orders_.submit(
+        std::move(asked), {.name = waiting_key(job, job.waits.last), .action = "waits after"},
         [this, whose = place](result<reply> told) {
           inbox_.put({.job = whose, .to = {}, .told = std::move(told), .is_joining = true});
           wake_();
@@ -182,9 +174,9 @@ std::optional<watch_waiting> watchman::leave_waitlist(live_job const& job,
     return out;
   }
   if (out.order != got) {
-    with_.sales.submit({.identity = waiting_key(job.what, "waits no more", out.order),
-                        .body = cancel_order{*out.order, job.what.account}},
-                       [](result<reply> const&) {});
+    orders_.submit(cancel_order{*out.order, job.what.account},
+                   {.name = waiting_key(job.what, out.order), .action = "waits no more"},
+                   [](result<reply> const&) {});
   }
   out.order.reset();
   return out;

@@ -39,21 +39,30 @@ result<keyed_wish> read(create_order const& with, http::request request) {
                     .admitted = admitted};
 }
 
-// Refusal: quote_invalid.
-result<command> command_of(identity const& people,
-                           keyed_wish const& w,
-                           std::vector<known_traveller> const& known,
-                           order_id id) {
+void place_order(create_order const& with,
+                 keyed_wish&& w,
+                 std::vector<known_traveller> const& known,
+                 reply_to reply) {
+  auto const id = with.chance.next_order_id(with.time.now());
   auto meaning = meaning_of(w.what.order, known);
-  auto asked = hold_of(w.what, known, id);
-  asked.admitted = w.admitted;
-  if (auto const& quote = w.what.order.quote) {
-    asked.quoted = cost_in(people.signature(), subject_of(w.what, meaning), *quote);
-    if (!asked.quoted) return refuse(refusal_code::quote_invalid, "quote");
-    meaning += "\nat " + *quote;
+  auto quoted = std::optional<quoted_cost>{};
+  if (auto const& token = w.what.order.quote) {
+    quoted = cost_in(with.people.signature(), subject_of(w.what, meaning), *token);
+    if (!quoted) {
+      return reply->respond(refused({refusal_code::quote_invalid, "quote"}));
+    }
+    meaning += "\nat " + *token;
   }
-  return command{.identity = identity_of_command(w.what.account, w.key, w.asked, meaning),
-                 .body = std::move(asked)};
+  auto request = order_request_of(std::move(w.what), known, id);
+  request.quoted = quoted;
+  request.admitted = w.admitted;
+  auto const content = sales::content_digest({w.asked.method, " ", w.asked.path, "\n", meaning});
+  api_orders(with.sales)
+      .place(std::move(request), {.name = w.key, .content = content},
+             [orders = with.orders, &sales = with.sales,
+              reply = std::move(reply)](result<chepiao::reply> held) mutable {
+               tell_new(orders, sales, std::move(reply), std::move(held));
+             });
 }
 
 }  // namespace
@@ -64,23 +73,14 @@ void create_order::operator()(http::request request, reply_to reply) const {
     return reply->respond(refused(wanted.error()));
   }
   auto travellers = wanted->what.order.travellers;
-  people.remember(
-      wanted->what.account, std::move(travellers),
-      [with = *this, w = std::move(*wanted),
-       reply = std::move(reply)](result<std::vector<known_traveller>> known) mutable {
-        if (!known) {
-          return reply->respond(refused(known.error()));
-        }
-        auto asked = command_of(with.people, w, *known, with.chance.next_order_id(with.time.now()));
-        if (!asked) {
-          return reply->respond(refused(asked.error()));
-        }
-        with.sales.submit(std::move(*asked),
-                          [orders = with.orders, &sales = with.sales,
-                           reply = std::move(reply)](result<chepiao::reply> held) mutable {
-                            tell_new(orders, sales, std::move(reply), std::move(held));
-                          });
-      });
+  people.remember(wanted->what.account, std::move(travellers),
+                  [with = *this, w = std::move(*wanted),
+                   reply = std::move(reply)](result<std::vector<known_traveller>> known) mutable {
+                    if (!known) {
+                      return reply->respond(refused(known.error()));
+                    }
+                    place_order(with, std::move(w), *known, std::move(reply));
+                  });
 }
 
 }  // namespace chepiao::api::v1

@@ -31,18 +31,24 @@ inline std::vector<passenger_ref> party_of(std::vector<known_traveller> const& k
   return party;
 }
 
+constexpr auto kPassengerTextSize = std::size_t{36};
+
 // Passengers stand in the digest by their ids, so that the journal learns nothing about people.
+inline void append_digest_line(std::string& text, passenger_ref const& who) {
+  text += '\n';
+  append_hex(text, std::to_underlying(who.passenger));
+  text += ' ';
+  append_hex(text, std::to_underlying(who.document));
+  text += ' ';
+  append_number(text, std::to_underlying(who.type));
+  text += who.on_lap ? " lap" : "";
+}
+
 inline std::string meaning_of(std::vector<passenger_ref> const& party) {
-  constexpr auto kPassengerSize = std::size_t{36};
   auto text = std::string{};
-  text.reserve(party.size() * kPassengerSize);
+  text.reserve(party.size() * kPassengerTextSize);
   for (auto const& who : party) {
-    text += '\n';
-    append_hex(text, std::to_underlying(who.passenger));
-    text += ' ';
-    append_hex(text, std::to_underlying(who.document));
-    text += ' ';
-    append_number(text, std::to_underlying(who.type));
+    append_digest_line(text, who);
   }
   return text;
 }

@@ -2,10 +2,22 @@
 
 #include <utility>
 
-#include "platform/text/json_text.h"
 #include "server/common/caller.h"
+#include "server/v1/new_party.h"
 
 namespace chepiao::api::v1 {
+namespace {
+
+passenger_ref passenger_at(new_order const& order,
+                           std::vector<known_traveller> const& known,
+                           std::size_t i) {
+  return {.passenger = known[i].passenger,
+          .document = known[i].document_key,
+          .type = order.travellers[i].type,
+          .on_lap = order.on_lap[i]};
+}
+
+}  // namespace
 
 result<order_wish> read_order_wish(timetable const& schedule,
                                    sale_limits const& limits,
@@ -16,20 +28,12 @@ result<order_wish> read_order_wish(timetable const& schedule,
                     .order = TRY(read_new_order(schedule, limits, people, request))};
 }
 
-// Passengers stand in the digest by their ids, so that the journal learns nothing about people.
 std::string meaning_of(new_order const& order, std::vector<known_traveller> const& known) {
-  constexpr auto kPassengerSize = std::size_t{36};
   auto text = std::string{};
-  text.reserve(order.legs_meaning.size() + known.size() * kPassengerSize);
+  text.reserve(order.legs_meaning.size() + known.size() * kPassengerTextSize);
   text += order.legs_meaning;
   for (auto i = std::size_t{0}; i < known.size(); ++i) {
-    text += '\n';
-    append_hex(text, std::to_underlying(known[i].passenger));
-    text += ' ';
-    append_hex(text, std::to_underlying(known[i].document_key));
-    text += ' ';
-    append_number(text, std::to_underlying(order.travellers[i].type));
-    text += order.on_lap[i] ? " lap" : "";
+    append_digest_line(text, passenger_at(order, known, i));
   }
   if (order.accompanies) {
     text += "\nalong ";
@@ -46,20 +50,19 @@ std::string subject_of(order_wish const& wish, std::string const& meaning) {
   return out;
 }
 
-hold_seats hold_of(order_wish const& wish, std::vector<known_traveller> const& known, order_id id) {
-  auto asked = hold_seats{.order = id,
-                          .account = wish.account,
-                          .legs = wish.order.legs,
-                          .passengers = {},
-                          .channel = sales_channel::web,
-                          .accompanies = wish.order.accompanies};
+sales::order_request order_request_of(order_wish&& wish,
+                                      std::vector<known_traveller> const& known,
+                                      order_id id) {
+  auto request = sales::order_request{.order = id,
+                                      .account = wish.account,
+                                      .legs = std::move(wish.order.legs),
+                                      .passengers = {},
+                                      .accompanies = wish.order.accompanies};
+  request.passengers.reserve(known.size());
   for (auto i = std::size_t{0}; i < known.size(); ++i) {
-    asked.passengers.push_back({.passenger = known[i].passenger,
-                                .document = known[i].document_key,
-                                .type = wish.order.travellers[i].type,
-                                .on_lap = wish.order.on_lap[i]});
+    request.passengers.push_back(passenger_at(wish.order, known, i));
   }
-  return asked;
+  return request;
 }
 
 }  // namespace chepiao::api::v1

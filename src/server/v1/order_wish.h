@@ -7,8 +7,8 @@
 #include "identity/accounts/identity.h"
 #include "platform/base/result.h"
 #include "platform/http_server/server.h"
-#include "sales/command/command.h"
 #include "sales/command/sale_limits.h"
+#include "sales/orders/order_service.h"
 #include "server/v1/new_order.h"
 
 namespace chepiao::api::v1 {
@@ -31,7 +31,11 @@ std::string meaning_of(new_order const&, std::vector<known_traveller> const&);
 // What a quote for it is about.
 std::string subject_of(order_wish const&, std::string const& meaning);
 
-// Without what was quoted.
-hold_seats hold_of(order_wish const&, std::vector<known_traveller> const&, order_id);
+// Without the quoted cost and the waiting-room admission.
+sales::order_request order_request_of(order_wish&&, std::vector<known_traveller> const&, order_id);
+
+inline sales::order_service api_orders(pipeline& engine) {
+  return {engine, sales::order_source::api};
+}
 
 }  // namespace chepiao::api::v1

@@ -1,0 +1,50 @@
+#include "sales/orders/order_service.h"
+
+#include <utility>
+
+namespace chepiao::sales {
+namespace {
+
+// A watch job buys for a passenger, so the rules of the web shop apply to it.
+sales_channel channel_of(order_source source) {
+  return source == order_source::host ? sales_channel::agency : sales_channel::web;
+}
+
+hold_seats make_hold(order_source source, order_request request) {
+  return {.order = request.order,
+          .account = request.account,
+          .legs = std::move(request.legs),
+          .passengers = std::move(request.passengers),
+          .channel = channel_of(source),
+          .accompanies = request.accompanies,
+          .quoted = request.quoted,
+          .admitted = request.admitted,
+          .instead_of = request.instead_of};
+}
+
+}  // namespace
+
+void order_service::place(order_request request,
+                          request_key const& key,
+                          pipeline::on_reply done) const {
+  auto const identity = identify(source_, request.account, key);
+  engine_.submit({.identity = identity, .body = make_hold(source_, std::move(request))},
+                 std::move(done));
+}
+
+void order_service::quote(order_request request, pipeline::on_quote done) const {
+  engine_.quote(make_hold(source_, std::move(request)), std::move(done));
+}
+
+void order_service::submit(order_command request,
+                           request_key const& key,
+                           pipeline::on_reply done) const {
+  std::visit(
+      [&](auto& body) {
+        auto const identity = identify(source_, body.account, key);
+        engine_.submit({.identity = identity, .body = std::move(body)}, std::move(done));
+      },
+      request);
+}
+
+}  // namespace chepiao::sales
