@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "agency/directory/limits.h"
-#include "agency/directory/sql.h"
+#include "agency/directory/next_number.h"
 #include "agency/directory/terminal_rows.h"
 #include "agency/directory/text_rule.h"
 
@@ -79,7 +79,7 @@ result<config_desk::added> config_desk::add(account_id user,
     if (next.configs->of(user).size() >= kConfigsPerUserMax) {
       return refuse(refusal_code::invalid_field, "user");
     }
-    auto const number = sql::next_number(db, "api config");
+    auto const number = next_number(db, "api config");
     auto const now = file_.time().now();
     auto const& seals = file_.seals();
     auto out = added{.number = number,

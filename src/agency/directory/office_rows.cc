@@ -2,8 +2,8 @@
 
 #include <utility>
 
-#include "agency/directory/sql.h"
 #include "platform/base/bytes.h"
+#include "platform/db/values.h"
 
 namespace chepiao::offices {
 namespace {
@@ -51,22 +51,22 @@ office_book load_offices(sqlite::connection& db, cipher const& seals) {
   while (rows.step()) {
     auto const number = office_in(rows.text(0));
     out.offices.emplace(number, office{.number = number,
-                                       .name = sql::text(rows, 1),
+                                       .name = value_at<std::string>(rows, 1),
                                        .where = part_in(rows.text(2)),
-                                       .station = sql::text(rows, 3),
-                                       .buyer = sql::number<account_id>(rows, 4),
+                                       .station = value_at<std::string>(rows, 3),
+                                       .buyer = value_at<account_id>(rows, 4),
                                        .contact = seals.open(rows.blob(5), contact_of(number)),
                                        .is_open = rows.integer(6) != 0});
   }
   auto grants =
       db.prepare("SELECT account, office, until, is_suspended, remark FROM office_grants");
   while (grants.step()) {
-    auto const user = sql::number<account_id>(grants, 0);
+    auto const user = value_at<account_id>(grants, 0);
     auto const number = office_in(grants.text(1));
     out.grants[user].emplace(
         number, office_grant{.user = user,
                              .office = number,
-                             .until = sql::time_if_any(grants, 2),
+                             .until = value_at<std::optional<instant>>(grants, 2),
                              .is_suspended = grants.integer(3) != 0,
                              .remark = seals.open(grants.blob(4), remark_of(user, number))});
   }
@@ -74,7 +74,7 @@ office_book load_offices(sqlite::connection& db, cipher const& seals) {
 }
 
 void store(sqlite::connection& db, cipher const& seals, office const& o) {
-  sql::run(db,
+  run_once(db,
            "INSERT INTO offices (number, name, scope, station, buyer, contact, is_open)"
            " VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO UPDATE SET name = excluded.name,"
            " scope = excluded.scope, station = excluded.station, buyer = excluded.buyer,"
@@ -84,7 +84,7 @@ void store(sqlite::connection& db, cipher const& seals, office const& o) {
 }
 
 void store(sqlite::connection& db, cipher const& seals, office_grant const& g) {
-  sql::run(db,
+  run_once(db,
            "INSERT OR REPLACE INTO office_grants (account, office, until, is_suspended, remark)"
            " VALUES (?, ?, ?, ?, ?)",
            g.user, g.office.text(), g.until, g.is_suspended,
@@ -92,7 +92,7 @@ void store(sqlite::connection& db, cipher const& seals, office_grant const& g) {
 }
 
 void erase_grant(sqlite::connection& db, account_id user, agency::office_no number) {
-  sql::run(db, "DELETE FROM office_grants WHERE account = ? AND office = ?", user, number.text());
+  run_once(db, "DELETE FROM office_grants WHERE account = ? AND office = ?", user, number.text());
 }
 
 member_book load_members(sqlite::connection& db, cipher const& seals) {
@@ -101,24 +101,24 @@ member_book load_members(sqlite::connection& db, cipher const& seals) {
       "SELECT account, username, scope, status, types, share, credit, low_balance, since"
       " FROM members");
   while (rows.step()) {
-    auto const who = sql::number<account_id>(rows, 0);
+    auto const who = value_at<account_id>(rows, 0);
     auto const low =
-        rows.is_null(7) ? std::nullopt : std::optional{sql::number<agency::fine_units>(rows, 7)};
+        rows.is_null(7) ? std::nullopt : std::optional{value_at<agency::fine_units>(rows, 7)};
     out.members.emplace(who, member{.account = who,
                                     .username = seals.open(rows.blob(1), username_of(who)),
                                     .where = part_in(rows.text(2)),
-                                    .status = sql::number<member_status>(rows, 3),
-                                    .types = sql::number<std::uint8_t>(rows, 4),
-                                    .share = sql::number<std::uint8_t>(rows, 5),
-                                    .credit = sql::number<agency::fine_units>(rows, 6),
+                                    .status = value_at<member_status>(rows, 3),
+                                    .types = value_at<std::uint8_t>(rows, 4),
+                                    .share = value_at<std::uint8_t>(rows, 5),
+                                    .credit = value_at<agency::fine_units>(rows, 6),
                                     .low_balance = low,
-                                    .since = sql::time(rows, 8)});
+                                    .since = value_at<instant>(rows, 8)});
   }
   return out;
 }
 
 void store(sqlite::connection& db, cipher const& seals, member const& m) {
-  sql::run(db,
+  run_once(db,
            "INSERT OR REPLACE INTO members"
            " (account, username, scope, status, types, share, credit, low_balance, since)"
            " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)",
@@ -127,8 +127,8 @@ void store(sqlite::connection& db, cipher const& seals, member const& m) {
 }
 
 void erase_member(sqlite::connection& db, account_id who) {
-  sql::run(db, "DELETE FROM office_grants WHERE account = ?", who);
-  sql::run(db, "DELETE FROM members WHERE account = ?", who);
+  run_once(db, "DELETE FROM office_grants WHERE account = ?", who);
+  run_once(db, "DELETE FROM members WHERE account = ?", who);
 }
 
 }  // namespace chepiao::offices

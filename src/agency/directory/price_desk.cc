@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "agency/directory/limits.h"
+#include "agency/directory/next_number.h"
 #include "agency/directory/price_rows.h"
-#include "agency/directory/sql.h"
 
 namespace chepiao::offices {
 namespace {
@@ -93,7 +93,7 @@ result<price_desk::kept> price_desk::put(price_rule asked, editor const& by) {
     }
     TRY(may_put(asked, next, by));
     if (asked.number == 0) {
-      asked.number = sql::next_number(db, "price rule");
+      asked.number = next_number(db, "price rule");
     }
     store(db, asked);
     auto out = kept{.number = asked.number,

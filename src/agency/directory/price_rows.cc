@@ -3,8 +3,8 @@
 #include <map>
 #include <utility>
 
-#include "agency/directory/sql.h"
 #include "platform/base/bytes.h"
+#include "platform/db/values.h"
 
 namespace chepiao::offices {
 namespace {
@@ -15,9 +15,8 @@ std::map<std::uint64_t, std::vector<price_tier>> load_tiers(sqlite::connection& 
   auto out = std::map<std::uint64_t, std::vector<price_tier>>{};
   auto rows = db.prepare("SELECT rule, volume, fee FROM price_tiers ORDER BY rule, volume");
   while (rows.step()) {
-    out[sql::number<std::uint64_t>(rows, 0)].push_back(
-        {.from = sql::number<std::uint64_t>(rows, 1),
-         .fee = sql::number<agency::fine_units>(rows, 2)});
+    out[value_at<std::uint64_t>(rows, 0)].push_back(
+        {.from = value_at<std::uint64_t>(rows, 1), .fee = value_at<agency::fine_units>(rows, 2)});
   }
   return out;
 }
@@ -30,42 +29,42 @@ price_book load_prices(sqlite::connection& db) {
   auto rows = db.prepare(
       "SELECT number, account, scope, office, type, charged, since, until FROM price_rules");
   while (rows.step()) {
-    auto const number = sql::number<std::uint64_t>(rows, 0);
+    auto const number = value_at<std::uint64_t>(rows, 0);
     auto const where = scope::parse(rows.text(2));
     if (!where) {
       throw corrupt_bytes{"agency.db has a price for a scope that cannot be"};
     }
     out.push_back(
         {.number = number,
-         .user = sql::number<account_id>(rows, 1),
+         .user = value_at<account_id>(rows, 1),
          .where = *where,
          .office = rows.is_null(3) ? std::nullopt : agency::office_no::parse(rows.text(3)),
-         .type = rows.is_null(4) ? std::nullopt
-                                 : std::optional{sql::number<agency::task_type>(rows, 4)},
-         .charged = sql::number<charging>(rows, 5),
+         .type =
+             rows.is_null(4) ? std::nullopt : std::optional{value_at<agency::task_type>(rows, 4)},
+         .charged = value_at<charging>(rows, 5),
          .tiers = std::move(tiers[number]),
-         .from = sql::time_if_any(rows, 6),
-         .until = sql::time_if_any(rows, 7)});
+         .from = value_at<std::optional<instant>>(rows, 6),
+         .until = value_at<std::optional<instant>>(rows, 7)});
   }
   return price_book{std::move(out)};
 }
 
 void store(sqlite::connection& db, price_rule const& r) {
   erase_price(db, r.number);
-  sql::run(db,
+  run_once(db,
            "INSERT INTO price_rules (number, account, scope, office, type, charged, since, until)"
            " VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
            r.number, r.user, r.where.text(),
            r.office ? std::optional{r.office->text()} : std::nullopt, r.type, r.charged, r.from,
            r.until);
   for (auto const& tier : r.tiers) {
-    sql::run(db, "INSERT INTO price_tiers (rule, volume, fee) VALUES (?, ?, ?)", r.number,
+    run_once(db, "INSERT INTO price_tiers (rule, volume, fee) VALUES (?, ?, ?)", r.number,
              tier.from, tier.fee);
   }
 }
 
 void erase_price(sqlite::connection& db, std::uint64_t number) {
-  sql::run(db, "DELETE FROM price_rules WHERE number = ?", number);
+  run_once(db, "DELETE FROM price_rules WHERE number = ?", number);
 }
 
 setting_book load_settings(sqlite::connection& db) {
@@ -76,23 +75,23 @@ setting_book load_settings(sqlite::connection& db) {
     auto const value = what ? value_in(*what, rows.text(2)) : std::nullopt;
     if (value) {
       out.values.at(std::to_underlying(*what))
-          .emplace(sql::text(rows, 1), set_value{.value = *value,
-                                                 .by = sql::number<account_id>(rows, 3),
-                                                 .at = sql::time(rows, 4)});
+          .emplace(value_at<std::string>(rows, 1), set_value{.value = *value,
+                                                             .by = value_at<account_id>(rows, 3),
+                                                             .at = value_at<instant>(rows, 4)});
     }
   }
   return out;
 }
 
 void store(sqlite::connection& db, setting what, scope const& where, set_value const& value) {
-  sql::run(db,
+  run_once(db,
            "INSERT OR REPLACE INTO settings (key, scope, value, changed_by, changed_at)"
            " VALUES (?, ?, ?, ?, ?)",
            row_of(what).key, where.text(), text_of(what, value.value), value.by, value.at);
 }
 
 void erase_setting(sqlite::connection& db, setting what, scope const& where) {
-  sql::run(db, "DELETE FROM settings WHERE key = ? AND scope = ?", row_of(what).key, where.text());
+  run_once(db, "DELETE FROM settings WHERE key = ? AND scope = ?", row_of(what).key, where.text());
 }
 
 }  // namespace chepiao::offices

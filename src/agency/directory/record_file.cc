@@ -40,13 +40,10 @@ digest256 derived(digest256 const& key, std::string_view label) {
 
 sqlite::connection opened_file(std::filesystem::path const& file, digest256 const& key) {
   auto const fingerprint = to_hex(derived(key, "fingerprint"));
-  auto db = open_writer(
-      file, durability::every_commit,
-      {.version = 2,
-       .tables = fmt::format("{}{}{}{}INSERT INTO installation VALUES (1, '{}');", kNumberTables,
-                             kOfficeTables, kTerminalTables, kPriceTables, fingerprint),
-       .oldest = 1,
-       .upgrades = {kCommandsAreCounted}});
+  auto const tables =
+      fmt::format("{}{}{}{}INSERT INTO installation VALUES (1, '{}');", kNumberTables,
+                  kOfficeTables, kTerminalTables, kPriceTables, fingerprint);
+  auto db = open_database(file, durability::every_commit, {{1, tables}, {2, kCommandsAreCounted}});
   db.query_text("PRAGMA secure_delete = ON");  // who was erased is not in free pages either
   if (db.query_text("SELECT keys FROM installation") != fingerprint) {
     throw std::runtime_error{file.string() + " was written with another key"};

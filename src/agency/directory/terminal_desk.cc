@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "agency/directory/limits.h"
-#include "agency/directory/sql.h"
+#include "agency/directory/next_number.h"
 #include "agency/directory/terminal_rows.h"
 #include "agency/directory/text_rule.h"
 #include "identity/accounts/token.h"
@@ -102,7 +102,7 @@ result<terminal_desk::added> terminal_desk::add(terminal_details asked, editor c
     if (next.terminals->terminals.size() >= kTerminalsMax) {
       return refuse(refusal_code::overloaded);
     }
-    auto const id = static_cast<agency::terminal_id>(sql::next_number(db, "terminal"));
+    auto const id = static_cast<agency::terminal_id>(next_number(db, "terminal"));
     auto out = added{.id = id, .what = difference(subject_of(id), {}, described(asked))};
     keep(db, file_.seals(), next,
          {.id = id, .details = std::move(asked), .secret = {}, .created_at = file_.time().now()});

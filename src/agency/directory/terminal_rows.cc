@@ -3,8 +3,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "agency/directory/sql.h"
+#include "agency/directory/next_number.h"
 #include "platform/base/bytes.h"
+#include "platform/db/values.h"
 
 namespace chepiao::offices {
 namespace {
@@ -30,10 +31,10 @@ signing::address_list addresses_in(std::string_view text) {
 
 // Four columns in a row.
 kept_secret secret_at(sqlite::statement const& row, int column) {
-  return {.current = sql::bytes(row, column),
-          .previous = sql::bytes(row, column + 1),
-          .previous_until = sql::time(row, column + 2),
-          .made_at = sql::time(row, column + 3)};
+  return {.current = value_at<std::vector<std::byte>>(row, column),
+          .previous = value_at<std::vector<std::byte>>(row, column + 1),
+          .previous_until = value_at<instant>(row, column + 2),
+          .made_at = value_at<instant>(row, column + 3)};
 }
 
 agency::terminal_terms terms_at(sqlite::statement const& row, int column) {
@@ -42,12 +43,12 @@ agency::terminal_terms terms_at(sqlite::statement const& row, int column) {
     throw corrupt_bytes{"agency.db has a terminal of no office"};
   }
   return {.office = *office,
-          .group = sql::number<agency::terminal_group>(row, column + 1),
-          .types = sql::number<std::uint8_t>(row, column + 2),
-          .slots = sql::number<std::uint8_t>(row, column + 3),
-          .queue_max = sql::number<std::uint8_t>(row, column + 4),
-          .weight = sql::number<std::uint8_t>(row, column + 5),
-          .mode = sql::number<agency::terminal_mode>(row, column + 6)};
+          .group = value_at<agency::terminal_group>(row, column + 1),
+          .types = value_at<std::uint8_t>(row, column + 2),
+          .slots = value_at<std::uint8_t>(row, column + 3),
+          .queue_max = value_at<std::uint8_t>(row, column + 4),
+          .weight = value_at<std::uint8_t>(row, column + 5),
+          .mode = value_at<agency::terminal_mode>(row, column + 6)};
 }
 
 std::optional<digest256> invitation_at(sqlite::statement const& row, int column) {
@@ -75,7 +76,8 @@ terminal_book load_terminals(sqlite::connection& db, cipher const& seals) {
   auto out = terminal_book{};
   auto groups = db.prepare("SELECT name, number FROM terminal_groups");
   while (groups.step()) {
-    out.groups.emplace(sql::text(groups, 0), sql::number<agency::terminal_group>(groups, 1));
+    out.groups.emplace(value_at<std::string>(groups, 0),
+                       value_at<agency::terminal_group>(groups, 1));
   }
   auto rows = db.prepare(
       "SELECT id, pid, terminals.name, kind, remark, coalesce(terminal_groups.name, ''), addresses,"
@@ -84,19 +86,19 @@ terminal_book load_terminals(sqlite::connection& db, cipher const& seals) {
       " invitation, invitation_until, created_at"
       " FROM terminals LEFT JOIN terminal_groups ON grp = number");
   while (rows.step()) {
-    auto const id = sql::number<agency::terminal_id>(rows, 0);
+    auto const id = value_at<agency::terminal_id>(rows, 0);
     out.put({.id = id,
-             .details = {.pid = sql::text(rows, 1),
-                         .name = sql::text(rows, 2),
-                         .kind = sql::text(rows, 3),
+             .details = {.pid = value_at<std::string>(rows, 1),
+                         .name = value_at<std::string>(rows, 2),
+                         .kind = value_at<std::string>(rows, 3),
                          .remark = seals.open(rows.blob(4), terminal_remark(id)),
-                         .group = sql::text(rows, 5),
+                         .group = value_at<std::string>(rows, 5),
                          .terms = terms_at(rows, 7),
                          .addresses = addresses_in(rows.text(6))},
              .secret = secret_at(rows, 14),
              .invitation = invitation_at(rows, 18),
-             .invitation_until = sql::time(rows, 19),
-             .created_at = sql::time(rows, 20)});
+             .invitation_until = value_at<instant>(rows, 19),
+             .created_at = value_at<instant>(rows, 20)});
   }
   return out;
 }
@@ -104,7 +106,7 @@ terminal_book load_terminals(sqlite::connection& db, cipher const& seals) {
 void store(sqlite::connection& db, cipher const& seals, terminal const& t) {
   auto const& [pid, name, kind, remark, group, terms, addresses] = t.details;
   auto const has_group = terms.group != agency::terminal_group{};
-  sql::run(
+  run_once(
       db,
       "INSERT INTO terminals (id, office, pid, name, kind, remark, grp, types, slots, queue_max,"
       " weight, mode, addresses, secret, old_secret, old_secret_until, secret_made_at,"
@@ -129,10 +131,10 @@ agency::terminal_group group_number(sqlite::connection& db, std::string const& n
   auto known = db.prepare("SELECT number FROM terminal_groups WHERE name = ?");
   known.bind(1, name);
   if (known.step()) {
-    return sql::number<agency::terminal_group>(known, 0);
+    return value_at<agency::terminal_group>(known, 0);
   }
-  auto const number = sql::next_number(db, "terminal group");
-  sql::run(db, "INSERT INTO terminal_groups (number, name) VALUES (?, ?)", number, name);
+  auto const number = next_number(db, "terminal group");
+  run_once(db, "INSERT INTO terminal_groups (number, name) VALUES (?, ?)", number, name);
   return static_cast<agency::terminal_group>(number);
 }
 
@@ -145,27 +147,27 @@ config_book load_configs(sqlite::connection& db) {
   while (rows.step()) {
     auto hash = digest256{};
     std::ranges::copy(rows.blob(9).first(hash.size()), hash.begin());
-    out.put({.number = sql::number<std::uint64_t>(rows, 0),
-             .user = sql::number<account_id>(rows, 1),
-             .details = {.name = sql::text(rows, 2),
-                         .tier = sql::number<signing::tier>(rows, 3),
-                         .style = sql::number<signing::sign_style>(rows, 4),
+    out.put({.number = value_at<std::uint64_t>(rows, 0),
+             .user = value_at<account_id>(rows, 1),
+             .details = {.name = value_at<std::string>(rows, 2),
+                         .tier = value_at<signing::tier>(rows, 3),
+                         .style = value_at<signing::sign_style>(rows, 4),
                          .may_omit_time = rows.integer(5) != 0,
                          .addresses = addresses_in(rows.text(6)),
                          .is_always_200 = rows.integer(7) != 0,
                          .is_enabled = rows.integer(8) != 0},
              .key_hash = hash,
-             .key_prefix = sql::text(rows, 10),
+             .key_prefix = value_at<std::string>(rows, 10),
              .signing = secret_at(rows, 11),
              .callbacks = secret_at(rows, 15),
-             .created_at = sql::time(rows, 19)});
+             .created_at = value_at<instant>(rows, 19)});
   }
   return out;
 }
 
 void store(sqlite::connection& db, api_config const& c) {
   auto const& d = c.details;
-  sql::run(
+  run_once(
       db,
       "INSERT INTO api_configs (number, account, name, tier, style, may_omit_time, addresses,"
       " is_always_200, is_enabled, key_hash, key_prefix, secret, old_secret, old_secret_until,"
@@ -187,7 +189,7 @@ void store(sqlite::connection& db, api_config const& c) {
 }
 
 void erase_config(sqlite::connection& db, std::uint64_t number) {
-  sql::run(db, "DELETE FROM api_configs WHERE number = ?", number);
+  run_once(db, "DELETE FROM api_configs WHERE number = ?", number);
 }
 
 }  // namespace chepiao::offices

@@ -58,9 +58,7 @@ CREATE TABLE terminal_facts (
   system         TEXT    NOT NULL,
   cpu            INTEGER NOT NULL,
   memory         INTEGER NOT NULL,
-  disk           INTEGER NOT NULL,
-  commands       INTEGER NOT NULL DEFAULT 0,
-  commands_told  INTEGER NOT NULL DEFAULT 0
+  disk           INTEGER NOT NULL
 ) STRICT;
 CREATE TABLE api_configs (
   number              INTEGER PRIMARY KEY,

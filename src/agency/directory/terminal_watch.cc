@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "agency/directory/limits.h"
-#include "agency/directory/sql.h"
 #include "agency/directory/text_rule.h"
+#include "platform/db/values.h"
 
 namespace chepiao::offices {
 namespace {
@@ -53,19 +53,19 @@ void terminal_watch::load(sqlite::connection& db) {
       "SELECT terminal, seen_at, version, system, cpu, memory, disk, commands, commands_told "
       "FROM terminal_facts");
   while (facts.step()) {
-    sightings_.emplace(sql::number<agency::terminal_id>(facts, 0),
-                       sighting{.seen_at = sql::time(facts, 1),
-                                .facts = {.version = sql::text(facts, 2),
-                                          .system = sql::text(facts, 3),
-                                          .cpu = sql::number<std::uint8_t>(facts, 4),
-                                          .memory = sql::number<std::uint8_t>(facts, 5),
-                                          .disk = sql::number<std::uint8_t>(facts, 6),
-                                          .commands = sql::number<std::uint64_t>(facts, 7),
-                                          .commands_told = sql::number<std::uint64_t>(facts, 8)}});
+    sightings_.emplace(value_at<agency::terminal_id>(facts, 0),
+                       sighting{.seen_at = value_at<instant>(facts, 1),
+                                .facts = {.version = value_at<std::string>(facts, 2),
+                                          .system = value_at<std::string>(facts, 3),
+                                          .cpu = value_at<std::uint8_t>(facts, 4),
+                                          .memory = value_at<std::uint8_t>(facts, 5),
+                                          .disk = value_at<std::uint8_t>(facts, 6),
+                                          .commands = value_at<std::uint64_t>(facts, 7),
+                                          .commands_told = value_at<std::uint64_t>(facts, 8)}});
   }
   auto uses = db.prepare("SELECT config, used_at FROM api_config_use");
   while (uses.step()) {
-    uses_.emplace(sql::number<std::uint64_t>(uses, 0), sql::time(uses, 1));
+    uses_.emplace(value_at<std::uint64_t>(uses, 0), value_at<instant>(uses, 1));
   }
 }
 
@@ -157,7 +157,7 @@ result<void> terminal_watch::write_down() {
   auto const written = file_.write([&](sqlite::connection& db, records& now) -> result<void> {
     for (auto const& [id, seen] : all.terminals) {
       if (now.terminals->find(id) != nullptr) {
-        sql::run(db,
+        run_once(db,
                  "INSERT OR REPLACE INTO terminal_facts"
                  " (terminal, seen_at, version, system, cpu, memory, disk, commands, commands_told)"
                  " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)",
@@ -167,7 +167,7 @@ result<void> terminal_watch::write_down() {
     }
     for (auto const& [config, at] : all.configs) {
       if (now.configs->find(config) != nullptr) {
-        sql::run(db, "INSERT OR REPLACE INTO api_config_use (config, used_at) VALUES (?, ?)",
+        run_once(db, "INSERT OR REPLACE INTO api_config_use (config, used_at) VALUES (?, ?)",
                  config, at);
       } else {  // dropped meanwhile
         auto const guard = std::lock_guard{mutex_};

@@ -57,8 +57,7 @@ CREATE TABLE heard (
 }  // namespace
 
 host_file::host_file(std::filesystem::path const& data_folder)
-    : db{open_writer(
-          data_folder / kDatabase, durability::every_commit, {.version = 1, .tables = kTables})} {
+    : db{open_database(data_folder / kDatabase, durability::every_commit, {{1, kTables}})} {
   db.query_text("PRAGMA secure_delete = ON");  // who was erased is not in free pages either
 }
 

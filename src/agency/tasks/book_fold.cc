@@ -4,8 +4,8 @@
 #include <utility>
 #include <variant>
 
-#include "agency/tasks/sql.h"
 #include "platform/db/transaction.h"
+#include "platform/db/values.h"
 
 namespace chepiao::bureau {
 namespace {

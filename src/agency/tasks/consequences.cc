@@ -3,8 +3,8 @@
 #include <string>
 #include <utility>
 
-#include "agency/tasks/sql.h"
 #include "platform/db/transaction.h"
+#include "platform/db/values.h"
 
 namespace chepiao::bureau {
 

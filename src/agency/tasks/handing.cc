@@ -4,8 +4,8 @@
 #include <variant>
 
 #include "agency/tasks/papers.h"
-#include "agency/tasks/sql.h"
 #include "platform/base/check.h"
+#include "platform/db/values.h"
 
 namespace chepiao::bureau {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <string_view>
 
-#include "agency/tasks/sql.h"
+#include "platform/db/values.h"
 
 namespace chepiao::bureau {
 

@@ -1,6 +1,6 @@
 #include "agency/tasks/inbox.h"
 
-#include "agency/tasks/sql.h"
+#include "platform/db/values.h"
 
 namespace chepiao::bureau {
 

@@ -3,7 +3,7 @@
 #include <string>
 
 #include "agency/tasks/inbox.h"
-#include "agency/tasks/sql.h"
+#include "platform/db/values.h"
 
 namespace chepiao::bureau {
 

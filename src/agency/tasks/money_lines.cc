@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "agency/tasks/sql.h"
 #include "platform/db/transaction.h"
+#include "platform/db/values.h"
 
 namespace chepiao::bureau {
 namespace {

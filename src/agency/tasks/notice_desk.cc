@@ -4,9 +4,9 @@
 
 #include "agency/tasks/inbox.h"
 #include "agency/tasks/reading_room.h"
-#include "agency/tasks/sql.h"
 #include "agency/tasks/where.h"
 #include "agency/tasks/writer.h"
+#include "platform/db/values.h"
 
 namespace chepiao::bureau {
 namespace {

@@ -6,9 +6,9 @@
 #include <fmt/format.h>
 
 #include "agency/tasks/publication.h"
-#include "agency/tasks/sql.h"
 #include "platform/base/bytes.h"
 #include "platform/crypto/hash.h"
+#include "platform/db/values.h"
 
 namespace chepiao::bureau {
 namespace {

@@ -6,7 +6,7 @@
 #include <variant>
 
 #include "agency/tasks/papers.h"
-#include "agency/tasks/sql.h"
+#include "platform/db/values.h"
 
 namespace chepiao::bureau {
 namespace {

@@ -5,9 +5,9 @@
 
 #include <fmt/format.h>
 
-#include "agency/tasks/sql.h"
 #include "agency/tasks/where.h"
 #include "platform/base/bytes.h"
+#include "platform/db/values.h"
 
 namespace chepiao::bureau {
 namespace {

@@ -2,15 +2,15 @@
 
 #include <fmt/format.h>
 
-#include "agency/tasks/sql.h"
 #include "platform/db/open_database.h"
 #include "platform/db/transaction.h"
+#include "platform/db/values.h"
 
 namespace chepiao::bureau {
 namespace {
 
-constexpr auto kKeptVersion = 1;
-constexpr auto kBooksVersion = 1;  // another one: they are made anew
+// Of the tables derived from the journal. They are not migrated: another version is rebuilt.
+constexpr auto kBooksVersion = 1;
 
 // Amounts are fine units, times milliseconds since 1970, text of people sealed.
 constexpr auto kKeptTables = R"sql(
@@ -307,8 +307,7 @@ bool has_books(sqlite::connection& db) {
 }  // namespace
 
 sqlite::connection open_bureau(std::filesystem::path const& file, bool rebuilds_books) {
-  auto db =
-      open_writer(file, durability::every_commit, {.version = kKeptVersion, .tables = kKeptTables});
+  auto db = open_database(file, durability::every_commit, {{1, kKeptTables}});
   db.execute("PRAGMA secure_delete = ON");
   db.execute("PRAGMA cache_size = -32768");
   db.query_text("PRAGMA wal_autocheckpoint = 4096");

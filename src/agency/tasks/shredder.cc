@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 
 #include "agency/tasks/papers.h"
-#include "agency/tasks/sql.h"
+#include "platform/db/values.h"
 
 namespace chepiao::bureau {
 namespace {

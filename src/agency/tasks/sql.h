@@ -1,84 +1,14 @@
 #pragma once
 
-#include <cstddef>
-#include <cstdint>
-#include <optional>
-#include <span>
-#include <string>
-#include <string_view>
-#include <type_traits>
-#include <vector>
+#include "platform/db/values.h"
 
-#include "platform/base/instant.h"
-#include "platform/db/sqlite.h"
-
-// Values on their way into and out of bureau.db.
+// The former names of platform/db/values.h. New code includes that header.
 
 namespace chepiao::bureau {
 
-template <typename Value>
-void bind_value(sqlite::statement& to, int at, Value const& value) {
-  if constexpr (std::is_enum_v<Value> || std::is_integral_v<Value>) {
-    to.bind(at, static_cast<std::int64_t>(value));
-  } else if constexpr (std::is_same_v<Value, instant>) {
-    to.bind(at, std::int64_t{value.time_since_epoch().count()});
-  } else if constexpr (std::is_convertible_v<Value const&, std::string_view>) {
-    auto const text = std::string_view{value};
-    to.bind(at, text.empty() ? std::string_view{""} : text);  // one without data would be NULL
-  } else if constexpr (requires { value.text(); }) {          // an office, a PNR
-    to.bind(at, value.text());
-  } else if constexpr (requires { value.has_value(); }) {
-    if (value) {
-      bind_value(to, at, *value);
-    } else {
-      to.bind_null(at);
-    }
-  } else {
-    to.bind_blob(at, std::span<std::byte const>{value});  // must live until the statement has run
-  }
-}
-
-// Binds all values in order; returns the statement.
-template <typename... Values>
-sqlite::statement& fill(sqlite::statement& query, Values const&... values) {
-  auto at = 0;
-  (bind_value(query, ++at, values), ...);
-  return query;
-}
-
-// Runs a statement once.
-template <typename... Values>
-void run_once(sqlite::connection& db, std::string_view sql, Values const&... values) {
-  auto query = db.prepare(sql);
-  fill(query, values...).run();
-}
-
-template <typename Value>
-Value value_at(sqlite::statement const& row, int column) {
-  if constexpr (std::is_enum_v<Value> || std::is_integral_v<Value>) {
-    return static_cast<Value>(row.integer(column));
-  } else if constexpr (std::is_same_v<Value, instant>) {
-    return instant{milliseconds{row.integer(column)}};
-  } else if constexpr (std::is_same_v<Value, std::string>) {
-    return std::string{row.text(column)};
-  } else if constexpr (requires {
-                         typename Value::value_type;
-                         Value::value_type::parse("");
-                       }) {
-    return row.is_null(column) ? Value{} : Value::value_type::parse(row.text(column));
-  } else if constexpr (requires(Value v) { v.has_value(); }) {
-    return row.is_null(column) ? Value{} : Value{value_at<typename Value::value_type>(row, column)};
-  } else {
-    auto const bytes = row.blob(column);
-    return Value{bytes.begin(), bytes.end()};
-  }
-}
-
-// The columns from the first on into these.
-template <typename... Values>
-void read_row(sqlite::statement const& row, Values&... values) {
-  auto column = 0;
-  ((values = value_at<Values>(row, column++)), ...);
-}
+using sqlite::fill;
+using sqlite::read_row;
+using sqlite::run_once;
+using sqlite::value_at;
 
 }  // namespace chepiao::bureau

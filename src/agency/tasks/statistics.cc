@@ -7,8 +7,8 @@
 #include <fmt/format.h>
 
 #include "agency/tasks/reading_room.h"
-#include "agency/tasks/sql.h"
 #include "agency/tasks/where.h"
+#include "platform/db/values.h"
 
 namespace chepiao::bureau {
 namespace {

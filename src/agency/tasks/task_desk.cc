@@ -8,12 +8,12 @@
 #include "agency/tasks/papers.h"
 #include "agency/tasks/publisher.h"
 #include "agency/tasks/reading_room.h"
-#include "agency/tasks/sql.h"
 #include "agency/tasks/task_lines.h"
 #include "agency/tasks/task_papers.h"
 #include "agency/tasks/ticket_payments.h"
 #include "agency/tasks/where.h"
 #include "agency/tasks/writer.h"
+#include "platform/db/values.h"
 
 namespace chepiao::bureau {
 namespace {

@@ -2,9 +2,9 @@
 
 #include <fmt/format.h>
 
-#include "agency/tasks/sql.h"
 #include "platform/base/check.h"
 #include "platform/db/transaction.h"
+#include "platform/db/values.h"
 
 namespace chepiao::bureau {
 namespace {

@@ -2,8 +2,8 @@
 
 #include <fmt/format.h>
 
-#include "agency/tasks/sql.h"
 #include "agency/tasks/task_lines.h"
+#include "platform/db/values.h"
 
 namespace chepiao::bureau {
 

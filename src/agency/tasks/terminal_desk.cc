@@ -7,12 +7,12 @@
 #include "agency/tasks/papers.h"
 #include "agency/tasks/poll_board.h"
 #include "agency/tasks/reading_room.h"
-#include "agency/tasks/sql.h"
 #include "agency/tasks/task_papers.h"
 #include "agency/tasks/ticket_payments.h"
 #include "agency/tasks/where.h"
 #include "agency/tasks/writer.h"
 #include "platform/crypto/hash.h"
+#include "platform/db/values.h"
 
 namespace chepiao::bureau {
 namespace {

@@ -1,7 +1,7 @@
 #include "agency/tasks/terminal_lines.h"
 
-#include "agency/tasks/sql.h"
 #include "agency/tasks/terminal_desk.h"
+#include "platform/db/values.h"
 
 namespace chepiao::bureau {
 

@@ -1,7 +1,7 @@
 #include "agency/tasks/ticket_payments.h"
 
 #include "agency/dispatch/task.h"
-#include "agency/tasks/sql.h"
+#include "platform/db/values.h"
 
 namespace chepiao::bureau {
 namespace {

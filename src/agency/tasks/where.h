@@ -12,7 +12,7 @@
 #include <fmt/format.h>
 
 #include "agency/tasks/page.h"
-#include "agency/tasks/sql.h"
+#include "platform/db/values.h"
 
 namespace chepiao::bureau {
 

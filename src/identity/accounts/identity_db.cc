@@ -4,6 +4,7 @@
 #include <stdexcept>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include <fmt/format.h>
 
@@ -55,14 +56,11 @@ CREATE TABLE installation (
 ) STRICT;
 )sql";
 
-schema schema_for(std::string const& fingerprint) {
-  auto const of_version_3 = fmt::format("{}", fmt::join(kOfVersion3, ""));
-  auto const of_version_4 = fmt::format("{}{}", kNotificationTable, kListingColumn);
-  return {.version = 4,
-          .tables = fmt::format("{}{}{}INSERT INTO installation VALUES (1, '{}');", kTables,
-                                of_version_3, of_version_4, fingerprint),
-          .oldest = 1,
-          .upgrades = {kStaffTable, of_version_3 + kStaffBecomesAdministrator, of_version_4}};
+std::vector<migration> identity_migrations(std::string const& fingerprint) {
+  return {{1, fmt::format("{}INSERT INTO installation VALUES (1, '{}');", kTables, fingerprint)},
+          {2, kStaffTable},
+          {3, fmt::format("{}{}", fmt::join(kOfVersion3, ""), kStaffBecomesAdministrator)},
+          {4, fmt::format("{}{}", kNotificationTable, kListingColumn)}};
 }
 
 }  // namespace
@@ -86,7 +84,7 @@ identity_db::identity_db(sqlite::connection db)
 std::unique_ptr<identity_db> open_identity_writer(std::filesystem::path const& path,
                                                   digest256 const& key_fingerprint) {
   auto const fingerprint = to_hex(key_fingerprint);
-  auto db = open_writer(path, durability::every_commit, schema_for(fingerprint));
+  auto db = open_database(path, durability::every_commit, identity_migrations(fingerprint));
   db.query_text("PRAGMA secure_delete = ON");  // who was erased is not in free pages either
   if (db.query_text("SELECT keys FROM installation") != fingerprint) {
     throw std::runtime_error{path.string() + " was written with another identity.key"};

@@ -4,6 +4,7 @@
 
 #include "platform/base/bytes.h"
 #include "platform/db/transaction.h"
+#include "platform/db/values.h"
 
 namespace chepiao {
 namespace {
@@ -21,18 +22,14 @@ std::optional<digest256> refresh_in(sqlite::statement const& row, int column) {
   return digest;
 }
 
-instant time_in(sqlite::statement const& row, int column) {
-  return instant{milliseconds{row.integer(column)}};
-}
-
 session_row row_in(sqlite::statement const& row) {
   auto const visitor = row.blob(2);
   return {.id = static_cast<session_id>(row.integer(0)),
           .account = static_cast<account_id>(row.integer(1)),
           .visitor = {visitor.begin(), visitor.end()},
-          .opened_at = time_in(row, 3),
-          .used_at = time_in(row, 4),
-          .ends_at = time_in(row, 5),
+          .opened_at = value_at<instant>(row, 3),
+          .used_at = value_at<instant>(row, 4),
+          .ends_at = value_at<instant>(row, 5),
           .step = static_cast<std::uint32_t>(row.integer(6)),
           .refresh = refresh_in(row, 7)};
 }

@@ -120,8 +120,7 @@ struct logbook::impl {
   impl(std::filesystem::path const& folder, digest256 const& k)
       : key{k},
         end_file{folder / kEnd},
-        db{open_writer(
-            folder / kDatabase, durability::every_commit, {.version = 1, .tables = kTables})},
+        db{open_database(folder / kDatabase, durability::every_commit, {{1, kTables}})},
         insert{db.prepare(
             fmt::format("INSERT INTO entries ({}) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)", kColumns))},
         select{db.prepare(fmt::format(

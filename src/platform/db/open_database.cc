@@ -1,54 +1,65 @@
 #include "platform/db/open_database.h"
 
+#include <cstddef>
+
 #include <fmt/format.h>
 #include <sqlite3.h>
 
+#include "platform/base/check.h"
 #include "platform/db/transaction.h"
 
 namespace chepiao {
 namespace {
 
-// The version of the file, 0 when it is empty. Asked before anything is changed: a file that is not
-// ours stays as it is.
-int version_of(sqlite::connection& db, std::filesystem::path const& path, schema const& wanted) {
-  auto const text = db.query_text("PRAGMA user_version");
-  auto const found = std::stoi(text);
-  auto const is_ours = wanted.oldest <= found && found <= wanted.version;
-  auto const is_empty = found == 0 && db.query_text("SELECT count(*) FROM sqlite_schema") == "0";
-  if (!is_ours && !is_empty) {
+// The index of the first migration that the file lacks.
+std::size_t first_missing(sqlite::connection& db,
+                          std::filesystem::path const& path,
+                          std::vector<migration> const& migrations) {
+  // One statement, so that another process cannot migrate the file between the two reads.
+  auto query = db.prepare(
+      "SELECT user_version, (SELECT count(*) FROM sqlite_schema) FROM pragma_user_version");
+  query.step();
+  auto const version = query.integer(0);
+  if (version == 0 && query.integer(1) == 0) {
+    return 0;
+  }
+  if (version < migrations.front().version || version > migrations.back().version) {
     throw unusable_database{fmt::format("{} has schema version {}, this release reads version {}",
-                                        path.string(), text, wanted.version)};
+                                        path.string(), version, migrations.back().version)};
   }
-  return found;
+  return static_cast<std::size_t>(version - migrations.front().version) + 1;
 }
 
-void create(sqlite::connection& db, schema const& wanted) {
-  auto creation = transaction{db};
-  db.execute(wanted.tables);
-  db.execute(fmt::format("PRAGMA user_version = {}", wanted.version));
-  creation.commit();
-}
-
-void upgrade(sqlite::connection& db, int from, schema const& wanted) {
-  auto step = transaction{db};
-  for (auto version = from; version < wanted.version; ++version) {
-    db.execute(wanted.upgrades.at(static_cast<std::size_t>(version - wanted.oldest)));
+void migrate(sqlite::connection& db,
+             std::filesystem::path const& path,
+             std::vector<migration> const& migrations,
+             std::size_t from) {
+  for (auto next = from; next < migrations.size(); ++next) {
+    auto step = transaction{db};
+    // Read again under the write lock: another process may have applied this step meanwhile.
+    if (first_missing(db, path, migrations) <= next) {
+      db.execute(migrations[next].sql);
+      db.execute(fmt::format("PRAGMA user_version = {}", migrations[next].version));
+      step.commit();
+    }
   }
-  db.execute(fmt::format("PRAGMA user_version = {}", wanted.version));
-  step.commit();
 }
 
-void set_up(sqlite::connection& db, durability wanted) {
-  db.query_text("PRAGMA journal_mode = WAL");
-  db.execute(wanted == durability::every_commit ? "PRAGMA synchronous = FULL"
-                                                : "PRAGMA synchronous = NORMAL");
-  db.execute("PRAGMA foreign_keys = ON");
-  if (wanted == durability::in_order) {
-    // A read model of an order rush: its pages stay in memory until the rush is written, and the
-    // fold that writes it makes sure itself that a ticket has its order.
-    db.execute("PRAGMA cache_size = -65536");
-    db.query_text("PRAGMA wal_autocheckpoint = 16384");
-    db.execute("PRAGMA foreign_keys = OFF");
+void configure(sqlite::connection& db, durability wanted) {
+  switch (wanted) {
+    case durability::every_commit:
+      db.execute("PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA foreign_keys = ON");
+      break;
+    case durability::in_order:
+      // A read model under an order rush: its pages stay in memory until the rush is written, and
+      // the code that writes it checks references itself.
+      db.execute("PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL");
+      db.execute("PRAGMA cache_size = -65536; PRAGMA wal_autocheckpoint = 16384");
+      db.execute("PRAGMA foreign_keys = OFF");
+      break;
+    case durability::every_commit_without_wal:
+      db.execute("PRAGMA synchronous = EXTRA; PRAGMA foreign_keys = ON");
+      break;
   }
 }
 
@@ -58,21 +69,22 @@ bool says_damage(sqlite::error const& e) {
 
 }  // namespace
 
-sqlite::connection open_writer(std::filesystem::path const& path,
-                               durability wanted,
-                               schema const& tables) {
+sqlite::connection open_database(std::filesystem::path const& path,
+                                 durability wanted,
+                                 std::vector<migration> const& migrations) {
+  CHECK(!migrations.empty());
+  for (auto i = std::size_t{1}; i < migrations.size(); ++i) {
+    CHECK(migrations[i].version == migrations[i - 1].version + 1);
+  }
   try {
     auto db = sqlite::connection{path};
-    auto const found = version_of(db, path, tables);
+    // Before anything is changed: a file that is not ours stays as it is.
+    auto const missing = first_missing(db, path, migrations);
     // Before the first write: the WAL and its index inherit the mode of the file.
     std::filesystem::permissions(
         path, std::filesystem::perms::owner_read | std::filesystem::perms::owner_write);
-    set_up(db, wanted);
-    if (found == 0) {
-      create(db, tables);
-    } else if (found < tables.version) {
-      upgrade(db, found, tables);
-    }
+    configure(db, wanted);
+    migrate(db, path, migrations, missing);
     return db;
   } catch (sqlite::error const& e) {
     if (says_damage(e)) {
@@ -86,6 +98,20 @@ sqlite::connection open_reader(std::filesystem::path const& path) {
   auto db = sqlite::connection{path, sqlite::connection::mode::read_only};
   db.query_text("PRAGMA wal_autocheckpoint = 0");
   return db;
+}
+
+sqlite::connection open_writer(std::filesystem::path const& path,
+                               durability wanted,
+                               schema const& tables) {
+  if (tables.upgrades.empty() || !std::filesystem::exists(path) ||
+      sqlite::connection{path}.query_text("PRAGMA user_version") == "0") {
+    return open_database(path, wanted, {{tables.version, tables.tables}});
+  }
+  auto migrations = std::vector<migration>{{tables.oldest, ""}};
+  for (auto const& sql : tables.upgrades) {
+    migrations.push_back({migrations.back().version + 1, sql});
+  }
+  return open_database(path, wanted, migrations);
 }
 
 }  // namespace chepiao

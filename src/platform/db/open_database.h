@@ -19,22 +19,37 @@ class unusable_database : public std::runtime_error {
 enum class durability : std::uint8_t {
   every_commit,  // a commit that returned survives a power cut
   in_order,      // a power cut may lose the newest commits, never one without all after it
+  // As every_commit, for a file that several processes write: it has no WAL for them to share.
+  every_commit_without_wal,
 };
 
-struct schema {
-  int version = 0;     // from 1, kept in PRAGMA user_version
-  std::string tables;  // run once, on an empty file
-  // What makes version n + 1 of a file of version n, from `oldest` on; none: only this version.
-  int oldest = version;
-  std::vector<std::string> upgrades{};
+// One step in the history of a schema. A released step is never edited; add another.
+struct migration {
+  int version = 0;  // of the file after this step, stored in PRAGMA user_version
+  std::string sql;
 };
 
-// The one connection that writes and checkpoints. Creates the file, readable by its owner only, and
-// its tables. Throws unusable_database, sqlite::error.
-sqlite::connection open_writer(std::filesystem::path const&, durability, schema const&);
+// Opens the connection that writes and checkpoints. Creates the file, readable by its owner only,
+// and applies the migrations that it lacks, each in its own transaction.
+//
+// `migrations` are numbered consecutively, and the first runs on an empty file. A file older than
+// the first or newer than the last is refused and left unchanged. So is one that has tables but no
+// version, unless the list starts at 0. Throws unusable_database, sqlite::error.
+sqlite::connection open_database(std::filesystem::path const&,
+                                 durability,
+                                 std::vector<migration> const& migrations);
 
 // A connection that only reads, while the writer is open. Debian's SQLite 3.40.1 can corrupt a WAL
 // when several connections checkpoint: this one never does.
 sqlite::connection open_reader(std::filesystem::path const&);
+
+// A schema as its current tables and the upgrades of older files. New code lists migrations.
+struct schema {
+  int version = 0;
+  std::string tables;
+  int oldest = version;
+  std::vector<std::string> upgrades{};  // from `oldest` on
+};
+sqlite::connection open_writer(std::filesystem::path const&, durability, schema const&);
 
 }  // namespace chepiao

@@ -22,8 +22,7 @@ CREATE TABLE pages (
 }  // namespace
 
 hall_database::hall_database(std::filesystem::path const& data_folder)
-    : writer_{open_writer(
-          data_folder / kDatabase, durability::every_commit, {.version = 1, .tables = kTables})},
+    : writer_{open_database(data_folder / kDatabase, durability::every_commit, {{1, kTables}})},
       insert_{writer_.prepare("INSERT INTO pages (sale, page, text) VALUES (?, ?, ?)")},
       reader_{open_reader(data_folder / kDatabase)} {}
 

@@ -19,10 +19,7 @@ CREATE TABLE jobs (
   created_at       INTEGER NOT NULL,
   state            INTEGER NOT NULL,
   wish             BLOB    NOT NULL,
-  order_id         TEXT,
-  waits_order      TEXT,
-  waits_last       TEXT,
-  waits_not_before INTEGER NOT NULL DEFAULT 0
+  order_id         TEXT
 ) STRICT;
 CREATE INDEX jobs_of_account ON jobs (account, created_at);
 CREATE TABLE news (
@@ -103,10 +100,9 @@ std::vector<watch_news> news_of(sqlite::connection& db, watch_id job) {
 }  // namespace
 
 watch_records::watch_records(std::filesystem::path const& data_folder)
-    : db_{open_writer(
-          data_folder / kDatabase,
-          durability::every_commit,
-          {.version = 2, .tables = kTables, .oldest = 1, .upgrades = {kWaitlistColumns}})} {}
+    : db_{open_database(data_folder / kDatabase,
+                        durability::every_commit,
+                        {{1, kTables}, {2, kWaitlistColumns}})} {}
 
 void watch_records::add_news(watch_id job, watch_news const& n) {
   db_.prepare(

@@ -5,6 +5,7 @@
 
 #include "platform/db/open_database.h"
 #include "platform/db/transaction.h"
+#include "platform/db/values.h"
 #include "sales/read_model/order_fold.h"
 
 namespace chepiao {
@@ -15,10 +16,6 @@ struct numbered_order {
   stored_order order;
 };
 
-instant instant_in(sqlite::statement const& row, int column) {
-  return instant{milliseconds{row.integer(column)}};
-}
-
 numbered_order order_in(sqlite::statement const& row) {
   auto found = numbered_order{.order_no = row.integer(0), .order = {}};
   auto& order = found.order;
@@ -28,8 +25,8 @@ numbered_order order_in(sqlite::statement const& row) {
   std::ranges::copy(row.text(4).substr(0, order.money.code.size()), order.money.code.begin());
   order.total = minor_units{row.integer(5)};
   order.returned = minor_units{row.integer(6)};
-  order.created_at = instant_in(row, 7);
-  order.expires_at = instant_in(row, 8);
+  order.created_at = value_at<instant>(row, 7);
+  order.expires_at = value_at<instant>(row, 8);
   order.refunded = static_cast<std::uint64_t>(row.integer(9));
   order.changed = static_cast<std::uint64_t>(row.integer(10));
   order.credit = minor_units{row.integer(11)};
@@ -145,7 +142,7 @@ std::vector<notice> order_reader::notices(account_id account,
     auto& one = out.emplace_back();
     one.number = notices_.integer(0);
     one.account = static_cast<account_id>(notices_.integer(1));
-    one.at = instant_in(notices_, 2);
+    one.at = value_at<instant>(notices_, 2);
     one.kind = static_cast<notice_kind>(notices_.integer(3));
     one.order = order_of(notices_.blob(4));
     if (!notices_.is_null(5)) {
@@ -169,7 +166,7 @@ std::vector<money_line> order_reader::statement(account_id account,
   auto out = std::vector<money_line>{};
   while (statement_.step()) {
     auto& one = out.emplace_back();
-    one.at = instant_in(statement_, 0);
+    one.at = value_at<instant>(statement_, 0);
     one.order = order_of(statement_.blob(1));
     one.what = static_cast<money_move>(statement_.integer(2));
     one.method = static_cast<payment_method>(statement_.integer(3));
@@ -210,7 +207,7 @@ std::vector<provider_move> order_reader::moved_by(payment_method by, instant fro
     auto const payment = order_of(moved_by_.blob(0));
     one.payment = {payment.high, payment.low};
     one.payout = static_cast<std::uint32_t>(moved_by_.integer(1));
-    one.at = instant_in(moved_by_, 2);
+    one.at = value_at<instant>(moved_by_, 2);
     one.amount = minor_units{moved_by_.integer(3)};
     std::ranges::copy(moved_by_.text(4).substr(0, one.money.code.size()), one.money.code.begin());
   }

@@ -94,9 +94,9 @@ INSERT INTO applied VALUES (1, 0);
 
 }  // namespace
 
-schema const& order_schema() {
-  static auto const tables = schema{.version = 4, .tables = kTables};
-  return tables;
+// A file of an earlier version is refused, and the server rebuilds it from the journal.
+std::vector<migration> order_migrations() {
+  return {{4, kTables}};
 }
 
 std::vector<std::byte> stored_form(event const& happened) {

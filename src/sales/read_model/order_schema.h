@@ -26,7 +26,7 @@ day_closed stored_day(std::span<std::byte const>);
 //   closed_days  the books as they stood when a day ended
 //   provider_moves  money that payment providers moved for us; at: none while nothing was paid
 //   applied  one row: the seq of the last batch folded
-schema const& order_schema();
+std::vector<migration> order_migrations();
 
 // An order's id as the 16 bytes under which the store finds it, most significant first.
 using order_key = std::array<std::byte, 16>;

@@ -25,7 +25,7 @@ std::filesystem::path database_in(std::filesystem::path const& folder) {
 
 struct order_store::impl {
   explicit impl(std::filesystem::path const& database)
-      : writer{open_writer(database, durability::in_order, order_schema())},
+      : writer{open_database(database, durability::in_order, order_migrations())},
         fold{writer},
         applied{fold.applied_seq()},
         readers{kReaders, [&] { return std::make_unique<order_reader>(database); }} {}

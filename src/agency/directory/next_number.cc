@@ -1,6 +1,8 @@
-#include "agency/directory/sql.h"
+#include "agency/directory/next_number.h"
 
-namespace chepiao::offices::sql {
+#include "platform/db/values.h"
+
+namespace chepiao::offices {
 
 std::uint64_t next_number(sqlite::connection& db, std::string_view kind) {
   auto next = db.prepare(
@@ -8,9 +10,9 @@ std::uint64_t next_number(sqlite::connection& db, std::string_view kind) {
       " ON CONFLICT DO UPDATE SET last = last + 1 RETURNING last");
   next.bind(1, kind);
   next.step();
-  auto const out = number<std::uint64_t>(next, 0);
+  auto const out = value_at<std::uint64_t>(next, 0);
   next.step();  // to its end, else it is not done
   return out;
 }
 
-}  // namespace chepiao::offices::sql
+}  // namespace chepiao::offices
