@@ -1,7 +1,6 @@
 #include "agency/tasks/callback_sender.h"
 
 #include <algorithm>
-#include <array>
 #include <charconv>
 #include <ranges>
 #include <utility>
@@ -11,6 +10,7 @@
 
 #include "agency/tasks/sql.h"
 #include "agency/tasks/task_papers.h"
+#include "platform/runtime/backoff.h"
 
 namespace chepiao::bureau {
 namespace {
@@ -18,8 +18,9 @@ namespace {
 constexpr auto kUnderWayMax = std::size_t{64};
 constexpr auto kOfOneUserMax = std::size_t{4};  // a slow endpoint must not hold up the others
 constexpr auto kSaidMax = std::size_t{500};
-constexpr auto kPauses = std::array{seconds{5},      seconds{300},    seconds{1800},  seconds{7200},
-                                    seconds{18'000}, seconds{36'000}, seconds{36'000}};
+constexpr auto kPauses =
+    backoff_schedule{seconds{5},      seconds{300},    seconds{1800},  seconds{7200},
+                     seconds{18'000}, seconds{36'000}, seconds{36'000}};
 constexpr auto kPauseMax = seconds{86'400};  // whatever the endpoint asks for
 constexpr auto kWhenBusy = seconds{5};
 constexpr auto kEndpointPatience = std::chrono::days{5};
@@ -246,7 +247,7 @@ void callback_sender::write_down(letter const& what, outcome const& came, instan
     finish(what, callback_state::given_up);
   } else {
     auto const asked = came ? retry_after(*came) : seconds{0};
-    postpone(what, now + std::max(kPauses[what.round], asked));
+    postpone(what, now + std::max(kPauses.delay(what.round), milliseconds{asked}));
   }
   judge_endpoint(what, status == kGone, now);
 }

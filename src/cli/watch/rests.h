@@ -1,10 +1,12 @@
 #pragma once
 
-#include <map>
+#include <cstddef>
 #include <mutex>
 #include <string>
 
 #include "platform/base/instant.h"
+#include "platform/runtime/backoff.h"
+#include "platform/runtime/lru_table.h"
 
 namespace chepiao::upstream {
 
@@ -17,12 +19,10 @@ class rests {
   void end(std::string const& what);
 
  private:
-  struct rest {
-    instant until{};
-    int times = 0;
-  };
+  static constexpr auto kKeysMax = std::size_t{65'536};
+
   mutable std::mutex mutex_;
-  std::map<std::string, rest> all_;
+  lru_table<std::string, backoff_state> all_{kKeysMax};
 };
 
 }  // namespace chepiao::upstream

@@ -1,6 +1,5 @@
 #include "identity/abuse/rate_limits.h"
 
-#include <algorithm>
 #include <span>
 #include <utility>
 
@@ -20,7 +19,7 @@ std::uint64_t bucket_of(std::uint64_t who, errand e, limited_by by) {
 }  // namespace
 
 std::int64_t rate_limits::bucket::worth(instant now) const {
-  return std::max(full_at_us - microseconds_of(now), std::int64_t{0});
+  return tokens.time_to_full(microseconds_of(now));
 }
 
 rate_limits::rate_limits(rate_rules const& rules, siphash_key key)
@@ -73,27 +72,24 @@ std::optional<limit_reached> rate_limits::ask(asker const& who,
   return std::nullopt;
 }
 
-// The generic cell rate algorithm (ITU-T I.371): a bucket is the time at which it will be full.
 std::chrono::microseconds rate_limits::take(share const& wanted, counting counted, instant now) {
   return buckets_.with(wanted.bucket, now, [&](bucket& mine) {
     auto const now_us = microseconds_of(now);
-    auto const horizon = now_us + wanted.limit.each.count() * wanted.limit.burst;
-    // Beyond the horizon: the clock was set back, and nobody is locked out for that.
-    if (mine.full_at_us < now_us || mine.full_at_us > horizon) {
-      mine.full_at_us = now_us;
+    auto const cost = wanted.size.count();
+    auto const capacity = wanted.limit.each.count() * wanted.limit.burst;
+    // Less than empty: the clock was set back, and nobody is locked out for that.
+    if (mine.tokens.time_to_full(now_us) > capacity) {
+      mine = {};
     }
-    auto const next = mine.full_at_us + wanted.size.count();
-    if (next > horizon) {
-      return std::chrono::microseconds{next - horizon};
-    }
-    mine.full_at_us = counted == counting::yes ? next : mine.full_at_us;
-    return std::chrono::microseconds{0};
+    return std::chrono::microseconds{counted == counting::yes
+                                         ? mine.tokens.take(now_us, cost, capacity)
+                                         : mine.tokens.time_to_take(now_us, cost, capacity)};
   });
 }
 
 void rate_limits::give_back(share const& taken, counting counted, instant now) {
   if (counted == counting::yes) {
-    buckets_.with(taken.bucket, now, [&](bucket& mine) { mine.full_at_us -= taken.size.count(); });
+    buckets_.with(taken.bucket, now, [&](bucket& mine) { mine.tokens.refund(taken.size.count()); });
   }
 }
 

@@ -10,6 +10,7 @@
 #include "identity/abuse/crowd_table.h"
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
+#include "platform/runtime/token_bucket.h"
 
 namespace chepiao {
 
@@ -95,10 +96,8 @@ class rate_limits {
   std::optional<limit_reached> look(asker const&, errand, instant now);
 
  private:
-  // A bucket is full again at this time: all that there is to remember, and nothing once it is
-  // past.
   struct bucket {
-    std::int64_t full_at_us = 0;
+    token_bucket tokens;  // in microseconds
     std::int64_t worth(instant now) const;
   };
 

@@ -2,13 +2,13 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <list>
 #include <mutex>
 #include <string_view>
-#include <unordered_map>
 
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
+#include "platform/runtime/backoff.h"
+#include "platform/runtime/lru_table.h"
 
 namespace chepiao {
 
@@ -38,26 +38,20 @@ class attempt_limit {
 
  private:
   struct pair_state {
-    std::uint32_t failures = 0;
+    backoff_state backoff;
     std::uint32_t running = 0;
     instant last_failure{};
-    instant closed_until{};
-    std::list<pair_key>::iterator place;
   };
   struct first_bytes {
     std::size_t operator()(pair_key const&) const noexcept;
   };
-  using table = std::unordered_map<pair_key, pair_state, first_bytes>;
 
-  pair_state& state_of(pair_key const&);
-  void close_one(table::iterator);
-  void make_room();
-  seconds delay_after(std::uint32_t failures) const;
+  void close_one(pair_key const&, pair_state&);
 
   settings const settings_;
+  backoff_schedule const delays_;
   std::mutex mutex_;
-  table pairs_;
-  std::list<pair_key> order_;  // least recently used first
+  lru_table<pair_key, pair_state, first_bytes> pairs_;
 };
 
 }  // namespace chepiao

@@ -2,13 +2,13 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <list>
 #include <mutex>
 #include <string>
 #include <string_view>
-#include <unordered_map>
 
 #include "platform/base/instant.h"
+#include "platform/runtime/lru_table.h"
+#include "platform/runtime/token_bucket.h"
 
 namespace chepiao {
 
@@ -27,17 +27,9 @@ class peer_limit {
   bool admit(std::string_view peer, instant now);
 
  private:
-  struct peer_state {
-    instant rested_at{};  // when all of the burst may be had again
-    std::list<std::string>::iterator place;
-  };
-
-  peer_state& state_of(std::string_view peer);
-
   settings const settings_;
   std::mutex mutex_;
-  std::unordered_map<std::string, peer_state> peers_;
-  std::list<std::string> order_;  // least recently seen first
+  lru_table<std::string, token_bucket> peers_;
 };
 
 }  // namespace chepiao

@@ -1,12 +1,11 @@
 #pragma once
 
-#include <algorithm>
-#include <array>
 #include <chrono>
 #include <cstddef>
 
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
+#include "platform/runtime/backoff.h"
 
 namespace chepiao::payment {
 
@@ -16,9 +15,9 @@ namespace chepiao::payment {
 inline milliseconds back_off(std::size_t tries, payment_id of) {
   using std::chrono::minutes;
   constexpr auto kDelays =
-      std::array<milliseconds, 9>{seconds{15}, seconds{30}, minutes{1},  minutes{2}, minutes{5},
-                                  minutes{10}, minutes{20}, minutes{30}, minutes{60}};
-  auto const delay = kDelays[std::min(tries, kDelays.size() - 1)];
+      backoff_schedule{seconds{15}, seconds{30}, minutes{1},  minutes{2}, minutes{5},
+                       minutes{10}, minutes{20}, minutes{30}, minutes{60}};
+  auto const delay = kDelays.delay(tries);
   return delay + delay * static_cast<int>(of.low % 64) / 256;
 }
 

@@ -11,14 +11,15 @@
 
 #include <pthread.h>
 
+#include "platform/runtime/backoff.h"
+
 namespace chepiao {
 namespace {
 
 constexpr auto kRecordsPerTransaction = std::size_t{32'768};
 constexpr auto kWaitForMore = milliseconds{200};
 constexpr auto kRecordsQueuedMax = std::size_t{65'536};  // some 50 MB
-constexpr auto kFirstPause = milliseconds{10};
-constexpr auto kPauseMax = milliseconds{1000};
+constexpr auto kRetryDelays = backoff_schedule::exponential(milliseconds{10}, 2, seconds{1});
 
 }  // namespace
 
@@ -91,14 +92,14 @@ projector::impl::batches projector::impl::take() {
 
 void projector::impl::fold(batches const& taken) {
   auto const seq = taken.back().seq;
-  for (auto pause = kFirstPause;; pause = std::min(pause * 2, kPauseMax)) {
+  for (auto retry = std::size_t{0};; ++retry) {
     try {
       store.apply(taken);
       note_success(seq);
       return;
     } catch (std::exception const&) {
       // The journal has everything: a store that takes no writes is late, not wrong.
-      if (!may_try_again(pause)) {
+      if (!may_try_again(kRetryDelays.delay(retry))) {
         return;
       }
     }

@@ -1,6 +1,7 @@
 #include "server/agency/call_quota.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "platform/ip/net_address.h"
 
@@ -31,16 +32,11 @@ bool call_quota::take_in_vain(std::string_view peer, instant now) {
 bool call_quota::take(std::uint64_t api_config, std::int64_t per_minute, instant now) {
   auto const lock = std::lock_guard{mutex_};
   auto const full = per_minute * kOneCall;
-  auto const [at, is_new] = buckets_.try_emplace(api_config, bucket{.level = full, .at = now});
-  auto& own = at->second;
-  auto const passed = std::clamp((now - own.at).count(), std::int64_t{0}, kOneCall);
-  own.level = std::min(full, own.level + passed * per_minute);
-  own.at = now;
-  if (own.level < kOneCall) {
-    return false;
-  }
-  own.level -= kOneCall;
-  return true;
+  auto& own = buckets_.try_emplace(api_config, bucket{.capacity = full, .at = now}).first->second;
+  auto const passed = (now - std::exchange(own.at, now)).count();
+  own.ticks += std::clamp(passed, std::int64_t{0}, kOneCall) * per_minute;
+  own.tokens.resize(std::exchange(own.capacity, full), full);
+  return own.tokens.take(own.ticks, kOneCall, full) == 0;
 }
 
 }  // namespace chepiao::api::cloud

@@ -8,6 +8,7 @@
 #include "identity/abuse/rate_limits.h"
 #include "platform/base/instant.h"
 #include "platform/base/rng.h"
+#include "platform/runtime/token_bucket.h"
 
 namespace chepiao::api::cloud {
 
@@ -22,8 +23,12 @@ class call_quota {
   bool take_in_vain(std::string_view peer, instant now);
 
  private:
+  // The quota can change at any time and need not divide a minute, so each bucket has its own
+  // clock, which advances by `per_minute` ticks a millisecond.
   struct bucket {
-    std::int64_t level = 0;  // in calls times the milliseconds of a minute
+    token_bucket tokens{};
+    std::int64_t capacity = 0;
+    std::int64_t ticks = 0;
     instant at{};
   };
   std::mutex mutex_;
