@@ -3,11 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include <fmt/format.h>
-#include <pthread.h>
-#include <sys/resource.h>
-#include <unistd.h>
-
 namespace chepiao {
 namespace {
 
@@ -16,66 +11,24 @@ constexpr auto kNiceness = 10;
 
 }  // namespace
 
-hashing_pool::hashing_pool(std::size_t threads, std::size_t queue_max) : queue_max_{queue_max} {
-  for (auto i = std::size_t{0}; i < threads; ++i) {
-    auto& made = threads_.emplace_back([this] { run(); });
-    ::pthread_setname_np(made.native_handle(), fmt::format("hash-{}", i).c_str());
-  }
-}
-
-hashing_pool::~hashing_pool() {
-  stop();
-}
+hashing_pool::hashing_pool(std::size_t threads, std::size_t queue_max)
+    : sign_ups_max_{std::max(queue_max / 2, std::size_t{1})},
+      pool_{{.threads = threads, .queue_max = queue_max, .name = "hash", .niceness = kNiceness}} {}
 
 bool hashing_pool::post(hashing_kind kind, job work) {
-  {
-    auto const guard = std::lock_guard{mutex_};
-    if (stopping_ || !has_place(kind)) {
-      return false;
-    }
-    queue_.push_back({.kind = kind, .work = std::move(work)});
-    sign_ups_ += kind == hashing_kind::sign_up ? 1 : 0;
+  auto const is_sign_up = kind == hashing_kind::sign_up;
+  auto const release = [this, is_sign_up] { sign_ups_ -= is_sign_up ? 1 : 0; };
+  // One priority for both kinds: they are served in order of arrival and may fill the whole queue.
+  auto const is_queued =
+      (!is_sign_up || sign_ups_++ < sign_ups_max_) &&
+      pool_.run(urgency::money, [release, work = std::move(work)]() mutable noexcept {
+        release();
+        work();
+      });
+  if (!is_queued) {
+    release();
   }
-  changed_.notify_one();
-  return true;
-}
-
-bool hashing_pool::has_place(hashing_kind kind) const {
-  return queue_.size() < queue_max_ &&
-         (kind == hashing_kind::sign_in || sign_ups_ < std::max(queue_max_ / 2, std::size_t{1}));
-}
-
-std::size_t hashing_pool::waiting() const {
-  auto const guard = std::lock_guard{mutex_};
-  return queue_.size();
-}
-
-void hashing_pool::stop() {
-  {
-    auto const guard = std::lock_guard{mutex_};
-    stopping_ = true;
-  }
-  changed_.notify_all();
-  threads_.clear();
-}
-
-void hashing_pool::run() {
-  // To Linux this thread only. It can do without: then sign-ins take cores from sales.
-  ::setpriority(PRIO_PROCESS, static_cast<id_t>(::gettid()), kNiceness);
-  auto lock = std::unique_lock{mutex_};
-  while (true) {
-    changed_.wait(lock, [&] { return stopping_ || !queue_.empty(); });
-    if (queue_.empty()) {
-      return;
-    }
-    auto next = std::move(queue_.front());
-    queue_.pop_front();
-    sign_ups_ -= next.kind == hashing_kind::sign_up ? 1 : 0;
-    lock.unlock();
-    next.work();
-    next.work = nullptr;
-    lock.lock();
-  }
+  return is_queued;
 }
 
 }  // namespace chepiao

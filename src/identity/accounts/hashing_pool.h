@@ -1,13 +1,11 @@
 #pragma once
 
-#include <condition_variable>
+#include <atomic>
 #include <cstddef>
 #include <cstdint>
-#include <deque>
 #include <functional>
-#include <mutex>
-#include <thread>
-#include <vector>
+
+#include "platform/runtime/worker_pool.h"
 
 namespace chepiao {
 
@@ -21,31 +19,17 @@ class hashing_pool {
   using job = std::move_only_function<void()>;
 
   hashing_pool(std::size_t threads, std::size_t queue_max);
-  ~hashing_pool();  // stop()
-  hashing_pool(hashing_pool const&) = delete;
-  hashing_pool& operator=(hashing_pool const&) = delete;
+  ~hashing_pool() { stop(); }
 
   // False when there is no place for its kind or the pool stops. Jobs must not throw.
   bool post(hashing_kind, job);
-  std::size_t waiting() const;
-  void stop();  // finishes what is queued
+  std::size_t waiting() const { return pool_.waiting(); }
+  void stop() { pool_.drain(); }  // finishes what is queued
 
  private:
-  struct entry {
-    hashing_kind kind;
-    job work;
-  };
-
-  bool has_place(hashing_kind) const;
-  void run();
-
-  std::size_t const queue_max_;
-  mutable std::mutex mutex_;
-  std::condition_variable changed_;
-  std::deque<entry> queue_;
-  std::size_t sign_ups_ = 0;  // in the queue
-  bool stopping_ = false;
-  std::vector<std::jthread> threads_;
+  std::size_t const sign_ups_max_;
+  std::atomic<std::size_t> sign_ups_ = 0;  // in the queue
+  api::worker_pool pool_;
 };
 
 }  // namespace chepiao

@@ -16,13 +16,15 @@
 
 #include "platform/base/check.h"
 #include "platform/http_client/http_transfer.h"
-#include "platform/http_client/lookups.h"
 #include "platform/http_client/trip.h"
+#include "platform/runtime/worker_pool.h"
 
 namespace chepiao::outbound {
 namespace {
 
+// A name server that never responds, perhaps on purpose, holds a thread for many seconds.
 constexpr auto kLookupThreads = std::size_t{4};
+constexpr auto kLookupsQueuedMax = std::size_t{65'536};
 constexpr auto kSleepMax = milliseconds{60'000};
 
 using steady = std::chrono::steady_clock;
@@ -39,8 +41,7 @@ void start_library() {
 }  // namespace
 
 struct dialer::impl {
-  impl(dialer_options o, resolver& names)
-      : options{std::move(o)}, looking_up{names, kLookupThreads} {
+  impl(dialer_options o, resolver& names) : options{std::move(o)}, dns{names} {
     start_library();
     multi.reset(curl_multi_init());
     if (!multi) {
@@ -67,6 +68,7 @@ struct dialer::impl {
   void count(std::expected<int, no_answer> const&);
 
   dialer_options const options;
+  resolver& dns;
   curl_multi multi;
   std::unordered_map<std::uint64_t, std::unique_ptr<trip>> trips;
   std::uint64_t newest_trip = 0;
@@ -78,7 +80,8 @@ struct dialer::impl {
   bool is_stopping = false;
 
   std::mutex stop_mutex;
-  lookups looking_up;
+  api::worker_pool looking_up{
+      {.threads = kLookupThreads, .queue_max = kLookupsQueuedMax, .name = "names"}};
   std::thread thread;
 };
 
@@ -143,7 +146,12 @@ bool dialer::impl::take_inbox() {
 void dialer::impl::look_up(std::unique_ptr<trip> next) {
   auto const id = ++newest_trip;
   auto const& added = *trips.emplace(id, std::move(next)).first->second;
-  looking_up.ask(added.to.host, added.deadline, [this, id](std::vector<ip_address> addresses) {
+  // If the queue is full, or the lookup starts too late, end_late() times the call out.
+  looking_up.run(urgency::money, [this, id, host = added.to.host, deadline = added.deadline] {
+    if (steady::now() >= deadline) {
+      return;
+    }
+    auto addresses = dns.addresses_of(host);
     {
       auto const guard = std::lock_guard{mutex};
       found.push_back({.trip = id, .addresses = std::move(addresses)});

@@ -6,19 +6,38 @@
 
 #include <fmt/format.h>
 #include <pthread.h>
+#include <sys/resource.h>
+#include <unistd.h>
 
 namespace chepiao::api {
 
 worker_pool::worker_pool(options chosen) : queue_max_{chosen.queue_max} {
   for (auto i = std::size_t{0}; i < chosen.threads; ++i) {
-    auto& made = threads_.emplace_back([this](std::stop_token const& stop) { work(stop); });
-    ::pthread_setname_np(made.native_handle(), fmt::format("worker-{}", i).c_str());
+    auto& made = threads_.emplace_back(
+        [this, chosen](std::stop_token const& stop) { work(stop, chosen.niceness); });
+    ::pthread_setname_np(made.native_handle(), fmt::format("{}-{}", chosen.name, i).c_str());
   }
 }
 
 worker_pool::~worker_pool() {
+  stop();
+}
+
+void worker_pool::stop() {
   for (auto& thread : threads_) {
     thread.request_stop();
+  }
+  drain();
+}
+
+void worker_pool::drain() {
+  {
+    auto const guard = std::lock_guard{mutex_};
+    is_closed_ = true;
+  }
+  wake_.notify_all();
+  for (auto& thread : threads_) {
+    thread.join();
   }
   threads_.clear();
 }
@@ -26,7 +45,7 @@ worker_pool::~worker_pool() {
 bool worker_pool::run(urgency u, std::move_only_function<void()> work) {
   {
     auto const guard = std::lock_guard{mutex_};
-    if (waiting_ * 100 >= queue_max_ * percent_of_queue(u)) {
+    if (is_closed_ || waiting_ * 100 >= queue_max_ * percent_of_queue(u)) {
       return false;
     }
     queue_[static_cast<std::size_t>(u)].push_back(std::move(work));
@@ -41,6 +60,11 @@ std::uint64_t worker_pool::failures() const {
   return failures_;
 }
 
+std::size_t worker_pool::waiting() const {
+  auto const guard = std::lock_guard{mutex_};
+  return waiting_;
+}
+
 worker_pool::job worker_pool::take() {
   auto const first = std::ranges::find_if_not(queue_, &std::deque<job>::empty);
   auto taken = std::move(first->front());
@@ -49,9 +73,13 @@ worker_pool::job worker_pool::take() {
   return taken;
 }
 
-void worker_pool::work(std::stop_token const& stop) {
+void worker_pool::work(std::stop_token const& stop, int niceness) {
+  if (niceness != 0) {  // on Linux this applies to one thread; a failure only costs the priority
+    ::setpriority(PRIO_PROCESS, static_cast<id_t>(::gettid()), niceness);
+  }
   auto lock = std::unique_lock{mutex_};
-  while (wake_.wait(lock, stop, [&] { return waiting_ > 0; }) && !stop.stop_requested()) {
+  while (wake_.wait(lock, stop, [&] { return waiting_ > 0 || is_closed_; }) && waiting_ > 0 &&
+         !stop.stop_requested()) {
     auto next = take();
     lock.unlock();
     auto failed = false;

@@ -22,19 +22,26 @@ class worker_pool {
   struct options {
     std::size_t threads = 2;
     std::size_t queue_max = 256;
+    char const* name = "worker";  // of the threads, followed by a number
+    int niceness = 0;
   };
   explicit worker_pool(options);
-  ~worker_pool();  // ends after the work at hand; what still waits is dropped
+  ~worker_pool();  // stop()
 
-  // Any thread. False: the queue is full for that urgency, the work was not taken.
+  // Any thread. False: the queue is full for that urgency or the pool has stopped.
   bool run(urgency, std::move_only_function<void()> work);
   // Work that ended with an exception.
   std::uint64_t failures() const;
+  std::size_t waiting() const;
+
+  // Both refuse further work and join the threads. Idempotent; one thread at a time.
+  void stop();   // after the running work; queued work never runs
+  void drain();  // after all queued work
 
  private:
   using job = std::move_only_function<void()>;
 
-  void work(std::stop_token const&);
+  void work(std::stop_token const&, int niceness);
   job take();  // the most urgent that waits longest; under the mutex
 
   std::size_t const queue_max_;
@@ -43,6 +50,7 @@ class worker_pool {
   std::array<std::deque<job>, kUrgencies> queue_;
   std::size_t waiting_ = 0;
   std::uint64_t failures_ = 0;
+  bool is_closed_ = false;
   std::vector<std::jthread> threads_;
 };
 

@@ -1,9 +1,12 @@
 #include "platform/runtime/worker_pool.h"
 
 #include <latch>
+#include <thread>
 #include <vector>
 
 #include <gtest/gtest.h>
+#include <sys/resource.h>
+#include <unistd.h>
 
 namespace chepiao::api::worker_pool_tests {
 namespace {
@@ -60,6 +63,40 @@ TEST(worker_pool, does_the_urgent_first) {
   busy.done.wait();
   EXPECT_EQ(busy.order, (std::vector{urgency::money, urgency::order_read, urgency::order_read,
                                      urgency::browse}));
+}
+
+// Ends the pool with two jobs queued behind a running one, and returns how many of them ran.
+std::size_t jobs_run_after(void (worker_pool::*end)()) {
+  auto busy = busy_pool{std::size_t{1} << 40U};
+  EXPECT_TRUE(busy.ask(urgency::hold));
+  EXPECT_TRUE(busy.ask(urgency::hold));
+  EXPECT_EQ(busy.pool.waiting(), 2U);
+  auto ending = std::jthread{[&] { (busy.pool.*end)(); }};
+  while (busy.pool.run(urgency::browse, [] {})) {  // until the pool refuses work
+    std::this_thread::yield();
+  }
+  busy.go.count_down();
+  ending.join();
+  return busy.order.size();
+}
+
+TEST(worker_pool, drain_runs_the_queued_work) {
+  EXPECT_EQ(jobs_run_after(&worker_pool::drain), 2U);
+}
+
+TEST(worker_pool, stop_drops_the_queued_work) {
+  EXPECT_EQ(jobs_run_after(&worker_pool::stop), 0U);
+}
+
+TEST(worker_pool, lowers_the_priority_of_its_own_threads_only) {
+  auto const niceness = [] { return ::getpriority(PRIO_PROCESS, static_cast<id_t>(::gettid())); };
+  auto const before = niceness();
+  auto inside = 0;
+  auto pool = worker_pool{{.threads = 1, .niceness = 19}};
+  ASSERT_TRUE(pool.run(urgency::money, [&] { inside = niceness(); }));
+  pool.drain();
+  EXPECT_EQ(inside, 19);
+  EXPECT_EQ(niceness(), before);
 }
 
 }  // namespace
