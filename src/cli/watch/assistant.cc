@@ -5,10 +5,10 @@
 #include <exception>
 #include <map>
 #include <mutex>
-#include <thread>
 #include <utility>
 
 #include "cli/watch/watch_shift.h"
+#include "platform/runtime/bell_thread.h"
 
 namespace chepiao::upstream {
 namespace {
@@ -85,17 +85,12 @@ struct assistant::impl {
       last->stop();
     }
   }
-  void send_messages() {
-    constexpr auto kSleepMax = milliseconds{500};
-    auto pause = milliseconds{1};
-    do {
-      try {
-        pause = std::clamp(messages.work(), milliseconds{1}, kSleepMax);
-      } catch (
-          std::exception const&) {  // a full disk, most of all: they are sent when there is room
-        pause = kSleepMax;
-      }
-    } while (sending.wait(pause));
+  milliseconds send_messages() {
+    try {
+      return messages.work();
+    } catch (std::exception const&) {  // usually a full disk: they stay queued
+      return milliseconds::max();
+    }
   }
 
   parts const with;
@@ -109,8 +104,7 @@ struct assistant::impl {
   std::shared_ptr<watch_shift> now;
   std::vector<std::string> hosts;  // of the line
   std::shared_ptr<host_line> line;
-  real_patience sending;
-  std::jthread sender;
+  bell_thread sender{"messages", {.pause = milliseconds{1}, .sleep_max = milliseconds{500}}};
 };
 
 assistant::assistant(parts with) : impl_{std::make_unique<impl>(std::move(with))} {}
@@ -121,7 +115,7 @@ assistant::~assistant() {
 
 void assistant::start() {
   impl_->begin(impl_->first);
-  impl_->sender = std::jthread{[this] { impl_->send_messages(); }};
+  impl_->sender.start([this] { return impl_->send_messages(); });
 }
 
 std::string assistant::reload() {
@@ -150,15 +144,8 @@ std::string assistant::reload() {
 
 void assistant::stop() {
   impl_->end();
-  impl_->sending.stop();
-  if (impl_->sender.joinable()) {
-    impl_->sender.join();
-  }
-  try {
-    impl_->messages.work();  // what the last jobs had to tell
-  } catch (std::exception const&) {
-    // It is kept, and sent after the next start.
-  }
+  impl_->sender.stop();
+  impl_->send_messages();  // what the last jobs had to tell
   impl_->messages.stop();
 }
 

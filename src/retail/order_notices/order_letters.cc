@@ -8,13 +8,11 @@
 #include <iterator>
 #include <mutex>
 #include <optional>
-#include <thread>
 #include <utility>
 #include <vector>
 
-#include <pthread.h>
-
 #include "platform/base/bytes.h"
+#include "platform/runtime/bell_thread.h"
 #include "retail/order_notices/order_news.h"
 #include "retail/order_notices/order_words.h"
 #include "sales/read_model/begun_payments.h"
@@ -64,25 +62,22 @@ struct order_letters::impl {
         payments{with.data_folder},
         seen{begins_after},
         queued_up_to{begins_after} {
-    thread = std::thread{[this] { run(); }};
-    ::pthread_setname_np(thread.native_handle(), "letters");
+    worker.start([this] { return work(); });
   }
 
   bool is_full() const { return queued >= kNewsMax; }
-  void run();
-  std::vector<row_of_news> take();
-  bool tell(std::vector<row_of_news> const&);
+  milliseconds work();
+  bool take_batch();
   std::vector<letter> write(std::vector<row_of_news> const&);
   void write(order_news, std::vector<letter>&);
   bool is_worth_a_letter(order_news const&, stored_order const&) const;
   bool is_to_be_paid(stored_order const&) const;
   bool post(std::vector<letter> const&, std::uint64_t seq);
-  bool pause(milliseconds);
 
   parts const with;
-  begun_payments payments;  // read by the thread only
+  begun_payments payments;         // read by the thread only
+  std::vector<row_of_news> batch;  // taken from the queue and not stored yet; the worker's
   mutable std::mutex mutex;
-  std::condition_variable work;
   std::condition_variable room;
   std::deque<row_of_news> queue;
   std::size_t queued = 0;          // news in it
@@ -91,61 +86,40 @@ struct order_letters::impl {
   bool has_started = false;
   bool has_given_up = false;
   bool is_stopping = false;
-  std::thread thread;
+  bool is_idle = true;  // only then is the worker woken, so that it keeps its retry delays
+  bell_thread worker{"letters"};
 };
 
-void order_letters::impl::run() {
-  auto lock = std::unique_lock{mutex};
-  auto is_told = true;
-  while (is_told) {
-    work.wait(lock, [&] { return is_stopping || !queue.empty(); });
-    if (is_stopping) {
-      break;
+milliseconds order_letters::impl::work() {
+  if (batch.empty() && !take_batch()) {
+    return milliseconds::max();
+  }
+  auto const seq = batch.back().seq;
+  if (with.projected.applied_seq() < seq) {
+    return kLookAgain;
+  }
+  try {
+    if (post(write(batch), seq)) {
+      batch.clear();
+      return milliseconds{0};
     }
-    auto const taken = take();
-    lock.unlock();
-    is_told = tell(taken);
-    lock.lock();
+  } catch (std::exception const&) {  // a disk that does not read: perhaps it does later
   }
-  // Rows without news behind the last letters need not be read again.
-  if (is_told && queue.empty() && !has_given_up) {
-    auto const end = seen;
-    lock.unlock();
-    post({}, end);
-  }
+  return kPauseAfterRefusal;
 }
 
-std::vector<row_of_news> order_letters::impl::take() {
-  auto taken = std::vector<row_of_news>{};
+// False if the queue is empty.
+bool order_letters::impl::take_batch() {
+  auto const guard = std::lock_guard{mutex};
   for (auto count = std::size_t{0}; !queue.empty() && count < kNewsAtOnce;) {
     count += queue.front().news.size();
     queued -= queue.front().news.size();
-    taken.push_back(std::move(queue.front()));
+    batch.push_back(std::move(queue.front()));
     queue.pop_front();
   }
   room.notify_all();
-  return taken;
-}
-
-// False when it is time to stop first.
-bool order_letters::impl::tell(std::vector<row_of_news> const& rows) {
-  auto const seq = rows.back().seq;
-  while (with.projected.applied_seq() < seq) {
-    if (!pause(kLookAgain)) {
-      return false;
-    }
-  }
-  while (true) {
-    try {
-      if (post(write(rows), seq)) {
-        return true;
-      }
-    } catch (std::exception const&) {  // a disk that does not read: perhaps it does later
-    }
-    if (!pause(kPauseAfterRefusal)) {
-      return false;
-    }
-  }
+  is_idle = batch.empty();
+  return !is_idle;
 }
 
 std::vector<letter> order_letters::impl::write(std::vector<row_of_news> const& rows) {
@@ -202,12 +176,6 @@ bool order_letters::impl::post(std::vector<letter> const& letters, std::uint64_t
   return stored.get_future().get();
 }
 
-// False when it is time to stop.
-bool order_letters::impl::pause(milliseconds time) {
-  auto lock = std::unique_lock{mutex};
-  return !work.wait_for(lock, time, [this] { return is_stopping; });
-}
-
 order_letters::order_letters(parts with, std::uint64_t begins_after)
     : impl_{std::make_unique<impl>(std::move(with), begins_after)} {}
 
@@ -242,7 +210,9 @@ void order_letters::on_durable(std::uint64_t seq, shared_records const& records)
     impl_->queued_up_to = seq;
     impl_->queued += news.size();
     impl_->queue.push_back({.seq = seq, .news = std::move(news)});
-    impl_->work.notify_one();
+    if (std::exchange(impl_->is_idle, false)) {
+      impl_->worker.ring();
+    }
   }
 }
 
@@ -257,14 +227,19 @@ bool order_letters::has_given_up() const {
 }
 
 void order_letters::stop() {
-  {
-    auto const guard = std::lock_guard{impl_->mutex};
-    impl_->is_stopping = true;
+  auto lock = std::unique_lock{impl_->mutex};
+  if (std::exchange(impl_->is_stopping, true)) {
+    return;
   }
-  impl_->work.notify_all();
+  lock.unlock();
   impl_->room.notify_all();
-  if (impl_->thread.joinable()) {
-    impl_->thread.join();
+  impl_->worker.stop();
+  lock.lock();
+  // Rows without news behind the last letters need not be read again.
+  if (impl_->batch.empty() && impl_->queue.empty() && !impl_->has_given_up) {
+    auto const end = impl_->seen;
+    lock.unlock();
+    impl_->post({}, end);
   }
 }
 

@@ -1,15 +1,13 @@
 #pragma once
 
-#include <condition_variable>
 #include <filesystem>
-#include <mutex>
-#include <thread>
 
 #include "platform/base/clock.h"
 #include "platform/base/io.h"
 #include "platform/base/rng.h"
 #include "platform/http_client/dialer.h"
 #include "platform/http_client/resolver.h"
+#include "platform/runtime/bell_thread.h"
 #include "retail/payment/cashier.h"
 #include "retail/payment/payment_counter.h"
 #include "retail/payment/pipeline_till.h"
@@ -31,8 +29,7 @@ class payment_office {
   void stop();
 
  private:
-  void run();
-  void wake();
+  milliseconds work();
 
   clock const& time_;
   outbound::system_resolver names_;
@@ -40,11 +37,7 @@ class payment_office {
   payment::providers providers_;
   api::pipeline_till till_;
   payment::cashier cashier_;
-  std::mutex mutex_;
-  std::condition_variable bell_;
-  bool is_woken_ = false;
-  bool is_stopping_ = false;
-  std::thread thread_;
+  bell_thread worker_;
 };
 
 }  // namespace chepiao::app

@@ -2,10 +2,11 @@
 
 #include <algorithm>
 #include <chrono>
+#include <mutex>
 #include <optional>
 #include <utility>
 
-#include <pthread.h>
+#include "platform/runtime/bell_thread.h"
 
 namespace chepiao::api {
 namespace {
@@ -29,21 +30,19 @@ struct live_counts::follower {
 
 struct live_counts::mailbox {
   std::mutex mutex;
-  std::condition_variable_any wake;
   std::vector<std::shared_ptr<follower>> arrived;
-  bool news = false;
+  bell_thread worker{"live", {.pause = kPause, .sleep_max = kLookAround}};
 };
 
-live_counts::live_counts(live_feed& feed)
-    : feed_{feed},
-      mailbox_{std::make_shared<mailbox>()},
-      worker_{[this](std::stop_token const& stop) { work(stop); }} {
-  ::pthread_setname_np(worker_.native_handle(), "live");
+live_counts::live_counts(live_feed& feed) : feed_{feed}, mailbox_{std::make_shared<mailbox>()} {
+  mailbox_->worker.start([this] {
+    send_changes();
+    return milliseconds::max();
+  });
 }
 
 live_counts::~live_counts() {
-  worker_.request_stop();
-  worker_.join();
+  mailbox_->worker.stop();
   // Watchers hold the mailbox, and those who came last it holds in turn.
   auto const last = std::exchange(mailbox_->arrived, {});
 }
@@ -59,8 +58,7 @@ bool live_counts::follow(departure_id departure,
       feed_.watch(departure, [box = mailbox_, news = joined->news](std::uint64_t seq) {
         auto const guard = std::lock_guard{box->mutex};
         news->seq = std::max(seq, news->seq.value_or(0));
-        box->news = true;
-        box->wake.notify_one();
+        box->worker.ring();
         return true;
       });
   if (!joined->subscription) {
@@ -68,34 +66,25 @@ bool live_counts::follow(departure_id departure,
   }
   auto const guard = std::lock_guard{mailbox_->mutex};
   mailbox_->arrived.push_back(std::move(joined));
-  mailbox_->news = true;
-  mailbox_->wake.notify_one();
+  mailbox_->worker.ring();
   return true;
 }
 
-void live_counts::work(std::stop_token const& stop) {
-  auto& box = *mailbox_;
-  while (!stop.stop_requested()) {
-    auto due = std::vector<std::pair<std::shared_ptr<follower>, std::uint64_t>>{};
-    {
-      auto lock = std::unique_lock{box.mutex};
-      box.wake.wait_for(lock, stop, kLookAround, [&] { return box.news; });
-      box.news = false;
-      std::ranges::move(std::exchange(box.arrived, {}), std::back_inserter(followers_));
-      for (auto const& each : followers_) {
-        if (auto const seq = std::exchange(each->news->seq, std::nullopt)) {
-          due.emplace_back(each, *seq);
-        }
+void live_counts::send_changes() {
+  auto due = std::vector<std::pair<std::shared_ptr<follower>, std::uint64_t>>{};
+  {
+    auto const guard = std::lock_guard{mailbox_->mutex};
+    std::ranges::move(std::exchange(mailbox_->arrived, {}), std::back_inserter(followers_));
+    for (auto const& each : followers_) {
+      if (auto const seq = std::exchange(each->news->seq, std::nullopt)) {
+        due.emplace_back(each, *seq);
       }
     }
-    for (auto const& [each, seq] : due) {
-      each->stream->send("availability", each->render(), std::to_string(seq));
-    }
-    due.clear();
-    std::erase_if(followers_, [](auto const& each) { return !each->stream->open(); });
-    auto lock = std::unique_lock{box.mutex};
-    box.wake.wait_for(lock, stop, kPause, [] { return false; });
   }
+  for (auto const& [each, seq] : due) {
+    each->stream->send("availability", each->render(), std::to_string(seq));
+  }
+  std::erase_if(followers_, [](auto const& each) { return !each->stream->open(); });
 }
 
 }  // namespace chepiao::api

@@ -1,13 +1,9 @@
 #pragma once
 
-#include <condition_variable>
 #include <cstdint>
 #include <functional>
 #include <memory>
-#include <mutex>
-#include <stop_token>
 #include <string>
-#include <thread>
 #include <vector>
 
 #include "platform/base/ids.h"
@@ -34,12 +30,11 @@ class live_counts {
   struct flag;
   struct follower;
   struct mailbox;  // shared with watchers, which may be called while this goes away
-  void work(std::stop_token const&);
+  void send_changes();
 
   live_feed& feed_;
   std::shared_ptr<mailbox> mailbox_;
   std::vector<std::shared_ptr<follower>> followers_;  // of the worker only
-  std::jthread worker_;
 };
 
 }  // namespace chepiao::api

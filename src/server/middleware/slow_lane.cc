@@ -12,9 +12,9 @@ constexpr auto kLook = std::chrono::milliseconds{20};
 }  // namespace
 
 slow_lane::slow_lane(clock const& time, std::function<bool()> is_quiet)
-    : time_{time},
-      is_quiet_{std::move(is_quiet)},
-      thread_{[this](std::stop_token const& stop) { run(stop); }} {}
+    : time_{time}, is_quiet_{std::move(is_quiet)} {
+  worker_.start([this] { return release_due(); });
+}
 
 slow_lane::~slow_lane() {
   stop();
@@ -26,7 +26,7 @@ void slow_lane::delay(waiting_bay::job work, instant until) {
     auto const lock = std::lock_guard{mutex_};
     taken = !stopped_ && bay_.delay(work, until);
   }
-  taken ? wake_.notify_one() : work(false);
+  taken ? worker_.ring() : work(false);
 }
 
 void slow_lane::join(waiting_bay::job work) {
@@ -35,29 +35,24 @@ void slow_lane::join(waiting_bay::job work) {
     auto const lock = std::lock_guard{mutex_};
     taken = !stopped_ && bay_.join_slow_lane(work);
   }
-  taken ? wake_.notify_one() : work(false);
+  taken ? worker_.ring() : work(false);
 }
 
-void slow_lane::run(std::stop_token const& stop) {
+milliseconds slow_lane::release_due() {
   auto lock = std::unique_lock{mutex_};
-  while (wake_.wait(lock, stop, [this] { return bay_.size() > 0; }) && !stop.stop_requested()) {
-    auto due = bay_.take_due(time_.now(), is_quiet_());
-    lock.unlock();
-    for (auto& each : due) {
-      each(true);
-    }
-    lock.lock();
-    if (due.empty()) {
-      wake_.wait_for(lock, stop, kLook, [] { return false; });
-    }
+  if (bay_.size() == 0) {
+    return milliseconds::max();
   }
+  auto due = bay_.take_due(time_.now(), is_quiet_());
+  lock.unlock();
+  for (auto& each : due) {
+    each(true);
+  }
+  return due.empty() ? kLook : milliseconds{0};
 }
 
 void slow_lane::stop() {
-  thread_.request_stop();
-  if (thread_.joinable()) {
-    thread_.join();
-  }
+  worker_.stop();
   auto left = std::vector<waiting_bay::job>{};
   {
     auto const lock = std::lock_guard{mutex_};

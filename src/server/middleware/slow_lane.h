@@ -1,13 +1,11 @@
 #pragma once
 
-#include <condition_variable>
 #include <functional>
 #include <mutex>
-#include <stop_token>
-#include <thread>
 
 #include "identity/abuse/waiting_bay.h"
 #include "platform/base/clock.h"
+#include "platform/runtime/bell_thread.h"
 
 namespace chepiao::api {
 
@@ -26,15 +24,14 @@ class slow_lane {
   void stop();
 
  private:
-  void run(std::stop_token const&);
+  milliseconds release_due();
 
   clock const& time_;
   std::function<bool()> const is_quiet_;
   std::mutex mutex_;
-  std::condition_variable_any wake_;
   waiting_bay bay_{{}};
   bool stopped_ = false;
-  std::jthread thread_;
+  bell_thread worker_{"slow-lane"};
 };
 
 }  // namespace chepiao::api
