@@ -80,7 +80,7 @@ int run_agent(agent_arguments const& a) {
   auto const time = system_clock{};
   auto const steady = system_stopwatch{};
   auto chance = system_rng{};
-  auto waiting = agent::real_patience{};
+  auto waiting = interruptible_sleep{interruptible_sleep::after_stop::keep_waiting};
   auto names = outbound::system_resolver{};
   auto way = outbound::dialer{{.rules = {.anywhere = true}, .trusted = a.trusted}, names};
   if (!a.code.empty()) {

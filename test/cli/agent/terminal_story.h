@@ -20,12 +20,13 @@ class quick_patience final : public agent::patience {
  public:
   quick_patience(host_desk& desk, small_agency& server) : desk_{desk}, server_{server} {}
 
-  void wait(milliseconds time) override {
+  bool wait(milliseconds time) override {
     if (!std::exchange(is_news_, false)) {
       desk_.time.advance(time);
       desk_.sales->clock_moved();
     }
     server_.tick();
+    return !is_over();
   }
   void wake() override { is_news_ = true; }
   bool is_over() const override {
