@@ -50,6 +50,9 @@ std::string bytes_of(letter_trace const& left) {
   auto out = byte_writer{};
   out.put_text(left.to);
   out.put_text(left.said);
+  if (!left.title.empty()) {
+    out.put_text(left.title);
+  }
   return as_text(out);
 }
 
@@ -58,6 +61,9 @@ letter_trace trace_in(std::string_view bytes) {
   auto out = letter_trace{};
   out.to = in.get_text();
   out.said = in.get_text();
+  if (!in.at_end()) {
+    out.title = in.get_text();
+  }
   return out;
 }
 

@@ -46,9 +46,9 @@ std::vector<std::byte> blob_in(sqlite::statement const& row, int column) {
 
 letter_row letter_in(sqlite::statement const& row) {
   return {.id = static_cast<std::uint64_t>(row.integer(0)),
-          .kind = static_cast<letter_kind>(row.integer(1)),
+          .kind = static_cast<std::uint8_t>(row.integer(1)),
           .state = static_cast<letter_state>(row.integer(2)),
-          .rank = static_cast<std::uint8_t>(row.integer(3)),
+          .is_urgent = row.integer(3) == 0,
           .posted_at = instant_in(row, 4),
           .next_at = instant_in(row, 5),
           .give_up_at = instant_in(row, 6),
@@ -85,9 +85,9 @@ letter_rows::letter_rows(sqlite::connection db)
 
 void letter_rows::put(letter_row const& row) {
   put_.bind(1, in_sql(row.id))
-      .bind(2, std::int64_t{std::to_underlying(row.kind)})
+      .bind(2, std::int64_t{row.kind})
       .bind(3, std::int64_t{std::to_underlying(row.state)})
-      .bind(4, std::int64_t{row.rank})
+      .bind(4, std::int64_t{row.is_urgent ? 0 : 1})
       .bind(5, in_sql(row.posted_at))
       .bind(6, in_sql(row.next_at))
       .bind(7, in_sql(row.give_up_at))
@@ -103,6 +103,24 @@ void letter_rows::remove(std::uint64_t id) {
 
 void letter_rows::remove_ended(letter_state state, instant before) {
   remove_ended_.bind(1, std::int64_t{std::to_underlying(state)}).bind(2, in_sql(before)).run();
+}
+
+void letter_rows::remove_ended_except_newest(std::size_t kept) {
+  db_.execute(
+      fmt::format("DELETE FROM letters WHERE state != 0 AND id <= "
+                  "(SELECT id FROM letters ORDER BY id DESC LIMIT 1 OFFSET {})",
+                  kept));
+}
+
+std::vector<std::uint64_t> letter_rows::waiting_except_newest(std::size_t kept) {
+  auto query =
+      db_.prepare("SELECT id FROM letters WHERE state = 0 ORDER BY id DESC LIMIT -1 OFFSET ?");
+  query.bind(1, in_sql(kept));
+  auto out = std::vector<std::uint64_t>{};
+  while (query.step()) {
+    out.push_back(static_cast<std::uint64_t>(query.integer(0)));
+  }
+  return out;
 }
 
 std::optional<letter_row> letter_rows::find(std::uint64_t id) {
@@ -149,6 +167,18 @@ std::vector<letter_row> letter_rows::page(letter_state state,
   return out;
 }
 
+std::vector<letter_row> letter_rows::newest(std::size_t limit) {
+  auto query = db_.prepare(
+      "SELECT id, kind, state, rank, posted_at, next_at, give_up_at, attempts, "
+      "x'', trace FROM letters ORDER BY id DESC LIMIT ?");
+  query.bind(1, in_sql(limit));
+  auto out = std::vector<letter_row>{};
+  while (query.step()) {
+    out.push_back(letter_in(query));
+  }
+  return out;
+}
+
 std::uint64_t letter_rows::last_id() {
   return std::stoull(db_.query_text("SELECT ifnull(max(id), 0) FROM letters"));
 }
@@ -165,6 +195,10 @@ std::optional<std::uint64_t> letter_rows::position() {
 
 void letter_rows::set_position(std::uint64_t seq) {
   db_.execute(fmt::format("INSERT OR REPLACE INTO progress VALUES (1, {})", seq));
+}
+
+std::string letter_tables() {
+  return kLetterTables;
 }
 
 letter_rows open_letter_writer(std::filesystem::path const& file) {

@@ -7,7 +7,6 @@
 #include <string>
 #include <vector>
 
-#include "notify/outbox/letter.h"
 #include "platform/base/instant.h"
 #include "platform/db/sqlite.h"
 
@@ -18,9 +17,9 @@ enum class letter_state : std::uint8_t { waiting, sent, failed };
 // A letter as outbox.db has it. What it says, to whom, and what the server said are sealed.
 struct letter_row {
   std::uint64_t id = 0;
-  letter_kind kind{};
+  std::uint8_t kind = 0;  // a letter_kind, or the event of a push message
   letter_state state{};
-  std::uint8_t rank = 0;  // lower ones are sent first
+  bool is_urgent = false;  // stored as rank 0, others as 1
   instant posted_at{};
   instant next_at{};  // when it is tried next; or when it ended
   instant give_up_at{};
@@ -37,6 +36,8 @@ class letter_rows {
   void put(letter_row const&);  // new, or in place of the old one
   void remove(std::uint64_t id);
   void remove_ended(letter_state, instant before);
+  void remove_ended_except_newest(std::size_t kept);  // `kept` counts rows of every state
+  std::vector<std::uint64_t> waiting_except_newest(std::size_t kept);
   std::optional<letter_row> find(std::uint64_t id);
   // Those that may be sent, without their contents: first by rank, then by time.
   std::vector<std::uint64_t> due(instant now, std::size_t limit);
@@ -44,6 +45,8 @@ class letter_rows {
   std::optional<instant> next_after(instant now);
   // Those below `before`, newest first.
   std::vector<letter_row> page(letter_state, std::uint64_t before, std::size_t limit);
+  // Of every state, newest first, without their contents.
+  std::vector<letter_row> newest(std::size_t limit);
   std::uint64_t last_id();
   std::uint64_t count(letter_state);
 
@@ -63,6 +66,9 @@ class letter_rows {
   sqlite::statement next_;
   sqlite::statement page_;
 };
+
+// The SQL that creates the tables.
+std::string letter_tables();
 
 // Throws unusable_database, sqlite::error.
 letter_rows open_letter_writer(std::filesystem::path const&);

@@ -7,8 +7,6 @@
 namespace chepiao::outbound {
 namespace {
 
-constexpr auto kFirstPause = seconds{15};
-constexpr auto kLongestPause = std::chrono::hours{4};
 constexpr auto kPatience = std::chrono::days{3};
 constexpr auto kSeatsLast = std::chrono::minutes{30};
 
@@ -25,14 +23,6 @@ bool is_of_watch_job(letter_kind kind) {
 
 bool is_urgent(letter_kind kind) {
   return kind <= letter_kind::new_sign_in || is_of_watch_job(kind);
-}
-
-milliseconds pause_after(std::uint32_t attempts) {
-  auto pause = milliseconds{kFirstPause};
-  for (auto i = std::uint32_t{1}; i < attempts && pause < kLongestPause; ++i) {
-    pause *= 4;
-  }
-  return std::min(pause, milliseconds{kLongestPause});
 }
 
 instant worth_until(letter const& about, instant now) {

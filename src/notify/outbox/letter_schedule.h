@@ -1,7 +1,5 @@
 #pragma once
 
-#include <cstdint>
-
 #include "notify/outbox/letter.h"
 #include "platform/base/instant.h"
 
@@ -9,9 +7,6 @@ namespace chepiao::outbound {
 
 // Somebody waits for these in front of a page, or has only minutes to act on them.
 bool is_urgent(letter_kind);
-
-// How long after so many attempts the next one is made: 15 s, 1 min, 4 min ... 4 h.
-milliseconds pause_after(std::uint32_t attempts);
 
 // Until when it is worth sending: as long as its code is good, half an hour for what a watch job
 // has found or as long as that is held, or three days.

@@ -2,27 +2,30 @@
 
 #include <algorithm>
 #include <chrono>
-#include <condition_variable>
 #include <exception>
-#include <map>
+#include <limits>
 #include <mutex>
-#include <thread>
 #include <utility>
-
-#include <pthread.h>
 
 #include "notify/outbox/letter_bytes.h"
 #include "notify/outbox/letter_schedule.h"
 #include "notify/outbox/letter_text.h"
+#include "notify/outbox/mail_message.h"
 #include "platform/base/bytes.h"
+#include "platform/crypto/hash.h"
 #include "platform/db/sqlite.h"
+#include "platform/runtime/backoff.h"
+#include "platform/runtime/bell_thread.h"
 
 namespace chepiao::outbound {
 namespace {
 
 constexpr auto kFactBytesMax = std::size_t{8192};
-constexpr auto kErrandsMax = std::size_t{8192};
+constexpr auto kRequestsMax = std::size_t{8192};
 constexpr auto kPageLettersMax = std::size_t{200};
+constexpr auto kRetryDelays = backoff_schedule::exponential(seconds{15}, 4, std::chrono::hours{4});
+constexpr auto kSentKept = std::chrono::days{3};
+constexpr auto kFailedKept = std::chrono::days{14};
 constexpr auto kTidyEvery = std::chrono::hours{1};
 // The wall clock may be set: it is looked at again at least this often.
 constexpr auto kSleepLongest = milliseconds{10'000};
@@ -45,27 +48,20 @@ result<void> check_letter(letter const& about) {
   return {};
 }
 
+mail_address recipient_of(letter const& about) {
+  auto to = mail_address_in(about.to);
+  if (!to) {  // check_letter accepted it before it was stored
+    throw corrupt_bytes{"the recipient is not an email address"};
+  }
+  return *std::move(to);
+}
+
 }  // namespace
 
-// Something that changes the database, and who waits for it.
-struct outbox_errand {
-  std::move_only_function<result<void>(letter_book&)> work;
-  on_written tell;
-};
-
-struct outbox_receipt {
-  std::uint64_t letter = 0;
-  receipt what;
-};
-
-// What other threads leave for that of the outbox. A carrier that answers late may outlive it.
-struct outbox_inbox {
-  std::mutex mutex;
-  std::condition_variable bell;
-  std::vector<outbox_errand> errands;
-  std::vector<outbox_receipt> receipts;
-  bool is_woken = false;
-  bool is_stopping = false;
+// A change to the database, and the callback that waits for its commit.
+struct outbox_request {
+  std::move_only_function<result<void>()> apply;
+  on_written done;
 };
 
 struct outbox::impl {
@@ -74,229 +70,193 @@ struct outbox::impl {
         seal{std::move(s)},
         way{c},
         time{t},
-        book{folder / "outbox.db", seal, time},
+        queue{open_letter_writer(folder / "outbox.db"),
+              {.retry_delays = kRetryDelays,
+               .in_flight_max = options.under_way_max,
+               .seal = seal,
+               .route = [this](letter_row const& row,
+                               std::string_view text) { return route(row, text); },
+               .on_receipt = [this] { worker.ring(); }},
+              time},
         reader{open_letter_reader(folder / "outbox.db")} {
-    figures.waiting = book.waiting();
-    thread = std::thread{[this] { run(); }};
-    ::pthread_setname_np(thread.native_handle(), "outbox");
+    publish_figures();
+    worker.start([this] { return work(); });
   }
 
   std::optional<refusal_code> why_full(bool is_urgent_letter) const;
-  void leave(outbox_errand);
+  void submit(outbox_request);
   void stop();
 
-  // On the thread.
-  void run();
-  bool write(std::vector<outbox_errand>&);
-  void count(std::vector<std::optional<letter_state>> const&);
-  milliseconds send_due();
-  void begin_letters();
-  enum class begun : std::uint8_t { yes, no, no_room };
-  begun begin(std::uint64_t id);
-  bool has_room_for(mail const&) const;
-  milliseconds sleep_time();
+  // On the worker, or after it has stopped.
+  milliseconds work();
+  bool commit_requests();
+  void publish_figures();
+  void add(letter const&);
+  void forget(std::string const& address);
+  bool is_to(letter_row const&, std::string const& address) const;
+  delivery route(letter_row const&, std::string_view content) const;
 
   outbox_options const options;
   letter_seal const seal;
   carrier& way;
   clock& time;
-  letter_book book;
-  struct destination {
-    std::string to;
-    bool is_urgent = false;
-  };
-  std::map<std::uint64_t, destination> under_way;
-  std::vector<outbox_receipt> unwritten;  // receipts that the disk did not take yet
+  // Before the queue, which wakes it until it is destroyed.
+  bell_thread worker{"outbox", {.sleep_max = kSleepLongest}};
+  delivery_queue queue;
   instant tidied_at{};
 
-  std::shared_ptr<outbox_inbox> const inbox = std::make_shared<outbox_inbox>();
-  mutable std::mutex figures_mutex;
+  mutable std::mutex mutex;  // for the next three
+  std::vector<outbox_request> requests;
   outbox_figures figures;
+  bool is_stopping = false;
+
   std::mutex reader_mutex;
   letter_rows reader;
   std::mutex stop_mutex;
-  std::thread thread;
 };
 
 std::optional<refusal_code> outbox::impl::why_full(bool is_urgent_letter) const {
-  auto const guard = std::lock_guard{figures_mutex};
+  auto const guard = std::lock_guard{mutex};
   auto const places = is_urgent_letter ? options.waiting_max : options.waiting_max / 2;
   return figures.waiting >= places ? std::optional{refusal_code::overloaded} : std::nullopt;
 }
 
-void outbox::impl::leave(outbox_errand next) {
-  auto lock = std::unique_lock{inbox->mutex};
-  if (inbox->is_stopping || inbox->errands.size() >= kErrandsMax) {
-    auto const why = inbox->is_stopping ? refusal_code::stopping : refusal_code::overloaded;
+void outbox::impl::submit(outbox_request next) {
+  auto lock = std::unique_lock{mutex};
+  if (is_stopping || requests.size() >= kRequestsMax) {
+    auto const why = is_stopping ? refusal_code::stopping : refusal_code::overloaded;
     lock.unlock();
-    next.tell(refuse(why));
+    next.done(refuse(why));
     return;
   }
-  inbox->errands.push_back(std::move(next));
+  requests.push_back(std::move(next));
   lock.unlock();
-  inbox->bell.notify_one();
+  worker.ring();
 }
 
 void outbox::impl::stop() {
   auto const once = std::lock_guard{stop_mutex};
   {
-    auto const guard = std::lock_guard{inbox->mutex};
-    inbox->is_stopping = true;
+    auto const guard = std::lock_guard{mutex};
+    if (std::exchange(is_stopping, true)) {
+      return;
+    }
   }
-  inbox->bell.notify_one();
-  if (thread.joinable()) {
-    thread.join();
+  worker.stop();
+  commit_requests();
+  queue.finish(options.patience_at_the_end);
+  publish_figures();
+}
+
+milliseconds outbox::impl::work() {
+  if (!commit_requests()) {
+    return kPauseAfterFailure;
+  }
+  try {
+    queue.send_due();
+    publish_figures();
+    return queue.time_to_next();
+  } catch (sqlite::error const&) {  // the disk does not read; perhaps it does later
+    return kPauseAfterFailure;
   }
 }
 
-void outbox::impl::run() {
-  auto lock = std::unique_lock{inbox->mutex};
-  auto const has_something = [this] {
-    return !inbox->errands.empty() || !inbox->receipts.empty() || inbox->is_woken;
-  };
-  while (!inbox->is_stopping || has_something()) {
-    inbox->is_woken = false;
-    auto errands = std::exchange(inbox->errands, {});
-    std::ranges::move(std::exchange(inbox->receipts, {}), std::back_inserter(unwritten));
-    auto const goes_on = !inbox->is_stopping;
-    lock.unlock();
-    auto const sleep = write(errands) && goes_on ? send_due() : kPauseAfterFailure;
-    lock.lock();
-    inbox->bell.wait_for(lock, sleep, [&] { return inbox->is_stopping || has_something(); });
+// One transaction for all requests and receipts. False if it failed.
+bool outbox::impl::commit_requests() {
+  auto batch = std::vector<outbox_request>{};
+  {
+    auto const guard = std::lock_guard{mutex};
+    batch.swap(requests);
   }
-  // Those under way are most probably taken: to know it saves sending them again.
-  auto const end = std::chrono::steady_clock::now() + options.patience_at_the_end;
-  while (!under_way.empty() && inbox->bell.wait_until(lock, end, has_something)) {
-    std::ranges::move(std::exchange(inbox->receipts, {}), std::back_inserter(unwritten));
-    inbox->is_woken = false;
-    lock.unlock();
-    auto none = std::vector<outbox_errand>{};
-    write(none);
-    lock.lock();
-  }
-}
-
-// False when the disk takes nothing.
-bool outbox::impl::write(std::vector<outbox_errand>& errands) {
   auto const now = time.now();
   auto const is_tidying = now >= tidied_at + kTidyEvery;
-  if (errands.empty() && unwritten.empty() && !is_tidying) {
-    return true;
-  }
   auto outcomes = std::vector<result<void>>{};
-  auto states = std::vector<std::optional<letter_state>>{};
+  auto const changes = [&] {
+    for (auto& request : batch) {
+      outcomes.push_back(request.apply());
+    }
+    if (is_tidying) {
+      queue.rows().remove_ended(letter_state::sent, now - kSentKept);
+      queue.rows().remove_ended(letter_state::failed, now - kFailedKept);
+    }
+  };
   auto is_durable = false;
   try {
-    book.write([&] {
-      for (auto& errand : errands) {
-        outcomes.push_back(errand.work(book));
-      }
-      for (auto const& told : unwritten) {
-        states.push_back(book.note(told.letter, told.what));
-      }
-      if (is_tidying) {
-        book.tidy();
-      }
-    });
+    queue.commit(batch.empty() && !is_tidying ? nullptr : std::function<void()>{changes});
     is_durable = true;
     tidied_at = is_tidying ? now : tidied_at;
-    count(states);
-  } catch (std::exception const&) {  // a full disk: whoever waits is told that nothing was stored
-    outcomes.assign(errands.size(), refuse(refusal_code::storage_full));
+    publish_figures();
+  } catch (std::exception const&) {  // a full disk: nothing was stored
+    outcomes.assign(batch.size(), refuse(refusal_code::storage_full));
   }
-  for (auto i = std::size_t{0}; i < errands.size(); ++i) {
-    errands[i].tell(outcomes[i]);
+  for (auto i = std::size_t{0}; i < batch.size(); ++i) {
+    batch[i].done(outcomes[i]);
   }
   return is_durable;
 }
 
-// What became of `unwritten`, which is written now.
-void outbox::impl::count(std::vector<std::optional<letter_state>> const& states) {
-  for (auto const& told : unwritten) {
-    under_way.erase(told.letter);
-  }
-  unwritten.clear();
-  auto const guard = std::lock_guard{figures_mutex};
-  figures.waiting = book.waiting();
-  figures.sent += static_cast<std::uint64_t>(std::ranges::count(states, letter_state::sent));
-  figures.postponed +=
-      static_cast<std::uint64_t>(std::ranges::count(states, letter_state::waiting));
-  figures.failed += static_cast<std::uint64_t>(std::ranges::count(states, letter_state::failed));
+void outbox::impl::publish_figures() {
+  auto const now = queue.stats();
+  auto const guard = std::lock_guard{mutex};
+  figures = {.waiting = now.waiting,
+             .under_way = now.in_flight,
+             .sent = now.sent,
+             .postponed = now.postponed,
+             .failed = now.failed};
 }
 
-void outbox::impl::begin_letters() {
-  constexpr auto kLookedAt = std::size_t{256};
-  if (under_way.size() < options.under_way_max) {
-    for (auto const id : book.due(kLookedAt)) {  // urgent ones first; those under way are still due
-      if (!under_way.contains(id) && begin(id) == begun::no_room) {
-        break;
+void outbox::impl::add(letter const& about) {
+  queue.add({.kind = std::to_underlying(about.kind),
+             .is_urgent = is_urgent(about.kind),
+             .give_up_at = worth_until(about, time.now()),
+             .content = bytes_of(about),
+             .trace = {.to = masked(recipient_of(about)), .said = {}}});
+}
+
+bool outbox::impl::is_to(letter_row const& row, std::string const& address) const {
+  try {
+    return !row.content.empty() &&
+           recipient_of(letter_in(seal.open(row.content, row.id))).address == address;
+  } catch (corrupt_bytes const&) {  // it can be neither read nor sent
+    return false;
+  }
+}
+
+void outbox::impl::forget(std::string const& address) {
+  constexpr auto kAtOnce = std::size_t{256};
+  constexpr auto kNewest = std::uint64_t{std::numeric_limits<std::int64_t>::max()};
+  for (auto const state : {letter_state::waiting, letter_state::failed}) {
+    auto page = queue.rows().page(state, kNewest, kAtOnce);
+    for (; !page.empty(); page = queue.rows().page(state, page.back().id, kAtOnce)) {
+      for (auto const& row : page) {
+        if (is_to(row, address)) {
+          static_cast<void>(queue.drop(row.id));
+        }
       }
     }
   }
-  auto const guard = std::lock_guard{figures_mutex};
-  figures.under_way = under_way.size();
 }
 
-// A server that takes its time, or a channel that never answers, does not hold up those who have
-// minutes to pay for a seat.
-bool outbox::impl::has_room_for(mail const& next) const {
-  auto const others =
-      std::ranges::count_if(under_way, [](auto const& each) { return !each.second.is_urgent; });
-  return under_way.size() < options.under_way_max &&
-         (is_urgent(next.about.kind) || std::cmp_less(others, (options.under_way_max + 1) / 2));
-}
-
-outbox::impl::begun outbox::impl::begin(std::uint64_t id) {
-  auto const tell = [to = inbox, id](receipt what) {
-    {
-      auto const guard = std::lock_guard{to->mutex};
-      to->receipts.push_back({.letter = id, .what = std::move(what)});
-    }
-    to->bell.notify_one();
-  };
-  auto next = std::optional<mail>{};
-  try {
-    next = book.mail_of(id, options.from);
-  } catch (corrupt_bytes const& e) {  // nothing will mend it
-    under_way.emplace(id, destination{});
-    tell({.is = receipt::outcome::refused, .said = e.what()});
-  }
-  if (!next) {
-    return begun::no;
-  }
-  if (!has_room_for(*next)) {
-    return begun::no_room;
-  }
-  auto to = mail_address{.name = {}, .address = next->to};
-  if (std::ranges::any_of(under_way,
-                          [&](auto const& each) { return each.second.to == to.address; })) {
-    return begun::no;
-  }
-  under_way.emplace(id, destination{.to = to.address, .is_urgent = is_urgent(next->about.kind)});
-  try {
-    way.carry(*std::move(next), [tell, to = std::move(to)](receipt what) {
-      what.said = with_masked(std::move(what.said), to);
-      tell(std::move(what));
+delivery outbox::impl::route(letter_row const& row, std::string_view content) const {
+  auto about = letter_in(content);
+  auto const& from = options.from;
+  auto const to = recipient_of(about);
+  // A hash of the ciphertext cannot be guessed, and is the same for every attempt.
+  auto const id = to_hex(sha256_of(row.content)).substr(0, 32);
+  auto text = mail_message({.from = from, .to = to, .at = row.posted_at, .id = id, .in = about.in},
+                           text_of(about, from.name.empty() ? from.address : from.name));
+  auto message = mail{.from = from.address,
+                      .to = to.address,
+                      .message = std::move(text),
+                      .id = id,
+                      .about = std::move(about)};
+  auto send = [this, to, message = std::move(message)](carrier::on_receipt done) mutable {
+    way.carry(std::move(message), [to, done = std::move(done)](receipt got) mutable {
+      got.said = with_masked(std::move(got.said), to);
+      done(std::move(got));
     });
-  } catch (std::exception const&) {  // what the way needs cannot be read; perhaps it can later
-    tell({.is = receipt::outcome::try_again, .said = "could not be handed over"});
-  }
-  return begun::yes;
-}
-
-milliseconds outbox::impl::sleep_time() {
-  auto const next = book.next_due();
-  return next ? std::clamp(*next - time.now(), milliseconds{0}, kSleepLongest) : kSleepLongest;
-}
-
-// What is due, and how long there is nothing else to do.
-milliseconds outbox::impl::send_due() {
-  try {
-    begin_letters();
-    return sleep_time();
-  } catch (sqlite::error const&) {  // the disk does not read; perhaps it does later
-    return kPauseAfterFailure;
-  }
+  };
+  return {.destination = to.address, .send = std::move(send)};
 }
 
 outbox::outbox(std::filesystem::path const& data_folder,
@@ -316,12 +276,11 @@ void outbox::post(letter about, on_written tell) {
   } else if (auto const full = impl_->why_full(is_urgent(about.kind))) {
     tell(refuse(*full));
   } else {
-    impl_->leave({.work =
-                      [l = std::move(about)](letter_book& book) {
-                        book.add(l);
-                        return result<void>{};
-                      },
-                  .tell = std::move(tell)});
+    auto apply = [&self = *impl_, about = std::move(about)] {
+      self.add(about);
+      return result<void>{};
+    };
+    impl_->submit({.apply = std::move(apply), .done = std::move(tell)});
   }
 }
 
@@ -333,15 +292,14 @@ void outbox::post_all(std::vector<letter> all, std::uint64_t seq, on_written tel
     tell(refuse(*full));
     return;
   }
-  impl_->leave({.work =
-                    [letters = std::move(all), seq](letter_book& book) {
-                      for (auto const& one : letters) {
-                        book.add(one);
-                      }
-                      book.set_position(seq);
-                      return result<void>{};
-                    },
-                .tell = std::move(tell)});
+  auto apply = [&self = *impl_, letters = std::move(all), seq] {
+    for (auto const& one : letters) {
+      self.add(one);
+    }
+    self.queue.rows().set_position(seq);
+    return result<void>{};
+  };
+  impl_->submit({.apply = std::move(apply), .done = std::move(tell)});
 }
 
 std::optional<std::uint64_t> outbox::position() {
@@ -357,7 +315,7 @@ std::vector<sent_letter> outbox::list(letter_state state, std::uint64_t before, 
   for (auto const& row : rows) {
     auto left = trace_of(row, impl_->seal);
     out.push_back({.id = row.id,
-                   .kind = row.kind,
+                   .kind = static_cast<letter_kind>(row.kind),
                    .state = row.state,
                    .to = std::move(left.to),
                    .said = std::move(left.said),
@@ -370,35 +328,32 @@ std::vector<sent_letter> outbox::list(letter_state state, std::uint64_t before, 
 }
 
 void outbox::retry(std::uint64_t id, on_written tell) {
-  impl_->leave(
-      {.work = [id](letter_book& book) { return book.retry(id); }, .tell = std::move(tell)});
+  auto const apply = [&self = *impl_, id] {
+    return self.queue.retry(id, worth_until(letter{}, self.time.now()));
+  };
+  impl_->submit({.apply = apply, .done = std::move(tell)});
 }
 
 void outbox::drop(std::uint64_t id, on_written tell) {
-  impl_->leave(
-      {.work = [id](letter_book& book) { return book.drop(id); }, .tell = std::move(tell)});
+  impl_->submit(
+      {.apply = [&self = *impl_, id] { return self.queue.drop(id); }, .done = std::move(tell)});
 }
 
 void outbox::forget(std::string address, on_written tell) {
-  impl_->leave({.work =
-                    [to = std::move(address)](letter_book& book) {
-                      book.forget(to);
-                      return result<void>{};
-                    },
-                .tell = std::move(tell)});
+  auto apply = [&self = *impl_, to = std::move(address)] {
+    self.forget(to);
+    return result<void>{};
+  };
+  impl_->submit({.apply = std::move(apply), .done = std::move(tell)});
 }
 
 outbox_figures outbox::figures() const {
-  auto const guard = std::lock_guard{impl_->figures_mutex};
+  auto const guard = std::lock_guard{impl_->mutex};
   return impl_->figures;
 }
 
 void outbox::wake() {
-  {
-    auto const guard = std::lock_guard{impl_->inbox->mutex};
-    impl_->inbox->is_woken = true;
-  }
-  impl_->inbox->bell.notify_one();
+  impl_->worker.ring();
 }
 
 void outbox::stop() {

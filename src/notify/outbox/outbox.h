@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "notify/outbox/carrier.h"
+#include "notify/outbox/delivery_queue.h"
 #include "notify/outbox/letter.h"
-#include "notify/outbox/letter_book.h"
 #include "notify/outbox/letter_rows.h"
 #include "notify/outbox/mail_address.h"
 #include "platform/base/clock.h"
@@ -48,6 +48,7 @@ struct outbox_options {
   milliseconds patience_at_the_end{5000};  // for those under way when it stops
 };
 
+// The server's delivery_queue and its worker thread.
 // DIR/outbox.db: letters that wait, and what became of the others. A letter is tried again after 15
 // seconds, then after four times as long each time, at most four hours, for three days; one with a
 // code only as long as that is good for anything. It is sent at least once: should the program die

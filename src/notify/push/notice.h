@@ -12,6 +12,7 @@
 
 namespace chepiao::channels {
 
+// The numbers are stored in messages.db and must not change.
 enum class event : std::uint8_t {
   ordered,         // seats are held, to be paid
   waiting,         // a place in the operator's waiting list

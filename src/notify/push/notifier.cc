@@ -2,26 +2,27 @@
 
 #include <algorithm>
 #include <chrono>
-#include <condition_variable>
 #include <future>
 #include <iterator>
 #include <mutex>
-#include <set>
 #include <stdexcept>
 #include <utility>
 
 #include <fmt/format.h>
 
+#include "notify/outbox/delivery_queue.h"
 #include "notify/push/channel.h"
-#include "notify/push/message_rows.h"
+#include "notify/push/message_store.h"
 #include "notify/push/text.h"
 #include "notify/push/web_push.h"
-#include "platform/base/bytes.h"
+#include "platform/runtime/backoff.h"
 
 namespace chepiao::channels {
 namespace {
 
-constexpr auto kUnderWayMax = std::size_t{16};
+constexpr auto kRetryDelays = backoff_schedule::exponential(seconds{15}, 4, std::chrono::hours{1});
+constexpr auto kWaitingMax = std::size_t{1000};
+constexpr auto kRememberedMax = std::size_t{5000};
 constexpr auto kPictureMax = std::size_t{1} << 20U;  // WeCom takes 2 MB, ntfy mostly too
 constexpr auto kFactsMax = std::size_t{32};
 constexpr auto kFactBytesMax = std::size_t{1000};
@@ -67,98 +68,43 @@ notice bounded(notice what) {
 
 }  // namespace
 
-struct told_receipt {
-  std::uint64_t message = 0;
-  outbound::receipt what;
-};
-
-// Where answers are left, which may come when there is no notifier any more.
-struct answer_box {
-  std::mutex mutex;
-  std::condition_variable came;
-  std::vector<told_receipt> receipts;
-};
-
 struct notifier::impl {
   impl(parts p, std::vector<channel_settings> all)
       : with{std::move(p)},
         sender{web_push_sender(with.folder, with.files, with.chance)},
         channels{opened(std::move(all), with, sender)},
-        rows{with.folder / "messages.db"} {}
+        queue{
+            open_message_store(with.folder / "messages.db"),
+            {.retry_delays = kRetryDelays,
+             .seal = plaintext_seal(),
+             .route = [this](auto const& row, std::string_view text) { return route(row, text); }},
+            with.time} {}
 
-  // All with the mutex held.
-  void note_answers();
-  void begin_due();
-  void begin(std::uint64_t id);
-  milliseconds pause();
+  // With the mutex held.
+  outbound::delivery route(outbound::letter_row const&, std::string_view content) const;
 
   parts const with;
   p256_pair const sender;
   mutable std::mutex mutex;
   channel_list channels;
-  message_rows rows;
-  std::set<std::uint64_t> under_way;
-  std::vector<told_receipt> unwritten;  // that the disk did not take yet
+  outbound::delivery_queue queue;
   bool is_stopping = false;
-  std::shared_ptr<answer_box> const answers = std::make_shared<answer_box>();
 };
 
-void notifier::impl::note_answers() {
-  {
-    auto const guard = std::lock_guard{answers->mutex};
-    std::ranges::move(std::exchange(answers->receipts, {}), std::back_inserter(unwritten));
-  }
-  if (unwritten.empty()) {
-    return;
-  }
-  rows.write([&] {
-    for (auto const& told : unwritten) {
-      rows.note(told.message, told.what, with.time.now());
-    }
-  });
-  for (auto const& told : unwritten) {
-    under_way.erase(told.message);
-  }
-  unwritten.clear();
-}
-
-void notifier::impl::begin_due() {
-  for (auto const id : rows.due(with.time.now(), kUnderWayMax)) {  // those under way are still due
-    if (under_way.size() < kUnderWayMax && !under_way.contains(id)) {
-      begin(id);
-    }
-  }
-}
-
-void notifier::impl::begin(std::uint64_t id) {
-  under_way.insert(id);
-  auto tell = [box = answers, id](outbound::receipt what) {
-    {
-      auto const guard = std::lock_guard{box->mutex};
-      box->receipts.push_back({.message = id, .what = std::move(what)});
-    }
-    box->came.notify_all();
-  };
-  try {
-    auto const next = rows.find(id);
-    auto const at = std::ranges::find(channels, next.channel, [](auto& c) { return c->name(); });
-    if (at == channels.end()) {
-      tell(
-          {.is = outbound::receipt::outcome::refused, .said = "there is no such channel any more"});
+outbound::delivery notifier::impl::route(outbound::letter_row const& row,
+                                         std::string_view content) const {
+  auto const name = outbound::trace_of(row, plaintext_seal()).to;
+  auto const found = std::ranges::find(channels, name, [](auto const& c) { return c->name(); });
+  auto send = [to = found == channels.end() ? nullptr : *found, what = decode_notice(row, content),
+               id = id_of(row.id, row.posted_at)](outbound::carrier::on_receipt done) {
+    if (to) {
+      to->send(what, id, std::move(done));
     } else {
-      (*at)->send(next.what, id_of(id, next.told_at), std::move(tell));
+      done(
+          {.is = outbound::receipt::outcome::refused, .said = "there is no such channel any more"});
     }
-  } catch (corrupt_bytes const& e) {  // nothing will mend it
-    tell({.is = outbound::receipt::outcome::refused, .said = e.what()});
-  }
-}
-
-milliseconds notifier::impl::pause() {
-  if (!under_way.empty()) {
-    return kLookForAnswers;
-  }
-  auto const next = rows.next_due();
-  return next ? std::clamp(*next - with.time.now(), milliseconds{0}, kSleepMax) : kSleepMax;
+  };
+  return {.destination = {}, .send = std::move(send)};
 }
 
 notifier::notifier(parts with, std::vector<channel_settings> all)
@@ -178,26 +124,35 @@ void notifier::tell(notice const& what) {
   auto const kept = bounded(what);
   auto const guard = std::lock_guard{impl_->mutex};
   auto const now = impl_->with.time.now();
-  impl_->rows.write([&] {
+  auto& queue = impl_->queue;
+  queue.commit([&] {
     for (auto const& one : impl_->channels) {
       if (one->wants(kept.what)) {
-        impl_->rows.add(one->name(), one->title_of(kept), kept, now);
+        queue.add(encode_notice(kept, one->name(), one->title_of(kept), now));
       }
     }
-    impl_->rows.tidy(now);
+    for (auto const id : queue.rows().waiting_except_newest(kWaitingMax)) {
+      queue.fail(id, "too many newer ones wait");
+    }
+    queue.rows().remove_ended_except_newest(kRememberedMax);
   });
 }
 
 milliseconds notifier::work() {
   auto const guard = std::lock_guard{impl_->mutex};
+  auto& queue = impl_->queue;
   try {
-    impl_->note_answers();
+    queue.commit();
     if (impl_->is_stopping) {
       return kSleepMax;
     }
-    impl_->begin_due();
-    impl_->note_answers();  // some come at once
-    return impl_->pause();
+    queue.send_due();
+    queue.commit();  // some transports respond at once
+    if (queue.stats().in_flight > 0) {
+      return kLookForAnswers;
+    }
+    auto const has_more = !queue.rows().due(impl_->with.time.now(), 1).empty();
+    return has_more ? milliseconds{0} : std::min(queue.time_to_next(), kSleepMax);
   } catch (sqlite::error const&) {  // a full disk: perhaps it is not later
     return kPauseAfterTrouble;
   }
@@ -205,25 +160,26 @@ milliseconds notifier::work() {
 
 std::vector<sent_message> notifier::latest(std::size_t limit) const {
   auto const guard = std::lock_guard{impl_->mutex};
-  return impl_->rows.latest(limit);
+  auto out = std::vector<sent_message>{};
+  for (auto const& row : impl_->queue.rows().newest(limit)) {
+    auto trace = outbound::trace_of(row, plaintext_seal());
+    out.push_back({.id = row.id,
+                   .channel = std::move(trace.to),
+                   .what = stored_event(row),
+                   .title = std::move(trace.title),
+                   .state = row.state,
+                   .attempts = row.attempts,
+                   .said = std::move(trace.said),
+                   .told_at = row.posted_at,
+                   .next_at = row.next_at});
+  }
+  return out;
 }
 
 void notifier::stop() {
   auto const guard = std::lock_guard{impl_->mutex};
-  if (std::exchange(impl_->is_stopping, true)) {
-    return;
-  }
-  {  // Those under way are most probably taken: to know it saves sending them again.
-    auto& box = *impl_->answers;
-    auto lock = std::unique_lock{box.mutex};
-    box.came.wait_for(lock, kPatienceAtTheEnd, [&] {
-      return box.receipts.size() + impl_->unwritten.size() >= impl_->under_way.size();
-    });
-  }
-  try {
-    impl_->note_answers();
-  } catch (sqlite::error const&) {
-    // Then they are sent again.
+  if (!std::exchange(impl_->is_stopping, true)) {
+    impl_->queue.finish(kPatienceAtTheEnd);
   }
 }
 

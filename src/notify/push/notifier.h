@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "notify/outbox/carrier.h"
+#include "notify/outbox/letter_rows.h"
 #include "notify/push/channel_settings.h"
 #include "notify/push/notice.h"
 #include "platform/base/clock.h"
@@ -19,7 +20,7 @@
 
 namespace chepiao::channels {
 
-enum class message_state : std::uint8_t { waiting, sent, failed };
+using message_state = outbound::letter_state;
 
 // What became of one message. Holds no secrets, and no address of a service.
 struct sent_message {
@@ -34,6 +35,7 @@ struct sent_message {
   instant next_at{};  // when it is tried next; or when it ended
 };
 
+// The watch client's delivery_queue, with its channels as the transports.
 // DIR/messages.db: what people are told, and what became of it. A message is tried again after 15
 // seconds, then after four times as long each time, at most an hour, for one day; a service that
 // refuses it ends that at once. It is sent at least once: should the program die between the
