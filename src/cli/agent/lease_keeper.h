@@ -7,8 +7,8 @@
 #include "agency/dispatch/held_lease.h"
 #include "cli/agent/agency_server.h"
 #include "cli/agent/machine_use.h"
-#include "cli/agent/patience.h"
 #include "platform/base/steady_wall_clock.h"
+#include "platform/runtime/interruptible_sleep.h"
 
 namespace chepiao::agent {
 
@@ -18,7 +18,7 @@ class lease_keeper {
  public:
   struct parts {
     agency_server& server;
-    patience& waiting;
+    wakeable_sleeper& waiting;
     stopwatch const& time;
     machine_watch& machine;
   };

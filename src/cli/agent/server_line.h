@@ -7,11 +7,11 @@
 
 #include <boost/json.hpp>
 
-#include "cli/agent/patience.h"
 #include "platform/base/clock.h"
 #include "platform/base/instant.h"
 #include "platform/base/rng.h"
 #include "platform/http_client/caller.h"
+#include "platform/runtime/interruptible_sleep.h"
 
 namespace chepiao::agent {
 
@@ -51,7 +51,7 @@ class server_line {
  public:
   struct parts {
     outbound::caller& calls;
-    patience& waiting;  // outlives the caller's answers, too
+    wakeable_sleeper& waiting;  // outlives the caller's answers, too
     clock const& time;
     rng& chance;
   };

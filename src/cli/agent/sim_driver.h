@@ -4,8 +4,8 @@
 #include <string_view>
 
 #include "cli/agent/driver.h"
-#include "cli/agent/patience.h"
 #include "platform/base/rng.h"
+#include "platform/runtime/interruptible_sleep.h"
 
 namespace chepiao::agent {
 
@@ -24,7 +24,7 @@ host_faults faults_in(std::string_view);
 // A real host behind a bad line, to see what terminals make of it.
 class sim_driver final : public driver {
  public:
-  sim_driver(driver& host, host_faults often, patience& waiting, rng& chance)
+  sim_driver(driver& host, host_faults often, wakeable_sleeper& waiting, rng& chance)
       : host_{host}, often_{often}, waiting_{waiting}, chance_{chance} {}
   std::expected<screen, no_screen> type(typed const&,
                                         std::function<void()> const& meanwhile) override;
@@ -35,7 +35,7 @@ class sim_driver final : public driver {
 
   driver& host_;
   host_faults const often_;
-  patience& waiting_;
+  wakeable_sleeper& waiting_;
   rng& chance_;
 };
 

@@ -8,7 +8,6 @@
 #include <string_view>
 
 #include "cli/agent/driver.h"
-#include "cli/agent/patience.h"
 #include "cli/agent/playbook.h"
 #include "cli/agent/server_line.h"
 #include "cli/agent/sim_driver.h"
@@ -17,6 +16,7 @@
 #include "platform/base/rng.h"
 #include "platform/base/steady_wall_clock.h"
 #include "platform/http_client/caller.h"
+#include "platform/runtime/interruptible_sleep.h"
 
 namespace chepiao::agent {
 
@@ -30,7 +30,7 @@ struct terminal_parts {
   bool sends_pictures = false;             // of its screens, where somebody wants to see them
   std::string version = {};
   outbound::caller& calls;  // lives longer; so do all others here
-  patience& waiting;
+  wakeable_sleeper& waiting;
   clock const& time;
   stopwatch const& steady;
   io& files;
@@ -45,7 +45,7 @@ class terminal {
   explicit terminal(terminal_parts);
   ~terminal();
 
-  // Until the patience is over. Throws std::system_error when the disk fails; nothing is lost by
+  // Until `waiting` is over. Throws std::system_error when the disk fails; nothing is lost by
   // that.
   void run();
 

@@ -31,9 +31,12 @@ class sim_driver final : public agent::driver, public agent::host_faults {
   }
 
  private:
-  struct desk_patience final : agent::patience {
+  struct desk_patience final : wakeable_sleeper {
     explicit desk_patience(host_desk& d) : desk{d} {}
-    void wait(milliseconds time) override { desk.time.advance(time); }
+    bool wait(milliseconds time) override {
+      desk.time.advance(time);
+      return true;
+    }
     void wake() override {}
     bool is_over() const override { return false; }
     host_desk& desk;

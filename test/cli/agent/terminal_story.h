@@ -16,7 +16,7 @@
 namespace chepiao::test {
 
 // Waiting moves the clock, and costs nothing. Over when all tasks are.
-class quick_patience final : public agent::patience {
+class quick_patience final : public wakeable_sleeper {
  public:
   quick_patience(host_desk& desk, small_agency& server) : desk_{desk}, server_{server} {}
 
