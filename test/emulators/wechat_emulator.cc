@@ -8,6 +8,8 @@
 
 #include "platform/base/check.h"
 #include "platform/crypto/hash.h"
+#include "platform/text/base64url.h"
+#include "platform/text/hex.h"
 
 namespace chepiao::emulators {
 namespace {
@@ -220,7 +222,7 @@ json::object wechat_emulator::sealed(std::string const& plain,
         EVP_CIPHER_CTX_ctrl(job, EVP_CTRL_GCM_GET_TAG, 16, out + plain.size()) == 1);
   EVP_CIPHER_CTX_free(job);
   return {{"algorithm", "AEAD_AES_256_GCM"},
-          {"ciphertext", payment::to_base64(bytes)},
+          {"ciphertext", to_base64(bytes)},
           {"associated_data", about},
           {"nonce", nonce}};
 }

@@ -3,8 +3,8 @@
 #include <array>
 #include <utility>
 
-#include "agency/signing/text.h"
 #include "identity/accounts/token.h"
+#include "platform/text/base64url.h"
 
 namespace chepiao::offices {
 namespace {
@@ -67,7 +67,7 @@ std::string new_secret(std::string_view prefix, rng& random) {
 std::string new_callback_secret(rng& random) {
   auto drawn = std::array<std::byte, 32>{};
   random.fill(drawn);
-  return "whsec_" + signing::to_base64(drawn);
+  return "whsec_" + to_base64(drawn);
 }
 
 }  // namespace chepiao::offices

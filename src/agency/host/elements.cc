@@ -12,6 +12,7 @@
 #include "agency/host/words.h"
 #include "identity/accounts/document.h"
 #include "platform/text/text.h"
+#include "platform/text/utf8.h"
 
 namespace chepiao::host {
 namespace {
@@ -204,7 +205,7 @@ answer add_service(turn const& t, std::string_view argument) {
   if (t.work().saved) return no(why_not::booked);
   if (take_word(argument, "FOID")) return shown_after(t, set_document(t, argument));
   if (take_word(argument, "CHLD")) return shown_after(t, set_child(t, argument));
-  return no(why_not::not_offered, beginning_of(argument, 4));
+  return no(why_not::not_offered, utf8_prefix(argument, 4));
 }
 
 answer add_note(turn const& t, std::string_view argument) {

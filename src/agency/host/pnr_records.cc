@@ -9,6 +9,7 @@
 #include "platform/base/bytes.h"
 #include "platform/crypto/hash.h"
 #include "platform/db/transaction.h"
+#include "platform/text/ascii.h"
 
 namespace chepiao::host {
 namespace {
@@ -38,7 +39,7 @@ std::int64_t pnr_records::mark_of(agency::office_no office, mark by, std::string
   auto of = byte_writer{};
   of.put(by);
   of.put_text(office.text());
-  of.put_text(by == mark::document ? normal_number(text) : capitals(text));
+  of.put_text(by == mark::document ? normal_number(text) : upper_case(text));
   return static_cast<std::int64_t>(first_u64(marks_.of(of.bytes())));
 }
 

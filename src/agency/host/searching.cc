@@ -10,7 +10,8 @@
 #include "agency/host/place.h"
 #include "agency/host/seats_left.h"
 #include "agency/host/words.h"
-#include "platform/text/text.h"
+#include "platform/text/ascii.h"
+#include "platform/text/utf8.h"
 #include "sales/availability/live_fare.h"
 #include "sales/availability/sale_start.h"
 #include "sales/pipeline/pipeline.h"
@@ -105,7 +106,7 @@ boost::json::array classes_json(turn const& t, std::vector<class_left> const& al
 }
 
 std::string_view equipment(timetable const& schedule, service const& run) {
-  return beginning_of(schedule.formation_of(run).name, 5);
+  return utf8_prefix(schedule.formation_of(run).name, 5);
 }
 
 void add_journey(turn const& t,

@@ -4,7 +4,7 @@
 #include <array>
 #include <utility>
 
-#include "platform/text/text.h"
+#include "platform/text/ascii.h"
 
 namespace chepiao::host {
 namespace {
@@ -118,12 +118,6 @@ constexpr bool is_complete() {
 }
 static_assert(is_complete());
 
-std::string in_capitals(std::string_view text) {
-  auto out = std::string{text};
-  std::ranges::transform(out, out.begin(), to_upper);
-  return out;
-}
-
 }  // namespace
 
 std::span<trouble_row const> trouble_table() {
@@ -146,7 +140,7 @@ std::unexpected<trouble> no(refusal const& why) {
   auto const* const known = std::ranges::find(kCoreLines, why.code, &core_line::code);
   return std::unexpected{trouble{
       .code = std::string{row.wire_code},
-      .line = known != kCoreLines.end() ? std::string{known->line} : in_capitals(row.text_en),
+      .line = known != kCoreLines.end() ? std::string{known->line} : upper_case(row.text_en),
       .zh = row.text_zh,
       .en = row.text_en}};
 }

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "agency/host/words.h"
+#include "platform/text/ascii.h"
 #include "platform/text/text.h"
 
 namespace chepiao::host {
@@ -187,7 +188,7 @@ bool may_follow(verb const& what, std::string_view rest) {
 std::string_view without_number(std::string_view command) {
   auto const rest =
       command.substr(std::min(command.find_first_not_of("0123456789"), command.size()));
-  return capitals(rest) == "RR" ? rest : command;
+  return upper_case(rest) == "RR" ? rest : command;
 }
 
 }  // namespace
@@ -217,7 +218,7 @@ std::vector<std::string> commands_in(std::string_view text) {
 asked<recognised> recognise(std::string_view command) {
   if (!printable_length(command)) return no(why_not::format);
   command = without_number(command);
-  auto const typed = capitals(command);
+  auto const typed = upper_case(command);
   auto const* best = static_cast<verb const*>(nullptr);
   for (auto const& each : kVerbs) {
     if (typed.starts_with(each.word) &&

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "platform/text/ascii.h"
 #include "platform/text/text.h"
 
 namespace chepiao::host {
@@ -18,17 +19,6 @@ std::vector<std::string_view> pieces(std::string_view text, char separator) {
   }
 }
 
-std::string_view beginning_of(std::string_view text, std::size_t bytes) {
-  constexpr auto kMarks = 0xC0U;
-  constexpr auto kGoesOn = 0x80U;
-  auto end = std::min(bytes, text.size());
-  while (end > 0 && end < text.size() &&
-         (static_cast<unsigned char>(text[end]) & kMarks) == kGoesOn) {
-    --end;
-  }
-  return text.substr(0, end);
-}
-
 std::optional<int> number_in(std::string_view text) {
   constexpr auto kDigitsMax = std::size_t{6};
   if (text.empty() || text.size() > kDigitsMax || !std::ranges::all_of(text, is_digit)) {
@@ -39,18 +29,6 @@ std::optional<int> number_in(std::string_view text) {
     value = value * 10 + (c - '0');
   }
   return value;
-}
-
-std::string capitals(std::string_view text) {
-  auto out = std::string{text};
-  std::ranges::transform(out, out.begin(), to_upper);
-  return out;
-}
-
-std::string to_small(std::string_view text) {
-  auto out = std::string{text};
-  std::ranges::transform(out, out.begin(), to_lower);
-  return out;
 }
 
 bool take_word(std::string_view& text, std::string_view word) {

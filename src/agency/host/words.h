@@ -6,19 +6,19 @@
 #include <string_view>
 #include <vector>
 
+#include "platform/text/ascii.h"
+
 namespace chepiao::host {
 
 // Small pieces of what is typed.
 
 // Between the separators, without blanks at their ends; empty ones included.
 std::vector<std::string_view> pieces(std::string_view text, char separator);
-// So many bytes at the most, of whole characters.
-std::string_view beginning_of(std::string_view text, std::size_t bytes);
 // Up to six digits and nothing else.
 std::optional<int> number_in(std::string_view);
-// Latin letters in capitals, the rest as it is.
-std::string capitals(std::string_view);
-std::string to_small(std::string_view);
+inline std::string to_small(std::string_view text) {
+  return lower_case(text);
+}
 // Takes the word off the front, if it is there and ends there, and what separates it from the rest.
 bool take_word(std::string_view& text, std::string_view word);
 // What follows the last "/P" with its digits: the passenger; taken off. 0: none is named.

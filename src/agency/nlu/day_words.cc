@@ -9,6 +9,7 @@
 
 #include "agency/nlu/letters.h"
 #include "agency/nlu/number_words.h"
+#include "platform/text/ascii.h"
 
 namespace chepiao::intents {
 namespace {
@@ -85,7 +86,7 @@ class reader {
   void skip(std::size_t bytes) { at_ += bytes; }
   std::string_view rest() const { return text_.substr(at_); }
   std::size_t length() const { return at_; }
-  bool ends_word() const { return rest().empty() || !is_latin(rest().front()); }
+  bool ends_word() const { return rest().empty() || !is_alnum(rest().front()); }
 
  private:
   std::string_view text_;
@@ -236,7 +237,7 @@ std::uint32_t take_month(reader& in) {
   for (auto i = std::size_t{0}; i < kMonths.size(); ++i) {
     for (auto const name : {kMonths[i], kMonths[i].substr(0, kShort)}) {
       if (in.rest().starts_with(name) &&
-          (in.rest().size() == name.size() || !is_small(in.rest()[name.size()]))) {
+          (in.rest().size() == name.size() || !is_lower(in.rest()[name.size()]))) {
         in.skip(name.size());
         return static_cast<std::uint32_t>(i + 1);
       }

@@ -13,6 +13,7 @@
 #include "agency/nlu/plain_text.h"
 #include "agency/nlu/time_words.h"
 #include "agency/nlu/train_words.h"
+#include "platform/text/ascii.h"
 
 namespace chepiao::intents {
 namespace {
@@ -28,7 +29,7 @@ class listener {
         places_{around.schedule},
         classes_{around},
         text_{plain_text(said)},
-        small_{in_small_letters(text_)} {}
+        small_{lower_case(text_)} {}
 
   heard listen() {
     while (at_ < text_.size()) {
@@ -48,14 +49,14 @@ class listener {
 
   std::string_view rest() const { return std::string_view{text_}.substr(at_); }
   std::string_view small() const { return std::string_view{small_}.substr(at_); }
-  bool run_is_latin() const { return !run_.empty() && is_latin(run_.front()); }
+  bool run_is_latin() const { return !run_.empty() && is_alnum(run_.front()); }
 
   // Blanks and punctuation.
   bool take_break() {
     auto const c = rest().front();
     auto const is_dash = c == '-' || rest().starts_with("—") || rest().starts_with("–") ||
                          rest().starts_with("→") || rest().starts_with("~");
-    if (is_latin(c) || (static_cast<unsigned char>(c) >= 0x80 && !is_dash &&
+    if (is_alnum(c) || (static_cast<unsigned char>(c) >= 0x80 && !is_dash &&
                         !rest().starts_with("、") && !rest().starts_with("。"))) {
       return false;
     }
@@ -73,7 +74,7 @@ class listener {
 
   // Words of letters and digits that mean something by their shape.
   bool take_code() {
-    if (!is_latin(rest().front())) {
+    if (!is_alnum(rest().front())) {
       return false;
     }
     if (auto const spelled = spelled_code(small()); spelled.length > 0) {
@@ -81,7 +82,7 @@ class listener {
     }
     auto const word = rest().substr(0, latin_length(rest()));
     auto const digits = static_cast<std::size_t>(std::ranges::count_if(word, is_digit));
-    auto const is_capitals = std::ranges::none_of(word, is_small);
+    auto const is_capitals = std::ranges::none_of(word, is_lower);
     if (word.size() == 18 && digits >= 17) return take_document(word, "");
     if (word.size() == 9 && digits == 8 && !is_digit(word.front()))
       return take_document(word, "PP");
@@ -89,7 +90,7 @@ class listener {
     if (digits == 0 && is_capitals && take_stations(word)) return true;
     auto const is_word = digits == 0 && (!is_capitals || read_phrase(small()).length > 0 ||
                                          places_.read(small(), false).length > 0);
-    return word.size() == 6 && !is_word && take_locator(in_capitals(word), word.size());
+    return word.size() == 6 && !is_word && take_locator(upper_case(word), word.size());
   }
 
   bool take_locator(std::string const& code, std::size_t length) {
@@ -105,7 +106,7 @@ class listener {
   bool take_document(std::string_view number, char const* type) {
     end_run();
     if (!out_.people.empty() && out_.people.back().id_no.empty()) {
-      out_.people.back().id_no = in_capitals(number);
+      out_.people.back().id_no = upper_case(number);
       out_.people.back().id_type = type;
     }
     at_ += number.size();
@@ -161,7 +162,7 @@ class listener {
   }
 
   offer place() {
-    auto const found = places_.read(small(), is_latin(rest().front()) && place_must_stand_here());
+    auto const found = places_.read(small(), is_alnum(rest().front()) && place_must_stand_here());
     auto const is_inside_run = !run_.empty() && !run_is_latin();
     if (is_inside_run && !mark_follows(found.length)) {
       return {};  // 李长春 is no town
@@ -213,7 +214,7 @@ class listener {
 
   offer count() {
     auto const read = read_count(small());
-    if (!run_.empty() && !is_latin(rest().front())) {
+    if (!run_.empty() && !is_alnum(rest().front())) {
       return {};  // 李四张三 are two people, not four tickets
     }
     return {read.length, [this, read] {
@@ -263,12 +264,12 @@ class listener {
   }
 
   void take_unknown() {
-    auto const is_word = is_latin(rest().front());
+    auto const is_word = is_alnum(rest().front());
     auto const length = is_word ? latin_length(rest()) : first_length(rest());
     if (is_word != run_is_latin()) {
       end_run();
     }
-    if (is_word && !is_capital(rest().front())) {
+    if (is_word && !is_upper(rest().front())) {
       end_run();  // no name
     } else {
       run_ += is_word && !run_.empty() && !run_.ends_with('/') ? " " : "";
@@ -282,7 +283,7 @@ class listener {
     if (run.empty()) {
       return;
     }
-    if (!is_latin(run.front())) {
+    if (!is_alnum(run.front())) {
       for (auto& each : names_in(run)) {
         out_.people.push_back({.name = std::move(each)});
       }

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "agency/nlu/letters.h"
+#include "platform/text/ascii.h"
 #include "platform/text/text_fold.h"
 
 namespace chepiao::intents {
@@ -104,7 +105,7 @@ place_words::found place_words::read(std::string_view text, bool must_be_place) 
   if (text.empty()) {
     return {};
   }
-  return is_latin(text.front()) ? read_latin(text, must_be_place) : read_chinese(text);
+  return is_alnum(text.front()) ? read_latin(text, must_be_place) : read_chinese(text);
 }
 
 place_words::found place_words::read_chinese(std::string_view text) const {
@@ -122,7 +123,7 @@ place_words::found place_words::read_latin(std::string_view text, bool must_be_p
   auto out = found{};
   auto joined = std::string{};
   auto at = std::size_t{0};
-  for (auto i = 0; i < kWordsMax && at < text.size() && is_latin(text[at]); ++i) {
+  for (auto i = 0; i < kWordsMax && at < text.size() && is_alnum(text[at]); ++i) {
     auto const length = latin_length(text.substr(at));
     joined += side_of(text.substr(at, length));
     at += length;
@@ -145,7 +146,7 @@ place_words::found place_words::nearly(std::string_view word) const {
     return out;
   }
   for (auto const& [key, known_names] : names_) {
-    if (is_latin(key.front()) && is_nearly(key, word)) {
+    if (is_alnum(key.front()) && is_nearly(key, word)) {
       out.names.insert(out.names.end(), known_names.begin(), known_names.end());
     }
   }

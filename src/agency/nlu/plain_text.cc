@@ -1,10 +1,9 @@
 #include "agency/nlu/plain_text.h"
 
-#include <algorithm>
-
 #include "agency/nlu/letters.h"
 #include "agency/nlu/number_words.h"
 #include "agency/nlu/proposal.h"
+#include "platform/text/ascii.h"
 #include "platform/text/utf8.h"
 
 namespace chepiao::intents {
@@ -43,21 +42,6 @@ std::string plain_text(std::string_view said) {
   return out;
 }
 
-std::string in_small_letters(std::string_view text) {
-  auto out = std::string{text};
-  std::ranges::transform(out, out.begin(), [](char c) {
-    return is_capital(c) ? static_cast<char>(c - 'A' + 'a') : c;
-  });
-  return out;
-}
-
-std::string in_capitals(std::string_view text) {
-  auto out = std::string{text};
-  std::ranges::transform(out, out.begin(),
-                         [](char c) { return is_small(c) ? static_cast<char>(c - 'a' + 'A') : c; });
-  return out;
-}
-
 code_read spelled_code(std::string_view text) {
   constexpr auto kSigns = std::size_t{6};
   auto out = code_read{};
@@ -66,15 +50,15 @@ code_read spelled_code(std::string_view text) {
     auto const number = read_number(rest.substr(0, first_length(rest)));
     if (number.length > 0 && number.value < 10) {
       out.text += static_cast<char>('0' + number.value);
-    } else if (!rest.empty() && is_latin(rest.front())) {
-      out.text += in_capitals(rest.substr(0, 1));
+    } else if (!rest.empty() && is_alnum(rest.front())) {
+      out.text += upper_case(rest.substr(0, 1));
     } else {
       return {};
     }
     out.length += first_length(rest);
     auto const is_last = out.text.size() == kSigns;
     auto const after = text.substr(out.length);
-    if (is_last ? !after.empty() && is_latin(after.front()) : !after.starts_with(' ')) {
+    if (is_last ? !after.empty() && is_alnum(after.front()) : !after.starts_with(' ')) {
       return {};
     }
     out.length += is_last ? 0 : 1;

@@ -9,10 +9,6 @@ namespace chepiao::intents {
 // At most kSaidMax bytes of proper UTF-8, with signs of ASCII where their wide forms stood.
 std::string plain_text(std::string_view said);
 
-// Only letters of ASCII change, so the length does not.
-std::string in_small_letters(std::string_view);
-std::string in_capitals(std::string_view);
-
 // A PNR that was spelled, "k q 7 f 3 m" or "k q 七 f 三 m", in front of a text in small letters.
 struct code_read {
   std::string text{};      // "KQ7F3M"

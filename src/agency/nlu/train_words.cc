@@ -5,6 +5,7 @@
 
 #include "agency/nlu/letters.h"
 #include "agency/nlu/number_words.h"
+#include "platform/text/ascii.h"
 
 namespace chepiao::intents {
 namespace {
@@ -41,7 +42,7 @@ train_read numbered(std::string letter, std::string_view text, std::size_t at, b
   at += number.length;
   auto const gap = std::size_t{text.substr(at).starts_with(' ') ? 1U : 0U};
   auto const end = ending(text.substr(at + gap));
-  auto const is_cut = at < text.size() && is_latin(text[at]) && is_digit(text[at - 1]);
+  auto const is_cut = at < text.size() && is_alnum(text[at]) && is_digit(text[at - 1]);
   if ((needs_ending && end == 0) || is_cut) {
     return {};
   }

@@ -7,9 +7,11 @@
 #include <boost/url/parse.hpp>
 #include <boost/url/url_view.hpp>
 
+#include "agency/signing/json_string.h"
 #include "agency/signing/parameters.h"
-#include "agency/signing/text.h"
 #include "platform/crypto/hash.h"
+#include "platform/text/base64url.h"
+#include "platform/text/byte_view.h"
 
 namespace chepiao::signing {
 namespace {

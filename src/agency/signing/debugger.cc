@@ -4,9 +4,11 @@
 #include <array>
 
 #include "agency/signing/proof.h"
-#include "agency/signing/text.h"
 #include "platform/crypto/hash.h"
+#include "platform/text/ascii.h"
+#include "platform/text/byte_view.h"
 #include "platform/text/form.h"
+#include "platform/text/hex.h"
 
 namespace chepiao::signing {
 namespace {

@@ -5,8 +5,8 @@
 
 #include <boost/json/basic_parser_impl.hpp>
 
+#include "agency/signing/json_string.h"
 #include "agency/signing/parameters.h"
-#include "agency/signing/text.h"
 
 namespace chepiao::signing {
 namespace {

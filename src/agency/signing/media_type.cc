@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "agency/signing/text.h"
+#include "platform/text/ascii.h"
 
 namespace chepiao::signing {
 

@@ -4,8 +4,8 @@
 #include <array>
 #include <iterator>
 
+#include "agency/signing/json_string.h"
 #include "agency/signing/media_type.h"
-#include "agency/signing/text.h"
 #include "platform/text/form.h"
 
 namespace chepiao::signing {

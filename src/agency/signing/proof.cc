@@ -2,8 +2,9 @@
 
 #include <chrono>
 
-#include "agency/signing/text.h"
 #include "platform/crypto/hash.h"
+#include "platform/text/ascii.h"
+#include "platform/text/byte_view.h"
 
 namespace chepiao::signing {
 namespace {

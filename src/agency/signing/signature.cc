@@ -1,30 +1,20 @@
 #include "agency/signing/signature.h"
 
 #include <algorithm>
-#include <array>
 #include <chrono>
 
-#include <openssl/evp.h>
-
-#include "agency/signing/text.h"
-#include "platform/base/check.h"
 #include "platform/crypto/hash.h"
+#include "platform/crypto/legacy_hash.h"
+#include "platform/text/ascii.h"
+#include "platform/text/base64url.h"
+#include "platform/text/byte_view.h"
+#include "platform/text/hex.h"
 
 namespace chepiao::signing {
 namespace {
 
-std::string md5_of(std::string_view text) {
-  auto out = std::array<std::byte, 16>{};
-  CHECK(EVP_Digest(text.data(), text.size(), reinterpret_cast<unsigned char*>(out.data()), nullptr,
-                   EVP_md5(), nullptr) == 1);
-  return to_hex(out);
-}
-
-std::string upper_case(std::string text) {
-  for (auto& c : text) {
-    c = c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
-  }
-  return text;
+std::string md5_hex(std::string_view text) {
+  return to_hex(md5_of(bytes_of(text)));
 }
 
 std::string with_key(std::string_view text, std::string_view secret) {
@@ -37,18 +27,17 @@ std::string with_key(std::string_view text, std::string_view secret) {
 std::string md5_signature(std::string_view text, std::string_view secret, sign_style style) {
   switch (style) {
     case sign_style::kv_key:
-      return upper_case(md5_of(with_key(text, secret)));
+      return upper_case(md5_hex(with_key(text, secret)));
     case sign_style::kv_append:
-      return md5_of(std::string{text} + std::string{secret});
+      return md5_hex(std::string{text} + std::string{secret});
     case sign_style::top:
-      return upper_case(md5_of(std::string{secret} + std::string{text} + std::string{secret}));
+      return upper_case(md5_hex(std::string{secret} + std::string{text} + std::string{secret}));
   }
   std::unreachable();
 }
 
 bool is_name_letter(char c) {
-  return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_' ||
-         c == '-' || c == '.';
+  return is_alnum(c) || c == '_' || c == '-' || c == '.';
 }
 
 }  // namespace

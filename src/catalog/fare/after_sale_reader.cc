@@ -2,6 +2,8 @@
 
 #include <limits>
 
+#include "catalog/fare/toml_values.h"
+
 namespace chepiao {
 namespace {
 
@@ -9,20 +11,20 @@ constexpr auto kFeePercentMax = 100;
 constexpr auto kFeeMax = std::int64_t{1'000'000'000};
 constexpr auto kTiersMax = std::size_t{100};
 
-std::int32_t percent(toml_entry const& e, std::string_view key) {
+std::int32_t percent(toml_reader const& e, std::string_view key) {
   return static_cast<std::int32_t>(e.number(key, 0, kFeePercentMax, 0));
 }
 
-std::int32_t required_percent(toml_entry const& e) {
+std::int32_t required_percent(toml_reader const& e) {
   return static_cast<std::int32_t>(e.required_number("percent", 0, kFeePercentMax));
 }
 
-minor_units amount(toml_entry const& e, std::string_view key) {
+minor_units amount(toml_reader const& e, std::string_view key) {
   return minor_units{e.number(key, 0, kFeeMax, 0)};
 }
 
-lead_time required_lead(toml_entry const& e, std::string_view key) {
-  auto const made = e.lead(key);
+lead_time required_lead(toml_reader const& e, std::string_view key) {
+  auto const made = read_lead(e, key);
   if (!made) {
     e.fail(std::string{key} + " is missing");
   }
@@ -30,32 +32,32 @@ lead_time required_lead(toml_entry const& e, std::string_view key) {
 }
 
 // A moment has no calendar days.
-seconds time_before(toml_entry const& e, std::string_view key) {
-  auto const made = e.lead(key).value_or(lead_time{});
+seconds time_before(toml_reader const& e, std::string_view key) {
+  auto const made = read_lead(e, key).value_or(lead_time{});
   if (made.days != 0) {
     e.fail(std::string{key} + " is in hours or minutes");
   }
   return made.time;
 }
 
-last_moment read_moment(toml_entry const& e) {
+last_moment read_moment(toml_reader const& e) {
   auto made = last_moment{.before = time_before(e, "last_moment"), .exceptions = {}};
-  for (auto const& from : e.parts("last_moment_from")) {
-    from.knows({"stations", "last_moment"});
+  for (auto const& from : e.subtables("last_moment_from")) {
+    from.allow_keys({"stations", "last_moment"});
     made.exceptions.push_back({.boarding = {.codes = from.texts("stations"), .ids = {}},
                                .before = time_before(from, "last_moment")});
   }
   return made;
 }
 
-rule_selector read_selector(toml_entry const& e) {
+rule_selector read_selector(toml_reader const& e) {
   auto made = rule_selector{.kinds = e.texts("kinds"),
                             .numbers = e.texts("numbers"),
                             .stations = {.codes = e.texts("stations"), .ids = {}},
                             .pairs = {},
                             .channel = e.text("channel")};
-  for (auto const& pair : e.parts("pairs")) {
-    pair.knows({"ends"});
+  for (auto const& pair : e.subtables("pairs")) {
+    pair.allow_keys({"ends"});
     made.pairs.push_back({.ends = {.codes = pair.texts("ends"), .ids = {}}});
     if (made.pairs.back().ends.codes.size() != 2) {
       pair.fail("ends names two stations");
@@ -68,10 +70,10 @@ bool shorter(lead_time const& a, lead_time const& b) {
   return a.days * std::chrono::days{1} + a.time < b.days * std::chrono::days{1} + b.time;
 }
 
-std::vector<refund_tier> read_refund_tiers(toml_entry const& e) {
+std::vector<refund_tier> read_refund_tiers(toml_reader const& e) {
   auto made = std::vector<refund_tier>{};
-  for (auto const& tier : e.parts("tiers")) {
-    tier.knows({"at_least", "percent"});
+  for (auto const& tier : e.subtables("tiers")) {
+    tier.allow_keys({"at_least", "percent"});
     made.push_back(
         {.at_least = required_lead(tier, "at_least"), .percent = required_percent(tier)});
     if (made.size() > kTiersMax) {
@@ -84,14 +86,14 @@ std::vector<refund_tier> read_refund_tiers(toml_entry const& e) {
   return made;
 }
 
-refund_rules read_refund(toml_entry const& e) {
-  e.knows({"days_are", "tiers", "rounding", "minimum", "last_moment", "last_moment_from",
-           "eight_day_stain_percent", "festival_stain_percent", "changed_tickets"});
+refund_rules read_refund(toml_reader const& e) {
+  e.allow_keys({"days_are", "tiers", "rounding", "minimum", "last_moment", "last_moment_from",
+                "eight_day_stain_percent", "festival_stain_percent", "changed_tickets"});
   using changed = refund_rules::after_change;
   return {.days_are = e.one_of<day_count>(
               "days_are", {{"hours", day_count::hours}, {"calendar", day_count::calendar}}),
           .tiers = read_refund_tiers(e),
-          .round = e.round("rounding", {}),
+          .round = read_rounding(e, "rounding", {}),
           .minimum = amount(e, "minimum"),
           .until = read_moment(e),
           .eight_day_stain_percent = percent(e, "eight_day_stain_percent"),
@@ -100,14 +102,14 @@ refund_rules read_refund(toml_entry const& e) {
               "changed_tickets", {{"allowed", changed::allowed}, {"refused", changed::refused}})};
 }
 
-std::vector<change_tier> read_change_tiers(toml_entry const& e) {
+std::vector<change_tier> read_change_tiers(toml_reader const& e) {
   auto made = std::vector<change_tier>{};
-  for (auto const& tier : e.parts("tiers")) {
-    tier.knows({"when", "at_least", "to_day", "base", "percent"});
+  for (auto const& tier : e.subtables("tiers")) {
+    tier.allow_keys({"when", "at_least", "to_day", "base", "percent"});
     made.push_back({.when = tier.one_of<change_phase>(
                         "when", {{"before_departure", change_phase::before_departure},
                                  {"after_departure", change_phase::after_departure}}),
-                    .at_least = tier.lead("at_least").value_or(lead_time{}),
+                    .at_least = read_lead(tier, "at_least").value_or(lead_time{}),
                     .to_day = tier.one_of<new_day>("to_day", {{"any", new_day::any},
                                                               {"not_later", new_day::not_later},
                                                               {"later", new_day::later}}),
@@ -122,10 +124,10 @@ std::vector<change_tier> read_change_tiers(toml_entry const& e) {
   return made;
 }
 
-ticket_change_rules read_change(toml_entry const& e) {
-  e.knows({"times", "tiers", "rounding", "last_moment", "last_moment_from", "after_departure",
-           "cheaper", "difference_percent_departed", "difference_minimum", "boarding_station",
-           "destination", "destination_at_least", "stain_at_least", "festival"});
+ticket_change_rules read_change(toml_reader const& e) {
+  e.allow_keys({"times", "tiers", "rounding", "last_moment", "last_moment_from", "after_departure",
+                "cheaper", "difference_percent_departed", "difference_minimum", "boarding_station",
+                "destination", "destination_at_least", "stain_at_least", "festival"});
   using times = ticket_change_rules::count;
   using departed = ticket_change_rules::after_departure;
   using cheaper = ticket_change_rules::difference;
@@ -134,7 +136,7 @@ ticket_change_rules read_change(toml_entry const& e) {
   return {.times = e.one_of<times>(
               "times", {{"once", times::once}, {"never", times::never}, {"any", times::any}}),
           .tiers = read_change_tiers(e),
-          .round = e.round("rounding", {}),
+          .round = read_rounding(e, "rounding", {}),
           .until = read_moment(e),
           .departed = e.one_of<departed>(
               "after_departure",
@@ -147,25 +149,25 @@ ticket_change_rules read_change(toml_entry const& e) {
                                          {{"kept", boarding::kept}, {"free", boarding::free}}),
           .destination = e.one_of<destination>(
               "destination", {{"kept", destination::kept}, {"free", destination::until_lead_time}}),
-          .destination_at_least = e.lead("destination_at_least").value_or(lead_time{}),
-          .stain_at_least = e.lead("stain_at_least"),
+          .destination_at_least = read_lead(e, "destination_at_least").value_or(lead_time{}),
+          .stain_at_least = read_lead(e, "stain_at_least"),
           .festival = e.text("festival")};
 }
 
 }  // namespace
 
-after_sale_rules read_after_sale_rules(toml_entry const& e) {
-  e.knows({"id", "name", "valid_from", "valid_until", "kinds", "numbers", "stations", "pairs",
-           "channel", "refund", "change"});
+after_sale_rules read_after_sale_rules(toml_reader const& e) {
+  e.allow_keys({"id", "name", "valid_from", "valid_until", "kinds", "numbers", "stations", "pairs",
+                "channel", "refund", "change"});
   constexpr auto kIdMax = std::numeric_limits<std::uint16_t>::max();
-  auto const from = e.day("valid_from");
+  auto const from = read_day(e, "valid_from");
   if (!from) {
     e.fail("valid_from is missing");
   }
   auto made = after_sale_rules{
       .id = rule_set_id{static_cast<std::uint16_t>(e.required_number("id", 1, kIdMax))},
       .name = e.required_text("name"),
-      .sold = {.from = *from, .until = e.day("valid_until").value_or(kNoLastDay)},
+      .sold = {.from = *from, .until = read_day(e, "valid_until").value_or(kNoLastDay)},
       .selector = read_selector(e),
       .refund = {},
       .change = {},
@@ -173,11 +175,11 @@ after_sale_rules read_after_sale_rules(toml_entry const& e) {
   if (made.sold.until < made.sold.from) {
     e.fail("valid_until lies before valid_from");
   }
-  if (auto const refund = e.part("refund")) {
+  if (auto const refund = e.subtable("refund")) {
     made.refund = read_refund(*refund);
   }
   made.change.times = ticket_change_rules::count::never;
-  if (auto const change = e.part("change")) {
+  if (auto const change = e.subtable("change")) {
     made.change = read_change(*change);
   }
   return made;

@@ -4,6 +4,8 @@
 
 #include <fmt/format.h>
 
+#include "catalog/fare/toml_values.h"
+
 namespace chepiao {
 namespace {
 
@@ -17,8 +19,8 @@ std::int32_t narrowed(std::int64_t value) {
   return static_cast<std::int32_t>(value);
 }
 
-band_formula::fee read_fee(toml_entry const& e) {
-  e.knows({"amount", "km_from", "km_to", "fare_from", "fare_to"});
+band_formula::fee read_fee(toml_reader const& e) {
+  e.allow_keys({"amount", "km_from", "km_to", "fare_from", "fare_to"});
   return {.amount = minor_units{e.required_number("amount", 0, kBandAmountMax)},
           .km_from = narrowed(e.number("km_from", 0, kBandKmMax, 0)),
           .km_to = narrowed(e.number("km_to", 0, kBandKmMax, kBandKmMax)),
@@ -26,8 +28,8 @@ band_formula::fee read_fee(toml_entry const& e) {
           .fare_to = minor_units{e.number("fare_to", 0, kBandAmountMax, kBandAmountMax)}};
 }
 
-void pin(toml_entry const& e, std::vector<fare_band>& rows) {
-  e.knows({"km_from", "km_to", "amount"});
+void pin(toml_reader const& e, std::vector<fare_band>& rows) {
+  e.allow_keys({"km_from", "km_to", "amount"});
   auto const from = narrowed(e.required_number("km_from", 1, kBandKmMax));
   auto const to = narrowed(e.required_number("km_to", 1, kBandKmMax));
   auto const row = std::ranges::find_if(
@@ -48,14 +50,14 @@ void pin(toml_entry const& e, std::vector<fare_band>& rows) {
 
 }  // namespace
 
-std::array<std::int32_t, kFareParts> read_by_part(toml_entry const& e,
+std::array<std::int32_t, kFareParts> read_by_part(toml_reader const& e,
                                                   std::string_view key,
                                                   std::int32_t max,
                                                   std::int32_t otherwise) {
   auto made = std::array<std::int32_t, kFareParts>{};
   made.fill(otherwise);
-  if (auto const parts = e.part(key)) {
-    parts->knows({"seat", "fast", "air_conditioning", "sleeper", "fees"});
+  if (auto const parts = e.subtable(key)) {
+    parts->allow_keys({"seat", "fast", "air_conditioning", "sleeper", "fees"});
     for (auto i = std::size_t{0}; i < kFareParts; ++i) {
       made[i] = narrowed(parts->number(kPartNames[i], 0, max, otherwise));
     }
@@ -63,16 +65,16 @@ std::array<std::int32_t, kFareParts> read_by_part(toml_entry const& e,
   return made;
 }
 
-std::vector<fare_band> read_band_formula(toml_entry const& e) {
+std::vector<fare_band> read_band_formula(toml_reader const& e) {
   auto f = band_formula{};
   f.minor_per_1000_km = e.required_number("minor_per_1000_km", 1, kBandAmountMax);
-  for (auto const& t : e.parts("taper")) {
-    t.knows({"to_km", "percent"});
+  for (auto const& t : e.subtables("taper")) {
+    t.allow_keys({"to_km", "percent"});
     f.tapers.push_back({narrowed(t.required_number("to_km", 1, kBandKmMax)),
                         narrowed(t.required_number("percent", 0, kBandPercentMax))});
   }
-  for (auto const& s : e.parts("sections")) {
-    s.knows({"to_km", "width_km"});
+  for (auto const& s : e.subtables("sections")) {
+    s.allow_keys({"to_km", "width_km"});
     f.sections.push_back({narrowed(s.required_number("to_km", 1, kBandKmMax)),
                           narrowed(s.required_number("width_km", 1, kBandKmMax))});
   }
@@ -82,12 +84,12 @@ std::vector<fare_band> read_band_formula(toml_entry const& e) {
   f.percents = read_by_part(e, "parts", narrowed(kBandPercentMax), 0);
   f.minimum_km = read_by_part(e, "minimum_km", narrowed(kBandKmMax), 0);
   f.stock_percent = narrowed(e.number("stock_percent", 1, kBandPercentMax, 100));
-  for (auto const& fee : e.parts("fees")) {
+  for (auto const& fee : e.subtables("fees")) {
     f.fees.push_back(read_fee(fee));
   }
-  f.round = e.round("rounding", {});
+  f.round = read_rounding(e, "rounding", {});
   auto rows = bands_by(f);
-  for (auto const& p : e.parts("pin")) {
+  for (auto const& p : e.subtables("pin")) {
     pin(p, rows);
   }
   return rows;

@@ -7,8 +7,9 @@
 
 #include "catalog/fare/band_formula_reader.h"
 #include "catalog/fare/fare_names.h"
-#include "catalog/fare/toml_entry.h"
+#include "catalog/fare/toml_values.h"
 #include "catalog/fare/whole_text.h"
+#include "catalog/feed/catalog_toml.h"
 
 namespace chepiao {
 namespace {
@@ -23,28 +24,28 @@ std::int32_t small(std::int64_t value) {
 class reader {
  public:
   reader(std::string name, timetable const& schedule, import_report& report, tariff& made)
-      : file_{.name = std::move(name), .code = "bad_fares"},
+      : file_{catalog_toml(std::move(name), "bad_fares")},
         schedule_{schedule},
         report_{report},
         made_{made} {}
 
   void read(std::string_view text) {
-    auto const table = toml_entry::parse(file_, text);
-    auto const whole = toml_entry{file_, table, "file"};
-    whole.knows({"mirror", "executed", "band_table", "multiplier", "passenger_rule"});
-    for (auto const& e : whole.parts("band_table")) {
+    auto const table = file_.parse(text);
+    auto const whole = toml_reader{file_, table, "file"};
+    whole.allow_keys({"mirror", "executed", "band_table", "multiplier", "passenger_rule"});
+    for (auto const& e : whole.subtables("band_table")) {
       read_band_table(e);
     }
-    for (auto const& e : whole.parts("multiplier")) {
+    for (auto const& e : whole.subtables("multiplier")) {
       read_multiplier(e);
     }
-    for (auto const& e : whole.parts("passenger_rule")) {
+    for (auto const& e : whole.subtables("passenger_rule")) {
       read_passenger_rule(e);
     }
-    if (auto const e = whole.part("executed")) {
-      e->knows({"rounding", "floor_percent", "cap_percent"});
+    if (auto const e = whole.subtable("executed")) {
+      e->allow_keys({"rounding", "floor_percent", "cap_percent"});
       made_.executed = {
-          .round = e->round("rounding", {}),
+          .round = read_rounding(*e, "rounding", {}),
           .floor_percent = small(e->number("floor_percent", 0, kPercentMax, 0)),
           .cap_percent = small(e->number("cap_percent", 1, kPercentMax, kPercentMax))};
     }
@@ -65,13 +66,13 @@ class reader {
   }
 
  private:
-  void left_out(toml_entry const& e, std::string const& code) {
+  void left_out(toml_reader const& e, std::string const& code) {
     report_.reject(
         {.file = file_.name, .line = e.line(), .reason = "unknown_class", .detail = code});
   }
 
   // Nothing: none of the classes named is in the timetable.
-  std::optional<std::vector<place_class_id>> classes(toml_entry const& e) {
+  std::optional<std::vector<place_class_id>> classes(toml_reader const& e) {
     auto made = std::vector<place_class_id>{};
     auto const codes = e.texts("classes");
     for (auto const& code : codes) {
@@ -84,9 +85,9 @@ class reader {
     return codes.empty() || !made.empty() ? std::optional{std::move(made)} : std::nullopt;
   }
 
-  void read_band_table(toml_entry const& e) {
-    e.knows({"kinds", "class", "berth", "minor_per_1000_km", "taper", "sections", "parts",
-             "minimum_km", "stock_percent", "fees", "rounding", "pin"});
+  void read_band_table(toml_reader const& e) {
+    e.allow_keys({"kinds", "class", "berth", "minor_per_1000_km", "taper", "sections", "parts",
+                  "minimum_km", "stock_percent", "fees", "rounding", "pin"});
     auto const code = e.required_text("class");
     auto const rows = read_band_formula(e);
     auto const id = schedule_.class_by_code(code);
@@ -108,10 +109,10 @@ class reader {
     }
   }
 
-  static fare_multiplier::range range_of(toml_entry const& e, std::string_view key) {
+  static fare_multiplier::range range_of(toml_reader const& e, std::string_view key) {
     auto made = fare_multiplier::range{};
-    if (auto const part = e.part(key)) {
-      part->knows({"from", "until"});
+    if (auto const part = e.subtable(key)) {
+      part->allow_keys({"from", "until"});
       constexpr auto kMax = std::int64_t{1'000'000};
       made.from = small(part->number("from", -kMax, kMax, made.from));
       made.until = small(part->number("until", -kMax, kMax, made.until));
@@ -119,10 +120,10 @@ class reader {
     return made;
   }
 
-  static fare_multiplier::range hours_of(toml_entry const& e) {
+  static fare_multiplier::range hours_of(toml_reader const& e) {
     auto made = fare_multiplier::range{};
-    if (auto const part = e.part("departs")) {
-      part->knows({"from", "until"});
+    if (auto const part = e.subtable("departs")) {
+      part->allow_keys({"from", "until"});
       auto const seconds_of = [&](std::string_view key) {
         auto const at = clock_time(part->required_text(key));
         if (!at) {
@@ -135,9 +136,9 @@ class reader {
     return made;
   }
 
-  void read_multiplier(toml_entry const& e) {
-    e.knows({"group", "name", "on", "permille", "kinds", "numbers", "classes", "travel", "weekdays",
-             "departs", "days_ahead", "load_permille"});
+  void read_multiplier(toml_reader const& e) {
+    e.allow_keys({"group", "name", "on", "permille", "kinds", "numbers", "classes", "travel",
+                  "weekdays", "departs", "days_ahead", "load_permille"});
     auto places = classes(e);
     auto made = fare_multiplier{
         .group = e.required_text("group"),
@@ -148,7 +149,7 @@ class reader {
         .kinds = e.texts("kinds"),
         .numbers = e.texts("numbers"),
         .classes = {},
-        .travel = e.periods("travel"),
+        .travel = read_periods(e, "travel"),
         .weekdays = 0x7F,
         .departs_s = hours_of(e),
         .days_ahead = range_of(e, "days_ahead"),
@@ -168,9 +169,9 @@ class reader {
     }
   }
 
-  void read_passenger_rule(toml_entry const& e) {
-    e.knows({"type", "valid_from", "valid_until", "kinds", "classes", "base", "percent", "parts",
-             "rounding", "floor_percent", "cap_percent"});
+  void read_passenger_rule(toml_reader const& e) {
+    e.allow_keys({"type", "valid_from", "valid_until", "kinds", "classes", "base", "percent",
+                  "parts", "rounding", "floor_percent", "cap_percent"});
     auto const type = passenger_by_name(e.required_text("type"));
     if (!type) {
       e.fail("type is adult, child, student or disabled");
@@ -179,12 +180,12 @@ class reader {
     auto made = passenger_rule{};
     made.type = *type;
     made.kinds = e.texts("kinds");
-    made.sold = {e.day("valid_from").value_or(made.sold.from),
-                 e.day("valid_until").value_or(made.sold.until)};
+    made.sold = {read_day(e, "valid_from").value_or(made.sold.from),
+                 read_day(e, "valid_until").value_or(made.sold.until)};
     made.base = e.one_of<fare_amount>(
         "base", {{"public", fare_amount::public_price}, {"executed", fare_amount::executed}});
     made.percents = read_by_part(e, "parts", 100, small(e.number("percent", 0, 100, 100)));
-    made.round = e.round("rounding", {});
+    made.round = read_rounding(e, "rounding", {});
     made.floor_percent = small(e.number("floor_percent", 0, kPercentMax, 0));
     made.cap_percent = small(e.number("cap_percent", 0, kPercentMax, kPercentMax));
     if (places) {
@@ -193,7 +194,7 @@ class reader {
     }
   }
 
-  toml_entry::file file_;
+  toml_file file_;
   timetable const& schedule_;
   import_report& report_;
   tariff& made_;

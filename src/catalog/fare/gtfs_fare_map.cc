@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "catalog/fare/fare_names.h"
-#include "catalog/fare/toml_entry.h"
 #include "catalog/fare/whole_text.h"
+#include "catalog/feed/catalog_toml.h"
 #include "catalog/timetable/name_pattern.h"
 
 namespace chepiao {
@@ -37,8 +37,8 @@ id = "*disab*"
 type = "disabled"
 )toml";
 
-gtfs_fare_map::entry read_entry(toml_entry const& e) {
-  e.knows({"id", "use", "class", "type"});
+gtfs_fare_map::entry read_entry(toml_reader const& e) {
+  e.allow_keys({"id", "use", "class", "type"});
   using use = gtfs_fare_map::entry::use;
   auto made = gtfs_fare_map::entry{
       .id = e.required_text("id"),
@@ -55,18 +55,18 @@ gtfs_fare_map::entry read_entry(toml_entry const& e) {
 }
 
 gtfs_fare_map read(std::string_view text, std::string name) {
-  auto const file = toml_entry::file{.name = std::move(name), .code = "bad_fare_map"};
-  auto const table = toml_entry::parse(file, text);
-  auto const whole = toml_entry{file, table, "file"};
-  whole.knows({"mirror", "fare", "rider"});
+  auto const file = catalog_toml(std::move(name), "bad_fare_map");
+  auto const table = file.parse(text);
+  auto const whole = toml_reader{file, table, "file"};
+  whole.allow_keys({"mirror", "fare", "rider"});
   using direction = gtfs_fare_map::direction;
   auto made = gtfs_fare_map{};
   made.mirror = whole.one_of<direction>(
       "mirror", {{"missing", direction::both_ways}, {"no", direction::as_written}});
-  for (auto const& e : whole.parts("fare")) {
+  for (auto const& e : whole.subtables("fare")) {
     made.fares.push_back(read_entry(e));
   }
-  for (auto const& e : whole.parts("rider")) {
+  for (auto const& e : whole.subtables("rider")) {
     made.riders.push_back(read_entry(e));
   }
   return made;

@@ -9,7 +9,8 @@
 
 #include "catalog/fare/after_sale_reader.h"
 #include "catalog/fare/builtin_rules.toml.h"
-#include "catalog/fare/toml_entry.h"
+#include "catalog/fare/toml_values.h"
+#include "catalog/feed/catalog_toml.h"
 #include "catalog/feed/import_report.h"
 
 namespace chepiao {
@@ -22,16 +23,16 @@ constexpr auto kSetsMax = std::size_t{10'000};
 // Newer texts add to older ones: their sets are tried first, their festivals replace those of the
 // same name.
 void rulebook_reader::add(std::string_view text) {
-  auto const file = toml_entry::file{.name = name_, .code = "bad_rules"};
-  auto const table = toml_entry::parse(file, text);
-  auto const whole = toml_entry{file, table, "file"};
-  whole.knows({"extends", "festival", "set", "end"});
-  for (auto const& e : whole.parts("festival")) {
-    e.knows({"name", "periods"});
-    made_.festivals.insert_or_assign(e.required_text("name"), e.periods("periods"));
+  auto const file = catalog_toml(name_, "bad_rules");
+  auto const table = file.parse(text);
+  auto const whole = toml_reader{file, table, "file"};
+  whole.allow_keys({"extends", "festival", "set", "end"});
+  for (auto const& e : whole.subtables("festival")) {
+    e.allow_keys({"name", "periods"});
+    made_.festivals.insert_or_assign(e.required_text("name"), read_periods(e, "periods"));
   }
   auto sets = std::vector<after_sale_rules>{};
-  for (auto const& e : whole.parts("set")) {
+  for (auto const& e : whole.subtables("set")) {
     sets.push_back(read_after_sale_rules(e));
     auto const& made = sets.back();
     auto const same_id = [&](auto const& other) { return other.id == made.id; };
@@ -43,12 +44,12 @@ void rulebook_reader::add(std::string_view text) {
     }
   }
   std::ranges::move(sets, std::inserter(made_.sets, made_.sets.begin()));
-  for (auto const& e : whole.parts("end")) {
-    e.knows({"id", "valid_until"});
+  for (auto const& e : whole.subtables("end")) {
+    e.allow_keys({"id", "valid_until"});
     auto const id = e.required_number("id", 1, std::numeric_limits<std::uint16_t>::max());
     auto const at = std::ranges::find(made_.sets, rule_set_id{static_cast<std::uint16_t>(id)},
                                       &after_sale_rules::id);
-    auto const until = e.day("valid_until");
+    auto const until = read_day(e, "valid_until");
     if (at == made_.sets.end() || !until || *until < at->sold.from) {
       e.fail("an end names the id of a set and a day of its time");
     }
@@ -69,9 +70,9 @@ void rulebook_reader::finish() const {
 }
 
 rulebook rulebook_reader::read(std::string_view text) {
-  auto const file = toml_entry::file{.name = name_, .code = "bad_rules"};
-  auto const table = toml_entry::parse(file, text);
-  auto const whole = toml_entry{file, table, "file"};
+  auto const file = catalog_toml(name_, "bad_rules");
+  auto const table = file.parse(text);
+  auto const whole = toml_reader{file, table, "file"};
   if (auto const base = whole.text("extends"); base == "built-in") {
     add(kBuiltinRules);
   } else if (!base.empty()) {

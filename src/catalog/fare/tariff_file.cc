@@ -4,6 +4,7 @@
 #include "catalog/fare/tariff_wire.h"
 #include "platform/base/bytes.h"
 #include "platform/crypto/hash.h"
+#include "platform/text/byte_view.h"
 #include "proto/tariff.pb.h"
 
 namespace chepiao {
@@ -94,7 +95,7 @@ std::optional<tariff> load_tariff(io& files, std::filesystem::path const& folder
   }
   auto in = byte_reader{*bytes};
   auto const magic = in.get_bytes(kMagic.size());
-  if (std::string_view{reinterpret_cast<char const*>(magic.data()), magic.size()} != kMagic) {
+  if (chars_of(magic) != kMagic) {
     throw corrupt_bytes{"tariff.bin: not a tariff file of this version"};
   }
   auto const checksum = in.get_bytes(digest256{}.size());

@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "platform/text/utf8.h"
+
 namespace chepiao {
 namespace {
 
@@ -10,7 +12,7 @@ constexpr std::size_t kDetailMax = 200;  // characters
 void shorten(std::string& text) {
   auto characters = std::size_t{0};
   for (auto i = std::size_t{0}; i < text.size(); ++i) {
-    auto const continues = (static_cast<unsigned char>(text[i]) & 0xC0U) == 0x80U;
+    auto const continues = is_utf8_continuation(text[i]);
     if (!continues && ++characters > kDetailMax) {
       text.resize(i);
       return;

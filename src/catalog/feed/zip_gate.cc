@@ -4,13 +4,13 @@
 
 #include <algorithm>
 #include <array>
-#include <cctype>
 #include <set>
 
 #include <fmt/format.h>
 
 #include "catalog/feed/import_report.h"
 #include "catalog/feed/zip_format.h"
+#include "platform/text/ascii.h"
 #include "platform/text/utf8.h"
 
 namespace chepiao {
@@ -31,13 +31,6 @@ std::string shown(std::string_view name) {
 
 bool is_folder(zip_record const& record) {
   return record.name.ends_with('/');
-}
-
-std::string lower_case(std::string_view text) {
-  auto out = std::string{text};
-  std::ranges::transform(out, out.begin(),
-                         [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
-  return out;
 }
 
 void judge_name(zip_record const& record) {

@@ -9,6 +9,8 @@
 #include "catalog/feed/byte_source.h"
 #include "catalog/feed/csv.h"
 #include "platform/crypto/hash.h"
+#include "platform/text/ascii.h"
+#include "platform/text/hex.h"
 #include "platform/text/utf8.h"
 
 namespace chepiao {
@@ -44,9 +46,8 @@ std::vector<std::string_view> split_fields(std::string_view text, char separator
 
 // Codes stand in addresses and in other systems' files.
 bool is_code(std::string_view text) {
-  return !text.empty() && text.size() <= 16 && std::ranges::all_of(text, [](char c) {
-    return (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '_';
-  });
+  return !text.empty() && text.size() <= 16 &&
+         std::ranges::all_of(text, [](char c) { return is_alnum(c) || c == '_'; });
 }
 
 // Real codes have three letters.

@@ -5,6 +5,7 @@
 #include "catalog/import/gtfs_input.h"
 #include "catalog/import/gtfs_value.h"
 #include "catalog/timetable/builder.h"
+#include "platform/text/ascii.h"
 
 namespace chepiao {
 namespace {
@@ -58,8 +59,7 @@ void read_money(gtfs_table& table, gtfs_feed& feed) {
   auto const type = table.optional("currency_type");
   while (table.next()) {
     auto const code = table[type];
-    auto const is_code =
-        code.size() == 3 && std::ranges::all_of(code, [](char c) { return c >= 'A' && c <= 'Z'; });
+    auto const is_code = code.size() == 3 && std::ranges::all_of(code, is_upper);
     if (!feed.money && is_code) {
       feed.money = currency{{code[0], code[1], code[2]}};
     }

@@ -1,4 +1,3 @@
-#include <algorithm>
 #include <string>
 #include <vector>
 
@@ -6,6 +5,7 @@
 #include "catalog/import/gtfs_input.h"
 #include "catalog/import/gtfs_value.h"
 #include "catalog/timetable/builder.h"
+#include "platform/text/utf8.h"
 
 namespace chepiao {
 namespace {
@@ -43,16 +43,6 @@ std::optional<gtfs_point> point_of(std::string_view latitude, std::string_view l
   return gtfs_point{*north, *east};
 }
 
-// Cut between two characters.
-std::string shortened(std::string_view name) {
-  auto size = std::min(name.size(), kNameBytesMax);
-  while (size < name.size() && size > 0 &&
-         (static_cast<unsigned char>(name[size]) & 0xC0U) == 0x80U) {
-    --size;
-  }
-  return std::string{name.substr(0, size)};
-}
-
 std::string zone_of(gtfs_table& table, stop_columns const& at) {
   auto zone = std::string{table[at.zone]};
   if (!zone.empty() && !timetable_builder::zone_known(zone)) {
@@ -73,7 +63,7 @@ std::vector<std::string> read_stop_rows(gtfs_table& table, gtfs_feed& feed) {
     }
     auto row = gtfs_stop{};
     row.id = table[at.id];
-    row.name = shortened(table[at.name]);
+    row.name = utf8_prefix(table[at.name], kNameBytesMax);
     row.zone = zone_of(table, at);
     row.station = feed.stops.size();
     row.where = point_of(table[at.latitude], table[at.longitude]);

@@ -5,19 +5,14 @@
 #include <cmath>
 #include <string>
 
+#include "platform/text/ascii.h"
+
 namespace chepiao {
 namespace {
 
 constexpr std::size_t kHourDigitsMax = 3;
 constexpr std::size_t kLettersMax = 3;
 constexpr std::size_t kNumberDigitsMax = 5;
-
-bool is_digit(char c) {
-  return c >= '0' && c <= '9';
-}
-bool is_capital(char c) {
-  return c >= 'A' && c <= 'Z';
-}
 
 std::optional<std::int32_t> digits(std::string_view text, std::size_t digits_max) {
   if (text.empty() || text.size() > digits_max || !std::ranges::all_of(text, is_digit)) {
@@ -72,7 +67,7 @@ std::optional<double> parse_gtfs_decimal(std::string_view text) {
 }
 
 bool looks_like_public_number(std::string_view text) {
-  auto const first_digit = std::ranges::find_if_not(text, is_capital);
+  auto const first_digit = std::ranges::find_if_not(text, is_upper);
   auto const letters = static_cast<std::size_t>(first_digit - text.begin());
   auto const number = text.substr(letters);
   return letters <= kLettersMax && !number.empty() && number.size() <= kNumberDigitsMax &&

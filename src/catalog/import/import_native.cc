@@ -1,12 +1,11 @@
 #include <algorithm>
 #include <utility>
 
-#include <fmt/format.h>
-#include <toml++/toml.h>
-
+#include "catalog/feed/catalog_toml.h"
 #include "catalog/import/import.h"
 #include "catalog/import/native_tables.h"
 #include "catalog/timetable/builder.h"
+#include "platform/text/ascii.h"
 
 namespace chepiao {
 namespace {
@@ -17,30 +16,23 @@ struct network {
   std::string zone;
 };
 
-[[noreturn]] void refuse_network(std::string const& what) {
-  throw unusable_feed{"bad_network", "network.toml: " + what};
-}
-
 network read_network(std::filesystem::path const& file) {
   if (!std::filesystem::is_regular_file(file)) {
     throw unusable_feed{"not_found", "there is no " + file.string()};
   }
-  auto table = toml::table{};
-  try {
-    table = toml::parse_file(file.string());
-  } catch (toml::parse_error const& wrong) {
-    refuse_network(fmt::format("line {}: {}", wrong.source().begin.line, wrong.description()));
-  }
+  auto source = catalog_toml("network.toml", "bad_network");
+  source.dialect = {};
+  auto const table = source.load(file);
+  auto const whole = toml_reader{source, table};
   auto out = network{};
   out.name = table["name"].value_or(std::string{});
   out.zone = table["zone"].value_or(std::string{});
   auto const code = table["currency"].value_or(std::string{});
   if (out.name.empty() || out.zone.empty()) {
-    refuse_network("name and zone are needed");
+    whole.fail("name and zone are needed");
   }
-  auto const capital = [](char c) { return c >= 'A' && c <= 'Z'; };
-  if (code.size() != 3 || !std::ranges::all_of(code, capital)) {
-    refuse_network("currency is an ISO 4217 code like \"CNY\"");
+  if (code.size() != 3 || !std::ranges::all_of(code, is_upper)) {
+    whole.fail("currency is an ISO 4217 code like \"CNY\"");
   }
   std::ranges::copy(code, out.money.code.begin());
   return out;

@@ -7,6 +7,8 @@
 
 #include <fmt/format.h>
 
+#include "platform/text/ascii.h"
+
 namespace chepiao {
 namespace {
 
@@ -32,7 +34,7 @@ std::vector<place_across> places_across(std::string_view letters) {
       demand(i > 0 && i + 1 < letters.size(), "an aisle at the wall");
       continue;
     }
-    demand(c >= 'A' && c <= 'Z', "letters are A to Z and '-' for the aisle");
+    demand(is_upper(c), "letters are A to Z and '-' for the aisle");
     demand(std::ranges::find(out, c, &place_across::letter) == out.end(), "a letter comes twice");
     auto const at_wall = i == 0 || i + 1 == letters.size();
     auto const at_aisle = !at_wall && (letters[i - 1] == '-' || letters[i + 1] == '-');

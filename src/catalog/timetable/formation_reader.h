@@ -7,6 +7,8 @@
 
 namespace chepiao {
 
+class toml_reader;
+
 // Reads the format of docs/reference/timetable-format.md, formations. Every method throws
 // unusable_feed "bad_formations".
 class formation_reader {
@@ -17,15 +19,11 @@ class formation_reader {
   formation_catalog read(std::string_view toml);
 
  private:
-  struct entry;  // one table of the file
-  [[noreturn]] void fail(entry const&, std::string const& what) const;
-  std::string required_text(entry const&, std::string_view key) const;
-  void read_class(entry const&);
-  void read_coach(entry const&);
-  formation_catalog::block read_block(entry const&) const;
-  void read_formation(entry const&);
-  void read_rule(entry const&);
-  std::vector<std::string> texts(entry const&, std::string_view key) const;
+  void read_class(toml_reader const&);
+  void read_coach(toml_reader const&);
+  formation_catalog::block read_block(toml_reader const&) const;
+  void read_formation(toml_reader const&);
+  void read_rule(toml_reader const&);
 
   std::string name_;
   formation_catalog made_;

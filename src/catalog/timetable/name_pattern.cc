@@ -1,10 +1,12 @@
 #include "catalog/timetable/name_pattern.h"
 
+#include "platform/text/ascii.h"
+
 namespace chepiao {
 namespace {
 
 bool fits_one(char pattern, char c) {
-  return pattern == '?' || pattern == c || (pattern == '#' && c >= '0' && c <= '9');
+  return pattern == '?' || pattern == c || (pattern == '#' && is_digit(c));
 }
 
 }  // namespace

@@ -8,6 +8,9 @@
 
 #include "cli/agent/screen_picture.h"
 #include "platform/crypto/hash.h"
+#include "platform/text/hex.h"
+#include "platform/text/json_members.h"
+#include "platform/text/utf8.h"
 
 namespace chepiao::agent {
 namespace {
@@ -20,50 +23,22 @@ constexpr auto kErrorMax = std::size_t{4096};
 constexpr auto kScreenMax = std::size_t{16} << 10;
 constexpr auto kAfterWaiting = seconds{10};  // for the answer to arrive
 
-json::object part(json::object const& of, std::string_view name) {
-  auto const* const found = of.if_contains(name);
-  return found != nullptr && found->is_object() ? found->get_object() : json::object{};
-}
-
-std::int64_t number_in(json::object const& of, std::string_view name) {
-  auto const* const found = of.if_contains(name);
-  return found != nullptr && found->is_int64() ? found->get_int64() : 0;
-}
-
-bool flag_in(json::object const& of, std::string_view name) {
-  auto const* const found = of.if_contains(name);
-  return found != nullptr && found->is_bool() && found->get_bool();
-}
-
 server_signals signals_in(json::object const& answer) {
-  auto const given = part(answer, "signals");
-  auto out = server_signals{.is_quiet = flag_in(given, "quiet"),
-                            .wants_screen = flag_in(given, "screenshot"),
-                            .configuration = number_in(given, "configuration")};
-  for (auto const& [lease, lasts] : part(given, "leases")) {
+  auto const& given = object_at(answer, "signals");
+  auto out = server_signals{.is_quiet = bool_at(given, "quiet"),
+                            .wants_screen = bool_at(given, "screenshot"),
+                            .configuration = int64_at(given, "configuration").value_or(0)};
+  for (auto const& [lease, lasts] : object_at(given, "leases")) {
     if (lasts.is_int64()) {
       out.leases.emplace(std::string{lease}, milliseconds{lasts.get_int64()});
     }
   }
-  if (auto const* const all = given.if_contains("cancel"); all != nullptr && all->is_array()) {
-    for (auto const& each : all->get_array()) {
-      if (each.is_string()) {
-        out.cancel.emplace_back(each.get_string());
-      }
+  for (auto const& each : array_at(given, "cancel")) {
+    if (each.is_string()) {
+      out.cancel.emplace_back(each.get_string());
     }
   }
   return out;
-}
-
-// Cut where a letter ends.
-std::string at_most(std::string text, std::size_t bytes) {
-  if (text.size() > bytes) {
-    while (bytes > 0 && (static_cast<unsigned char>(text[bytes]) & 0xC0U) == 0x80U) {
-      --bytes;
-    }
-    text.resize(bytes);
-  }
-  return text;
 }
 
 std::string_view word_for(outcome::standing standing) {
@@ -91,7 +66,7 @@ json::object report_of(handed_task const& task, outcome const& what) {
   auto out =
       json::object{{"task_id", task.id}, {"leaseId", task.lease}, {"status", word_for(what.is)}};
   if (!what.error.empty()) {
-    out["error_message"] = at_most(what.error, kErrorMax);
+    out["error_message"] = utf8_prefix(what.error, kErrorMax);
   }
   if (!what.pnr.empty()) {
     out["pnr"] = what.pnr;
@@ -110,15 +85,15 @@ json::object report_of(handed_task const& task, outcome const& what) {
 agency_server::told<terminal_terms> agency_server::sign_on(program const& with) {
   constexpr auto kVersionMax = std::size_t{32};
   constexpr auto kSystemMax = std::size_t{64};
-  auto const body = json::object{{"version", at_most(with.version, kVersionMax)},
-                                 {"system", at_most(with.system, kSystemMax)},
+  auto const body = json::object{{"version", utf8_prefix(with.version, kVersionMax)},
+                                 {"system", utf8_prefix(with.system, kSystemMax)},
                                  {"commands", with.commands}};
   auto const answer = line_.ask(
       {.target = "/api/v1/agent/register", .body = json::serialize(body), .may_be_left = true});
   if (!answer) return std::unexpected{answer.error()};
-  auto const terms = part(*answer, "data");
-  auto out = terminal_terms{.office = text_in(terms, "officeNo")};
-  if (auto const lease = number_in(terms, "leaseSeconds"); lease > 0) {
+  auto const& terms = object_at(*answer, "data");
+  auto out = terminal_terms{.office = std::string{string_at(terms, "officeNo")}};
+  if (auto const lease = int64_at(terms, "leaseSeconds").value_or(0); lease > 0) {
     out.lease = seconds{lease};
   }
   return out;
@@ -133,7 +108,7 @@ agency_server::told<poll_answer> agency_server::poll(seconds wait) {
                                  .may_be_left = true});
   if (!answer) return std::unexpected{answer.error()};
   auto out = poll_answer{.signals = signals_in(*answer),
-                         .next = milliseconds{number_in(*answer, "nextPollMs")}};
+                         .next = milliseconds{int64_at(*answer, "nextPollMs").value_or(0)}};
   if (auto const* const data = answer->if_contains("data")) {
     out.task = task_in(*data);
   }
@@ -155,7 +130,7 @@ agency_server::told<server_signals> agency_server::beat(heartbeat const& with) {
     body["screen"] =
         sends_pictures_
             ? json::object{{"kind", "svg"}, {"body", picture_of(*with.screen, kScreenMax)}}
-            : json::object{{"kind", "text"}, {"body", at_most(*with.screen, kScreenMax)}};
+            : json::object{{"kind", "text"}, {"body", utf8_prefix(*with.screen, kScreenMax)}};
   }
   auto const answer =
       line_.ask({.target = "/api/v1/agent/heartbeat", .body = json::serialize(body)});
@@ -179,7 +154,7 @@ agency_server::told<std::string> agency_server::send_parts(handed_task const& ta
          .timeout = seconds{60}},
         meanwhile);
     if (!answer) return std::unexpected{answer.error()};
-    auto const there = number_in(part(*answer, "data"), "bytes");
+    auto const there = int64_at(object_at(*answer, "data"), "bytes").value_or(0);
     sent = std::min(static_cast<std::size_t>(std::max<std::int64_t>(there, 0)), result.size());
   }
   if (sent < result.size()) {
@@ -208,7 +183,7 @@ agency_server::told<std::string> agency_server::report(handed_task const& task,
   auto const answer =
       line_.ask({.target = "/api/report_result", .body = json::serialize(body)}, meanwhile);
   if (!answer) return std::unexpected{answer.error()};
-  return text_in(part(*answer, "data"), "standing");
+  return std::string{string_at(object_at(*answer, "data"), "standing")};
 }
 
 }  // namespace chepiao::agent

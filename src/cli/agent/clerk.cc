@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "cli/agent/condition.h"
+#include "platform/text/json_members.h"
 
 namespace chepiao::agent {
 namespace {
@@ -31,7 +32,7 @@ outcome done(handed_task const& task, play const& how, screen const& last) {
     out.result.as_object()[name] = field_of(last, field);
   }
   if (out.pnr.empty()) {
-    out.pnr = text_in(task.params, "pnr");
+    out.pnr = string_at(task.params, "pnr");
   }
   if (how.bills) {
     auto const* const tickets = last.data.if_contains("tickets");
@@ -57,7 +58,7 @@ void leave_out_others(std::string_view only, command_words const& words, screen&
   }
   auto kept = json::array{};
   for (auto const& each : list->get_array()) {
-    if (each.is_object() && text_in(each.get_object(), field) == wanted) {
+    if (each.is_object() && string_at(each.get_object(), field) == wanted) {
       kept.push_back(each);
     }
   }
@@ -110,7 +111,7 @@ outcome clerk::refused(screen const& on) const {
   auto const known = with_.plays.codes.find(on.code);
   auto out = failed(known == with_.plays.codes.end() ? on.code : known->second,
                     on.text.substr(0, on.text.find('\n')));
-  if (auto const zh = text_in(on.data, "zh"); !zh.empty()) {
+  if (auto const zh = string_at(on.data, "zh"); !zh.empty()) {
     out.error = zh;
   }
   out.result.as_object()["host"] = on.data;

@@ -6,18 +6,16 @@
 #include <fmt/format.h>
 
 #include "platform/base/service_day.h"
+#include "platform/text/ascii.h"
+#include "platform/text/json_members.h"
 
 namespace chepiao::agent {
 namespace {
 
 constexpr auto kValueMax = std::size_t{256};
 
-bool is_digit(char c) {
-  return c >= '0' && c <= '9';
-}
-
 bool is_plain(char c) {
-  return is_digit(c) || (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z') || c == '-' || c == '.';
+  return is_digit(c) || is_letter(c) || c == '-' || c == '.';
 }
 
 // Hosts take U+FF01 to U+FF5E for the signs of ASCII.
@@ -84,7 +82,7 @@ std::optional<std::string> command_words::find(std::string const& name) const {
   if (auto const known = known_.find(name); known != known_.end()) {
     return known->second;
   }
-  auto value = one_ != nullptr ? text_in(*one_, name) : std::string{};
+  auto value = one_ != nullptr ? std::string{string_at(*one_, name)} : std::string{};
   if (value.empty()) {
     value = param(name);
   }
@@ -120,9 +118,7 @@ std::expected<std::string, std::string> command_words::fill(std::string_view pat
 
 std::string comparable_name(std::string_view name) {
   auto out = std::string{name};
-  std::ranges::transform(out, out.begin(), [](char c) {
-    return c == '/' ? ' ' : c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
-  });
+  std::ranges::transform(out, out.begin(), [](char c) { return c == '/' ? ' ' : to_upper(c); });
   return out;
 }
 

@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "cli/agent/handed_task.h"
+#include "platform/text/json_members.h"
 
 namespace chepiao::agent {
 
@@ -28,7 +29,9 @@ class command_words {
   // From here on it is about this one of a list, from 1.
   void turn_to(boost::json::value const& one, std::size_t number);
   void turn_back() { one_ = nullptr; }
-  std::string param(std::string_view name) const { return text_in(task_.params, name); }
+  std::string param(std::string_view name) const {
+    return std::string{string_at(task_.params, name)};
+  }
   boost::json::array const& list(std::string_view name) const;
 
   // The command. Else the name of what is missing, or must not stand there: nothing that the task

@@ -7,6 +7,8 @@
 
 #include <fmt/format.h>
 
+#include "platform/text/json_members.h"
+
 namespace chepiao::agent {
 namespace {
 
@@ -81,7 +83,8 @@ std::vector<std::string> names_in(json::value const* list) {
 std::vector<std::string> passengers_of(command_words const& words) {
   auto out = std::vector<std::string>{};
   for (auto const& each : words.list("passengers")) {
-    out.push_back(each.is_object() ? comparable_name(text_in(each.get_object(), "name")) : "");
+    out.push_back(
+        each.is_object() ? comparable_name(std::string{string_at(each.get_object(), "name")}) : "");
   }
   return out;
 }

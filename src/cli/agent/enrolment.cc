@@ -6,10 +6,11 @@
 #include <string_view>
 
 #include <fmt/format.h>
-#include <toml++/toml.h>
 
-#include "cli/agent/handed_task.h"
 #include "platform/http_client/destination.h"
+#include "platform/text/byte_view.h"
+#include "platform/text/json_members.h"
+#include "platform/text/toml_reader.h"
 
 namespace chepiao::agent {
 namespace {
@@ -35,19 +36,16 @@ terminal_identity read_identity(std::filesystem::path const& folder, io& files) 
   if (!bytes) {
     throw std::runtime_error{path.string() + " is missing: enrol with --server and --code"};
   }
-  auto const text = std::string_view{reinterpret_cast<char const*>(bytes->data()), bytes->size()};
-  try {
-    auto const all = toml::parse(text);
-    auto out = terminal_identity{.server = all["server"].value_or(std::string{}),
-                                 .id = all["terminal"].value_or(std::string{}),
-                                 .secret = all["secret"].value_or(std::string{})};
-    if (out.server.empty() || out.id.empty() || out.secret.empty()) {
-      throw std::runtime_error{path.string() + ": server, terminal and secret are texts"};
-    }
-    return out;
-  } catch (toml::parse_error const& e) {
-    throw std::runtime_error{path.string() + ": " + std::string{e.description()}};
+  auto const file =
+      toml_file{.name = path.string(), .dialect = {.syntax_error = "{file}: {reason}"}};
+  auto const all = file.parse(chars_of(*bytes));
+  auto out = terminal_identity{.server = all["server"].value_or(std::string{}),
+                               .id = all["terminal"].value_or(std::string{}),
+                               .secret = all["secret"].value_or(std::string{})};
+  if (out.server.empty() || out.id.empty() || out.secret.empty()) {
+    toml_reader{file, all}.fail("server, terminal and secret are texts");
   }
+  return out;
 }
 
 void enrol(std::filesystem::path const& folder,
@@ -66,11 +64,9 @@ void enrol(std::filesystem::path const& folder,
                       "it was used up, and the terminal needs another one"
                     : "the server says: " + why};
   }
-  auto const* const data = answer->if_contains("data");
-  auto const given =
-      data != nullptr && data->is_object() ? data->get_object() : boost::json::object{};
-  auto const id = text_in(given, "terminalId");
-  auto const secret = text_in(given, "secret");
+  auto const& given = object_at(*answer, "data");
+  auto const id = string_at(given, "terminalId");
+  auto const secret = string_at(given, "secret");
   if (!is_plain(id) || !is_plain(secret) || !is_plain(server)) {
     throw std::runtime_error{"the server did not answer as one that has terminals"};
   }

@@ -1,24 +1,19 @@
 #include "cli/agent/handed_task.h"
 
-namespace chepiao::agent {
+#include "platform/text/json_members.h"
 
-std::string text_in(boost::json::object const& of, std::string_view name) {
-  auto const* const found = of.if_contains(name);
-  return found != nullptr && found->is_string() ? std::string{found->get_string()} : std::string{};
-}
+namespace chepiao::agent {
 
 std::optional<handed_task> task_in(boost::json::value const& given) {
   auto const* const all = given.if_object();
   if (all == nullptr) {
     return std::nullopt;
   }
-  auto out = handed_task{.id = text_in(*all, "taskId"),
-                         .type = text_in(*all, "type"),
-                         .lease = text_in(*all, "leaseId"),
-                         .only_look = text_in(*all, "mode") == "verify"};
-  if (auto const* const params = all->if_contains("params"); params && params->is_object()) {
-    out.params = params->get_object();
-  }
+  auto out = handed_task{.id = std::string{string_at(*all, "taskId")},
+                         .type = std::string{string_at(*all, "type")},
+                         .lease = std::string{string_at(*all, "leaseId")},
+                         .only_look = string_at(*all, "mode") == "verify"};
+  out.params = object_at(*all, "params");
   return out.id.empty() || out.lease.empty() ? std::nullopt : std::optional{out};
 }
 

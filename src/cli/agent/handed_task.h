@@ -23,7 +23,4 @@ struct handed_task {
 std::optional<handed_task> task_in(boost::json::value const&);
 boost::json::object as_json(handed_task const&);
 
-// What is not there, or no text, is "".
-std::string text_in(boost::json::object const&, std::string_view name);
-
 }  // namespace chepiao::agent

@@ -1,6 +1,7 @@
 #include "cli/agent/host_driver.h"
 
 #include "cli/agent/handed_task.h"
+#include "platform/text/json_members.h"
 
 namespace chepiao::agent {
 namespace {
@@ -13,8 +14,8 @@ std::expected<screen, no_screen> screen_in(boost::json::value const& given) {
   auto const* const all = given.if_object();
   auto out = screen{.text = {}, .code = {}};
   if (all != nullptr) {
-    out.text = text_in(*all, "text");
-    out.code = text_in(*all, "code");
+    out.text = string_at(*all, "text");
+    out.code = string_at(*all, "code");
     if (auto const* const data = all->if_contains("data"); data != nullptr && data->is_object()) {
       out.data = data->get_object();
     }

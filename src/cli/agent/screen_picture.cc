@@ -6,6 +6,9 @@
 
 #include <fmt/format.h>
 
+#include "platform/text/markup_text.h"
+#include "platform/text/utf8.h"
+
 namespace chepiao::agent {
 namespace {
 
@@ -29,28 +32,15 @@ std::size_t columns_of(std::string_view line) {
   auto out = std::size_t{0};
   for (auto const c : line) {
     auto const byte = static_cast<unsigned char>(c);
-    out += byte >= 0xE0U ? 2 : (byte & 0xC0U) == 0x80U ? 0 : 1;
+    out += byte >= 0xE0U ? 2 : is_utf8_continuation(c) ? 0 : 1;
   }
   return out;
 }
 
-std::string escaped(std::string_view line) {
-  auto out = std::string{};
-  for (auto const c : line) {
-    switch (c) {
-      case '&':
-        out += "&amp;";
-        break;
-      case '<':
-        out += "&lt;";
-        break;
-      case '>':
-        out += "&gt;";
-        break;
-      default:
-        out += static_cast<unsigned char>(c) < 0x20U ? ' ' : c;  // XML has no such letters
-    }
-  }
+// XML cannot hold control characters.
+std::string svg_text(std::string_view line) {
+  auto out = markup_text(line, escape_quotes::none);
+  std::ranges::replace_if(out, [](char c) { return static_cast<unsigned char>(c) < 0x20U; }, ' ');
   return out;
 }
 
@@ -78,7 +68,7 @@ std::string picture_of(std::string_view screen, std::size_t bytes_max) {
   auto shown = std::size_t{0};
   for (; shown < lines.size(); ++shown) {
     auto const line = fmt::format("\n<tspan x=\"{}\" y=\"{}\">{}</tspan>", kColumnWide,
-                                  (shown + 1) * kLineHigh, escaped(lines[shown]));
+                                  (shown + 1) * kLineHigh, svg_text(lines[shown]));
     if (body.size() + line.size() + kAroundIt > bytes_max) {
       break;
     }

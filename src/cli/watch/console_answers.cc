@@ -13,7 +13,7 @@
 
 #include "cli/watch/log_words.h"
 #include "cli/watch/seat_kinds.h"
-#include "platform/crypto/rsa.h"
+#include "platform/text/base64url.h"
 #include "server/common/answers.h"
 #include "server/common/json_body.h"
 
@@ -98,7 +98,7 @@ http::response page_accounts(console_desk& at, http::request const&) {
                         {"username", who.username},
                         {"is_ready", who.is_ready},
                         {"why", who.why},
-                        {"picture", payment::to_base64(who.picture)},
+                        {"picture", to_base64(who.picture)},
                         {"asks_for_text", asks_for_text(at, who)}};
   }));
 }

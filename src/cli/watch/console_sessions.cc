@@ -4,7 +4,7 @@
 #include <chrono>
 
 #include "identity/accounts/token.h"
-#include "platform/ip/net_address.h"
+#include "platform/ip/ip_address.h"
 
 namespace chepiao::app {
 namespace {
@@ -31,13 +31,13 @@ bool console_sessions::must_wait(std::uint64_t subscriber) {
 result<std::string> console_sessions::open(std::string const& peer,
                                            digest256 const& typed,
                                            digest256 const& right) {
-  auto const address = parse_net_address(peer).value_or(net_address{});
+  auto const subscriber = subscriber_of(peer);
   auto const lock = std::lock_guard{mutex_};
-  if (must_wait(address.subscriber())) {
+  if (must_wait(subscriber)) {
     return refuse(refusal_code::too_many_attempts);
   }
   if (!equal_in_constant_time(typed, right)) {
-    wrong_.push_back({address.subscriber(), time_.now()});
+    wrong_.push_back({subscriber, time_.now()});
     return refuse(refusal_code::wrong_credentials);
   }
   if (guests_.size() == kTokensMax) {

@@ -3,18 +3,13 @@
 #include <algorithm>
 #include <utility>
 
-#include "cli/watch/text_parts.h"
+#include "platform/text/ascii.h"
+#include "platform/text/scan.h"
 
 namespace chepiao::upstream {
 namespace {
 
 constexpr auto kBytesMax = std::size_t{4096};
-
-std::string_view trimmed(std::string_view text) {
-  auto const begin = std::min(text.find_first_not_of(" \t"), text.size());
-  text.remove_prefix(begin);
-  return text.substr(0, text.find_last_not_of(" \t") + 1);
-}
 
 bool covers(std::string_view folder, std::string_view path) {
   return path.starts_with(folder) &&
@@ -24,17 +19,17 @@ bool covers(std::string_view folder, std::string_view path) {
 }  // namespace
 
 void cookie_jar::take(std::string_view line) {
-  auto pair = trimmed(next_part(line, ';'));
+  auto pair = trim(take_field(line, ';'), kSpaceOrTab);
   auto const is_control = [](char c) { return c >= 0 && c < ' '; };
   if (line.size() + pair.size() > kBytesMax || !pair.contains('=') ||
       std::ranges::any_of(pair, is_control) || std::ranges::any_of(line, is_control)) {
     return;
   }
-  auto const name = next_part(pair, '=');
+  auto const name = take_field(pair, '=');
   auto out = cookie{.name = std::string{name}, .value = std::string{pair}, .path = "/"};
   while (!line.empty()) {
-    auto attribute = trimmed(next_part(line, ';'));
-    auto const key = next_part(attribute, '=');
+    auto attribute = trim(take_field(line, ';'), kSpaceOrTab);
+    auto const key = take_field(attribute, '=');
     if ((key == "Path" || key == "path") && attribute.starts_with('/')) {
       out.path = attribute;
     } else if ((key == "Max-Age" || key == "max-age") &&
@@ -79,9 +74,9 @@ std::string cookie_jar::text() const {
 cookie_jar cookie_jar::of_text(std::string_view text) {
   auto out = cookie_jar{};
   while (!text.empty()) {
-    auto line = next_part(text, '\n');
-    auto const path = next_part(line, '\t');
-    auto const name = next_part(line, '\t');
+    auto line = take_field(text, '\n');
+    auto const path = take_field(line, '\t');
+    auto const name = take_field(line, '\t');
     out.put({std::string{name}, std::string{line}, std::string{path}});
   }
   return out;

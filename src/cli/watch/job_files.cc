@@ -10,6 +10,8 @@
 #include <toml++/toml.h>
 #include <boost/json.hpp>
 
+#include "platform/text/ascii.h"
+
 namespace chepiao::upstream {
 namespace {
 
@@ -24,7 +26,7 @@ constexpr auto kFileBytesMax = std::uint64_t{1} << 20U;
 std::string toml_of(json::value const&);
 
 std::string line_of(std::string_view key, json::value const& value) {
-  auto const is_plain = [](char c) { return (c >= 'a' && c <= 'z') || c == '_'; };
+  auto const is_plain = [](char c) { return is_lower(c) || c == '_'; };
   if (key.empty() || !std::ranges::all_of(key, is_plain)) {
     fail("'" + std::string{key} + "' is not known");
   }

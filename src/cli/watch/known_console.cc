@@ -11,6 +11,7 @@
 
 #include "cli/watch/log_words.h"
 #include "cli/watch/seat_kinds.h"
+#include "platform/text/ascii.h"
 #include "server/common/json_body.h"
 
 namespace chepiao::app {
@@ -31,7 +32,6 @@ std::string clock_text(instant at) {
 // As hosts show a phone number: 138****5678.
 std::string veiled_phone(std::string name) {
   constexpr auto kDigits = std::size_t{11};
-  auto const is_digit = [](char c) { return c >= '0' && c <= '9'; };
   if (name.size() == kDigits && std::ranges::all_of(name, is_digit)) {
     name.replace(3, 4, "****");
   }

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "cli/watch/json_parts.h"
-#include "cli/watch/text_parts.h"
+#include "platform/text/json_members.h"
+#include "platform/text/scan.h"
 
 namespace chepiao::upstream {
 
@@ -17,10 +17,10 @@ std::optional<order_page> read_order_page(std::string_view page) {
     return std::nullopt;
   }
   auto out = order_page{.token = std::string{token},
-                        .key = text_in(read, "key_check_isChange"),
-                        .left = text_in(read, "leftTicketStr"),
-                        .location = text_in(read, "train_location"),
-                        .purpose = text_in(read, "purpose_codes")};
+                        .key = stringified_at(read, "key_check_isChange"),
+                        .left = stringified_at(read, "leftTicketStr"),
+                        .location = stringified_at(read, "train_location"),
+                        .purpose = stringified_at(read, "purpose_codes")};
   if (out.purpose.empty()) {
     out.purpose = "00";
   }

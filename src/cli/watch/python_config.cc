@@ -10,13 +10,14 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <toml++/toml.h>
 
 #include "cli/watch/python_literal.h"
 #include "cli/watch/seat_kinds.h"
-#include "cli/watch/toml_entry.h"
 #include "cli/watch/watch_file.h"
 #include "notify/push/kind.h"
 #include "platform/http_client/destination.h"
+#include "platform/text/ascii.h"
 #include "platform/text/text.h"
 
 namespace chepiao::upstream {

@@ -8,9 +8,9 @@
 #include <utility>
 
 #include <fmt/format.h>
-#include <boost/json.hpp>
 
-#include "platform/text/text.h"
+#include "platform/text/ascii.h"
+#include "platform/text/utf8.h"
 
 namespace chepiao::upstream {
 namespace {
@@ -362,13 +362,6 @@ std::size_t end_of_statement(std::string_view source, std::size_t at) {
   return std::min(at, source.size());
 }
 
-// The library that reads JSON refuses everything else.
-bool holds_utf8(std::string_view text) {
-  auto failed = boost::json::error_code{};
-  boost::json::parse(boost::json::serialize(boost::json::string{text}), failed);
-  return !failed;
-}
-
 }  // namespace
 
 bool python_value::is_true() const {
@@ -446,7 +439,7 @@ std::vector<python_statement> python_statements(std::string_view source) {
     auto const text = source.substr(at, end - at);
     auto const begin = text.find_first_not_of(" \t\f\r");
     if (begin != std::string_view::npos && text[begin] != '#') {
-      if (!holds_utf8(text)) {
+      if (!is_utf8(text)) {
         fail_in_python(text, 0, line, "the file has to be in UTF-8");
       }
       out.push_back({line, text});

@@ -2,8 +2,8 @@
 
 #include <future>
 
-#include "cli/watch/json_parts.h"
 #include "platform/text/base64url.h"
+#include "platform/text/json_members.h"
 
 namespace chepiao::upstream {
 namespace {
@@ -233,7 +233,7 @@ std::optional<challenge_answer> signed_account::ask_solver(challenge const& aske
   }
   auto out = challenge_answer{};
   for (auto const& [key, value] : read.get_object()) {
-    out.emplace(key, text_in(read, key));
+    out.emplace(key, stringified_at(read, key));
   }
   return out;
 }

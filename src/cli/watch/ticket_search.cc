@@ -3,8 +3,9 @@
 #include <algorithm>
 #include <string_view>
 
-#include "cli/watch/json_parts.h"
-#include "cli/watch/text_parts.h"
+#include "platform/text/ascii.h"
+#include "platform/text/json_members.h"
+#include "platform/text/scan.h"
 
 namespace chepiao::upstream {
 namespace {
@@ -15,9 +16,7 @@ using trouble_kind = trouble::kind;
 // "leftTicket/queryG": what a page names is asked for, so it must not lead elsewhere.
 bool is_query(std::string_view name) {
   return name.starts_with("leftTicket/query") && name.size() < 64 &&
-         std::ranges::all_of(
-             name,
-             [](char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '/'; });
+         std::ranges::all_of(name, [](char c) { return is_letter(c) || c == '/'; });
 }
 
 }  // namespace
@@ -58,24 +57,24 @@ or_trouble<std::vector<train_row>> ticket_search::trains(service_day day,
     return std::unexpected{std::move(answer).error()};
   }
   auto const whole = json::value(*std::move(answer));
-  auto const named = text_in(whole, "c_url");
+  auto const named = stringified_at(whole, "c_url");
   if (auto const moved = named.substr(0, named.find('?')); is_query(moved) && moved != query_) {
     query_ = moved;
     return in_trouble(trouble_kind::sent_away, moved);
   }
-  auto const* const data = part(whole, "data");
+  auto const* const data = member_at(whole, "data");
   if (data == nullptr || !data->is_object()) {
     return std::unexpected{trouble_told(whole.get_object())};
   }
   auto out = std::vector<train_row>{};
-  for (auto const& each : list_in(*data, "result")) {
+  for (auto const& each : array_at(*data, "result")) {
     auto row = each.is_string() ? read_train_row(each.get_string()) : std::nullopt;
     if (row) {
       row->purpose = purpose;
       out.push_back(*std::move(row));
     }
   }
-  if (out.empty() && !list_in(*data, "result").empty()) {
+  if (out.empty() && !array_at(*data, "result").empty()) {
     return in_trouble(trouble_kind::not_understood, "trains");
   }
   return out;
@@ -96,8 +95,8 @@ or_trouble<std::vector<std::string>> ticket_search::stops(train_row const& train
     return std::unexpected{told.error()};
   }
   auto out = std::vector<std::string>{};
-  for (auto const& each : list_in(*told, "data")) {
-    auto code = station_code(text_in(each, "station_name"), waiting);
+  for (auto const& each : array_at(*told, "data")) {
+    auto code = station_code(stringified_at(each, "station_name"), waiting);
     if (!code) {
       return std::unexpected{std::move(code).error()};
     }
@@ -115,10 +114,10 @@ or_trouble<void> ticket_search::read_stations(patience& waiting) {
   }
   auto rest = between(*script, "'", "'");
   while (!rest.empty()) {
-    auto record = next_part(rest, '@');
-    next_part(record, '|');  // its abbreviation
-    auto const name = std::string{next_part(record, '|')};
-    auto const code = std::string{next_part(record, '|')};
+    auto record = take_field(rest, '@');
+    take_field(record, '|');  // its abbreviation
+    auto const name = std::string{take_field(record, '|')};
+    auto const code = std::string{take_field(record, '|')};
     if (!code.empty()) {
       codes_.emplace(name, code);
     }

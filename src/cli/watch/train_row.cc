@@ -5,7 +5,7 @@
 #include <boost/url/decode_view.hpp>
 #include <boost/url/pct_string_view.hpp>
 
-#include "cli/watch/text_parts.h"
+#include "platform/text/scan.h"
 
 namespace chepiao::upstream {
 namespace {
@@ -34,8 +34,8 @@ std::optional<int> minutes_in(std::string_view text) {
   if (colon == std::string_view::npos) {
     return std::nullopt;
   }
-  auto const hours = number_in(text.substr(0, colon));
-  auto const minutes = number_in(text.substr(colon + 1));
+  auto const hours = parse_non_negative(text.substr(0, colon));
+  auto const minutes = parse_non_negative(text.substr(colon + 1));
   return hours && minutes && *hours < 1'000 && *minutes < kHour
              ? std::optional{*hours * kHour + *minutes}
              : std::nullopt;
@@ -46,7 +46,7 @@ std::optional<int> count_in(std::string_view cell) {
   if (cell.empty()) {
     return std::nullopt;  // the train has no such class
   }
-  return cell == "有" ? kPlenty : number_in(cell).value_or(0);
+  return cell == "有" ? kPlenty : parse_non_negative(cell).value_or(0);
 }
 
 // Places to stand are listed under the letter of a class, with 3000 and more of them.
@@ -54,9 +54,9 @@ int price_of(std::string_view prices, char letter) {
   constexpr auto kStanding = 'W';
   constexpr auto kStandingFrom = 3'000;
   for (; prices.size() >= kPriceChars; prices.remove_prefix(kPriceChars)) {
-    auto const stands = number_in(prices.substr(6, 4)).value_or(0) >= kStandingFrom;
+    auto const stands = parse_non_negative(prices.substr(6, 4)).value_or(0) >= kStandingFrom;
     if (letter == kStanding ? stands : !stands && prices.front() == letter) {
-      return number_in(prices.substr(1, 5)).value_or(0);
+      return parse_non_negative(prices.substr(1, 5)).value_or(0);
     }
   }
   return 0;

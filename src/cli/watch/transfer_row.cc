@@ -3,10 +3,11 @@
 #include <algorithm>
 #include <span>
 
-#include "cli/watch/json_parts.h"
-#include "cli/watch/text_parts.h"
 #include "cli/watch/watch_file.h"
 #include "platform/text/base64url.h"
+#include "platform/text/byte_view.h"
+#include "platform/text/json_members.h"
+#include "platform/text/scan.h"
 
 namespace chepiao::upstream {
 namespace {
@@ -18,7 +19,7 @@ std::optional<train_part> read_part(std::string_view text) {
   constexpr auto kTexts = std::size_t{15};
   auto texts = std::vector<std::string>{};
   while (!text.empty() && texts.size() < kTexts) {
-    texts.emplace_back(next_part(text, '#'));
+    texts.emplace_back(take_field(text, '#'));
   }
   if (texts.size() < kTexts || texts[2].empty() || texts[13].empty()) {
     return std::nullopt;
@@ -38,8 +39,7 @@ std::vector<train_part> parts_in(std::string const& plain_secret) {
   padded.resize((padded.size() + 3) / 4 * 4, '=');
   auto const bytes = from_base64(padded);
   auto out = std::vector<train_part>{};
-  auto rest = bytes ? std::string_view{reinterpret_cast<char const*>(bytes->data()), bytes->size()}
-                    : std::string_view{};
+  auto rest = bytes ? chars_of(*bytes) : std::string_view{};
   while (!rest.empty() && out.size() < kPartsMax) {
     auto const end = std::min(rest.find(kBetweenTrains), rest.size());
     auto part = read_part(rest.substr(0, end));
@@ -57,9 +57,11 @@ std::optional<int> minutes_told(std::string const& text) {
   constexpr auto kHour = 60;
   constexpr auto kHours = std::string_view{"小时"};
   auto const at = text.find(kHours);
-  auto const hours = at == std::string::npos ? std::optional{0} : number_in(text.substr(0, at));
+  auto const hours =
+      at == std::string::npos ? std::optional{0} : parse_non_negative(text.substr(0, at));
   auto const rest = at == std::string::npos ? text : text.substr(at + kHours.size());
-  auto const minutes = rest.empty() ? std::optional{0} : number_in(rest.substr(0, rest.find("分")));
+  auto const minutes =
+      rest.empty() ? std::optional{0} : parse_non_negative(rest.substr(0, rest.find("分")));
   return hours && minutes && *hours < 1'000 ? std::optional{*hours * kHour + *minutes}
                                             : std::nullopt;
 }
@@ -81,27 +83,28 @@ std::vector<seats_left> seats_in_both(std::vector<seats_left> const& some,
 }
 
 std::vector<seats_left> seats_of(boost::json::value const& train) {
-  return read_seats([&](seat_kind const& kind) { return text_in(train, kind.name_in_transfers); },
-                    text_in(train, "yp_info"));
+  return read_seats(
+      [&](seat_kind const& kind) { return stringified_at(train, kind.name_in_transfers); },
+      stringified_at(train, "yp_info"));
 }
 
 }  // namespace
 
 std::optional<train_row> read_transfer_row(boost::json::value const& told) {
-  auto const& trains = list_in(told, "fullList");
-  auto out = train_row{.secret = text_in(told, "scretstr"),
+  auto const& trains = array_at(told, "fullList");
+  auto out = train_row{.secret = stringified_at(told, "scretstr"),
                        .id = {},
                        .number = {},
-                       .from = text_in(told, "from_station_code"),
-                       .to = text_in(told, "end_station_code"),
-                       .leaves_text = text_in(told, "start_time"),
+                       .from = stringified_at(told, "from_station_code"),
+                       .to = stringified_at(told, "end_station_code"),
+                       .leaves_text = stringified_at(told, "start_time"),
                        .location = {},
                        .is_open = true,
                        .why = {},
                        .seats = {}};
   out.parts = parts_in(plain_secret(out));
   auto const leaves = minutes_of_clock(out.leaves_text);
-  auto const takes = minutes_told(text_in(told, "all_lishi"));
+  auto const takes = minutes_told(stringified_at(told, "all_lishi"));
   if (!leaves || !takes || out.parts.size() < 2 || trains.size() != out.parts.size()) {
     return std::nullopt;
   }

@@ -3,9 +3,10 @@
 #include <algorithm>
 #include <string_view>
 
-#include "cli/watch/json_parts.h"
-#include "cli/watch/text_parts.h"
 #include "cli/watch/transfer_row.h"
+#include "platform/text/ascii.h"
+#include "platform/text/json_members.h"
+#include "platform/text/scan.h"
 
 namespace chepiao::upstream {
 namespace {
@@ -14,8 +15,7 @@ namespace {
 bool is_transfer_query(std::string_view name) {
   constexpr auto kBegin = std::string_view{"/lcquery/query"};
   return name.starts_with(kBegin) && name.size() <= kBegin.size() + 1 &&
-         std::ranges::all_of(name.substr(kBegin.size()),
-                             [](char c) { return c >= 'A' && c <= 'Z'; });
+         std::ranges::all_of(name.substr(kBegin.size()), is_upper);
 }
 
 }  // namespace
@@ -64,9 +64,9 @@ or_trouble<std::vector<train_row>> transfer_search::look(service_day day,
     query_.clear();  // perhaps it has another name now
     return std::unexpected{told.error()};
   }
-  page = text_in(*told, "can_query") == "Y" ? text_in(*told, "result_index") : "";
+  page = stringified_at(*told, "can_query") == "Y" ? stringified_at(*told, "result_index") : "";
   auto out = std::vector<train_row>{};
-  for (auto const& each : list_in(*told, "middleList")) {
+  for (auto const& each : array_at(*told, "middleList")) {
     if (auto row = read_transfer_row(each)) {
       out.push_back(*std::move(row));
     }

@@ -2,14 +2,16 @@
 
 #include <charconv>
 #include <cmath>
+#include <fstream>
 #include <set>
 
 #include <fmt/format.h>
 
 #include "cli/watch/liked_places.h"
 #include "cli/watch/seat_kinds.h"
-#include "cli/watch/toml_entry.h"
 #include "platform/ip/ip_address.h"
+#include "platform/text/ascii.h"
+#include "platform/text/toml_reader.h"
 
 namespace chepiao::upstream {
 namespace {
@@ -22,9 +24,31 @@ constexpr auto kDaysMax = std::size_t{20};
 constexpr auto kWaysMax = std::size_t{10};
 constexpr auto kPeopleMax = std::size_t{5};
 
-account_settings read_account(toml_entry const& e) {
-  e.knows({"name", "sign_in", "username", "password", "password_file", "document_end", "solver",
-           "cookies", "cookies_file"});
+toml_file watch_toml(std::filesystem::path const& path) {
+  return {.name = path.string(),
+          .dialect = {.unknown_key = "'{key}' is not known",
+                      .wrong_type = "'{key}' has another kind of value",
+                      .not_text_item = "'{key}' is a list of texts",
+                      .single_value_is_list = true}};
+}
+
+// The value of `key`, or the first line of the file that KEY_file names.
+std::string read_secret(toml_reader const& e, std::string const& key) {
+  auto const where = e.text(key + "_file");
+  if (where.empty()) {
+    return e.text(key);
+  }
+  auto line = std::string{};
+  auto in = std::ifstream{std::filesystem::path{e.file().name}.parent_path() / where};
+  if (!std::getline(in, line)) {
+    e.fail("'" + key + "_file': " + where + " cannot be read");
+  }
+  return std::string{trim_end(line, kWhitespace)};
+}
+
+account_settings read_account(toml_reader const& e) {
+  e.allow_keys({"name", "sign_in", "username", "password", "password_file", "document_end",
+                "solver", "cookies", "cookies_file"});
   auto const how = e.text("sign_in", "code");
   if (how != "code" && how != "password") {
     e.fail("'sign_in' is \"code\" or \"password\"");
@@ -33,10 +57,10 @@ account_settings read_account(toml_entry const& e) {
       .name = e.text("name"),
       .how = how == "code" ? account_settings::sign_in::code : account_settings::sign_in::password,
       .username = e.text("username"),
-      .password = e.secret("password"),
+      .password = read_secret(e, "password"),
       .document_end = e.text("document_end"),
       .solver = e.text("solver"),
-      .cookies = e.secret("cookies")};
+      .cookies = read_secret(e, "cookies")};
   if (out.how == account_settings::sign_in::password &&
       (out.username.empty() || out.password.empty())) {
     e.fail("to sign in by password, 'username' and 'password_file' are needed");
@@ -44,7 +68,7 @@ account_settings read_account(toml_entry const& e) {
   return out;
 }
 
-channels::channel_settings read_channel(toml_entry const& e) {
+channels::channel_settings read_channel(toml_reader const& e) {
   auto out = channels::channel_settings{
       .name = e.text("name"),
       .kind = e.text("kind"),
@@ -67,12 +91,12 @@ channels::channel_settings read_channel(toml_entry const& e) {
     if (name.ends_with(kFile)) {
       name.resize(name.size() - kFile.size());
     }
-    out.with.insert_or_assign(name, e.secret(name));
+    out.with.insert_or_assign(name, read_secret(e, name));
   }
   return out;
 }
 
-int read_clock(toml_entry const& e, std::string_view key, int otherwise) {
+int read_clock(toml_reader const& e, std::string_view key, int otherwise) {
   if (!e.has(key)) {
     return otherwise;
   }
@@ -83,7 +107,7 @@ int read_clock(toml_entry const& e, std::string_view key, int otherwise) {
   return *minutes;
 }
 
-std::vector<service_day> read_days(toml_entry const& e) {
+std::vector<service_day> read_days(toml_reader const& e) {
   auto out = std::vector<service_day>{};
   for (auto const* each : e.list("dates")) {
     auto const text = each->value<std::string>();
@@ -103,15 +127,15 @@ std::vector<service_day> read_days(toml_entry const& e) {
   return out;
 }
 
-std::vector<wanted_way> read_ways(toml_entry const& e) {
+std::vector<wanted_way> read_ways(toml_reader const& e) {
   auto out = std::vector<wanted_way>{};
   for (auto const* each : e.list("ways")) {
     auto const* const way = each->as_table();
     if (way == nullptr) {
       e.fail("'ways' are such as { from = \"北京\", to = \"上海\" }");
     }
-    auto const part = toml_entry{e.file(), "a way", *way};
-    part.knows({"from", "to"});
+    auto const part = toml_reader{e.file(), *way, "a way: "};
+    part.allow_keys({"from", "to"});
     out.push_back({part.text("from"), part.text("to")});
     if (out.back().from.empty() || out.back().to.empty() || out.back().from == out.back().to) {
       e.fail("a way leads 'from' one station 'to' another");
@@ -123,7 +147,7 @@ std::vector<wanted_way> read_ways(toml_entry const& e) {
   return out;
 }
 
-std::string ticket_named(toml_entry const& e, std::string const& name) {
+std::string ticket_named(toml_reader const& e, std::string const& name) {
   for (auto const& [known, letter] : {std::pair{"adult", "1"}, {"child", "2"}, {"student", "3"}}) {
     if (name == known) {
       return letter;
@@ -135,12 +159,12 @@ std::string ticket_named(toml_entry const& e, std::string const& name) {
   return {};
 }
 
-std::vector<wanted_person> read_people(toml_entry const& e) {
+std::vector<wanted_person> read_people(toml_reader const& e) {
   auto out = std::vector<wanted_person>{};
   for (auto const* each : e.list("people")) {
     if (auto const* const table = each->as_table(); table != nullptr) {
-      auto const part = toml_entry{e.file(), "a person", *table};
-      part.knows({"name", "ticket"});
+      auto const part = toml_reader{e.file(), *table, "a person: "};
+      part.allow_keys({"name", "ticket"});
       out.push_back({part.text("name"), ticket_named(e, part.text("ticket"))});
     } else {
       out.push_back({each->value<std::string>().value_or(""), ""});
@@ -152,7 +176,7 @@ std::vector<wanted_person> read_people(toml_entry const& e) {
   return out;
 }
 
-std::vector<std::string> read_classes(toml_entry const& e) {
+std::vector<std::string> read_classes(toml_reader const& e) {
   auto out = e.texts("classes");
   for (auto const& each : out) {
     if (seat_kind_of(each) == nullptr) {
@@ -169,7 +193,7 @@ std::vector<std::string> read_classes(toml_entry const& e) {
   return out;
 }
 
-std::vector<std::string> read_places(toml_entry const& e) {
+std::vector<std::string> read_places(toml_reader const& e) {
   auto out = e.texts("seats");
   if (!std::ranges::all_of(out, is_place_wish)) {
     e.fail("'seats' are \"window\", \"aisle\", \"middle\", \"lower\" or \"upper\"");
@@ -177,7 +201,7 @@ std::vector<std::string> read_places(toml_entry const& e) {
   return out;
 }
 
-std::optional<instant> read_begin(toml_entry const& e) {
+std::optional<instant> read_begin(toml_reader const& e) {
   if (!e.has("begins")) {
     return std::nullopt;
   }
@@ -188,12 +212,12 @@ std::optional<instant> read_begin(toml_entry const& e) {
   return at;
 }
 
-wanted_journey read_job(toml_entry const& e) {
-  e.knows({"name",       "accounts",    "dates",        "ways",        "only_these_stations",
-           "people",     "fewest",      "classes",      "seats",       "trains",
-           "not_trains", "leaves_from", "leaves_until", "minutes_max", "price_max",
-           "begins",     "only_tell",   "dry",          "waitlist",    "longer",
-           "changes",    "group"});
+wanted_journey read_job(toml_reader const& e) {
+  e.allow_keys({"name",       "accounts",    "dates",        "ways",        "only_these_stations",
+                "people",     "fewest",      "classes",      "seats",       "trains",
+                "not_trains", "leaves_from", "leaves_until", "minutes_max", "price_max",
+                "begins",     "only_tell",   "dry",          "waitlist",    "longer",
+                "changes",    "group"});
   auto out = wanted_journey{
       .name = e.text("name"),
       .accounts = e.texts("accounts"),
@@ -227,11 +251,11 @@ wanted_journey read_job(toml_entry const& e) {
   return out;
 }
 
-console_settings read_console(toml_entry const& e) {
-  e.knows({"listen", "username", "password", "password_file"});
+console_settings read_console(toml_reader const& e) {
+  e.allow_keys({"listen", "username", "password", "password_file"});
   auto out = console_settings{.listen = e.text("listen"),
                               .username = e.text("username", "admin"),
-                              .password = e.secret("password")};
+                              .password = read_secret(e, "password")};
   if (!out.listen.empty() && out.password.empty()) {
     e.fail("a password is needed: whoever reads the console can order");
   }
@@ -240,14 +264,14 @@ console_settings read_console(toml_entry const& e) {
 
 // The tables of an array, each with a name of its own.
 template <typename Read>
-void read_all(toml_entry const& file, std::string const& key, Read read) {
+void read_all(toml_reader const& file, std::string const& key, Read read) {
   for (auto const* each : file.list(key)) {
     auto const* const table = each->as_table();
     auto const name = table == nullptr ? std::nullopt : (*table)["name"].value<std::string>();
     if (!name || name->empty()) {
       file.fail("each [[" + key + "]] needs a 'name'");
     }
-    read(toml_entry{file.file(), key + " '" + *name + "'", *table});
+    read(toml_reader{file.file(), *table, key + " '" + *name + "': "});
   }
 }
 
@@ -257,12 +281,14 @@ bool is_host(std::string_view text) {
   auto const at = text.find('@');
   return text.starts_with(kScheme) && text.size() > kScheme.size() && !text.ends_with('/') &&
          at != kScheme.size() &&
-         (at == std::string_view::npos || outbound::ip_address_in(text.substr(at + 1)));
+         (at == std::string_view::npos || ip_address_in(text.substr(at + 1)));
 }
 
-void append(watch_plan& out, toml::table const& table, std::filesystem::path const& path) {
-  auto const file = toml_entry{path, "", table};
-  file.knows(
+void append(watch_plan& out, std::string const& text, std::filesystem::path const& path) {
+  auto const source = watch_toml(path);
+  auto const table = source.parse(text);
+  auto const file = toml_reader{source, table};
+  file.allow_keys(
       {"hosts", "interval", "seats_rest", "trusted", "console", "account", "channel", "job"});
   for (auto& each : file.texts("hosts")) {
     if (!is_host(each)) {
@@ -279,20 +305,11 @@ void append(watch_plan& out, toml::table const& table, std::filesystem::path con
   out.seats_rest = seconds{std::clamp<std::int64_t>(
       file.get("seats_rest", std::int64_t{out.seats_rest.count()}), kSeatsRestMin, kSeatsRestMax)};
   if (auto const* const console = table["console"].as_table(); console != nullptr) {
-    out.console = read_console({path, "console", *console});
+    out.console = read_console({source, *console, "console: "});
   }
   read_all(file, "account", [&](auto const& e) { out.accounts.push_back(read_account(e)); });
   read_all(file, "channel", [&](auto const& e) { out.channels.push_back(read_channel(e)); });
   read_all(file, "job", [&](auto const& e) { out.journeys.push_back(read_job(e)); });
-}
-
-toml::table parsed(std::string const& text, std::filesystem::path const& file) {
-  try {
-    return toml::parse(text, file.string());
-  } catch (toml::parse_error const& e) {
-    throw std::runtime_error{
-        fmt::format("{}: line {}: {}", file.string(), e.source().begin.line, e.description())};
-  }
 }
 
 template <typename List>
@@ -392,14 +409,14 @@ std::optional<instant> moment_of_text(std::string const& text) {
 
 watch_plan read_watch_text(std::string const& text, std::filesystem::path const& file) {
   auto plan = watch_plan{};
-  append(plan, parsed(text, file), file);
+  append(plan, text, file);
   return checked(std::move(plan), file);
 }
 
 watch_plan read_watch_folder(std::filesystem::path const& folder) {
   auto plan = watch_plan{};
   for (auto const& file : watch_files_in(folder)) {
-    append(plan, parsed(content_of(file), file), file);
+    append(plan, content_of(file), file);
   }
   return checked(std::move(plan), folder);
 }
@@ -408,7 +425,7 @@ std::vector<std::filesystem::path> files_named_in(std::filesystem::path const& f
   auto out = std::vector<std::filesystem::path>{};
   for (auto const& file : watch_files_in(folder)) {
     try {
-      add_files_named(out, parsed(content_of(file), file), folder);
+      add_files_named(out, watch_toml(file).parse(content_of(file)), folder);
     } catch (std::runtime_error const&) {
       // Whoever reads it for what it says tells what is wrong with it.
     }

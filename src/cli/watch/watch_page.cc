@@ -7,7 +7,8 @@
 #include <utility>
 
 #include "platform/crypto/hash.h"
-#include "platform/crypto/rsa.h"
+#include "platform/text/base64url.h"
+#include "platform/text/hex.h"
 #include "server/common/answers.h"
 
 namespace chepiao::app {
@@ -24,7 +25,7 @@ constexpr auto kWatchPage = std::string_view{kText, sizeof kText - 1};
 std::string hash_of_part(std::string_view from, std::string_view to) {
   auto const begin = kWatchPage.find(from) + from.size();
   auto const part = kWatchPage.substr(begin, kWatchPage.find(to) - begin);
-  return "'sha256-" + payment::to_base64(sha256_of(std::as_bytes(std::span{part}))) + "'";
+  return "'sha256-" + to_base64(sha256_of(std::as_bytes(std::span{part}))) + "'";
 }
 
 http::handler page_with(std::string policy) {

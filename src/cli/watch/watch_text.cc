@@ -1,6 +1,7 @@
 #include <sstream>
 
-#include "cli/watch/toml_entry.h"
+#include <toml++/toml.h>
+
 #include "cli/watch/watch_file.h"
 
 namespace chepiao::upstream {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <array>
 
-#include "cli/watch/json_parts.h"
 #include "cli/watch/order_forms.h"
+#include "platform/text/json_members.h"
 
 namespace chepiao::upstream {
 namespace {
@@ -20,9 +20,9 @@ or_trouble<void> taken(or_trouble<json::value> const& answer) {
   if (!answer) {
     return std::unexpected{answer.error()};
   }
-  return text_in(*answer, "submitStatus") == "true"
+  return stringified_at(*answer, "submitStatus") == "true"
              ? or_trouble<void>{}
-             : in_trouble(trouble_kind::refused, text_in(*answer, "errMsg"));
+             : in_trouble(trouble_kind::refused, stringified_at(*answer, "errMsg"));
 }
 
 // "5,0": seats and places to stand; "充足": plenty. Who wanted a seat is not to stand.
@@ -31,10 +31,10 @@ or_trouble<void> room_told(or_trouble<json::value> const& answer, seat_kind cons
     return std::unexpected{answer.error()};
   }
   constexpr auto kStanding = 'W';
-  auto const left = text_in(*answer, "ticket");
+  auto const left = stringified_at(*answer, "ticket");
   auto const seats = std::string_view{left}.substr(0, left.find(','));
   auto const is_full = seat.letter == kStanding ? left == "0" || left == "0,0" : seats == "0";
-  return is_full || text_in(*answer, "op_2") == "true"
+  return is_full || stringified_at(*answer, "op_2") == "true"
              ? in_trouble(trouble_kind::refused, "余票不足")
              : or_trouble<void>{};
 }
@@ -90,7 +90,7 @@ or_trouble<void> purchase::check() {
   if (auto fine = taken(checked); !fine) {
     return fine;
   }
-  if (text_in(*checked, "ifShowPassCode") == "Y" && !wish_.is_dry) {
+  if (stringified_at(*checked, "ifShowPassCode") == "Y" && !wish_.is_dry) {
     code_ = read_picture();
   }
   page_.places = places_in(*checked);
@@ -100,12 +100,12 @@ or_trouble<void> purchase::check() {
 // A host that lets nobody choose on this train may refuse an order that does.
 liked_places purchase::places_in(json::value const& checked) const {
   auto out = liked_places_of(wish_.places, *wish_.seat, wish_.people.size());
-  auto const classes = text_in(checked, "choose_Seats");
-  if (text_in(checked, "canChooseSeats") == "N" ||
+  auto const classes = stringified_at(checked, "choose_Seats");
+  if (stringified_at(checked, "canChooseSeats") == "N" ||
       (!classes.empty() && !classes.contains(wish_.seat->letter))) {
     out.seats.clear();
   }
-  if (text_in(checked, "canChooseBeds") == "N") {
+  if (stringified_at(checked, "canChooseBeds") == "N") {
     out.berths = liked_places{}.berths;
   }
   return out;
@@ -140,11 +140,11 @@ or_trouble<std::string> purchase::wait() {
                                     {"REPEAT_SUBMIT_TOKEN", page_.token}},
                                    waiting_);
     if (answer) {
-      if (auto number = text_in(*answer, "orderId"); !number.empty()) {
+      if (auto number = stringified_at(*answer, "orderId"); !number.empty()) {
         return number;
       }
-      if (auto const time = text_in(*answer, "waitTime"); time == "-2" || time == "-3") {
-        return in_trouble(trouble_kind::refused, text_in(*answer, "msg"));
+      if (auto const time = stringified_at(*answer, "waitTime"); time == "-2" || time == "-3") {
+        return in_trouble(trouble_kind::refused, stringified_at(*answer, "msg"));
       }
     } else if (answer.error().what == trouble_kind::stopping ||
                answer.error().what == trouble_kind::signed_out) {
@@ -180,18 +180,19 @@ void add_once(List& to, Value value) {
 
 own_order read_order(json::value const& order) {
   auto out = own_order{};
-  out.number = text_in(order, "sequence_no");
-  for (auto const& each : list_in(order, "tickets")) {
-    auto const* const train = part(each, "stationTrainDTO");
-    auto const* const who = part(each, "passengerDTO");
-    if (train == nullptr || who == nullptr || is_no_seat(text_in(each, "ticket_status_name"))) {
+  out.number = stringified_at(order, "sequence_no");
+  for (auto const& each : array_at(order, "tickets")) {
+    auto const* const train = member_at(each, "stationTrainDTO");
+    auto const* const who = member_at(each, "passengerDTO");
+    if (train == nullptr || who == nullptr ||
+        is_no_seat(stringified_at(each, "ticket_status_name"))) {
       continue;
     }
-    add_once(out.rides, own_ride{.leaves = text_in(each, "start_train_date_page"),
-                                 .train = text_in(*train, "station_train_code"),
-                                 .from = text_in(*train, "from_station_name"),
-                                 .to = text_in(*train, "to_station_name")});
-    add_once(out.people, text_in(*who, "passenger_name"));
+    add_once(out.rides, own_ride{.leaves = stringified_at(each, "start_train_date_page"),
+                                 .train = stringified_at(*train, "station_train_code"),
+                                 .from = stringified_at(*train, "from_station_name"),
+                                 .to = stringified_at(*train, "to_station_name")});
+    add_once(out.people, stringified_at(*who, "passenger_name"));
   }
   std::ranges::sort(out.rides, {}, &own_ride::leaves);
   return out;
@@ -199,7 +200,7 @@ own_order read_order(json::value const& order) {
 
 // A queue that ended badly is still told, with a negative time; -100 is "ask again".
 bool has_failed(json::value const& queued) {
-  auto const time = text_in(queued, "waitTime");
+  auto const time = stringified_at(queued, "waitTime");
   return time.starts_with('-') && time != "-100";
 }
 
@@ -240,12 +241,12 @@ or_trouble<account_orders> own_orders(wire_session& with, service_day today, pat
   if (!unpaid) {
     return std::unexpected{unpaid.error()};
   }
-  for (auto const& each : list_in(*unpaid, "orderDBList")) {
+  for (auto const& each : array_at(*unpaid, "orderDBList")) {
     if (auto order = read_order(each); !order.rides.empty()) {
       out.all.push_back(std::move(order));
     }
   }
-  auto const* const queued = part(*unpaid, "orderCacheDTO");
+  auto const* const queued = member_at(*unpaid, "orderCacheDTO");
   out.is_one_queued = queued != nullptr && !queued->is_null() && !has_failed(*queued);
   auto const paid = with.step("queryOrder/queryMyOrder",
                               {{"come_from_flag", "my_order"},
@@ -260,7 +261,7 @@ or_trouble<account_orders> own_orders(wire_session& with, service_day today, pat
   if (!paid) {
     return std::unexpected{paid.error()};
   }
-  for (auto const& each : list_in(*paid, "OrderDTODataList")) {
+  for (auto const& each : array_at(*paid, "OrderDTODataList")) {
     auto order = read_order(each);
     auto const is_new = std::ranges::find(out.all, order.number, &own_order::number) ==
                         out.all.end();  // some hosts list all of them here
@@ -279,9 +280,9 @@ or_trouble<void> cancel_order(wire_session& with, std::string const& number, pat
   if (!answer) {
     return std::unexpected{answer.error()};
   }
-  return text_in(*answer, "existError") == "N"
+  return stringified_at(*answer, "existError") == "N"
              ? or_trouble<void>{}
-             : in_trouble(trouble_kind::refused, text_in(*answer, "errorMsg"));
+             : in_trouble(trouble_kind::refused, stringified_at(*answer, "errorMsg"));
 }
 
 }  // namespace chepiao::upstream

@@ -2,8 +2,8 @@
 
 #include <span>
 
-#include "cli/watch/json_parts.h"
 #include "platform/text/base64url.h"
+#include "platform/text/json_members.h"
 
 namespace chepiao::upstream {
 namespace {
@@ -16,8 +16,8 @@ constexpr auto kOtn = std::string_view{"otn"};
 
 // /passport answers without an envelope: result_code, as a number or a text.
 or_trouble<json::value> accepted(or_trouble<json::value> answer) {
-  if (answer && text_in(*answer, "result_code") != "0") {
-    return in_trouble(trouble_kind::refused, text_in(*answer, "result_message"));
+  if (answer && stringified_at(*answer, "result_code") != "0") {
+    return in_trouble(trouble_kind::refused, stringified_at(*answer, "result_message"));
   }
   return answer;
 }
@@ -37,7 +37,7 @@ or_trouble<json::value> wire_session::passport(std::string path, fields with, pa
 or_trouble<json::value> wire_session::step(std::string path, fields with, patience& waiting) {
   auto answer =
       line_.data({.path = "/otn/" + std::move(path), .fields = std::move(with)}, cookies_, waiting);
-  if (answer && (text_in(*answer, "noLogin") == "true")) {
+  if (answer && (stringified_at(*answer, "noLogin") == "true")) {
     return in_trouble(trouble_kind::signed_out);
   }
   return answer;
@@ -72,7 +72,7 @@ or_trouble<bool> wire_session::is_signed_in(patience& waiting) {
   if (!answer) {
     return std::unexpected{answer.error()};
   }
-  return text_in(*answer, "is_login") == "Y";
+  return stringified_at(*answer, "is_login") == "Y";
 }
 
 or_trouble<wire_session::code> wire_session::begin_with_code(patience& waiting) {
@@ -80,8 +80,8 @@ or_trouble<wire_session::code> wire_session::begin_with_code(patience& waiting) 
   if (!answer) {
     return std::unexpected{answer.error()};
   }
-  auto picture = from_base64(text_in(*answer, "image"));
-  auto id = text_in(*answer, "uuid");
+  auto picture = from_base64(stringified_at(*answer, "image"));
+  auto id = stringified_at(*answer, "uuid");
   if (!picture || id.empty()) {
     return in_trouble(trouble_kind::not_understood, "create-qr64");
   }
@@ -94,7 +94,7 @@ or_trouble<wire_session::code_state> wire_session::ask_code(std::string const& i
   if (!answer) {
     return std::unexpected{answer.error()};
   }
-  auto const state = text_in(*answer, "result_code");
+  auto const state = stringified_at(*answer, "result_code");
   return state == "0"   ? code_state::waiting
          : state == "1" ? code_state::seen
          : state == "2" ? code_state::confirmed
@@ -110,7 +110,7 @@ or_trouble<challenge_answer> wire_session::proof_for(std::string const& username
   if (!wanted) {
     return std::unexpected{wanted.error()};
   }
-  auto const check = text_in(*wanted, "login_check_code");
+  auto const check = stringified_at(*wanted, "login_check_code");
   if (check == "0" || check.empty()) {
     return challenge_answer{};
   }
@@ -128,7 +128,7 @@ or_trouble<challenge_answer> wire_session::proof_for(std::string const& username
       return std::unexpected{token.error()};
     }
     asked = {.what = challenge::kind::picture,
-             .token = text_in(*token, "if_check_slide_passcode_token")};
+             .token = stringified_at(*token, "if_check_slide_passcode_token")};
   }
   auto answer = answers(asked);
   if (!answer) {
@@ -160,9 +160,9 @@ or_trouble<std::string> wire_session::finish(patience& waiting) {
   if (!passed) {
     return std::unexpected{passed.error()};
   }
-  auto answer =
-      line_.ask({.path = "/otn/uamauthclient", .fields = {{"tk", text_in(*passed, "newapptk")}}},
-                cookies_, waiting);
+  auto answer = line_.ask(
+      {.path = "/otn/uamauthclient", .fields = {{"tk", stringified_at(*passed, "newapptk")}}},
+      cookies_, waiting);
   if (!answer) {
     return std::unexpected{std::move(answer).error()};
   }
@@ -170,7 +170,7 @@ or_trouble<std::string> wire_session::finish(patience& waiting) {
   if (!taken) {
     return std::unexpected{taken.error()};
   }
-  return text_in(*taken, "username");
+  return stringified_at(*taken, "username");
 }
 
 or_trouble<std::vector<listed_person>> wire_session::people(patience& waiting) {
@@ -179,13 +179,13 @@ or_trouble<std::vector<listed_person>> wire_session::people(patience& waiting) {
     return std::unexpected{answer.error()};
   }
   auto out = std::vector<listed_person>{};
-  for (auto const& each : list_in(*answer, "normal_passengers")) {
-    out.push_back({.name = text_in(each, "passenger_name"),
-                   .document_kind = text_in(each, "passenger_id_type_code"),
-                   .document = text_in(each, "passenger_id_no"),
-                   .phone = text_in(each, "mobile_no"),
-                   .ticket = text_in(each, "passenger_type"),
-                   .secret = text_in(each, "allEncStr")});
+  for (auto const& each : array_at(*answer, "normal_passengers")) {
+    out.push_back({.name = stringified_at(each, "passenger_name"),
+                   .document_kind = stringified_at(each, "passenger_id_type_code"),
+                   .document = stringified_at(each, "passenger_id_no"),
+                   .phone = stringified_at(each, "mobile_no"),
+                   .ticket = stringified_at(each, "passenger_type"),
+                   .secret = stringified_at(each, "allEncStr")});
   }
   return out;
 }

@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "cli/watch/json_parts.h"
+#include "platform/text/json_members.h"
 
 namespace chepiao::upstream {
 namespace {
@@ -17,9 +17,9 @@ or_trouble<void> agreed(or_trouble<json::value> const& answer, char const* name)
   if (!answer) {
     return std::unexpected{answer.error()};
   }
-  return text_in(*answer, name) == "true"
+  return stringified_at(*answer, name) == "true"
              ? or_trouble<void>{}
-             : in_trouble(trouble_kind::refused, text_in(*answer, "msg"));
+             : in_trouble(trouble_kind::refused, stringified_at(*answer, "msg"));
 }
 
 std::string waiting_people(order_wish const& wish) {
@@ -32,11 +32,11 @@ std::string waiting_people(order_wish const& wish) {
 
 // "2026-11-30" and "06:00": until when it is worth waiting.
 std::string end_text(json::value const& told) {
-  auto hour = text_in(told, "jzdhHourE");
+  auto hour = stringified_at(told, "jzdhHourE");
   if (auto const colon = hour.find(':'); colon != std::string::npos) {
     hour[colon] = '#';
   }
-  return text_in(told, "jzdhDateE") + '#' + hour;
+  return stringified_at(told, "jzdhDateE") + '#' + hour;
 }
 
 or_trouble<std::string> number_given(wire_session& with, patience& waiting) {
@@ -46,11 +46,11 @@ or_trouble<std::string> number_given(wire_session& with, patience& waiting) {
     if (!answer) {
       continue;
     }
-    if (auto number = text_in(*answer, "reserve_no"); !number.empty()) {
+    if (auto number = stringified_at(*answer, "reserve_no"); !number.empty()) {
       return number;
     }
-    if (text_in(*answer, "status") == "-1") {
-      return in_trouble(trouble_kind::refused, text_in(*answer, "msg"));
+    if (stringified_at(*answer, "status") == "-1") {
+      return in_trouble(trouble_kind::refused, stringified_at(*answer, "msg"));
     }
   }
   return in_trouble(trouble_kind::not_known);
@@ -102,8 +102,8 @@ or_trouble<std::vector<std::string>> places_in_line(wire_session& with,
     return std::unexpected{answer.error()};
   }
   auto out = std::vector<std::string>{};
-  for (auto const& each : list_in(*answer, "list")) {
-    out.push_back(text_in(each, "reserve_no"));
+  for (auto const& each : array_at(*answer, "list")) {
+    out.push_back(stringified_at(each, "reserve_no"));
   }
   return out;
 }

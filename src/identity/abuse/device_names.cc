@@ -1,21 +1,14 @@
 #include "identity/abuse/device_names.h"
 
-#include <charconv>
 #include <optional>
 
 #include "platform/base/ids.h"
+#include "platform/text/scan.h"
 
 namespace chepiao {
 namespace {
 
 constexpr auto kDigits = std::size_t{16};
-
-std::optional<std::uint64_t> number_in(std::string_view hex) {
-  auto value = std::uint64_t{0};
-  auto const [end, error] = std::from_chars(hex.data(), hex.data() + hex.size(), value, 16);
-  auto const is_whole = error == std::errc{} && end == hex.data() + hex.size();
-  return is_whole ? std::optional{value} : std::nullopt;
-}
 
 }  // namespace
 
@@ -31,8 +24,8 @@ std::uint64_t device_names::read(std::string_view text) const {
   if (text.size() != 2 * kDigits) {
     return 0;
   }
-  auto const number = number_in(text.substr(0, kDigits));
-  auto const seal = number_in(text.substr(kDigits));
+  auto const number = parse_integer<std::uint64_t>(text.substr(0, kDigits), 16);
+  auto const seal = parse_integer<std::uint64_t>(text.substr(kDigits), 16);
   return number && seal && siphash(key_, *number) == *seal ? *number : 0;
 }
 

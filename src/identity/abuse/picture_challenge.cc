@@ -1,38 +1,22 @@
 #include "identity/abuse/picture_challenge.h"
 
-#include <algorithm>
 #include <exception>
 #include <memory>
 #include <span>
 #include <utility>
 
 #include <fmt/format.h>
-#include <openssl/evp.h>
 
 #include "identity/abuse/letter_picture.h"
 #include "platform/crypto/hash.h"
+#include "platform/text/ascii.h"
+#include "platform/text/base64url.h"
+#include "platform/text/byte_view.h"
 
 namespace chepiao {
 namespace {
 
 constexpr auto kMemoBytes = std::size_t{16};
-
-std::string base64_of(std::string const& bytes) {
-  auto out = std::string((bytes.size() + 2) / 3 * 4 + 1, '\0');  // OpenSSL ends it with a zero
-  auto const size = ::EVP_EncodeBlock(reinterpret_cast<unsigned char*>(out.data()),
-                                      reinterpret_cast<unsigned char const*>(bytes.data()),
-                                      static_cast<int>(bytes.size()));
-  out.resize(static_cast<std::size_t>(size));
-  return out;
-}
-
-std::string upper(std::string_view text) {
-  auto out = std::string{text};
-  std::ranges::transform(out, out.begin(), [](char c) {
-    return c >= 'a' && c <= 'z' ? static_cast<char>(c - 32) : c;
-  });
-  return out;
-}
 
 }  // namespace
 
@@ -98,14 +82,15 @@ std::string picture_challenge::memo_of(std::uint64_t number, std::string_view te
 }
 
 challenge_kind::puzzle picture_challenge::shown(std::uint64_t number, picture const& p) const {
-  return {.shown = fmt::format(R"({{"image":"data:image/png;base64,{}"}})", base64_of(p.png)),
-          .memo = memo_of(number, p.text)};
+  return {
+      .shown = fmt::format(R"({{"image":"data:image/png;base64,{}"}})", to_base64(bytes_of(p.png))),
+      .memo = memo_of(number, p.text)};
 }
 
 void picture_challenge::check(challenge_asked const& asked,
                               std::string_view answer,
                               std::move_only_function<void(bool)> tell) {
-  auto const memo = memo_of(asked.number, upper(answer));
+  auto const memo = memo_of(asked.number, upper_case(answer));
   tell(
       equal_in_constant_time(std::as_bytes(std::span{memo}), std::as_bytes(std::span{asked.memo})));
 }

@@ -1,13 +1,13 @@
 #include "identity/accounts/refresh_token.h"
 
-#include <charconv>
-#include <span>
 #include <utility>
 
 #include <fmt/format.h>
 
 #include "identity/accounts/token.h"
 #include "platform/crypto/hash.h"
+#include "platform/text/byte_view.h"
+#include "platform/text/scan.h"
 
 namespace chepiao {
 namespace {
@@ -15,10 +15,6 @@ namespace {
 constexpr auto kSessionDigits = std::size_t{16};
 constexpr auto kStepDigits = std::size_t{8};
 constexpr auto kBodySize = kSessionDigits + kStepDigits + kTokenSize;
-
-std::span<std::byte const> bytes_of(std::string_view text) {
-  return std::as_bytes(std::span{text});
-}
 
 std::string made_from(std::string_view purpose, std::string_view text, keyed_hash const& key) {
   return token_of(key.of(bytes_of(fmt::format("{} {}", purpose, text))));
@@ -31,15 +27,6 @@ refresh_token sealed(session_id session,
   auto text = fmt::format("{:016x}{:08x}{}", std::to_underlying(session), step, secret);
   text += made_from("seal", text, key);
   return {.session = session, .step = step, .text = std::move(text)};
-}
-
-template <typename Integer>
-std::optional<Integer> hex_in(std::string_view digits) {
-  auto value = Integer{};
-  auto const [end, failed] =
-      std::from_chars(digits.data(), digits.data() + digits.size(), value, 16);
-  auto const is_whole = failed == std::errc{} && end == digits.data() + digits.size();
-  return is_whole ? std::optional{value} : std::nullopt;
 }
 
 }  // namespace
@@ -65,8 +52,8 @@ std::optional<refresh_token> read_refresh_token(std::string_view text, keyed_has
                               bytes_of(made_from("seal", body, key)))) {
     return std::nullopt;
   }
-  auto const session = hex_in<std::uint64_t>(body.substr(0, kSessionDigits));
-  auto const step = hex_in<std::uint32_t>(body.substr(kSessionDigits, kStepDigits));
+  auto const session = parse_integer<std::uint64_t>(body.substr(0, kSessionDigits), 16);
+  auto const step = parse_integer<std::uint32_t>(body.substr(kSessionDigits, kStepDigits), 16);
   if (!session || !step) {
     return std::nullopt;
   }

@@ -7,7 +7,8 @@
 #include <utility>
 
 #include "identity/accounts/decision.h"
-#include "platform/text/text.h"
+#include "platform/text/ascii.h"
+#include "platform/text/byte_view.h"
 
 namespace chepiao {
 namespace {
@@ -17,10 +18,6 @@ constexpr auto kPaperCodeSize = std::size_t{10};  // characters of base32
 
 cell place_of(account_id account) {
   return {"factors.secret", std::to_underlying(account)};
-}
-
-std::string text_of(totp_secret const& secret) {
-  return {reinterpret_cast<char const*>(secret.data()), secret.size()};
 }
 
 // "ABCDE-FGHIJ": 48 bits and two more.
@@ -100,7 +97,7 @@ result<std::vector<std::string>> second_factors::replaced(identity_db& db,
   }
   db.factors.erase(account);
   db.factors.put({.account = account,
-                  .secret = with_.seals.seal(text_of(wish.secret), place_of(account)),
+                  .secret = with_.seals.seal(chars_of(wish.secret), place_of(account)),
                   .used_step = *step});
   auto codes = std::vector<std::string>{};
   for (auto i = 0; i < kPaperCodes; ++i) {

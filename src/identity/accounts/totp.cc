@@ -1,15 +1,14 @@
 #include "identity/accounts/totp.h"
 
+#include <bit>
 #include <chrono>
 #include <utility>
 
 #include <fmt/format.h>
-#include <openssl/evp.h>
-#include <openssl/hmac.h>
 
-#include "platform/base/check.h"
 #include "platform/crypto/hash.h"
-#include "platform/text/text.h"
+#include "platform/crypto/legacy_hash.h"
+#include "platform/text/ascii.h"
 
 namespace chepiao {
 namespace {
@@ -17,16 +16,6 @@ namespace {
 constexpr auto kStep = seconds{30};
 constexpr auto kAlphabet32 = std::string_view{"ABCDEFGHIJKLMNOPQRSTUVWXYZ234567"};
 constexpr auto kModulus = std::uint32_t{1'000'000};
-
-using sha1_digest = std::array<unsigned char, 20>;
-
-sha1_digest hmac_sha1(std::span<std::byte const> key, std::array<unsigned char, 8> const& message) {
-  auto out = sha1_digest{};
-  auto size = static_cast<unsigned>(out.size());
-  CHECK(HMAC(EVP_sha1(), key.data(), static_cast<int>(key.size()), message.data(), message.size(),
-             out.data(), &size) != nullptr);
-  return out;
-}
 
 // Everything but letters, digits and a few marks as %XX.
 std::string percent_encoded(std::string_view text) {
@@ -53,7 +42,8 @@ std::string totp_code(std::span<std::byte const> secret, std::int64_t step) {
   for (auto i = std::size_t{0}; i < counter.size(); ++i) {
     counter[i] = static_cast<unsigned char>(static_cast<std::uint64_t>(step) >> (56U - 8U * i));
   }
-  auto const hash = hmac_sha1(secret, counter);
+  auto const hash = std::bit_cast<std::array<unsigned char, 20>>(
+      hmac_sha1(secret, std::as_bytes(std::span{counter})));
   auto const at = std::size_t{hash.back() & 0x0FU};
   auto value = std::uint32_t{hash[at]} & 0x7FU;
   for (auto i = std::size_t{1}; i < 4; ++i) {

@@ -7,9 +7,10 @@
 
 #include <boost/json.hpp>
 
-#include "identity/oidc/text_at.h"
 #include "platform/crypto/hash.h"
 #include "platform/text/base64url.h"
+#include "platform/text/byte_view.h"
+#include "platform/text/json_members.h"
 
 namespace chepiao::oidc {
 namespace {
@@ -43,22 +44,11 @@ std::optional<token_parts> parts_of(std::string_view token) {
 
 std::optional<std::string> decoded(std::string_view part) {
   auto const bytes = from_base64url(part);
-  return bytes ? std::optional{std::string{reinterpret_cast<char const*>(bytes->data()),
-                                           bytes->size()}}
-               : std::nullopt;
+  return bytes ? std::optional{std::string{chars_of(*bytes)}} : std::nullopt;
 }
 
 std::optional<json::object> object_in(std::string_view part) {
-  auto const text = decoded(part);
-  auto failed = json::error_code{};
-  auto value = text ? json::parse(*text, failed) : json::value{};
-  return !failed && value.is_object() ? std::optional{std::move(value.get_object())} : std::nullopt;
-}
-
-std::optional<std::int64_t> seconds_at(json::object const& from, std::string_view name) {
-  auto const* const value = from.if_contains(name);
-  auto const* const number = value != nullptr ? value->if_int64() : nullptr;
-  return number != nullptr ? std::optional{*number} : std::nullopt;
+  return parse_object(decoded(part).value_or(""));
 }
 
 // Which key it must be. The header is looked at before anything is proven: it only chooses among
@@ -66,11 +56,11 @@ std::optional<std::int64_t> seconds_at(json::object const& from, std::string_vie
 std::expected<signing_key const*, flaw> key_for(json::object const& header,
                                                 std::span<signing_key const> keys,
                                                 algorithm agreed) {
-  if (text_at(header, "alg") != text_of(agreed)) return std::unexpected{flaw::algorithm};
+  if (string_at(header, "alg") != text_of(agreed)) return std::unexpected{flaw::algorithm};
   for (auto const* const name : {"jku", "jwk", "x5u", "x5c", "crit"}) {
     if (header.contains(name)) return std::unexpected{flaw::foreign_key};
   }
-  auto const id = text_at(header, "kid");
+  auto const id = string_at(header, "kid");
   auto const fits = [&](signing_key const& each) {
     return each.signs_with() == agreed && (id.empty() || each.id() == id);
   };
@@ -84,7 +74,7 @@ std::expected<signing_key const*, flaw> key_for(json::object const& header,
 
 bool is_for(json::object const& payload, std::string const& client_id) {
   auto const* const audience = payload.if_contains("aud");
-  auto const party = text_at(payload, "azp");
+  auto const party = string_at(payload, "azp");
   if (audience == nullptr || (!party.empty() && party != client_id)) {
     return false;
   }
@@ -102,19 +92,19 @@ bool is_same_secret(std::string_view a, std::string_view b) {
 
 std::optional<flaw> flaw_in(json::object const& payload, expectation const& e, instant now) {
   auto const today = std::chrono::floor<seconds>(now).time_since_epoch().count();
-  if (text_at(payload, "iss") != e.issuer) return flaw::issuer;
+  if (string_at(payload, "iss") != e.issuer) return flaw::issuer;
   if (!is_for(payload, e.client_id)) return flaw::audience;
-  auto const expires = seconds_at(payload, "exp");
-  auto const issued = seconds_at(payload, "iat");
+  auto const expires = int64_at(payload, "exp");
+  auto const issued = int64_at(payload, "iat");
   if (!expires || !issued) return flaw::malformed;
   if (*expires <= today - kLeeway) return flaw::expired;
   if (*issued > today + kLeeway) return flaw::not_yet;
   if (payload.contains("nbf") &&
-      seconds_at(payload, "nbf").value_or(today + kLeeway + 1) > today + kLeeway) {
+      int64_at(payload, "nbf").value_or(today + kLeeway + 1) > today + kLeeway) {
     return flaw::not_yet;
   }
-  if (!is_same_secret(text_at(payload, "nonce"), e.nonce)) return flaw::nonce;
-  auto const subject = text_at(payload, "sub");
+  if (!is_same_secret(string_at(payload, "nonce"), e.nonce)) return flaw::nonce;
+  auto const subject = string_at(payload, "sub");
   if (subject.empty() || subject.size() > kSubjectBytesMax) return flaw::malformed;
   return std::nullopt;
 }
@@ -150,11 +140,10 @@ std::expected<claims, flaw> read_id_token(std::string_view token,
   auto const payload = object_in(parts->payload);
   if (!payload) return std::unexpected{flaw::malformed};
   if (auto const wrong = flaw_in(*payload, expected, now)) return std::unexpected{*wrong};
-  auto const* const confirmed = payload->if_contains("email_verified");
-  auto const is_confirmed = confirmed != nullptr && confirmed->is_bool() && confirmed->get_bool();
-  return claims{.subject = text_at(*payload, "sub"),
-                .username = text_at(*payload, "preferred_username"),
-                .email = is_confirmed ? text_at(*payload, "email") : std::string{},
+  auto const is_confirmed = bool_at(*payload, "email_verified");
+  return claims{.subject = std::string{string_at(*payload, "sub")},
+                .username = std::string{string_at(*payload, "preferred_username")},
+                .email = std::string{is_confirmed ? string_at(*payload, "email") : ""},
                 .groups = groups_in(*payload, expected.role_claim)};
 }
 

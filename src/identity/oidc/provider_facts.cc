@@ -2,7 +2,7 @@
 
 #include <boost/json.hpp>
 
-#include "identity/oidc/text_at.h"
+#include "platform/text/json_members.h"
 
 namespace chepiao::oidc {
 namespace {
@@ -12,10 +12,10 @@ constexpr auto kSecure = std::string_view{"https://"};
 std::string address_at(boost::json::object const& from,
                        std::string_view name,
                        std::string_view issuer) {
-  auto address = text_at(from, name);
+  auto const address = string_at(from, name);
   auto const is_safe = address.starts_with(kSecure) ||
                        (!issuer.starts_with(kSecure) && address.starts_with("http://"));
-  return is_safe ? address : std::string{};
+  return std::string{is_safe ? address : ""};
 }
 
 }  // namespace
@@ -29,10 +29,8 @@ std::string discovery_url(std::string_view issuer) {
 }
 
 std::optional<provider_facts> read_facts(std::string_view text, std::string_view issuer) {
-  auto failed = boost::json::error_code{};
-  auto const value = boost::json::parse(text, failed);
-  auto const* const object = failed ? nullptr : value.if_object();
-  auto const* const name = object != nullptr ? object->if_contains("issuer") : nullptr;
+  auto const object = parse_object(text);
+  auto const* const name = object ? object->if_contains("issuer") : nullptr;
   if (name == nullptr || !name->is_string() || name->get_string() != issuer) {
     return std::nullopt;
   }

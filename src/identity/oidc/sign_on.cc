@@ -4,18 +4,18 @@
 #include <chrono>
 #include <mutex>
 #include <optional>
-#include <span>
 #include <utility>
 #include <vector>
 
 #include <boost/json.hpp>
 
-#include "identity/oidc/form_text.h"
 #include "identity/oidc/pending_sign_ins.h"
 #include "identity/oidc/provider_facts.h"
 #include "platform/crypto/hash.h"
 #include "platform/text/base64url.h"
+#include "platform/text/byte_view.h"
 #include "platform/text/form.h"
+#include "platform/text/json_members.h"
 
 namespace chepiao::oidc {
 namespace {
@@ -40,11 +40,8 @@ std::string challenge_of(std::string_view verifier) {
 }
 
 std::string id_token_in(std::string const& body) {
-  auto failed = boost::json::error_code{};
-  auto const value = boost::json::parse(body, failed);
-  auto const* const object = failed ? nullptr : value.if_object();
-  auto const* const token = object != nullptr ? object->if_contains("id_token") : nullptr;
-  return token != nullptr && token->is_string() ? std::string{token->get_string()} : std::string{};
+  auto const object = parse_object(body);
+  return std::string{object ? string_at(*object, "id_token") : ""};
 }
 
 }  // namespace
@@ -119,14 +116,14 @@ struct sign_on::impl : std::enable_shared_from_this<impl> {
                                      .verifier = random_text(chance),
                                      .browser = sha256{}.update(secret).finish(),
                                      .until = time.now() + kTimeToSignIn};
-    auto const query = form_text({{"response_type", "code"},
-                                  {"client_id", with.client_id},
-                                  {"redirect_uri", with.redirect_uri},
-                                  {"scope", with.scope},
-                                  {"state", state},
-                                  {"nonce", one.nonce},
-                                  {"code_challenge", challenge_of(one.verifier)},
-                                  {"code_challenge_method", "S256"}});
+    auto const query = to_form_skipping_empty({{"response_type", "code"},
+                                               {"client_id", with.client_id},
+                                               {"redirect_uri", with.redirect_uri},
+                                               {"scope", with.scope},
+                                               {"state", state},
+                                               {"nonce", one.nonce},
+                                               {"code_challenge", challenge_of(one.verifier)},
+                                               {"code_challenge_method", "S256"}});
     pending.insert(state, one);
     auto const& at = to.authorization_endpoint;
     return {.url = at + (at.find('?') == std::string::npos ? '?' : '&') + query, .secret = secret};
@@ -141,15 +138,15 @@ struct sign_on::impl : std::enable_shared_from_this<impl> {
         .url = with_whom.token_endpoint,
         .headers = {{"Accept", "application/json"},
                     {"Content-Type", "application/x-www-form-urlencoded"}},
-        .body =
-            form_text({{"grant_type", "authorization_code"},
-                       {"code", code},
-                       {"redirect_uri", with.redirect_uri},
-                       {"code_verifier", verifier},
-                       {"client_id", is_known_by_secret ? std::string_view{} : with.client_id}})};
+        .body = to_form_skipping_empty(
+            {{"grant_type", "authorization_code"},
+             {"code", code},
+             {"redirect_uri", with.redirect_uri},
+             {"code_verifier", verifier},
+             {"client_id", is_known_by_secret ? std::string_view{} : with.client_id}})};
     if (is_known_by_secret) {  // RFC 6749, 2.3.1: escaped first, then in base64
       auto const pair = escaped(with.client_id) + ':' + escaped(with.client_secret);
-      asked.headers.emplace_back("Authorization", "Basic " + to_base64(pair));
+      asked.headers.emplace_back("Authorization", "Basic " + to_base64(bytes_of(pair)));
     }
     return asked;
   }
@@ -206,15 +203,6 @@ struct sign_on::impl : std::enable_shared_from_this<impl> {
 
   static result<claims> told(std::expected<claims, flaw> who) {
     return who ? result<claims>{*std::move(who)} : refuse(refusal_code::identity_provider_failed);
-  }
-
-  static std::string to_base64(std::string_view text) {
-    auto out = to_base64url(std::as_bytes(std::span{text}));
-    for (auto& c : out) {
-      c = c == '-' ? '+' : c == '_' ? '/' : c;
-    }
-    out.append((4 - out.size() % 4) % 4, '=');
-    return out;
   }
 
   settings const with;

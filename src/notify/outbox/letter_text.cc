@@ -5,6 +5,8 @@
 #include <fmt/format.h>
 
 #include "notify/outbox/letter_templates.h"
+#include "platform/text/ascii.h"
+#include "platform/text/markup_text.h"
 
 namespace chepiao::outbound {
 namespace {
@@ -15,27 +17,8 @@ enum class markup : std::uint8_t { none, html };
 
 // Control characters would break a subject's line, and mean nothing in a fact.
 std::string written(std::string_view fact, markup as) {
-  auto out = std::string{};
-  for (auto const c : fact) {
-    if (static_cast<unsigned char>(c) < ' ' || c == '\x7f') {
-      out += ' ';
-    } else if (as == markup::none) {
-      out += c;
-    } else if (c == '&') {
-      out += "&amp;";
-    } else if (c == '<') {
-      out += "&lt;";
-    } else if (c == '>') {
-      out += "&gt;";
-    } else if (c == '"') {
-      out += "&quot;";
-    } else if (c == '\'') {
-      out += "&#39;";
-    } else {
-      out += c;
-    }
-  }
-  return out;
+  auto const plain = blank_controls(fact);
+  return as == markup::none ? plain : markup_text(plain, escape_quotes::both);
 }
 
 // Calls `on_text` and `on_fact` in the order of the template.

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cstddef>
 
+#include "platform/text/ascii.h"
+
 namespace chepiao::outbound {
 namespace {
 
@@ -10,14 +12,6 @@ namespace {
 constexpr auto kLocalBytesMax = std::size_t{64};
 constexpr auto kAddressBytesMax = std::size_t{254};
 constexpr auto kNameBytesMax = std::size_t{256};
-
-bool is_letter_or_digit(char c) {
-  return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
-}
-
-char in_small_letters(char c) {
-  return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-}
 
 bool is_address(std::string_view text) {
   auto const at = text.find('@');
@@ -28,13 +22,11 @@ bool is_address(std::string_view text) {
   auto const domain = text.substr(at + 1);
   return std::ranges::all_of(text.substr(0, at),
                              [](char c) {
-                               return is_letter_or_digit(c) ||
+                               return is_alnum(c) ||
                                       std::string_view{".!#$%&'*+-/=?^_`{|}~"}.contains(c);
                              }) &&
-         !domain.empty() && is_letter_or_digit(domain.front()) &&
-         is_letter_or_digit(domain.back()) && std::ranges::all_of(domain, [](char c) {
-           return is_letter_or_digit(c) || c == '.' || c == '-';
-         });
+         !domain.empty() && is_alnum(domain.front()) && is_alnum(domain.back()) &&
+         std::ranges::all_of(domain, [](char c) { return is_alnum(c) || c == '.' || c == '-'; });
 }
 
 bool is_display_name(std::string_view text) {
@@ -66,9 +58,9 @@ std::string with_masked(std::string text, mail_address const& who) {
   auto const shown = masked(who);
   auto from = text.begin();
   while (true) {
-    auto const found = std::ranges::search(
-        from, text.end(), who.address.begin(), who.address.end(),
-        [](char a, char b) { return in_small_letters(a) == in_small_letters(b); });
+    auto const found =
+        std::ranges::search(from, text.end(), who.address.begin(), who.address.end(),
+                            [](char a, char b) { return to_lower(a) == to_lower(b); });
     if (found.empty()) {
       return text;
     }

@@ -6,7 +6,10 @@
 
 #include <fmt/chrono.h>
 #include <fmt/format.h>
-#include <openssl/evp.h>
+
+#include "platform/text/base64url.h"
+#include "platform/text/byte_view.h"
+#include "platform/text/utf8.h"
 
 namespace chepiao::outbound {
 namespace {
@@ -16,15 +19,6 @@ constexpr auto kLine = std::size_t{76};
 // 76.
 constexpr auto kWordBytes = std::size_t{39};
 
-std::string in_base64(std::string_view bytes) {
-  auto out = std::string((bytes.size() + 2) / 3 * 4 + 1, '\0');
-  auto const size = EVP_EncodeBlock(reinterpret_cast<unsigned char*>(out.data()),
-                                    reinterpret_cast<unsigned char const*>(bytes.data()),
-                                    static_cast<int>(bytes.size()));
-  out.resize(static_cast<std::size_t>(size));
-  return out;
-}
-
 std::string in_lines(std::string const& text) {
   auto out = std::string{};
   for (auto at = std::size_t{0}; at < text.size(); at += kLine) {
@@ -33,14 +27,10 @@ std::string in_lines(std::string const& text) {
   return out;
 }
 
-bool is_inside_letter(char c) {
-  return (static_cast<unsigned char>(c) & 0xC0U) == 0x80U;
-}
-
 // As much as fits into one word without cutting a letter.
 std::size_t word_size(std::string_view text) {
   auto size = std::min(text.size(), kWordBytes);
-  while (size > 1 && size < text.size() && is_inside_letter(text[size])) {
+  while (size > 1 && size < text.size() && is_utf8_continuation(text[size])) {
     --size;
   }
   return size;
@@ -53,7 +43,7 @@ std::string in_header(mail_address const& who) {
 std::string part(std::string_view boundary, std::string_view type, std::string_view text) {
   return fmt::format(
       "--{}\r\nContent-Type: {}; charset=utf-8\r\nContent-Transfer-Encoding: base64\r\n\r\n{}",
-      boundary, type, in_lines(in_base64(text)));
+      boundary, type, in_lines(to_base64(chepiao::bytes_of(text))));
 }
 
 std::string with_picture(std::string const& boundary,
@@ -63,7 +53,7 @@ std::string with_picture(std::string const& boundary,
       "Content-Type: multipart/mixed; boundary=\"{0}\"\r\n\r\n--{0}\r\n{1}--{0}\r\n"
       "Content-Type: image/png\r\nContent-Transfer-Encoding: base64\r\n"
       "Content-Disposition: inline; filename=\"picture.png\"\r\n\r\n{2}--{0}--\r\n",
-      boundary, words, in_lines(in_base64(picture)));
+      boundary, words, in_lines(to_base64(chepiao::bytes_of(picture))));
 }
 
 std::string with_crlf(std::string_view text) {
@@ -81,8 +71,8 @@ std::string encoded_header(std::string_view text) {
   auto out = std::string{};
   while (!text.empty()) {
     auto const size = word_size(text);
-    out +=
-        (out.empty() ? "=?UTF-8?B?" : "\r\n =?UTF-8?B?") + in_base64(text.substr(0, size)) + "?=";
+    out += (out.empty() ? "=?UTF-8?B?" : "\r\n =?UTF-8?B?") +
+           to_base64(chepiao::bytes_of(text.substr(0, size))) + "?=";
     text.remove_prefix(size);
   }
   return out;

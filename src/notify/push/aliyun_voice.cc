@@ -3,14 +3,14 @@
 
 #include <fmt/chrono.h>
 #include <fmt/format.h>
-#include <openssl/evp.h>
-#include <openssl/hmac.h>
 
 #include "notify/push/kind.h"
-#include "notify/push/text.h"
-#include "platform/crypto/hash.h"
+#include "platform/crypto/legacy_hash.h"
 #include "platform/text/base64url.h"
+#include "platform/text/byte_view.h"
 #include "platform/text/form.h"
+#include "platform/text/hex.h"
+#include "platform/text/utf8.h"
 
 // A call that reads a template aloud: https://help.aliyun.com/zh/vms/developer-reference/
 // api-dyvmsapi-2017-05-25-singlecallbytts. Signed as RPC requests are:
@@ -20,15 +20,6 @@ namespace chepiao::channels {
 namespace {
 
 constexpr auto kSpokenBytesMax = std::size_t{60};
-
-std::string hmac_sha1_in_base64(std::string_view key, std::string_view text) {
-  auto out = std::array<std::byte, 20>{};
-  auto size = 0U;
-  HMAC(EVP_sha1(), key.data(), static_cast<int>(key.size()),
-       reinterpret_cast<unsigned char const*>(text.data()), text.size(),
-       reinterpret_cast<unsigned char*>(out.data()), &size);
-  return to_base64(out);
-}
 
 // Sorted by name, as it is signed and sent.
 std::string form_of(values const& fields) {
@@ -76,8 +67,8 @@ std::vector<outbound::call> to_aliyun_voice(message const& m, values const& with
   if (auto const shown = value_or(with, "shown", ""); !shown.empty()) {
     fields["CalledShowNumber"] = shown;
   }
-  fields["Signature"] = hmac_sha1_in_base64(with.at("access_key_secret") + "&",
-                                            "POST&%2F&" + escaped(form_of(fields)));
+  fields["Signature"] = to_base64(hmac_sha1(bytes_of(with.at("access_key_secret") + "&"),
+                                            bytes_of("POST&%2F&" + escaped(form_of(fields)))));
   return {{.method = "POST",
            .url = base_url(with, "https://dyvmsapi.aliyuncs.com") + "/",
            .headers = {{"Content-Type", "application/x-www-form-urlencoded"}},

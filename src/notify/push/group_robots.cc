@@ -1,15 +1,15 @@
-#include <array>
 #include <chrono>
-#include <span>
 
 #include <fmt/format.h>
-#include <openssl/evp.h>
 
 #include "notify/push/kind.h"
-#include "notify/push/text.h"
 #include "platform/crypto/hash.h"
+#include "platform/crypto/legacy_hash.h"
 #include "platform/text/base64url.h"
+#include "platform/text/byte_view.h"
 #include "platform/text/form.h"
+#include "platform/text/hex.h"
+#include "platform/text/utf8.h"
 
 // Robots that speak in a group. All of them send plain text: facts may hold characters that mean
 // something in Markdown, and WeChat shows none of it.
@@ -41,19 +41,12 @@ std::vector<outbound::call> to_dingtalk(message const& m, values const& with, to
       json_call(std::move(url), {{"msgtype", "text"}, {"text", json::object{{"content", text}}}})};
 }
 
-std::string md5_in_hex(std::span<std::byte const> bytes) {
-  auto out = std::array<std::byte, 16>{};
-  EVP_Digest(bytes.data(), bytes.size(), reinterpret_cast<unsigned char*>(out.data()), nullptr,
-             EVP_md5(), nullptr);
-  return to_hex(out);
-}
-
 // https://developer.work.weixin.qq.com/document/path/91770. A picture is a message of its own.
 std::vector<outbound::call> to_wecom(message const& m, values const& with, tools const&) {
   auto out = std::vector<outbound::call>{};
   if (!m.picture.empty()) {
     auto const image =
-        json::object{{"base64", to_base64(m.picture)}, {"md5", md5_in_hex(m.picture)}};
+        json::object{{"base64", to_base64(m.picture)}, {"md5", to_hex(md5_of(m.picture))}};
     out.push_back(json_call(with.at("url"), {{"msgtype", "image"}, {"image", image}}));
   }
   auto const text = shortened(title_and_text(m), kWecomBytesMax);

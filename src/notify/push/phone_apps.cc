@@ -3,8 +3,8 @@
 #include <fmt/format.h>
 
 #include "notify/push/kind.h"
-#include "notify/push/text.h"
 #include "platform/text/form.h"
+#include "platform/text/utf8.h"
 
 // Apps and services that exist to push messages to a phone.
 

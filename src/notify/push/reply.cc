@@ -7,6 +7,8 @@
 
 #include <fmt/format.h>
 
+#include "platform/text/json_members.h"
+
 namespace chepiao::channels {
 namespace {
 
@@ -30,12 +32,6 @@ receipt without_answer(no_answer why) {
       return {.is = try_again, .said = "the program was stopped"};
   }
   std::unreachable();
-}
-
-std::optional<boost::json::object> object_in_body(std::string const& body) {
-  auto failed = boost::json::error_code{};
-  auto value = boost::json::parse(body, failed);
-  return failed || !value.is_object() ? std::nullopt : std::optional{std::move(value.get_object())};
 }
 
 // Numbers and truths as they are written; empty when it is not there.
@@ -67,7 +63,7 @@ receipt judged(std::expected<outbound::answer, no_answer> const& got, reply_form
   if (!got) {
     return without_answer(got.error());
   }
-  auto const object = object_in_body(got->body).value_or(boost::json::object{});
+  auto const object = parse_object(got->body).value_or(boost::json::object{});
   auto const code = form.code.empty() ? std::string{} : field_of(object, form.code);
   auto const words = form.words.empty() ? std::string{} : field_of(object, form.words);
   auto const is_good = got->status / 100 == 2;

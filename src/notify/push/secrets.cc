@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <string_view>
 
-#include "notify/push/text.h"
 #include "platform/text/form.h"
+#include "platform/text/utf8.h"
 
 namespace chepiao::channels {
 namespace {

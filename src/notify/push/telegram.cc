@@ -3,8 +3,9 @@
 #include <fmt/format.h>
 
 #include "notify/push/kind.h"
-#include "notify/push/text.h"
 #include "platform/crypto/hash.h"
+#include "platform/text/hex.h"
+#include "platform/text/utf8.h"
 
 // https://core.telegram.org/bots/api#sendmessage and #sendphoto. Limits there are in UTF-16, which
 // has never more units than UTF-8 has bytes.

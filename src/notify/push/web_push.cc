@@ -6,9 +6,10 @@
 #include <fmt/format.h>
 
 #include "notify/push/kind.h"
-#include "notify/push/text.h"
 #include "notify/push/web_push_cipher.h"
 #include "platform/text/base64url.h"
+#include "platform/text/byte_view.h"
+#include "platform/text/utf8.h"
 
 // Notifications of browsers: RFC 8030 (how they are handed over), RFC 8291 (sealed for the
 // browser), RFC 8292 (who sends).
@@ -86,7 +87,7 @@ kind web_push() {
 p256_pair web_push_sender(std::filesystem::path const& folder, io& files, rng& chance) {
   auto const file = folder / "web_push.key";
   if (auto const bytes = files.read(file, kKeyFileMax)) {
-    auto const text = std::string_view{reinterpret_cast<char const*>(bytes->data()), bytes->size()};
+    auto const text = chars_of(*bytes);
     auto const hidden = from_base64url(text.substr(0, text.find('\n')));
     if (auto const pair = hidden ? p256_pair_of(*hidden) : std::nullopt) {
       return *pair;

@@ -4,9 +4,9 @@
 #include <fmt/format.h>
 
 #include "notify/push/kind.h"
-#include "notify/push/text.h"
 #include "platform/crypto/hash.h"
 #include "platform/text/base64url.h"
+#include "platform/text/byte_view.h"
 
 // For programs of one's own, signed as https://www.standardwebhooks.com says, so that its libraries
 // can check it:

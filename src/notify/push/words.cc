@@ -7,7 +7,7 @@
 #include <string_view>
 #include <utility>
 
-#include "notify/push/text.h"
+#include "platform/text/utf8.h"
 
 namespace chepiao::channels {
 namespace {

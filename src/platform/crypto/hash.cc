@@ -6,9 +6,9 @@
 
 #include <openssl/crypto.h>
 #include <openssl/evp.h>
-#include <openssl/hmac.h>
 
 #include "platform/base/check.h"
+#include "platform/crypto/evp.h"
 
 namespace chepiao {
 namespace {
@@ -88,11 +88,7 @@ digest256 sha256_of(std::span<std::byte const> bytes) {
 
 digest256 hmac_sha256(std::span<std::byte const> key, std::span<std::byte const> message) {
   auto out = digest256{};
-  auto size = 0U;
-  auto const* done = HMAC(sha256_algorithm(), key.data(), static_cast<int>(key.size()),
-                          reinterpret_cast<unsigned char const*>(message.data()), message.size(),
-                          reinterpret_cast<unsigned char*>(out.data()), &size);
-  CHECK(done != nullptr && size == out.size());
+  evp::hmac(sha256_algorithm(), key, message, out);
   return out;
 }
 
@@ -110,17 +106,6 @@ std::uint64_t first_u64(digest256 const& whole) {
 
 bool equal_in_constant_time(std::span<std::byte const> a, std::span<std::byte const> b) {
   return a.size() == b.size() && CRYPTO_memcmp(a.data(), b.data(), a.size()) == 0;
-}
-
-std::string to_hex(std::span<std::byte const> bytes) {
-  constexpr auto kDigits = std::string_view{"0123456789abcdef"};
-  auto text = std::string{};
-  text.reserve(bytes.size() * 2);
-  for (auto const b : bytes) {
-    text += kDigits[std::to_integer<std::size_t>(b) >> 4];
-    text += kDigits[std::to_integer<std::size_t>(b) & 15];
-  }
-  return text;
 }
 
 }  // namespace chepiao

@@ -11,6 +11,8 @@
 #include "platform/base/bytes.h"
 #include "platform/crypto/cipher.h"
 #include "platform/crypto/hash.h"
+#include "platform/text/byte_view.h"
+#include "platform/text/hex.h"
 
 // identity.key:      lines "NUMBER KEY" in decimal and 64 hex digits, or 32 bytes
 // identity.keyring:  "CPKR1", number of the generation (u32), sealed: root, stale (u8), ciphers
@@ -38,18 +40,6 @@ secret_key key_in(std::span<std::byte const> bytes) {
   return out;
 }
 
-bool read_hex(std::string_view text, secret_key& out) {
-  for (auto i = std::size_t{0}; i < out.size(); ++i) {
-    auto value = 0U;
-    auto const* const begin = text.data() + 2 * i;
-    if (std::from_chars(begin, begin + 2, value, 16).ptr != begin + 2) {
-      return false;
-    }
-    out[i] = static_cast<std::byte>(value);
-  }
-  return true;
-}
-
 // "12 5f...", without the end of the line.
 bool read_line(std::string_view line, key_generation& out) {
   auto const blank = line.find(' ');
@@ -58,15 +48,7 @@ bool read_line(std::string_view line, key_generation& out) {
   }
   auto const* const end = line.data() + blank;
   return std::from_chars(line.data(), end, out.number).ptr == end &&
-         read_hex(line.substr(blank + 1), out.key);
-}
-
-std::string text_of(std::vector<std::byte> const& bytes) {
-  auto out = std::string{};
-  for (auto const b : bytes) {
-    out += static_cast<char>(b);
-  }
-  return out;
+         from_hex(line.substr(blank + 1), out.key);
 }
 
 }  // namespace
@@ -78,7 +60,7 @@ std::vector<key_generation> read_generations(io& files, std::filesystem::path co
     out.push_back({.number = 0, .key = key_in(*bytes)});
     return out;
   }
-  auto const text = bytes ? text_of(*bytes) : std::string{};
+  auto const text = bytes ? std::string{chars_of(*bytes)} : std::string{};
   for (auto rest = std::string_view{text}; !rest.empty();) {
     auto const end = std::min(rest.find('\n'), rest.size() - 1);
     auto one = key_generation{};
@@ -155,7 +137,7 @@ void write_data_keys(io& files,
   auto out = byte_writer{};
   out.put_bytes(std::as_bytes(std::span{kRingMark}));
   out.put(with.number);
-  out.put_blob(cipher{with.key, random}.seal(text_of(plain.take()), ring_cell(with.number)));
+  out.put_blob(cipher{with.key, random}.seal(chars_of(plain.take()), ring_cell(with.number)));
   files.write_atomic(ring_beside(key_file), out.bytes());
 }
 

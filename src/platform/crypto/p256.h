@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "platform/base/rng.h"
+#include "platform/crypto/evp.h"
 
 // Keys on the curve P-256, as Web Push wants them.
 
@@ -21,6 +22,7 @@ p256_pair new_p256_pair(rng&);
 // Nothing for bytes that are no key.
 std::optional<p256_pair> p256_pair_of(std::span<std::byte const> hidden);
 bool is_p256_point(std::span<std::byte const>);
+evp::key to_evp_key(p256_pair const&);
 
 // The secret that both sides come to (ECDH). `theirs` is a point.
 std::array<std::byte, 32> shared_secret(p256_pair const&, std::span<std::byte const> theirs);

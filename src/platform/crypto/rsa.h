@@ -3,7 +3,6 @@
 #include <cstddef>
 #include <memory>
 #include <optional>
-#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -12,10 +11,6 @@
 // WECHATPAY2-SHA256-RSA2048.
 
 namespace chepiao::payment {
-
-// RFC 4648, section 4, with padding; nothing for a text that is none.
-std::string to_base64(std::span<std::byte const>);
-std::optional<std::vector<std::byte>> from_base64(std::string_view);
 
 // Any thread; copies share the key.
 class signing_key {

@@ -7,6 +7,8 @@
 
 #include <curl/curl.h>
 
+#include "platform/text/ascii.h"
+
 namespace chepiao::outbound {
 namespace {
 
@@ -24,8 +26,7 @@ bool is_plain_in_url(char c) {
 }
 
 bool is_plain_in_host(char c) {
-  return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-         std::string_view{".-_:[]"}.contains(c);
+  return is_alnum(c) || std::string_view{".-_:[]"}.contains(c);
 }
 
 bool is_plain(std::string_view url) {
@@ -50,13 +51,6 @@ std::string part_of(CURLU* url, CURLUPart which) {
   return text;
 }
 
-std::string in_lower_case(std::string text) {
-  std::ranges::transform(text, text.begin(), [](char c) {
-    return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  });
-  return text;
-}
-
 }  // namespace
 
 std::optional<destination> destination_in(std::string const& url) {
@@ -68,8 +62,8 @@ std::optional<destination> destination_in(std::string const& url) {
       curl_url_set(parsed.get(), CURLUPART_URL, url.c_str(), CURLU_DISALLOW_USER) != CURLUE_OK) {
     return std::nullopt;
   }
-  auto out = destination{.scheme = in_lower_case(part_of(parsed.get(), CURLUPART_SCHEME)),
-                         .host = in_lower_case(part_of(parsed.get(), CURLUPART_HOST))};
+  auto out = destination{.scheme = lower_case(part_of(parsed.get(), CURLUPART_SCHEME)),
+                         .host = lower_case(part_of(parsed.get(), CURLUPART_HOST))};
   auto const port = part_of(parsed.get(), CURLUPART_PORT);
   std::from_chars(port.data(), port.data() + port.size(), out.port);
   if (out.host.starts_with('[') && out.host.ends_with(']')) {

@@ -8,6 +8,7 @@
 #include <curl/curl.h>
 
 #include "platform/http_client/curl_pointers.h"
+#include "platform/text/ascii.h"
 
 namespace chepiao::outbound {
 namespace {
@@ -15,34 +16,16 @@ namespace {
 constexpr auto kHeaderBytesMax = std::size_t{32'768};
 
 bool is_token(std::string_view text) {
-  return !text.empty() && std::ranges::all_of(text, [](char c) {
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '-' ||
-           c == '_';
-  });
+  return !text.empty() &&
+         std::ranges::all_of(text, [](char c) { return is_alnum(c) || c == '-' || c == '_'; });
 }
 
 bool is_one_line(std::string_view text) {
   return std::ranges::none_of(text, [](char c) { return c == '\r' || c == '\n' || c == '\0'; });
 }
 
-std::string_view trimmed(std::string_view text) {
-  auto const first = text.find_first_not_of(" \t\r\n");
-  if (first == std::string_view::npos) {
-    return {};
-  }
-  return text.substr(first, text.find_last_not_of(" \t\r\n") - first + 1);
-}
-
-std::string lower(std::string_view text) {
-  auto out = std::string{text};
-  std::ranges::transform(out, out.begin(), [](char c) {
-    return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  });
-  return out;
-}
-
 bool is_sound(call const& asked) {
-  auto const scheme = lower(asked.url.substr(0, asked.url.find("://")));
+  auto const scheme = lower_case(asked.url.substr(0, asked.url.find("://")));
   return (scheme == "https" || scheme == "http") && is_token(asked.method) &&
          std::ranges::all_of(asked.headers, [](auto const& header) {
            return is_token(header.first) && is_one_line(header.second);
@@ -76,7 +59,7 @@ void exchange::set_headers(curl_handle handle) {
   // Without a value: the library leaves out what it would add by itself.
   append(headers_, "Expect:");
   if (std::ranges::none_of(call_.headers,
-                           [](auto const& h) { return lower(h.first) == "content-type"; })) {
+                           [](auto const& h) { return lower_case(h.first) == "content-type"; })) {
     append(headers_, "Content-Type:");
   }
   for (auto const& [name, value] : call_.headers) {
@@ -128,8 +111,8 @@ bool exchange::take_line(std::string_view line) {
   if (line.starts_with("HTTP/")) {  // what came before was "100 Continue" and the like
     answer_.headers.clear();
   } else if (auto const colon = line.find(':'); colon != std::string_view::npos) {
-    answer_.headers.emplace_back(lower(trimmed(line.substr(0, colon))),
-                                 trimmed(line.substr(colon + 1)));
+    answer_.headers.emplace_back(lower_case(trim(line.substr(0, colon), kWhitespace)),
+                                 trim(line.substr(colon + 1), kWhitespace));
   }
   return true;
 }

@@ -4,6 +4,8 @@
 #include <cstddef>
 #include <string_view>
 
+#include "platform/text/ascii.h"
+
 // Character classes of RFC 9110, on bytes.
 
 namespace chepiao::http {
@@ -21,10 +23,6 @@ constexpr bool is_token_char(char c) {
   return kTokenChars[static_cast<unsigned char>(c)];
 }
 
-constexpr bool is_digit(char c) {
-  return c >= '0' && c <= '9';
-}
-
 constexpr auto kControls = [] {
   auto table = std::array<bool, 256>{};
   for (auto byte = std::size_t{0}; byte < table.size(); ++byte) {
@@ -38,28 +36,11 @@ constexpr bool is_control(char c) {
   return kControls[static_cast<unsigned char>(c)];
 }
 
-constexpr char to_lower(char c) {
-  return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-}
+using chepiao::equals_ignoring_case;
 
-constexpr bool equals_ignoring_case(std::string_view a, std::string_view b) {
-  if (a.size() != b.size()) {
-    return false;
-  }
-  for (auto i = std::size_t{0}; i < a.size(); ++i) {
-    if (to_lower(a[i]) != to_lower(b[i])) {
-      return false;
-    }
-  }
-  return true;
-}
-
+// Without the optional white space around a field value.
 constexpr std::string_view trimmed(std::string_view text) {
-  auto const first = text.find_first_not_of(" \t");
-  if (first == std::string_view::npos) {
-    return {};
-  }
-  return text.substr(first, text.find_last_not_of(" \t") - first + 1);
+  return trim(text, kSpaceOrTab);
 }
 
 }  // namespace chepiao::http

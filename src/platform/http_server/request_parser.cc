@@ -4,6 +4,7 @@
 #include <charconv>
 
 #include "platform/http_server/characters.h"
+#include "platform/text/ascii.h"
 
 namespace chepiao::http {
 namespace beast = boost::beast;
@@ -12,12 +13,6 @@ namespace {
 // What is set aside on the word of a client alone; beyond it, memory follows what has arrived.
 constexpr auto kTrustedLength = std::uint64_t{64} * 1024;
 constexpr auto kUsualFields = std::size_t{12};
-
-std::string lower_cased(std::string_view text) {
-  auto out = std::string{text};
-  std::ranges::transform(out, out.begin(), to_lower);
-  return out;
-}
 
 }  // namespace
 
@@ -50,7 +45,7 @@ void request_parser::on_field_impl(beast::http::field field,
   if (field == beast::http::field::content_length) {
     std::from_chars(value.data(), value.data() + value.size(), declared_length_);
   }
-  out_.headers.emplace_back(lower_cased({name.data(), name.size()}),
+  out_.headers.emplace_back(lower_case({name.data(), name.size()}),
                             std::string{value.data(), value.size()});
 }
 

@@ -8,6 +8,7 @@
 #include <boost/url/pct_string_view.hpp>
 
 #include "platform/http_server/characters.h"
+#include "platform/text/utf8.h"
 
 namespace chepiao::http {
 namespace {
@@ -15,35 +16,6 @@ namespace {
 constexpr auto kParametersMax = std::size_t{128};
 
 enum class plus_means : std::uint8_t { plus, space };
-
-// Strict UTF-8: no overlong forms, no surrogates, nothing beyond U+10FFFF.
-bool is_utf8(std::string_view text) {
-  for (auto i = std::size_t{0}; i < text.size();) {
-    auto const lead = static_cast<unsigned char>(text[i]);
-    auto const length = lead < 0x80   ? 1U
-                        : lead < 0xC2 ? 0U
-                        : lead < 0xE0 ? 2U
-                        : lead < 0xF0 ? 3U
-                        : lead < 0xF5 ? 4U
-                                      : 0U;
-    if (length == 0 || i + length > text.size()) {
-      return false;
-    }
-    auto const second = length > 1 ? static_cast<unsigned char>(text[i + 1]) : 0x80U;
-    auto const low = lead == 0xE0 ? 0xA0U : lead == 0xF0 ? 0x90U : 0x80U;
-    auto const high = lead == 0xED ? 0x9FU : lead == 0xF4 ? 0x8FU : 0xBFU;
-    if (second < low || second > high) {
-      return false;
-    }
-    for (auto k = std::size_t{2}; k < length; ++k) {
-      if ((static_cast<unsigned char>(text[i + k]) & 0xC0U) != 0x80U) {
-        return false;
-      }
-    }
-    i += length;
-  }
-  return true;
-}
 
 result<std::string> decoded(std::string_view text, plus_means plus) {
   auto out = std::string{text};

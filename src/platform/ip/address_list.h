@@ -1,13 +1,13 @@
 #pragma once
 
-#include <array>
 #include <cstddef>
-#include <cstdint>
 #include <optional>
 #include <span>
 #include <string>
 #include <string_view>
 #include <vector>
+
+#include "platform/ip/ip_address.h"
 
 namespace chepiao::signing {
 
@@ -28,14 +28,8 @@ class address_list {
   }
 
  private:
-  struct network {
-    std::array<std::uint8_t, 16> first{};  // of IPv4 the last four, after ::ffff:
-    unsigned bits = 0;
-  };
-  static std::optional<network> network_in(std::string_view);
-
   std::vector<std::string> texts_;
-  std::vector<network> networks_;
+  std::vector<ip_network> networks_;  // as IPv6
 };
 
 }  // namespace chepiao::signing

@@ -1,13 +1,15 @@
 #include "platform/ip/ip_address.h"
 
 #include <algorithm>
-#include <charconv>
 #include <cstddef>
+#include <span>
 
 #include <arpa/inet.h>
 #include <netinet/in.h>
 
-namespace chepiao::outbound {
+#include "platform/text/scan.h"
+
+namespace chepiao {
 namespace {
 
 int bits_of(ip_address const& address) {
@@ -17,11 +19,15 @@ int bits_of(ip_address const& address) {
 }  // namespace
 
 std::optional<ip_address> ip_address_in(std::string_view text) {
-  auto const name = std::string{text};
+  auto terminated =
+      std::array<char, INET6_ADDRSTRLEN>{};  // no allocation: every request comes here
+  if (text.size() >= terminated.size() || text.contains('\0')) {
+    return std::nullopt;
+  }
+  std::ranges::copy(text, terminated.begin());
   auto out = ip_address{.is_v4 = !text.contains(':')};
-  auto const family = out.is_v4 ? AF_INET : AF_INET6;
   auto const is_address =
-      !text.contains('\0') && ::inet_pton(family, name.c_str(), &out.bytes) == 1;
+      ::inet_pton(out.is_v4 ? AF_INET : AF_INET6, terminated.data(), &out.bytes) == 1;
   return is_address ? std::optional{out} : std::nullopt;
 }
 
@@ -64,15 +70,35 @@ std::optional<ip_network> ip_network_in(std::string_view text) {
   if (!first) {
     return std::nullopt;
   }
-  auto out = ip_network{.first = *first, .bits = bits_of(*first)};
-  if (slash == std::string_view::npos) {
-    return out;
+  auto const bits = slash == std::string_view::npos ? bits_of(*first)
+                                                    : parse_non_negative(text.substr(slash + 1));
+  if (!bits || *bits > bits_of(*first)) {
+    return std::nullopt;
   }
-  auto const count = text.substr(slash + 1);
-  auto const [end, error] = std::from_chars(count.data(), count.data() + count.size(), out.bits);
-  auto const is_whole = error == std::errc{} && end == count.data() + count.size();
-  return is_whole && out.bits >= 0 && out.bits <= bits_of(*first) ? std::optional{out}
-                                                                  : std::nullopt;
+  return ip_network{.first = *first, .bits = *bits};
 }
 
-}  // namespace chepiao::outbound
+ip_address to_v6(ip_address const& address) {
+  if (!address.is_v4) {
+    return address;
+  }
+  auto out = kV4Mapped.first;
+  std::copy_n(address.bytes.begin(), 4, out.bytes.end() - 4);
+  return out;
+}
+
+ip_network to_v6(ip_network const& network) {
+  return {.first = to_v6(network.first),
+          .bits = network.bits + (network.first.is_v4 ? kV4Mapped.bits : 0)};
+}
+
+std::uint64_t subscriber_of(std::string_view text) {
+  auto const address = to_v6(ip_address_in(text).value_or(ip_address{}));
+  auto out = std::uint64_t{0};
+  for (auto const byte : std::span{address.bytes}.subspan(kV4Mapped.contains(address) ? 8 : 0, 8)) {
+    out = (out << 8U) | byte;
+  }
+  return out;
+}
+
+}  // namespace chepiao

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "platform/text/ascii.h"
 #include "platform/text/utf8.h"
 
 namespace chepiao::sheets {
@@ -12,15 +13,8 @@ namespace {
 
 // A control character could end a line or a cell.
 std::string plain_text(std::string_view text) {
-  auto const is_long = text.size() > kTextMax;
-  auto end = std::min(text.size(), kTextMax);
-  while (is_long && end > 0 && (static_cast<unsigned char>(text[end]) & 0xC0U) == 0x80U) {
-    --end;  // not in the middle of a character
-  }
-  auto out = repaired_utf8(text.substr(0, end));
-  std::ranges::replace_if(
-      out, [](char c) { return static_cast<unsigned char>(c) < 0x20 || c == 0x7F; }, ' ');
-  return is_long ? out + "…" : out;
+  auto const out = blank_controls(repaired_utf8(utf8_prefix(text, kTextMax)));
+  return text.size() > kTextMax ? out + "…" : out;
 }
 
 std::string time_text(instant at, seconds utc_offset) {

@@ -9,6 +9,41 @@ namespace {
 constexpr auto kAlphabet =
     std::string_view{"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_"};
 
+enum class unused_bits : std::uint8_t { must_be_zero, ignored };
+
+std::optional<std::vector<std::byte>> decode_unpadded(std::string_view text, unused_bits rule) {
+  auto out = std::vector<std::byte>{};
+  out.reserve(text.size() * 6 / 8);
+  auto bits = std::uint32_t{0};
+  auto waiting = 0;
+  for (auto const c : text) {
+    auto const value = kAlphabet.find(c);
+    if (value == std::string_view::npos) {
+      return std::nullopt;
+    }
+    bits = bits << 6U | static_cast<std::uint32_t>(value);
+    waiting += 6;
+    if (waiting >= 8) {
+      waiting -= 8;
+      out.push_back(static_cast<std::byte>(bits >> waiting & 0xFFU));
+    }
+  }
+  // What is left are the zeros that filled up the last character.
+  auto const rest = bits & ((1U << waiting) - 1U);
+  return waiting < 6 && (rest == 0 || rule == unused_bits::ignored) ? std::optional{std::move(out)}
+                                                                    : std::nullopt;
+}
+
+std::optional<std::vector<std::byte>> decode_padded(std::string_view text, unused_bits rule) {
+  if (text.size() % 4 != 0 || text.find_first_of("-_") != std::string_view::npos) {
+    return std::nullopt;
+  }
+  auto url = std::string{text.substr(0, text.find_last_not_of('=') + 1)};
+  std::ranges::replace(url, '+', '-');
+  std::ranges::replace(url, '/', '_');
+  return text.size() - url.size() <= 2 ? decode_unpadded(url, rule) : std::nullopt;
+}
+
 }  // namespace
 
 std::string to_base64url(std::span<std::byte const> bytes) {
@@ -31,25 +66,7 @@ std::string to_base64url(std::span<std::byte const> bytes) {
 }
 
 std::optional<std::vector<std::byte>> from_base64url(std::string_view text) {
-  auto out = std::vector<std::byte>{};
-  out.reserve(text.size() * 6 / 8);
-  auto bits = std::uint32_t{0};
-  auto waiting = 0;
-  for (auto const c : text) {
-    auto const value = kAlphabet.find(c);
-    if (value == std::string_view::npos) {
-      return std::nullopt;
-    }
-    bits = bits << 6U | static_cast<std::uint32_t>(value);
-    waiting += 6;
-    if (waiting >= 8) {
-      waiting -= 8;
-      out.push_back(static_cast<std::byte>(bits >> waiting & 0xFFU));
-    }
-  }
-  // What is left are the zeros that filled up the last character.
-  auto const rest = bits & ((1U << waiting) - 1U);
-  return waiting < 6 && rest == 0 ? std::optional{std::move(out)} : std::nullopt;
+  return decode_unpadded(text, unused_bits::must_be_zero);
 }
 
 std::string to_base64(std::span<std::byte const> bytes) {
@@ -61,13 +78,11 @@ std::string to_base64(std::span<std::byte const> bytes) {
 }
 
 std::optional<std::vector<std::byte>> from_base64(std::string_view text) {
-  if (text.size() % 4 != 0 || text.find_first_of("-_") != std::string_view::npos) {
-    return std::nullopt;
-  }
-  auto url = std::string{text.substr(0, text.find_last_not_of('=') + 1)};
-  std::ranges::replace(url, '+', '-');
-  std::ranges::replace(url, '/', '_');
-  return text.size() - url.size() <= 2 ? from_base64url(url) : std::nullopt;
+  return decode_padded(text, unused_bits::must_be_zero);
+}
+
+std::optional<std::vector<std::byte>> from_base64_lenient(std::string_view text) {
+  return decode_padded(text, unused_bits::ignored);
 }
 
 }  // namespace chepiao

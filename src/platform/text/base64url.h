@@ -17,5 +17,8 @@ std::optional<std::vector<std::byte>> from_base64url(std::string_view);
 // Section 4 of it, with padding.
 std::string to_base64(std::span<std::byte const>);
 std::optional<std::vector<std::byte>> from_base64(std::string_view);
+// Also accepts a last character whose unused bits are not zero, so several texts give the same
+// bytes.
+std::optional<std::vector<std::byte>> from_base64_lenient(std::string_view);
 
 }  // namespace chepiao

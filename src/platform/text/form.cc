@@ -1,12 +1,13 @@
 #include "platform/text/form.h"
 
-#include <algorithm>
 #include <cstddef>
 
 #include <boost/url/decode_view.hpp>
 #include <boost/url/encode.hpp>
 #include <boost/url/pct_string_view.hpp>
 #include <boost/url/rfc/unreserved_chars.hpp>
+
+#include "platform/text/scan.h"
 
 namespace chepiao {
 namespace {
@@ -42,15 +43,19 @@ std::string to_form(std::vector<std::pair<std::string, std::string>> const& fiel
   return out;
 }
 
+std::string to_form_skipping_empty(
+    std::initializer_list<std::pair<std::string_view, std::string_view>> fields) {
+  auto given = std::vector<std::pair<std::string, std::string>>(fields.begin(), fields.end());
+  std::erase_if(given, [](auto const& field) { return field.second.empty(); });
+  return to_form(given);
+}
+
 std::optional<std::map<std::string, std::string>> from_form(std::string_view text) {
   auto out = std::map<std::string, std::string>{};
   while (!text.empty()) {
-    auto const end = std::min(text.find('&'), text.size());
-    auto const part = text.substr(0, end);
-    text.remove_prefix(std::min(end + 1, text.size()));
-    auto const equals = std::min(part.find('='), part.size());
-    auto name = unescaped(part.substr(0, equals));
-    auto value = unescaped(part.substr(std::min(equals + 1, part.size())));
+    auto field = take_field(text, '&');
+    auto name = unescaped(take_field(field, '='));
+    auto value = unescaped(field);
     if (!name || !value || out.size() == kFieldsMax ||
         !out.emplace(*std::move(name), *std::move(value)).second) {
       return std::nullopt;

@@ -2,24 +2,21 @@
 
 namespace chepiao {
 
-std::string markup_text(std::string_view text) {
+std::string markup_text(std::string_view text, escape_quotes quotes) {
   auto out = std::string{};
   for (auto const c : text) {
-    switch (c) {
-      case '&':
-        out += "&amp;";
-        break;
-      case '<':
-        out += "&lt;";
-        break;
-      case '>':
-        out += "&gt;";
-        break;
-      case '"':
-        out += "&quot;";
-        break;
-      default:
-        out += c;
+    if (c == '&') {
+      out += "&amp;";
+    } else if (c == '<') {
+      out += "&lt;";
+    } else if (c == '>') {
+      out += "&gt;";
+    } else if (c == '"' && quotes != escape_quotes::none) {
+      out += "&quot;";
+    } else if (c == '\'' && quotes == escape_quotes::both) {
+      out += "&#39;";
+    } else {
+      out += c;
     }
   }
   return out;

@@ -1,11 +1,15 @@
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <string_view>
 
 namespace chepiao {
 
-// The text as it stands in XML and HTML, between tags and in attributes with double quotes.
-std::string markup_text(std::string_view);
+// The quotation marks to escape besides '&', '<' and '>'.
+enum class escape_quotes : std::uint8_t { none, double_only, both };
+
+// Escapes text for XML and HTML. The default is safe between tags and in double-quoted attributes.
+std::string markup_text(std::string_view, escape_quotes = escape_quotes::double_only);
 
 }  // namespace chepiao

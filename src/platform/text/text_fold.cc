@@ -1,6 +1,7 @@
 #include "platform/text/text_fold.h"
 
-#include <cctype>
+#include "platform/text/ascii.h"
+#include "platform/text/utf8.h"
 
 namespace chepiao {
 namespace {
@@ -40,35 +41,26 @@ unsigned latin_at(std::string_view text, std::size_t at) {
   }
   auto const lead = static_cast<unsigned char>(text[at]);
   auto const next = static_cast<unsigned char>(text[at + 1]);
-  if (lead < 0xC3 || lead > 0xC5 || (next & 0xC0U) != 0x80U) {
+  if (lead < 0xC3 || lead > 0xC5 || !is_utf8_continuation(text[at + 1])) {
     return 0;
   }
   return ((lead & 0x1FU) << 6U) | (next & 0x3FU);
 }
 
-bool is_blank(char c) {
-  return c == ' ' || c == '\t' || c == '\r' || c == '\n';
-}
-
 bool is_word(char c) {
-  return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || static_cast<unsigned char>(c) >= 0x80;
+  return is_lower(c) || is_digit(c) || static_cast<unsigned char>(c) >= 0x80;
 }
 
 }  // namespace
 
 std::string folded(std::string_view text) {
-  while (!text.empty() && is_blank(text.front())) {
-    text.remove_prefix(1);
-  }
-  while (!text.empty() && is_blank(text.back())) {
-    text.remove_suffix(1);
-  }
+  text = trim(text, kWhitespace);
   auto out = std::string{};
   out.reserve(text.size());
   for (auto i = std::size_t{0}; i < text.size(); ++i) {
     auto const c = text[i];
-    if (c >= 'A' && c <= 'Z') {
-      out += static_cast<char>(c - 'A' + 'a');
+    if (is_upper(c)) {
+      out += to_lower(c);
       continue;
     }
     auto const code_point = latin_at(text, i);

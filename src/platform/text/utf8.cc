@@ -1,47 +1,59 @@
 #include "platform/text/utf8.h"
 
-#include <cstddef>
-
 namespace chepiao {
 namespace {
 
-unsigned char byte_at(std::string_view text, std::size_t i) {
-  return static_cast<unsigned char>(text[i]);
-}
+struct lead_byte {
+  std::size_t size = 0;  // of the whole sequence; 0 if no sequence starts with this byte
+  char32_t bits = 0;
+  char32_t least = 0;  // smaller code points have a shorter form
+};
 
-// Length of the well-formed sequence at the front, 0 when there is none.
-std::size_t sequence(std::string_view text) {
-  auto const lead = byte_at(text, 0);
-  if (lead < 0x80) {
-    return 1;
+lead_byte classify_lead(unsigned char byte) {
+  if (byte < 0x80) {
+    return {1, byte, 0};
   }
-  auto const length = lead >= 0xC2 && lead <= 0xDF   ? std::size_t{2}
-                      : lead >= 0xE0 && lead <= 0xEF ? std::size_t{3}
-                      : lead >= 0xF0 && lead <= 0xF4 ? std::size_t{4}
-                                                     : std::size_t{0};
-  if (length == 0 || text.size() < length) {
-    return 0;
+  if (byte >= 0xC2 && byte < 0xE0) {
+    return {2, byte & 0x1FU, 0x80};
   }
-  for (auto i = std::size_t{1}; i < length; ++i) {
-    if ((byte_at(text, i) & 0xC0U) != 0x80U) {
-      return 0;
-    }
+  if (byte >= 0xE0 && byte < 0xF0) {
+    return {3, byte & 0x0FU, 0x800};
   }
-  auto const second = byte_at(text, 1);
-  auto const refused = (lead == 0xE0 && second < 0xA0) || (lead == 0xED && second > 0x9F) ||
-                       (lead == 0xF0 && second < 0x90) || (lead == 0xF4 && second > 0x8F);
-  return refused ? 0 : length;
+  if (byte >= 0xF0 && byte < 0xF5) {
+    return {4, byte & 0x07U, 0x1'0000};
+  }
+  return {};
 }
 
 }  // namespace
 
+std::optional<char32_t> take_code_point(std::string_view& text) {
+  auto const lead = text.empty() ? lead_byte{} : classify_lead(static_cast<unsigned char>(text[0]));
+  if (lead.size == 0 || lead.size > text.size()) {
+    return std::nullopt;
+  }
+  auto point = lead.bits;
+  for (auto const c : text.substr(1, lead.size - 1)) {
+    if (!is_utf8_continuation(c)) {
+      return std::nullopt;
+    }
+    point = (point << 6U) | (static_cast<unsigned char>(c) & 0x3FU);
+  }
+  auto const is_surrogate = point >= 0xD800 && point <= 0xDFFF;
+  if (point < lead.least || point > 0x10'FFFF || is_surrogate) {
+    return std::nullopt;
+  }
+  text.remove_prefix(lead.size);
+  return point;
+}
+
 bool is_utf8(std::string_view text) {
   while (!text.empty()) {
-    auto const length = sequence(text);
-    if (length == 0) {
+    if (static_cast<unsigned char>(text.front()) < 0x80) {  // most of every request target
+      text.remove_prefix(1);
+    } else if (!take_code_point(text)) {
       return false;
     }
-    text.remove_prefix(length);
   }
   return true;
 }
@@ -49,11 +61,34 @@ bool is_utf8(std::string_view text) {
 std::string repaired_utf8(std::string_view text) {
   auto out = std::string{};
   while (!text.empty()) {
-    auto const length = sequence(text);
-    out += length == 0 ? std::string_view{"\xEF\xBF\xBD"} : text.substr(0, length);
-    text.remove_prefix(length == 0 ? 1 : length);
+    auto const before = text;
+    if (take_code_point(text)) {
+      out += before.substr(0, before.size() - text.size());
+    } else {
+      out += "\xEF\xBF\xBD";
+      text.remove_prefix(1);
+    }
   }
   return out;
+}
+
+std::string_view utf8_prefix(std::string_view text, std::size_t bytes_max) {
+  auto end = bytes_max;
+  while (end > 0 && end < text.size() && is_utf8_continuation(text[end])) {
+    --end;
+  }
+  return text.substr(0, end);
+}
+
+std::string shortened(std::string_view text, std::size_t bytes_max) {
+  constexpr auto kEllipsis = std::string_view{"…"};
+  if (text.size() <= bytes_max) {
+    return std::string{text};
+  }
+  if (bytes_max < kEllipsis.size()) {
+    return {};
+  }
+  return std::string{utf8_prefix(text, bytes_max - kEllipsis.size())}.append(kEllipsis);
 }
 
 }  // namespace chepiao

@@ -6,6 +6,8 @@
 
 #include <fmt/format.h>
 
+#include "platform/text/utf8.h"
+
 namespace chepiao {
 namespace {
 
@@ -34,10 +36,7 @@ std::string escaped(std::string_view text) {
 void line(std::string& out, std::string_view name, std::string_view value) {
   auto rest = fmt::format("{}:{}", name, value);
   while (rest.size() > kLineBytesMax) {
-    auto cut = kLineBytesMax;
-    while ((static_cast<unsigned char>(rest[cut]) & 0xC0U) == 0x80U) {
-      --cut;
-    }
+    auto const cut = utf8_prefix(rest, kLineBytesMax).size();
     out += rest.substr(0, cut) + "\r\n";
     rest = " " + rest.substr(cut);
   }

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "platform/text/ascii.h"
 #include "platform/text/markup_text.h"
 #include "retail/documents/amount_text.h"
 
@@ -65,7 +66,6 @@ void write_category(document& out, std::string_view name, std::int32_t permille,
 
 // A number of the European tax on value begins with its country; others are registrations.
 std::string_view scheme_of(std::string_view tax_number) {
-  auto const is_upper = [](char c) { return c >= 'A' && c <= 'Z'; };
   return tax_number.size() > 2 && std::ranges::all_of(tax_number.substr(0, 2), is_upper) ? "VAT"
                                                                                          : "TAX";
 }

@@ -1,18 +1,17 @@
 #include "retail/documents/rail_seal.h"
 
 #include <array>
+#include <stdexcept>
 #include <string_view>
 
 #include <fmt/format.h>
-#include <openssl/core_names.h>
-#include <openssl/ec.h>
-#include <openssl/obj_mac.h>
-#include <openssl/param_build.h>
 #include <openssl/x509.h>
 
 #include "platform/base/bytes.h"
 #include "platform/crypto/evp.h"
 #include "platform/crypto/hash.h"
+#include "platform/crypto/p256.h"
+#include "platform/text/byte_view.h"
 #include "retail/documents/uper_reader.h"
 #include "retail/documents/uper_writer.h"
 
@@ -32,50 +31,20 @@ constexpr auto kKeyIdMax = 99'999;
 // 1.2.840.10045.4.3.2, ecdsa-with-SHA256
 constexpr auto kAlgorithm = std::to_array<std::uint8_t>({0x2A, 0x86, 0x48, 0xCE, 0x3D, 4, 3, 2});
 
-using evp::freed;
-using evp::made;
-using evp::octets;
-using evp::require;
-
-using number = std::unique_ptr<BIGNUM, freed<BN_clear_free>>;
-using curve = std::unique_ptr<EC_GROUP, freed<EC_GROUP_free>>;
-using point = std::unique_ptr<EC_POINT, freed<EC_POINT_free>>;
-
-// A number below the order of the curve; the first one is, but for one seed in four billion.
-number secret_of(digest256 const& seed, EC_GROUP const& on) {
-  for (auto i = 0;; ++i) {
-    auto const purpose = fmt::format("chepiao rail ticket {}", i);
-    auto const drawn = hmac_sha256(seed, std::as_bytes(std::span{purpose.data(), purpose.size()}));
-    auto out = made(number{BN_bin2bn(octets(drawn), static_cast<int>(drawn.size()), nullptr)});
-    if (!BN_is_zero(out.get()) && BN_cmp(out.get(), EC_GROUP_get0_order(&on)) < 0) {
-      return out;
-    }
+void require_openssl(bool succeeded) {
+  if (!succeeded) {
+    throw std::runtime_error{"OpenSSL cannot sign tickets"};
   }
 }
 
+// The first number drawn is below the order of the curve, but for one seed in four billion.
 evp::key key_of(digest256 const& seed) {
-  auto const on = made(curve{EC_GROUP_new_by_curve_name(NID_X9_62_prime256v1)});
-  auto const secret = secret_of(seed, *on);
-  auto const open = made(point{EC_POINT_new(on.get())});
-  require(EC_POINT_mul(on.get(), open.get(), secret.get(), nullptr, nullptr, nullptr) == 1);
-  auto open_text = std::array<unsigned char, 65>{};
-  require(EC_POINT_point2oct(on.get(), open.get(), POINT_CONVERSION_UNCOMPRESSED, open_text.data(),
-                             open_text.size(), nullptr) == open_text.size());
-  auto const parts =
-      made(std::unique_ptr<OSSL_PARAM_BLD, freed<OSSL_PARAM_BLD_free>>{OSSL_PARAM_BLD_new()});
-  require(OSSL_PARAM_BLD_push_utf8_string(parts.get(), OSSL_PKEY_PARAM_GROUP_NAME, "prime256v1",
-                                          0) == 1 &&
-          OSSL_PARAM_BLD_push_BN(parts.get(), OSSL_PKEY_PARAM_PRIV_KEY, secret.get()) == 1 &&
-          OSSL_PARAM_BLD_push_octet_string(parts.get(), OSSL_PKEY_PARAM_PUB_KEY, open_text.data(),
-                                           open_text.size()) == 1);
-  auto const list = made(
-      std::unique_ptr<OSSL_PARAM, freed<OSSL_PARAM_free>>{OSSL_PARAM_BLD_to_param(parts.get())});
-  auto const maker = made(std::unique_ptr<EVP_PKEY_CTX, freed<EVP_PKEY_CTX_free>>{
-      EVP_PKEY_CTX_new_from_name(nullptr, "EC", nullptr)});
-  EVP_PKEY* out = nullptr;
-  require(EVP_PKEY_fromdata_init(maker.get()) == 1 &&
-          EVP_PKEY_fromdata(maker.get(), &out, EVP_PKEY_KEYPAIR, list.get()) == 1);
-  return evp::key{out};
+  for (auto i = 0;; ++i) {
+    auto const drawn = hmac_sha256(seed, bytes_of(fmt::format("chepiao rail ticket {}", i)));
+    if (auto const pair = channels::p256_pair_of(drawn)) {
+      return to_evp_key(*pair);
+    }
+  }
 }
 
 std::string own_format(std::int32_t issuer) {
@@ -135,10 +104,10 @@ struct rail_seal::key {
 
 rail_seal::rail_seal(digest256 const& seed) : key_{std::make_unique<key>(key{key_of(seed)})} {
   auto const size = i2d_PUBKEY(key_->secret.get(), nullptr);
-  require(size > 0);
+  require_openssl(size > 0);
   public_key_.resize(static_cast<std::size_t>(size));
   auto* to = reinterpret_cast<unsigned char*>(public_key_.data());
-  require(i2d_PUBKEY(key_->secret.get(), &to) == size);
+  require_openssl(i2d_PUBKEY(key_->secret.get(), &to) == size);
 }
 
 rail_seal::~rail_seal() = default;
@@ -147,14 +116,9 @@ rail_seal::rail_seal(rail_seal&&) noexcept = default;
 std::vector<std::byte> rail_seal::seal(rail_ticket const& ticket,
                                        ticket_claims const& claims) const {
   auto const said = signed_part(ticket, claims);
-  auto const text = said.bytes();
-  auto const job = made(evp::digest_context{EVP_MD_CTX_new()});
-  auto signature = std::vector<std::byte>(80);
-  auto size = signature.size();
-  require(EVP_DigestSignInit(job.get(), nullptr, EVP_sha256(), nullptr, key_->secret.get()) == 1 &&
-          EVP_DigestSign(job.get(), reinterpret_cast<unsigned char*>(signature.data()), &size,
-                         octets(text), text.size()) == 1);
-  signature.resize(size);
+  auto const signature =
+      evp::sign(key_->secret.get(), EVP_sha256(), said.bytes()).value_or(std::vector<std::byte>{});
+  require_openssl(!signature.empty());
   auto out = uper_writer{};
   out.flag(false);  // level2Signature
   out.ia5(kFormat);
@@ -171,11 +135,8 @@ std::optional<ticket_claims> rail_seal::open(std::span<std::byte const> barcode)
   }
   try {
     auto const found = parts_of(barcode);
-    auto const job = made(evp::digest_context{EVP_MD_CTX_new()});
     auto const good =
-        EVP_DigestVerifyInit(job.get(), nullptr, EVP_sha256(), nullptr, key_->secret.get()) == 1 &&
-        EVP_DigestVerify(job.get(), octets(found.signature), found.signature.size(),
-                         octets(found.signed_part), found.signed_part.size()) == 1;
+        evp::verify(key_->secret.get(), EVP_sha256(), found.signed_part, found.signature);
     return good ? std::optional{claims_in(found.claims)} : std::nullopt;
   } catch (corrupt_bytes const&) {
     return std::nullopt;

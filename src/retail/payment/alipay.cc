@@ -5,9 +5,9 @@
 #include <map>
 
 #include "platform/text/form.h"
+#include "platform/text/json_members.h"
 #include "retail/payment/alipay_text.h"
 #include "retail/payment/chinese.h"
-#include "retail/payment/json_parts.h"
 #include "retail/payment/troubles.h"
 
 namespace chepiao::payment {
@@ -23,23 +23,23 @@ constexpr auto kBillBytesMax = std::size_t{64} << 20U;
 constexpr auto kDone = std::string_view{"10000"};
 
 std::string code_of(json::object const& said) {
-  auto const detail = text_in(said, "sub_code");
-  return std::string{text_in(said, "code")} + " " +
-         std::string{detail.empty() ? text_in(said, "msg") : detail} + " " +
-         std::string{text_in(said, "sub_msg")};
+  auto const detail = string_at(said, "sub_code");
+  return std::string{string_at(said, "code")} + " " +
+         std::string{detail.empty() ? string_at(said, "msg") : detail} + " " +
+         std::string{string_at(said, "sub_msg")};
 }
 
 std::expected<standing, trouble> standing_in(json::object const& said, charge const& of) {
   using state = standing::state;
-  auto const status = text_in(said, "trade_status");
-  if (text_in(said, "out_trade_no") != to_text(of.id)) {
+  auto const status = string_at(said, "trade_status");
+  if (string_at(said, "out_trade_no") != to_text(of.id)) {
     return silence("Alipay answered of another trade");
   }
   if (status == "WAIT_BUYER_PAY") return standing{.is = state::open};
   // Not paid in time, closed by us, or paid and given back as a whole: no money either way.
   if (status == "TRADE_CLOSED") return standing{.is = state::closed};
-  auto const amount = from_yuan(text_in(said, "total_amount"));
-  auto const number = text_in(said, "trade_no");
+  auto const amount = from_yuan(string_at(said, "total_amount"));
+  auto const number = string_at(said, "trade_no");
   if ((status != "TRADE_SUCCESS" && status != "TRADE_FINISHED") || !amount || number.empty()) {
     return silence("Alipay answered with a status that is not known");
   }
@@ -51,7 +51,7 @@ std::expected<standing, trouble> standing_in(json::object const& said, charge co
 
 struct alipay::reply {
   json::object said;
-  bool is_done() const { return text_in(said, "code") == kDone; }
+  bool is_done() const { return string_at(said, "code") == kDone; }
 };
 
 alipay::alipay(alipay_settings settings,
@@ -98,14 +98,14 @@ void alipay::ask(std::string_view method, std::string const& content, told<reply
           return tell(silence(got.error()));
         }
         auto const part = alipay_signed_part(got->body, name);
-        auto const whole = object_of(got->body);
+        auto const whole = parse_object(got->body);
         // What is wrong with the request itself is told without a signature.
         if (got->status != 200 || !whole || part.empty() ||
-            !settings_.theirs.holds(part, text_in(*whole, "sign"))) {
+            !settings_.theirs.holds(part, string_at(*whole, "sign"))) {
           return tell(silence("Alipay's answer is not signed: " +
-                              (whole ? code_of(object_in(*whole, "error_response")) : "")));
+                              (whole ? code_of(object_at(*whole, "error_response")) : "")));
         }
-        auto said = object_of(part);
+        auto said = parse_object(part);
         said ? tell(reply{*std::move(said)}) : tell(silence("Alipay's answer is no JSON"));
       });
 }
@@ -129,7 +129,7 @@ void alipay::create(charge const& c, buyer const& who, told<way_to_pay> tell) {
   ask("alipay.trade.precreate", json::serialize(what),
       [tell = std::move(tell)](std::expected<reply, trouble> got) mutable {
         if (!got) return tell(std::unexpected{std::move(got).error()});
-        auto const code = text_in(got->said, "qr_code");
+        auto const code = string_at(got->said, "qr_code");
         if (!got->is_done() || code.empty()) return tell(refusal_of(code_of(got->said)));
         tell(way_to_pay{way_to_pay::form::qr_text, std::string{code}});
       });
@@ -139,7 +139,7 @@ void alipay::query(charge const& c, told<standing> tell) {
   ask("alipay.trade.query", json::serialize(json::object{{"out_trade_no", to_text(c.id)}}),
       [this, c, tell = std::move(tell)](std::expected<reply, trouble> got) mutable {
         if (!got) return tell(std::unexpected{std::move(got).error()});
-        if (text_in(got->said, "sub_code") == "ACQ.TRADE_NOT_EXIST") {
+        if (string_at(got->said, "sub_code") == "ACQ.TRADE_NOT_EXIST") {
           auto const is_late = time_.now() > c.begun_at + kTimeToPay + kClocksDiffer;
           return tell(standing{.is = is_late ? standing::state::closed : standing::state::open,
                                .seen = {}});
@@ -168,7 +168,7 @@ void alipay::refund(payout const& p, told<payout_standing> tell) {
         if (!got->is_done()) return tell(refusal_of(code_of(got->said)));
         // https://opendocs.alipay.com/open/02ekfk: "N" means that this call moved nothing, as one
         // that was repeated.
-        if (text_in(got->said, "fund_change") != "Y") return find_refund(p, std::move(tell));
+        if (string_at(got->said, "fund_change") != "Y") return find_refund(p, std::move(tell));
         tell(payout_standing{.is_done = true, .reference = name_of(p)});
       });
 }
@@ -180,10 +180,10 @@ void alipay::find_refund(payout const& p, told<payout_standing> tell) {
       [p, tell = std::move(tell)](std::expected<reply, trouble> got) mutable {
         if (!got) return tell(std::unexpected{std::move(got).error()});
         if (!got->is_done()) return tell(refusal_of(code_of(got->said)));
-        if (text_in(got->said, "refund_status") != "REFUND_SUCCESS") {
+        if (string_at(got->said, "refund_status") != "REFUND_SUCCESS") {
           return tell(payout_standing{});
         }
-        if (from_yuan(text_in(got->said, "refund_amount")) != p.amount) {
+        if (from_yuan(string_at(got->said, "refund_amount")) != p.amount) {
           return tell(refusal_of("Alipay gave another amount back under this number"));
         }
         tell(payout_standing{.is_done = true, .reference = name_of(p)});
@@ -224,7 +224,7 @@ void alipay::bill(service_day day, told<std::vector<bill_line>> tell) {
       json::serialize(json::object{{"bill_type", "trade"}, {"bill_date", to_text(day)}}),
       [this, tell = std::move(tell)](std::expected<reply, trouble> got) mutable {
         if (!got) return tell(std::unexpected{std::move(got).error()});
-        auto const where = text_in(got->said, "bill_download_url");
+        auto const where = string_at(got->said, "bill_download_url");
         if (!got->is_done() || where.empty()) return tell(refusal_of(code_of(got->said)));
         caller_.send(
             {.url = std::string{where}, .timeout = seconds{60}, .answer_bytes_max = kBillBytesMax},

@@ -6,13 +6,15 @@
 
 #include <fmt/format.h>
 
+#include "platform/text/ascii.h"
+
 namespace chepiao::payment {
 namespace {
 
 constexpr auto kWholeYuanMax = std::int64_t{1'000'000'000'000};
 
 bool is_digits(std::string_view text) {
-  return std::ranges::all_of(text, [](char c) { return c >= '0' && c <= '9'; });
+  return std::ranges::all_of(text, is_digit);
 }
 
 }  // namespace

@@ -7,8 +7,8 @@
 #include <fmt/format.h>
 
 #include "platform/text/form.h"
+#include "platform/text/json_members.h"
 #include "retail/payment/bill_text.h"
-#include "retail/payment/json_parts.h"
 #include "retail/payment/stripe_signature.h"
 #include "retail/payment/troubles.h"
 
@@ -25,8 +25,8 @@ constexpr auto kListPagesMax = 10'000;
 constexpr auto kListBytesMax = std::size_t{4} << 20U;
 
 std::string complaint_of(int status, json::object const& said) {
-  auto const& error = object_in(said, "error");
-  return fmt::format("{} {} {}", status, text_in(error, "code"), text_in(error, "message"));
+  auto const& error = object_at(said, "error");
+  return fmt::format("{} {} {}", status, string_at(error, "code"), string_at(error, "message"));
 }
 
 std::int64_t unix_time(instant t) {
@@ -36,28 +36,28 @@ std::int64_t unix_time(instant t) {
 std::optional<money_seen> money_of(json::object const& from,
                                    std::string_view amount,
                                    std::string_view reference) {
-  auto const number = number_in(from, amount);
-  auto const money = currency_of(text_in(from, "currency"));
-  if (!number || !money || text_in(from, reference).empty()) {
+  auto const number = int64_at(from, amount);
+  auto const money = currency_of(string_at(from, "currency"));
+  if (!number || !money || string_at(from, reference).empty()) {
     return std::nullopt;
   }
   return money_seen{.amount = minor_units{*number},
                     .money = *money,
-                    .reference = std::string{text_in(from, reference)}};
+                    .reference = std::string{string_at(from, reference)}};
 }
 
 std::optional<payment_id> payment_in(json::object const& from) {
-  return parse_payment_id(text_in(object_in(from, "metadata"), "payment"));
+  return parse_payment_id(string_at(object_at(from, "metadata"), "payment"));
 }
 
 // https://docs.stripe.com/api/checkout/sessions/object
 std::expected<standing, trouble> standing_of_session(json::object const& session) {
   using state = standing::state;
-  auto const status = text_in(session, "status");
+  auto const status = string_at(session, "status");
   if (status == "open") return standing{.is = state::open, .seen = {}};
   if (status == "expired") return standing{.is = state::closed, .seen = {}};
   // Complete but unpaid: the buyer's bank takes days.
-  if (text_in(session, "payment_status") != "paid") {
+  if (string_at(session, "payment_status") != "paid") {
     return standing{.is = state::open, .seen = {}};
   }
   auto seen = money_of(session, "amount_total", "payment_intent");
@@ -76,7 +76,7 @@ struct stripe::reply {
   bool is_good() const { return status / 100 == 2; }
   // It made no session, now or earlier.
   bool is_no() const {
-    return status == 400 && text_in(object_in(said, "error"), "type") != "idempotency_error";
+    return status == 400 && string_at(object_at(said, "error"), "type") != "idempotency_error";
   }
   // 409: the same request is being worked on; 429 and 500 and more: later.
   std::unexpected<trouble> trouble_of() const {
@@ -98,7 +98,7 @@ void stripe::send(outbound::call call, told<reply> tell) {
       std::move(call),
       [tell = std::move(tell)](std::expected<outbound::answer, outbound::no_answer> got) mutable {
         if (!got) return tell(silence(got.error()));
-        auto said = object_of(got->body);
+        auto said = parse_object(got->body);
         if (!said) return tell(silence(fmt::format("Stripe answered {} and no JSON", got->status)));
         tell(reply{got->status, *std::move(said)});
       });
@@ -146,7 +146,7 @@ void stripe::open_session(charge const& c, told<reply> tell) {
 void stripe::create(charge const& c, buyer const&, told<way_to_pay> tell) {
   open_session(c, [tell = std::move(tell)](std::expected<reply, trouble> got) mutable {
     if (!got) return tell(std::unexpected{std::move(got).error()});
-    auto const where = text_in(got->said, "url");
+    auto const where = string_at(got->said, "url");
     if (!got->is_good() || where.empty()) return tell(got->trouble_of());
     tell(way_to_pay{way_to_pay::form::page, std::string{where}});
   });
@@ -158,7 +158,7 @@ void stripe::query(charge const& c, told<standing> tell) {
     if (got->is_no()) return search_intent(c, std::move(tell));
     if (!got->is_good()) return tell(got->trouble_of());
     // What was repeated tells how it stood at first.
-    get("/v1/checkout/sessions/" + std::string{text_in(got->said, "id")},
+    get("/v1/checkout/sessions/" + std::string{string_at(got->said, "id")},
         [tell = std::move(tell)](std::expected<reply, trouble> now) mutable {
           if (!now) return tell(std::unexpected{std::move(now).error()});
           if (!now->is_good()) return tell(now->trouble_of());
@@ -175,9 +175,9 @@ void stripe::search_intent(charge const& c, told<standing> tell) {
         if (!got) return tell(std::unexpected{std::move(got).error()});
         if (!got->is_good()) return tell(got->trouble_of());
         auto state = standing::state::closed;
-        for (auto const& each : list_in(got->said, "data")) {
+        for (auto const& each : array_at(got->said, "data")) {
           auto const* const intent = each.if_object();
-          auto const status = intent == nullptr ? "" : text_in(*intent, "status");
+          auto const status = intent == nullptr ? "" : string_at(*intent, "status");
           auto seen = intent == nullptr ? std::nullopt : money_of(*intent, "amount_received", "id");
           if (status == "succeeded" && seen) {
             return tell(standing{.is = standing::state::paid, .seen = *std::move(seen)});
@@ -193,7 +193,7 @@ void stripe::close(charge const& c, told<standing> tell) {
     if (!got) return tell(std::unexpected{std::move(got).error()});
     if (got->is_no()) return search_intent(c, std::move(tell));
     if (!got->is_good()) return tell(got->trouble_of());
-    post("/v1/checkout/sessions/" + std::string{text_in(got->said, "id")} + "/expire", {}, "",
+    post("/v1/checkout/sessions/" + std::string{string_at(got->said, "id")} + "/expire", {}, "",
          [this, c, tell = std::move(tell)](std::expected<reply, trouble> done) mutable {
            if (!done) return tell(std::unexpected{std::move(done).error()});
            if (done->is_good()) return tell(standing_of_session(done->said));
@@ -209,18 +209,18 @@ void stripe::refund(payout const& p, told<payout_standing> tell) {
       [this, p, tell = std::move(tell)](std::expected<reply, trouble> got) mutable {
         if (!got) return tell(std::unexpected{std::move(got).error()});
         if (!got->is_good()) return tell(got->trouble_of());
-        for (auto const& each : list_in(got->said, "data")) {
+        for (auto const& each : array_at(got->said, "data")) {
           auto const* const one = each.if_object();
-          if (one == nullptr || text_in(object_in(*one, "metadata"), "payout") != name_of(p)) {
+          if (one == nullptr || string_at(object_at(*one, "metadata"), "payout") != name_of(p)) {
             continue;
           }
-          auto const status = text_in(*one, "status");
+          auto const status = string_at(*one, "status");
           if (status != "succeeded" && status != "pending") {
             return tell(refusal_of("refund " + std::string{status} + " " +
-                                   std::string{text_in(*one, "failure_reason")}));
+                                   std::string{string_at(*one, "failure_reason")}));
           }
           return tell(payout_standing{.is_done = status == "succeeded",
-                                      .reference = std::string{text_in(*one, "id")}});
+                                      .reference = std::string{string_at(*one, "id")}});
         }
         if (auto const* more = got->said.if_contains("has_more");
             more != nullptr && *more == true) {
@@ -238,8 +238,8 @@ void stripe::make_refund(payout const& p, told<payout_standing> tell) {
        name_of(p), [tell = std::move(tell)](std::expected<reply, trouble> got) mutable {
          if (!got) return tell(std::unexpected{std::move(got).error()});
          if (!got->is_good()) return tell(got->trouble_of());
-         tell(payout_standing{.is_done = text_in(got->said, "status") == "succeeded",
-                              .reference = std::string{text_in(got->said, "id")}});
+         tell(payout_standing{.is_done = string_at(got->said, "status") == "succeeded",
+                              .reference = std::string{string_at(got->said, "id")}});
        });
 }
 
@@ -249,12 +249,12 @@ result<std::optional<receipt>> stripe::read(incoming const& notice) {
     return stripe_signature_holds(notice.header("stripe-signature"), notice.body, secret,
                                   time_.now());
   });
-  auto const event = is_ours ? object_of(notice.body) : std::nullopt;
+  auto const event = is_ours ? parse_object(notice.body) : std::nullopt;
   if (!event) return refuse(refusal_code::notice_invalid);
-  auto const& intent = object_in(object_in(*event, "data"), "object");
+  auto const& intent = object_at(object_at(*event, "data"), "object");
   auto const payment = payment_in(intent);
   auto seen = money_of(intent, "amount_received", "id");
-  if (text_in(*event, "type") != "payment_intent.succeeded" || !payment || !seen) {
+  if (string_at(*event, "type") != "payment_intent.succeeded" || !payment || !seen) {
     return std::nullopt;
   }
   return receipt{.payment = *payment, .seen = *std::move(seen)};
@@ -271,10 +271,10 @@ struct stripe::day_lists {
   std::vector<bill_line> lines;
 
   void add(std::string_view list, json::object const& one) {
-    auto const status = text_in(one, "status");
+    auto const status = string_at(one, "status");
     if (status != "succeeded" && (list != "refunds" || status != "pending")) return;
-    auto const& about = object_in(one, "metadata");
-    auto const name = text_in(about, list == "refunds" ? "payout" : "payment");
+    auto const& about = object_at(one, "metadata");
+    auto const name = string_at(about, list == "refunds" ? "payout" : "payment");
     auto const payment = parse_payment_id(name.substr(0, 32));
     auto seen = money_of(one, "amount", list == "refunds" ? "id" : "payment_intent");
     if (payment && seen) {
@@ -305,10 +305,10 @@ void stripe::read_list(std::string list,
     if (!got) return tell(std::unexpected{std::move(got).error()});
     if (!got->is_good()) return tell(got->trouble_of());
     auto last = std::string{};
-    for (auto const& each : list_in(got->said, "data")) {
+    for (auto const& each : array_at(got->said, "data")) {
       if (auto const* const one = each.if_object()) {
         so_far.add(list, *one);
-        last = text_in(*one, "id");
+        last = string_at(*one, "id");
       }
     }
     auto const* const more = got->said.if_contains("has_more");

@@ -4,19 +4,16 @@
 #include <charconv>
 #include <chrono>
 #include <cstdint>
-#include <span>
 #include <vector>
 
 #include "platform/crypto/hash.h"
+#include "platform/text/byte_view.h"
+#include "platform/text/hex.h"
 
 namespace chepiao::payment {
 namespace {
 
 constexpr auto kTolerance = std::int64_t{300};
-
-std::span<std::byte const> bytes_of(std::string_view text) {
-  return std::as_bytes(std::span{text.data(), text.size()});
-}
 
 std::vector<std::string_view> values_of(std::string_view header, std::string_view name) {
   auto out = std::vector<std::string_view>{};

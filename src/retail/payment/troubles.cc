@@ -1,25 +1,14 @@
 #include "retail/payment/troubles.h"
 
-#include <algorithm>
 #include <cstddef>
+
+#include "platform/text/ascii.h"
+#include "platform/text/utf8.h"
 
 namespace chepiao::payment {
 namespace {
 
 constexpr auto kSaidMax = std::size_t{300};
-
-// Cut between two characters.
-std::string shown(std::string_view said) {
-  auto size = std::min(said.size(), kSaidMax);
-  while (size < said.size() && size > 0 &&
-         (static_cast<unsigned char>(said[size]) & 0xC0U) == 0x80) {
-    --size;
-  }
-  auto out = std::string{said.substr(0, size)};
-  std::ranges::replace_if(
-      out, [](char c) { return static_cast<unsigned char>(c) < 0x20 || c == 0x7F; }, ' ');
-  return out;
-}
 
 std::string_view text_of(outbound::no_answer why) {
   using enum outbound::no_answer;
@@ -43,11 +32,13 @@ std::string_view text_of(outbound::no_answer why) {
 }  // namespace
 
 std::unexpected<trouble> silence(std::string_view said) {
-  return std::unexpected{trouble{trouble::kind::silence, shown(said)}};
+  return std::unexpected{
+      trouble{trouble::kind::silence, blank_controls(utf8_prefix(said, kSaidMax))}};
 }
 
 std::unexpected<trouble> refusal_of(std::string_view said) {
-  return std::unexpected{trouble{trouble::kind::refusal, shown(said)}};
+  return std::unexpected{
+      trouble{trouble::kind::refusal, blank_controls(utf8_prefix(said, kSaidMax))}};
 }
 
 std::unexpected<trouble> silence(outbound::no_answer why) {

@@ -1,13 +1,11 @@
 #include "retail/payment/wechat_bill.h"
 
-#include <array>
 #include <cstddef>
 #include <optional>
 
-#include <openssl/evp.h>
-
-#include "platform/base/check.h"
-#include "platform/crypto/hash.h"
+#include "platform/crypto/legacy_hash.h"
+#include "platform/text/byte_view.h"
+#include "platform/text/hex.h"
 #include "retail/payment/bill_text.h"
 #include "retail/payment/chinese.h"
 #include "retail/payment/troubles.h"
@@ -59,11 +57,7 @@ std::vector<bill_line> wechat_bill_lines(std::string_view csv) {
 }
 
 std::string sha1_hex(std::string_view text) {
-  auto out = std::array<std::byte, 20>{};
-  auto size = 0U;
-  CHECK(EVP_Digest(text.data(), text.size(), reinterpret_cast<unsigned char*>(out.data()), &size,
-                   EVP_sha1(), nullptr) == 1);
-  return to_hex(out);
+  return to_hex(sha1_of(bytes_of(text)));
 }
 
 }  // namespace chepiao::payment

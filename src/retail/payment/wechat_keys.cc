@@ -2,7 +2,7 @@
 
 #include <stdexcept>
 
-#include "retail/payment/json_parts.h"
+#include "platform/text/json_members.h"
 #include "retail/payment/wechat_cipher.h"
 
 namespace chepiao::payment {
@@ -42,18 +42,18 @@ bool wechat_keys::holds(std::string_view serial,
 }
 
 bool wechat_keys::learn(std::string_view answer, std::string_view api_key) {
-  auto const said = object_of(answer);
+  auto const said = parse_object(answer);
   if (!said) {
     return false;
   }
   auto fresh = std::map<std::string, checking_key>{};
-  for (auto const& each : list_in(*said, "data")) {
+  for (auto const& each : array_at(*said, "data")) {
     if (!each.is_object() || fresh.size() == kCertificatesMax) {
       return false;
     }
-    auto const pem = open_resource(api_key, object_in(each.get_object(), "encrypt_certificate"));
+    auto const pem = open_resource(api_key, object_at(each.get_object(), "encrypt_certificate"));
     auto key = pem ? certificate_in(*pem) : std::nullopt;
-    if (!key || key->serial() != text_in(each.get_object(), "serial_no")) {
+    if (!key || key->serial() != string_at(each.get_object(), "serial_no")) {
       return false;
     }
     auto const serial = key->serial();

@@ -9,8 +9,9 @@
 
 #include "platform/crypto/hash.h"
 #include "platform/text/form.h"
+#include "platform/text/hex.h"
+#include "platform/text/json_members.h"
 #include "retail/payment/chinese.h"
-#include "retail/payment/json_parts.h"
 #include "retail/payment/troubles.h"
 #include "retail/payment/wechat_bill.h"
 #include "retail/payment/wechat_cipher.h"
@@ -28,14 +29,14 @@ constexpr auto kRenewEvery = milliseconds{60'000};
 constexpr auto kBillSizeMax = std::size_t{256} << 20U;
 
 std::string complaint(int status, json::object const& said) {
-  return fmt::format("{} {} {}", status, text_in(said, "code"), text_in(said, "message"));
+  return fmt::format("{} {} {}", status, string_at(said, "code"), string_at(said, "message"));
 }
 
 std::optional<money_seen> money_in(json::object const& order) {
-  auto const& amount = object_in(order, "amount");
-  auto const total = number_in(amount, "total");
-  auto const money = currency_of(text_in(amount, "currency"));
-  auto const number = text_in(order, "transaction_id");
+  auto const& amount = object_at(order, "amount");
+  auto const total = int64_at(amount, "total");
+  auto const money = currency_of(string_at(amount, "currency"));
+  auto const number = string_at(order, "transaction_id");
   if (!total || !money || number.empty()) {
     return std::nullopt;
   }
@@ -46,7 +47,7 @@ std::optional<money_seen> money_in(json::object const& order) {
 // https://pay.weixin.qq.com/doc/v3/merchant/4012791861
 std::expected<standing, trouble> standing_of(json::object const& order) {
   using state = standing::state;
-  auto const status = text_in(order, "trade_state");
+  auto const status = string_at(order, "trade_state");
   if (status == "NOTPAY" || status == "USERPAYING" || status == "PAYERROR") {
     return standing{.is = state::open, .seen = {}};
   }
@@ -173,7 +174,7 @@ void wechat_pay::ask(std::string_view method,
                  if (got->status / 100 == 2 && !is_genuine({got->headers, got->body})) {
                    return tell(silence("WeChat Pay's answer is not signed by a key that we know"));
                  }
-                 auto said = object_of(got->body);
+                 auto said = parse_object(got->body);
                  tell(reply{got->status, said ? *std::move(said) : json::object{}});
                });
 }
@@ -198,7 +199,7 @@ void wechat_pay::create(charge const& c, buyer const& who, told<way_to_pay> tell
       [on_phone, back = front_.order_page(c.order),
        tell = std::move(tell)](std::expected<reply, trouble> got) mutable {
         if (!got) return tell(std::unexpected{std::move(got).error()});
-        auto where = std::string{text_in(got->said, on_phone ? "h5_url" : "code_url")};
+        auto where = std::string{string_at(got->said, on_phone ? "h5_url" : "code_url")};
         if (!got->is_good() || where.empty()) return tell(got->trouble_of());
         using form = way_to_pay::form;
         where += on_phone ? "&redirect_url=" + escaped(back) : "";
@@ -218,8 +219,8 @@ void wechat_pay::query(charge const& c, told<standing> tell) {
                                .seen = {}});
         }
         if (!got->is_good()) return tell(got->trouble_of());
-        if (text_in(got->said, "out_trade_no") != to_text(c.id) ||
-            text_in(got->said, "mchid") != settings_.merchant_id) {
+        if (string_at(got->said, "out_trade_no") != to_text(c.id) ||
+            string_at(got->said, "mchid") != settings_.merchant_id) {
           return tell(silence("WeChat Pay answered of another order"));
         }
         tell(standing_of(got->said));
@@ -247,14 +248,14 @@ void wechat_pay::refund(payout const& p, told<payout_standing> tell) {
       [p, tell = std::move(tell)](std::expected<reply, trouble> got) mutable {
         if (!got) return tell(std::unexpected{std::move(got).error()});
         if (!got->is_good()) return tell(got->trouble_of());
-        auto const status = text_in(got->said, "status");
+        auto const status = string_at(got->said, "status");
         if (status == "PROCESSING") return tell(payout_standing{});
-        if (status != "SUCCESS" || text_in(got->said, "out_refund_no") != name_of(p) ||
-            number_in(object_in(got->said, "amount"), "refund") != count(p.amount)) {
+        if (status != "SUCCESS" || string_at(got->said, "out_refund_no") != name_of(p) ||
+            int64_at(object_at(got->said, "amount"), "refund") != count(p.amount)) {
           return tell(refusal_of("refund " + std::string{status}));
         }
         tell(payout_standing{.is_done = true,
-                             .reference = std::string{text_in(got->said, "refund_id")}});
+                             .reference = std::string{string_at(got->said, "refund_id")}});
       });
 }
 
@@ -262,18 +263,18 @@ void wechat_pay::refund(payout const& p, told<payout_standing> tell) {
 // wrongly, to see whether we look.
 result<std::optional<receipt>> wechat_pay::read(incoming const& notice) {
   if (!is_genuine(notice)) return refuse(refusal_code::notice_invalid);
-  auto const whole = object_of(notice.body);
+  auto const whole = parse_object(notice.body);
   if (!whole) return refuse(refusal_code::notice_invalid);
-  auto const text = open_resource(settings_.api_key, object_in(*whole, "resource"));
-  auto const order = text ? object_of(*text) : std::nullopt;
-  if (!order || text_in(*order, "mchid") != settings_.merchant_id) {
+  auto const text = open_resource(settings_.api_key, object_at(*whole, "resource"));
+  auto const order = text ? parse_object(*text) : std::nullopt;
+  if (!order || string_at(*order, "mchid") != settings_.merchant_id) {
     return refuse(refusal_code::notice_invalid);
   }
-  if (text_in(*whole, "event_type") != "TRANSACTION.SUCCESS") return std::nullopt;
-  if (text_in(*order, "appid") != settings_.app_id) return refuse(refusal_code::notice_invalid);
-  auto const payment = parse_payment_id(text_in(*order, "out_trade_no"));
+  if (string_at(*whole, "event_type") != "TRANSACTION.SUCCESS") return std::nullopt;
+  if (string_at(*order, "appid") != settings_.app_id) return refuse(refusal_code::notice_invalid);
+  auto const payment = parse_payment_id(string_at(*order, "out_trade_no"));
   auto seen = money_in(*order);
-  if (text_in(*order, "trade_state") != "SUCCESS" || !payment || !seen) return std::nullopt;
+  if (string_at(*order, "trade_state") != "SUCCESS" || !payment || !seen) return std::nullopt;
   return receipt{.payment = *payment, .seen = *std::move(seen)};
 }
 
@@ -290,12 +291,12 @@ void wechat_pay::bill(service_day day, told<std::vector<bill_line>> tell) {
       [this, tell = std::move(tell)](std::expected<reply, trouble> got) mutable {
         if (!got) return tell(std::unexpected{std::move(got).error()});
         // Nothing was sold.
-        if (text_in(got->said, "code") == "NO_STATEMENT_EXIST") {
+        if (string_at(got->said, "code") == "NO_STATEMENT_EXIST") {
           return tell(std::vector<bill_line>{});
         }
         if (!got->is_good()) return tell(got->trouble_of());
-        fetch_bill(std::string{text_in(got->said, "download_url")},
-                   std::string{text_in(got->said, "hash_value")}, std::move(tell));
+        fetch_bill(std::string{string_at(got->said, "download_url")},
+                   std::string{string_at(got->said, "hash_value")}, std::move(tell));
       });
 }
 

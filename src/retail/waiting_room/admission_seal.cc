@@ -1,9 +1,10 @@
 #include "retail/waiting_room/admission_seal.h"
 
 #include <charconv>
-#include <span>
 
 #include "platform/crypto/hash.h"
+#include "platform/text/byte_view.h"
+#include "platform/text/hex.h"
 
 namespace chepiao::api {
 namespace {
@@ -12,10 +13,6 @@ constexpr auto kSealNumbers = std::size_t{3};
 constexpr auto kSealDigits = std::size_t{16};  // of one number
 constexpr auto kPromiseSize = kSealNumbers * kSealDigits;
 constexpr auto kTokenSize = kPromiseSize + 2 * sizeof(digest128);
-
-std::span<std::byte const> bytes_of(std::string_view text) {
-  return std::as_bytes(std::span{text.data(), text.size()});
-}
 
 std::string signature_of(keyed_hash const& key, account_id account, std::string_view promise) {
   auto text = std::string{promise};

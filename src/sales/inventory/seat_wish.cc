@@ -5,6 +5,8 @@
 #include <string>
 #include <utility>
 
+#include "platform/text/ascii.h"
+
 namespace chepiao {
 namespace {
 
@@ -17,14 +19,6 @@ constexpr auto kKindWords = std::to_array<std::pair<std::string_view, place_kind
     {"LOWER", place_kind::lower_berth},
     {"UPPER", place_kind::upper_berth},
 });
-
-std::string upper_case(std::string_view text) {
-  auto out = std::string{text};
-  std::ranges::transform(out, out.begin(), [](char c) {
-    return c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
-  });
-  return out;
-}
 
 bool read_letters(std::string_view word, seat_wish& into) {
   if (word.empty() || word.size() % 2 != 0) return false;

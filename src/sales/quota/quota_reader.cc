@@ -5,6 +5,8 @@
 #include <limits>
 #include <utility>
 
+#include "catalog/fare/toml_values.h"
+
 namespace chepiao {
 namespace {
 
@@ -15,10 +17,10 @@ constexpr auto kSegmentsMax = std::int64_t{1'000};
 constexpr auto kSeatsMax = std::int64_t{60'000};
 constexpr auto kHoursMax = std::int64_t{24 * 400};
 
-std::vector<release_step> read_releases(toml_entry const& e) {
+std::vector<release_step> read_releases(toml_reader const& e) {
   auto steps = std::vector<release_step>{};
-  for (auto const& step : e.parts("release")) {
-    step.knows({"hours", "left_percent"});
+  for (auto const& step : e.subtables("release")) {
+    step.allow_keys({"hours", "left_percent"});
     auto const before = std::chrono::hours{step.required_number("hours", 0, kHoursMax)};
     auto const left = step.required_number("left_percent", 0, 100);
     if (!steps.empty() && before >= steps.back().before) {
@@ -37,7 +39,7 @@ std::vector<release_step> read_releases(toml_entry const& e) {
 
 }  // namespace
 
-void quota_reader::read_channels(toml_entry const& whole) {
+void quota_reader::read_channels(toml_reader const& whole) {
   made_.channels_ = whole.texts("channels");
   auto sorted = made_.channels_;
   std::ranges::sort(sorted);
@@ -49,7 +51,7 @@ void quota_reader::read_channels(toml_entry const& whole) {
   }
 }
 
-std::uint64_t quota_reader::channels_of(toml_entry const& e) const {
+std::uint64_t quota_reader::channels_of(toml_reader const& e) const {
   if (!e.has("channels")) {
     return ~std::uint64_t{0};
   }
@@ -64,8 +66,8 @@ std::uint64_t quota_reader::channels_of(toml_entry const& e) const {
   return bits;
 }
 
-quota_book::line quota_reader::read_line(toml_entry const& e) const {
-  e.knows(
+quota_book::line quota_reader::read_line(toml_reader const& e) const {
+  e.allow_keys(
       {"class", "part", "boards_at", "min_segments", "channels", "seats", "percent", "release"});
   auto made = quota_book::line{.place_class = e.text("class"),
                                .part = std::nullopt,
@@ -92,20 +94,20 @@ quota_book::line quota_reader::read_line(toml_entry const& e) const {
   return made;
 }
 
-quota_book::plan quota_reader::read_plan(toml_entry const& e) const {
-  e.knows({"name", "version", "kind", "number", "from", "until", "protect"});
+quota_book::plan quota_reader::read_plan(toml_reader const& e) const {
+  e.allow_keys({"name", "version", "kind", "number", "from", "until", "protect"});
   auto made = quota_book::plan{.name = e.required_text("name"),
                                .version = static_cast<std::uint32_t>(e.required_number(
                                    "version", 1, std::numeric_limits<std::int32_t>::max())),
                                .kind = e.text("kind"),
                                .number = e.text("number"),
-                               .from = e.day("from"),
-                               .until = e.day("until"),
+                               .from = read_day(e, "from"),
+                               .until = read_day(e, "until"),
                                .lines = {}};
   if (made.from && made.until && *made.until < *made.from) {
     e.fail("until comes before from");
   }
-  for (auto const& line : e.parts("protect")) {
+  for (auto const& line : e.subtables("protect")) {
     made.lines.push_back(read_line(line));
   }
   if (made.lines.size() > kLinesMax) {
@@ -115,11 +117,11 @@ quota_book::plan quota_reader::read_plan(toml_entry const& e) const {
 }
 
 quota_book quota_reader::read(std::string_view toml) {
-  auto const table = toml_entry::parse(file_, toml);
-  auto const whole = toml_entry{file_, table, "file"};
-  whole.knows({"channels", "plan"});
+  auto const table = file_.parse(toml);
+  auto const whole = toml_reader{file_, table, "file"};
+  whole.allow_keys({"channels", "plan"});
   read_channels(whole);
-  for (auto const& e : whole.parts("plan")) {
+  for (auto const& e : whole.subtables("plan")) {
     auto plan = read_plan(e);
     auto const same = [&](auto const& other) {
       return other.name == plan.name && other.version == plan.version;

@@ -5,7 +5,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "agency/signing/text.h"
+#include "platform/text/base64url.h"
 #include "test/agency/directory/agencies.h"
 
 namespace chepiao::offices {
@@ -47,7 +47,7 @@ TEST_F(an_api_config, shows_its_secrets_once) {
   EXPECT_THAT(made_.api_key, MatchesRegex("ak_[A-Za-z0-9]{24}"));
   EXPECT_THAT(made_.secret, MatchesRegex("sk_[A-Za-z0-9_-]{43}"));
   ASSERT_THAT(made_.callback_secret, StartsWith("whsec_"));
-  EXPECT_THAT(signing::from_base64(made_.callback_secret.substr(6)).value(), SizeIs(32));
+  EXPECT_THAT(from_base64(made_.callback_secret.substr(6)).value(), SizeIs(32));
   auto const now = all_->now();
   EXPECT_EQ(now->configs->find(made_.number)->key_prefix, made_.api_key.substr(0, 8));
   EXPECT_EQ(made_.what.text().find(made_.secret), std::string::npos);

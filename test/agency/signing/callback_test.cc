@@ -4,8 +4,9 @@
 
 #include <gtest/gtest.h>
 
-#include "agency/signing/text.h"
 #include "platform/crypto/hash.h"
+#include "platform/text/base64url.h"
+#include "platform/text/byte_view.h"
 #include "test/agency/signing/request_text.h"
 
 namespace chepiao::signing::test::callback_tests {

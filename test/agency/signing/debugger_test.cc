@@ -4,8 +4,9 @@
 
 #include <gtest/gtest.h>
 
-#include "agency/signing/text.h"
 #include "platform/crypto/hash.h"
+#include "platform/text/byte_view.h"
+#include "platform/text/hex.h"
 #include "test/agency/signing/request_text.h"
 
 namespace chepiao::signing::test::debugger_tests {

@@ -5,9 +5,9 @@
 
 #include <gtest/gtest.h>
 
+#include "agency/signing/json_string.h"
 #include "agency/signing/parameters.h"
 #include "agency/signing/signature.h"
-#include "agency/signing/text.h"
 #include "test/agency/signing/request_text.h"
 
 // What holds for every request, tried on made-up ones.

@@ -15,9 +15,9 @@
 #include <fmt/format.h>
 #include <boost/json.hpp>
 
-#include "agency/signing/text.h"
 #include "agency/signing/verifier.h"
 #include "platform/http_client/caller.h"
+#include "platform/text/ascii.h"
 #include "test/agency/host/host_desk.h"
 
 namespace chepiao::test {
@@ -156,7 +156,7 @@ class small_agency final : public outbound::caller {
   bool is_signed(outbound::call const& what, std::string const& target) {
     auto headers = what.headers;
     for (auto& each : headers) {
-      each.first = signing::lower_case(each.first);
+      each.first = lower_case(each.first);
     }
     auto const said = signing::read_claim({.method = what.method,
                                            .target = target,

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
-#include "notify/push/text.h"
 #include "notify/push/web_push.h"
 #include "notify/push/web_push_cipher.h"
 #include "platform/text/base64url.h"
+#include "platform/text/byte_view.h"
 #include "test/notify/push/world.h"
 
 namespace chepiao::channels {

@@ -1,22 +1,11 @@
 #include <gtest/gtest.h>
 
-#include "notify/push/text.h"
 #include "notify/push/words.h"
 
 namespace chepiao::channels {
 namespace {
 
 using outbound::language;
-
-TEST(texts, are_cut_between_characters) {
-  EXPECT_EQ(shortened("四个汉字", 12), "四个汉字");
-  EXPECT_EQ(shortened("四个汉字", 11), "四个…");
-  EXPECT_EQ(shortened("四个汉字", 9), "四个…");
-  EXPECT_EQ(shortened("四个汉字", 8), "四…");
-  EXPECT_EQ(shortened("四个汉字", 3), "…");
-  EXPECT_EQ(shortened("四个汉字", 2), "");
-  EXPECT_EQ(shortened("a🚄b", 5), "a…");
-}
 
 TEST(texts, have_titles_that_every_service_takes) {
   for (auto what = 0; what <= std::to_underlying(event::test); ++what) {

@@ -51,5 +51,13 @@ TEST(base64, is_that_of_the_standard_with_its_padding) {
   }
 }
 
+TEST(base64, accepts_unused_bits_only_when_lenient) {
+  EXPECT_EQ(from_base64("Zh=="), std::nullopt);
+  EXPECT_EQ(from_base64_lenient("Zh=="), from_base64("Zg==").value());
+  for (auto const* wrong : {"Zh", "Z===", "Zm 8", "-_8=", "Z=g="}) {
+    EXPECT_EQ(from_base64_lenient(wrong), std::nullopt) << wrong;
+  }
+}
+
 }  // namespace
 }  // namespace chepiao

@@ -48,5 +48,10 @@ TEST(address_list, is_read_strictly) {
   EXPECT_FALSE(address_list::parse(std::vector<std::string>(kNetworksMax + 1, "::1")));
 }
 
+TEST(address_list, refuses_a_signed_prefix_length) {
+  EXPECT_FALSE(address_list::parse(std::vector<std::string>{"10.0.0.0/-0"}));
+  EXPECT_FALSE(address_list::parse(std::vector<std::string>{"10.0.0.0/+8"}));
+}
+
 }  // namespace
 }  // namespace chepiao::signing::test

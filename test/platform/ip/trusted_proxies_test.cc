@@ -1,4 +1,4 @@
-#include "platform/ip/net_address.h"
+#include "platform/ip/trusted_proxies.h"
 
 #include <stdexcept>
 #include <string>
@@ -8,28 +8,6 @@
 
 namespace chepiao::test {
 namespace {
-
-TEST(net_address, is_read_strictly) {
-  for (auto const* good :
-       {"192.0.2.1", "0.0.0.0", "::", "::1", "2001:db8::1", "::ffff:192.0.2.1"}) {
-    EXPECT_TRUE(parse_net_address(good)) << good;
-  }
-  for (auto const* bad :
-       {"", " ", "192.0.2", "192.0.2.1 ", " 192.0.2.1", "192.0.2.1:80", "192.0.2.256", "192.0.2.01",
-        "0x7f.1", "2130706433", "[::1]", "fe80::1%eth0", "::1::", "unknown", "_hidden",
-        "1111:2222:3333:4444:5555:6666:7777:8888:9999:aaaa:bbbb"}) {
-    EXPECT_FALSE(parse_net_address(bad)) << bad;
-  }
-  EXPECT_FALSE(parse_net_address(std::string_view{"::1\0x", 5}));
-  EXPECT_EQ(parse_net_address("::ffff:192.0.2.1"), parse_net_address("192.0.2.1"));
-}
-
-TEST(net_address, counts_as_one_subscriber_where_one_has_many) {
-  auto const of = [](char const* text) { return parse_net_address(text)->subscriber(); };
-  EXPECT_EQ(of("2001:db8:1:2::1"), of("2001:db8:1:2:ffff::9"));
-  EXPECT_NE(of("2001:db8:1:2::1"), of("2001:db8:1:3::1"));
-  EXPECT_NE(of("192.0.2.1"), of("192.0.2.2"));
-}
 
 TEST(trusted_proxy, is_believed_and_nobody_else) {
   auto const ranges = std::vector<std::string>{"10.0.0.0/8", "192.0.2.7", "fd00::/8"};
@@ -69,6 +47,17 @@ TEST(trusted_proxy, must_be_an_address_or_a_range) {
     auto const ranges = std::vector<std::string>{bad};
     EXPECT_THROW(trusted_proxies{ranges}, std::invalid_argument) << bad;
   }
+}
+
+TEST(trusted_proxy, treats_mapped_and_plain_ipv4_alike) {
+  auto const trusts = [](std::string const& range, std::string_view peer) {
+    auto const forwarded = std::vector<std::string_view>{"203.0.113.9"};
+    return trusted_proxies{std::vector{range}}.client_of(peer, forwarded) != peer;
+  };
+  EXPECT_TRUE(trusts("10.9.9.9/8", "::ffff:10.0.0.1"));
+  EXPECT_TRUE(trusts("::ffff:10.0.0.0/104", "10.0.0.1"));
+  EXPECT_TRUE(trusts("::/0", "10.0.0.1"));
+  EXPECT_FALSE(trusts("0.0.0.0/0", "2001:db8::1"));
 }
 
 }  // namespace

@@ -1,0 +1,157 @@
+#include "platform/text/toml_reader.h"
+
+#include <algorithm>
+#include <stdexcept>
+
+#include <fmt/format.h>
+
+namespace chepiao {
+namespace {
+
+[[noreturn]] void throw_file_error(toml_file const& file, std::string const& message) {
+  if (file.make_error) {
+    std::rethrow_exception(file.make_error(message));
+  }
+  throw std::runtime_error{message};
+}
+
+[[noreturn]] void throw_syntax_error(toml_file const& file, toml::parse_error const& error) {
+  throw_file_error(file,
+                   fmt::format(fmt::runtime(file.dialect.syntax_error), fmt::arg("file", file.name),
+                               fmt::arg("line", error.source().begin.line),
+                               fmt::arg("reason", error.description())));
+}
+
+}  // namespace
+
+toml::table toml_file::parse(std::string_view text) const {
+  try {
+    return toml::parse(text);
+  } catch (toml::parse_error const& error) {
+    throw_syntax_error(*this, error);
+  }
+}
+
+toml::table toml_file::load(std::filesystem::path const& path) const {
+  try {
+    return toml::parse_file(path.string());
+  } catch (toml::parse_error const& error) {
+    throw_syntax_error(*this, error);
+  }
+}
+
+void toml_reader::fail(std::string_view reason) const {
+  fail_at(table_, reason);
+}
+
+void toml_reader::fail_at(toml::node const& node, std::string_view reason) const {
+  throw_file_error(
+      file_, fmt::format(fmt::runtime(file_.dialect.error), fmt::arg("file", file_.name),
+                         fmt::arg("table", name_), fmt::arg("table_line", line()),
+                         fmt::arg("line", node.source().begin.line), fmt::arg("reason", reason)));
+}
+
+void toml_reader::reject(toml::node const& node,
+                         std::string_view key,
+                         std::string_view pattern) const {
+  fail_at(node, fmt::format(fmt::runtime(pattern), fmt::arg("key", key),
+                            fmt::arg("line", node.source().begin.line)));
+}
+
+void toml_reader::allow_keys(std::initializer_list<std::string_view> keys) const {
+  for (auto const& [key, value] : table_) {
+    if (std::ranges::find(keys, key.str()) == keys.end()) {
+      reject(value, key.str(), file_.dialect.unknown_key);
+    }
+  }
+}
+
+std::string toml_reader::text(std::string_view key, std::string_view otherwise) const {
+  return get(key, std::string{otherwise});
+}
+
+std::string toml_reader::required_text(std::string_view key) const {
+  auto value = text(key);
+  if (value.empty()) {
+    fail(fmt::format("{} is missing", key));
+  }
+  return value;
+}
+
+std::vector<std::string> toml_reader::texts(std::string_view key) const {
+  auto out = std::vector<std::string>{};
+  for (auto const* const item : list(key)) {
+    auto value = item->value_exact<std::string>();
+    if (!value || (value->empty() && !file_.dialect.allows_empty_items)) {
+      reject(*item, key, file_.dialect.not_text_item);
+    }
+    out.push_back(*std::move(value));
+  }
+  return out;
+}
+
+std::int64_t toml_reader::number(std::string_view key,
+                                 std::int64_t min,
+                                 std::int64_t max,
+                                 std::int64_t otherwise) const {
+  return has(key) ? required_number(key, min, max) : otherwise;
+}
+
+std::int64_t toml_reader::required_number(std::string_view key,
+                                          std::int64_t min,
+                                          std::int64_t max) const {
+  auto const value = table_[key].value_exact<std::int64_t>();
+  if (!value || *value < min || *value > max) {
+    fail(fmt::format("{} is a whole number from {} to {}", key, min, max));
+  }
+  return *value;
+}
+
+std::vector<toml::node const*> toml_reader::list(std::string_view key) const {
+  auto out = std::vector<toml::node const*>{};
+  auto const* const node = table_.get(key);
+  if (node == nullptr) {
+    return out;
+  }
+  if (auto const* const items = node->as_array()) {
+    for (auto const& item : *items) {
+      out.push_back(&item);
+    }
+  } else if (file_.dialect.single_value_is_list) {
+    out.push_back(node);
+  } else {
+    reject(*node, key, file_.dialect.not_list);
+  }
+  return out;
+}
+
+toml_reader toml_reader::nested(toml::node const& node,
+                                std::string_view key,
+                                std::string name) const {
+  if (!node.is_table()) {
+    reject(node, key, file_.dialect.not_table);
+  }
+  return {file_, *node.as_table(), std::move(name)};
+}
+
+std::optional<toml_reader> toml_reader::subtable(std::string_view key) const {
+  auto const* const node = table_.get(key);
+  if (node == nullptr) {
+    return std::nullopt;
+  }
+  return nested(*node, key, fmt::format("{}.{}", name_, key));
+}
+
+std::vector<toml_reader> toml_reader::subtables(std::string_view key) const {
+  auto const* const items = table_[key].as_array();
+  if (has(key) && (items == nullptr || !(items->empty() || items->is_array_of_tables()))) {
+    fail(fmt::format("{} is a list of tables", key));
+  }
+  auto out = std::vector<toml_reader>{};
+  for (auto const* const item : list(key)) {
+    out.push_back(nested(*item, key, std::string{key}));
+  }
+  return out;
+}
+
+}  // namespace chepiao
