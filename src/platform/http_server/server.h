@@ -11,12 +11,28 @@
 #include <utility>
 #include <vector>
 
+#include "platform/base/ids.h"
 #include "platform/base/instant.h"
 #include "platform/base/refusal.h"
 
 // The HTTP/1.1 server: header gate, bounded everything, graceful stop. Knows nothing of tickets.
 
 namespace chepiao::http {
+
+// The authenticated sender of a request. The server leaves it unresolved; middleware fills it in.
+struct principal {
+  enum class state : std::uint8_t {
+    unresolved,
+    anonymous,    // no credentials, or invalid ones
+    unavailable,  // the credentials could not be checked
+    authenticated,
+  };
+  state is = state::unresolved;
+  bool is_api_client = false;  // by the form of the token, even an invalid one
+  account_id account{};
+  std::uint64_t session = 0;  // this and its expiry only for people
+  instant session_expires_at{};
+};
 
 struct request {
   std::string method;  // "GET", "POST" ...
@@ -27,6 +43,7 @@ struct request {
   std::string body;
   std::string peer;     // address without port
   milliseconds lag{0};  // how long requests wait now before a thread of the server looks at them
+  principal caller = {};
 
   std::optional<std::string_view> header(std::string_view lower_case_name) const;
   std::optional<std::string_view> query_value(std::string_view name) const;  // the first

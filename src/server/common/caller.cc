@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <utility>
 
+#include "identity/accounts/api_clients.h"
 #include "identity/accounts/session_book.h"
 #include "platform/crypto/hash.h"
 #include "platform/db/sqlite.h"
@@ -32,6 +33,17 @@ bool says_once_who_asks(http::request const& request) {
                             [](auto const& header) { return std::string_view{header.first}; }) == 1;
 }
 
+result<http::principal> signed_in_caller(identity const& accounts, http::request const& request) {
+  using state = http::principal::state;
+  auto const caller =
+      request.caller.is == state::unresolved ? authenticate(accounts, request) : request.caller;
+  if (caller.is == state::authenticated) {
+    return caller;
+  }
+  return refuse(caller.is == state::unavailable ? refusal_code::overloaded
+                                                : refusal_code::unauthenticated);
+}
+
 }  // namespace
 
 result<std::string_view> bearer_token(http::request const& request) {
@@ -47,24 +59,45 @@ result<std::string_view> bearer_token(http::request const& request) {
   return token;
 }
 
-result<open_session> session_of(identity const& people, http::request const& request) {
-  auto const token = TRY(bearer_token(request));
-  try {
-    auto const open = people.sessions().find(token);
-    return open ? result<open_session>{*open} : refuse(refusal_code::unauthenticated);
-  } catch (sqlite::error const&) {
-    return refuse(refusal_code::overloaded);
+http::principal authenticate(identity const& accounts, http::request const& request) {
+  using state = http::principal::state;
+  auto caller = http::principal{.is = state::anonymous};
+  auto const token = bearer_token(request);
+  if (!token) {
+    return caller;
   }
+  caller.is_api_client = api_clients::is_token(*token);
+  try {
+    if (caller.is_api_client) {
+      if (auto const account = accounts.account_of(*token)) {
+        caller.is = state::authenticated;
+        caller.account = *account;
+      }
+    } else if (auto const open = accounts.sessions().find(*token)) {
+      caller.is = state::authenticated;
+      caller.account = open->account;
+      caller.session = std::to_underlying(open->session);
+      caller.session_expires_at = open->expires_at;
+    }
+  } catch (sqlite::error const&) {
+    caller.is = state::unavailable;
+  }
+  return caller;
 }
 
-result<account_id> account_of(identity const& people, http::request const& request) {
-  auto const token = TRY(bearer_token(request));
-  try {
-    auto const account = people.account_of(token);
-    return account ? result<account_id>{*account} : refuse(refusal_code::unauthenticated);
-  } catch (sqlite::error const&) {
-    return refuse(refusal_code::overloaded);
+result<open_session> session_of(identity const& accounts, http::request const& request) {
+  auto const caller = TRY(signed_in_caller(accounts, request));
+  if (caller.is_api_client) {
+    return refuse(refusal_code::unauthenticated);
   }
+  return open_session{.account = caller.account,
+                      .session = session_id{caller.session},
+                      .expires_at = caller.session_expires_at};
+}
+
+result<account_id> account_of(identity const& accounts, http::request const& request) {
+  auto const caller = TRY(signed_in_caller(accounts, request));
+  return caller.account;
 }
 
 visitor visitor_of(http::request const& request) {

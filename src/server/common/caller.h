@@ -15,8 +15,12 @@ namespace chepiao::api {
 
 // The text after "Bearer ", else refusal unauthenticated.
 result<std::string_view> bearer_token(http::request const&);
-// The account that signed the request. Refusals: unauthenticated; overloaded when the database of
-// sessions cannot be read.
+// Looks up the bearer token now, whatever `request.caller` says.
+http::principal authenticate(identity const&, http::request const&);
+
+// The account in `request.caller`. A request that did not pass the middleware chain, such as a
+// message on a WebSocket, is authenticated on each call. Refusals: unauthenticated; overloaded when
+// the database of sessions cannot be read.
 result<account_id> account_of(identity const&, http::request const&);
 
 // The same with their session, which programs do not have: refusal unauthenticated.
