@@ -9,7 +9,7 @@
 #include "bench/demand.h"
 #include "server/wiring/catalogue.h"
 #include "server/wiring/data_folder.h"
-#include "server/wiring/sale.h"
+#include "server/wiring/server.h"
 
 namespace chepiao::bench {
 namespace {
@@ -55,8 +55,8 @@ int fill(std::filesystem::path const& data, std::uint64_t events) {
   settings.unpaid_orders_per_account_max = 1'000'000;
   settings.open_orders_per_account_max = 1'000'000'000;
   auto journey = journeys{*for_sale->schedule};
-  auto behind = app::sale{folder.path(), *std::move(for_sale), settings};
-  auto& sales = behind.endpoints().sales;
+  auto behind = app::server{app::config_of(folder.path(), *std::move(for_sale), settings)};
+  auto& sales = behind.sales.writer;
   auto room = std::counting_semaphore<kInFlight>{kInFlight};
   auto refused = std::atomic<std::uint64_t>{0};
   auto const orders = events / kEventsPerOrder + 1;

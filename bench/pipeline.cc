@@ -9,7 +9,7 @@
 #include "bench/load/histogram.h"
 #include "server/wiring/catalogue.h"
 #include "server/wiring/data_folder.h"
-#include "server/wiring/sale.h"
+#include "server/wiring/server.h"
 
 namespace chepiao::bench {
 namespace {
@@ -102,8 +102,8 @@ figures pipeline(std::filesystem::path const& data, pipeline_run const& wish) {
   settings.open_orders_per_account_max = 1'000'000'000;
   auto under_way = gate{wish};  // outlives the thread that answers
   auto wishes = demand{*for_sale->schedule, system_clock{}.now(), {}, wish.commands};
-  auto behind = app::sale{folder.path(), *std::move(for_sale), settings};
-  auto& sales = behind.endpoints().sales;
+  auto behind = app::server{app::config_of(folder.path(), *std::move(for_sale), settings)};
+  auto& sales = behind.sales.writer;
   auto holds = phase{};
   submit_all(sales, wish.commands, under_way, holds, [&](auto n) { return wishes.hold(n); });
   auto payments = phase{};

@@ -8,7 +8,8 @@
 
 #include "identity/accounts/access_control.h"
 #include "platform/base/check.h"
-#include "server/compat12306/routes.h"
+#include "server/wiring/routes.h"
+#include "test/server/small_server.h"
 
 namespace chepiao::fuzz {
 namespace {
@@ -82,127 +83,62 @@ sale_limits wide_limits() {
 
 }  // namespace
 
-api_house::api_house() : world_{small_railway()}, limits_{wide_limits()} {
-  auto options = identity_options{};
-  options.argon2_memory_kib = 64;
-  options.argon2_passes = 1;
-  people_ = std::make_unique<identity>(folder_.path(), files_, time_, chance_, options);
-  create_accounts();
+api_house::api_house() : world_{small_railway()}, outside_{std::make_unique<nobody_outside>()} {
   open();
+  create_accounts();
+  found_agency();
 }
 
 api_house::~api_house() {
   close();
-  people_->stop();
 }
 
 void api_house::create_accounts() {
   buyer_ = sign_in("buyer");
   clerk_ = sign_in("clerk");
   auto appointed = std::promise<bool>{};
-  people_->access().change(give_role{.username = "clerk", .role = "administrator"}, std::nullopt,
-                           [&](auto const& done) { appointed.set_value(done.has_value()); });
+  backend_->accounts.service.access().change(
+      give_role{.username = "clerk", .role = "administrator"}, std::nullopt,
+      [&](auto const& done) { appointed.set_value(done.has_value()); });
   CHECK(appointed.get_future().get());
 }
 
 std::string api_house::sign_in(std::string const& username) {
   auto made = std::promise<bool>{};
-  people_->create_account(
+  backend_->accounts.service.create_account(
       {.username = username, .password = "correct horse", .email = "a@example.com"},
       [&](result<account_id> account) { made.set_value(account.has_value()); });
   CHECK(made.get_future().get());
   auto entered = std::promise<std::string>{};
-  people_->sign_in(username, "correct horse", "192.0.2.1", [&](result<session> begun) {
-    CHECK(begun.has_value());
-    entered.set_value(begun->token);
-  });
+  backend_->accounts.service.sign_in(username, "correct horse", "192.0.2.1",
+                                     [&](result<session> begun) {
+                                       CHECK(begun.has_value());
+                                       entered.set_value(begun->token);
+                                     });
   return entered.get_future().get();
 }
 
 void api_house::open() {
-  orders_ = std::make_unique<order_store>(folder_.path());
-  feed_ = std::make_unique<live_feed>();
-  projected_ = std::make_unique<projector>(*orders_);
   log_ = std::make_unique<journal::memory_log>(std::make_shared<journal::memory_disk>());
-  auto options = pipeline_options{};
-  options.limits = limits_;
-  options.snapshot_every = seconds{1'000'000};
-  sales_ = std::make_unique<pipeline>(
-      pipeline::parts{.schedule = {std::shared_ptr<void>{}, &world_.schedule},
-                      .prices = {std::shared_ptr<void>{}, &world_.prices},
-                      .log = *log_,
-                      .time = time_,
-                      .files = files_,
-                      .snapshot_folder = (folder_.path() / "snapshots").string()},
-      options);
-  sales_->add_listener(*projected_, 0);
-  sales_->add_listener(*feed_, 0);
-  guard_ = std::make_unique<api::warden>(api::warden::parts{.schedule = world_.schedule,
-                                                            .people = *people_,
-                                                            .time = time_,
-                                                            .chance = chance_,
-                                                            .is_quiet = [] { return true; }},
-                                         api::warden_settings{.rules = no_rules()});
-  sales_->add_listener(*guard_, 0);
-  watch_records_ = std::make_unique<watch_records>(folder_.path());
-  watch_ = std::make_unique<watchman>(watchman::parts{.schedule = world_.schedule,
-                                                      .prices = world_.prices,
-                                                      .limits = limits_,
-                                                      .sales = *sales_,
-                                                      .records = *watch_records_,
-                                                      .time = time_});
-  watch_->on_work([] {});
-  sales_->start();
-  jobs_ = std::make_unique<job_board>(
-      std::vector<job>{}, folder_.path() / "jobs", files_, time_,
-      [](instant now, int days) { return now + std::chrono::days{days}; });
-  book_ = std::make_unique<logbook>(folder_.path(), people_->logbook_key());
-  hall_record_ = std::make_unique<hall_database>(folder_.path());
-  hall_ = std::make_unique<waiting_hall>(*hall_record_, time_, chance_, people_->hall_key());
-  hall_->on_work([this] {
+  auto config = test::small_server_config(folder_.path(), world_, wide_limits());
+  config.sales.snapshot_every = seconds{1'000'000};
+  backend_ = std::make_unique<app::server>(std::move(config),
+                                           app::server_overrides{.time = &time_,
+                                                                 .random = &chance_,
+                                                                 .journal_log = log_.get(),
+                                                                 .external_calls = outside_.get(),
+                                                                 .daily_jobs = std::vector<job>{},
+                                                                 .with_timers = false});
+  auto& rooms = backend_->waiting_rooms.rooms();
+  rooms.on_work([this, &rooms] {
     auto const lock = std::lock_guard{hall_mutex_};  // the pipeline's thread may come, too
-    hall_->work();
+    rooms.work();
   });
-  outside_ = std::make_unique<nobody_outside>();
-  agencies_ = std::make_unique<api::agencies>(api::agency_parts{.data_folder = folder_.path(),
-                                                                .schedule = world_.schedule,
-                                                                .prices = world_.prices,
-                                                                .limits = limits_,
-                                                                .sales = *sales_,
-                                                                .projected = *projected_,
-                                                                .orders = *orders_,
-                                                                .people = *people_,
-                                                                .time = time_,
-                                                                .files = files_,
-                                                                .chance = chance_,
-                                                                .book = *book_,
-                                                                .way_out = *outside_});
-  agencies_->start();
-  context_ = std::unique_ptr<api::context>{new api::context{
-      .schedule = world_.schedule,
-      .prices = world_.prices,
-      .limits = options.limits,
-      .facts = {.operator_name = "Test railway", .version = "0.0.0", .demo_accounts = {}},
-      .sales = *sales_,
-      .feed = *feed_,
-      .projected = *projected_,
-      .orders = *orders_,
-      .people = *people_,
-      .time = time_,
-      .chance = chance_,
-      .jobs = *jobs_,
-      .book = *book_,
-      .guard = *guard_,
-      .hall = *hall_,
-      .hall_record = *hall_record_,
-      .watch = *watch_,
-      .agencies = &agencies_->rooms()}};
-  auto routes = api::routes(*context_);
-  for (auto& each : api::wire12306::routes(*context_, routes, {.site = "https://example.org"})) {
+  auto routes = app::api_routes(*backend_);
+  for (auto& each : app::compat_routes(*backend_, routes, {.site = "https://example.org"})) {
     routes.push_back(std::move(each));
   }
   router_ = std::make_unique<http::router>(std::move(routes));
-  found_agency();
 }
 
 void api_house::order(std::string method, std::string path, std::string body) {
@@ -229,27 +165,12 @@ void api_house::found_agency() {
 }
 
 void api_house::close() {
-  guard_->stop();
-  agencies_->stop();
-  sales_->stop();
-  projected_->stop();
+  backend_->stop();
   router_.reset();
-  context_.reset();
-  agencies_.reset();
-  jobs_.reset();
-  book_.reset();
-  hall_.reset();
-  hall_record_.reset();
-  sales_.reset();
-  watch_.reset();
-  watch_records_.reset();
-  guard_.reset();
-  projected_.reset();
-  feed_.reset();
-  orders_.reset();
+  backend_.reset();
   log_.reset();
   order_store::erase_files(folder_.path());
-  for (std::string const part : {"hall.db", "watch.db", "agency.db", "host.db"}) {
+  for (std::string const part : {"hall.db", "watch.db", "agency.db", "host.db", "outbox.db"}) {
     for (auto const* more : {"", "-wal", "-shm"}) {
       std::filesystem::remove(folder_.path() / (part + more));
     }
@@ -261,6 +182,7 @@ void api_house::close() {
 void api_house::start_over() {
   close();
   open();
+  found_agency();
 }
 
 http::response api_house::ask(http::request request) {

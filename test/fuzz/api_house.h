@@ -1,15 +1,13 @@
 #pragma once
 
 #include <memory>
+#include <mutex>
 #include <string>
 #include <vector>
 
-#include "platform/base/io.h"
 #include "platform/http_server/router.h"
 #include "platform/journal/memory_log.h"
-#include "retail/watch/watchman.h"
-#include "server/agency/agencies.h"
-#include "server/wiring/routes.h"
+#include "server/wiring/server.h"
 #include "test/support/manual_clock.h"
 #include "test/support/seeded_rng.h"
 #include "test/support/small_world.h"
@@ -43,28 +41,13 @@ class api_house {
   std::string sign_in(std::string const& username);
 
   test::small_world world_;
-  sale_limits limits_;
   test::temporary_folder folder_;
-  system_io files_;
   test::manual_clock time_;
   test::seeded_rng chance_{1};
-  std::unique_ptr<identity> people_;
-  std::unique_ptr<order_store> orders_;
-  std::unique_ptr<live_feed> feed_;
-  std::unique_ptr<projector> projected_;
-  std::unique_ptr<journal::memory_log> log_;
-  std::unique_ptr<api::warden> guard_;
-  std::unique_ptr<watch_records> watch_records_;
-  std::unique_ptr<watchman> watch_;
-  std::unique_ptr<pipeline> sales_;
-  std::unique_ptr<job_board> jobs_;
-  std::unique_ptr<logbook> book_;
-  std::unique_ptr<hall_database> hall_record_;
-  std::unique_ptr<waiting_hall> hall_;
-  std::recursive_mutex hall_mutex_;
   std::unique_ptr<outbound::caller> outside_;
-  std::unique_ptr<api::agencies> agencies_;
-  std::unique_ptr<api::context> context_;
+  std::unique_ptr<journal::memory_log> log_;
+  std::recursive_mutex hall_mutex_;
+  std::unique_ptr<app::server> backend_;
   std::unique_ptr<http::router> router_;
   std::string buyer_;
   std::string clerk_;

@@ -12,11 +12,13 @@
 #include "platform/base/rng.h"
 #include "platform/db/sqlite.h"
 #include "platform/journal/backup.h"
+#include "retail/waiting_room/hall_records.h"
+#include "retail/watch/watch_records.h"
+#include "server/wiring/catalogue.h"
 #include "server/wiring/commands.h"
 #include "server/wiring/control.h"
 #include "server/wiring/data_folder.h"
 #include "server/wiring/exit_code.h"
-#include "server/wiring/sale.h"
 
 namespace chepiao::app {
 namespace {

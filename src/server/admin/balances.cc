@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "platform/text/json_text.h"
-#include "server/admin/endpoints.h"
+#include "server/admin/finance_routes.h"
 #include "server/common/answers.h"
 #include "server/common/caller.h"
 #include "server/common/json_body.h"

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "platform/text/json_text.h"
-#include "server/admin/endpoints.h"
+#include "server/admin/finance_routes.h"
 #include "server/common/answers.h"
 #include "server/common/query.h"
 

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "platform/text/json_text.h"
-#include "server/admin/endpoints.h"
+#include "server/admin/departure_routes.h"
 #include "server/common/answers.h"
 #include "server/common/json_body.h"
 #include "server/common/stretch.h"

@@ -4,7 +4,7 @@
 #include "platform/text/base64url.h"
 #include "platform/text/json_text.h"
 #include "retail/documents/ticket_seal.h"
-#include "server/admin/endpoints.h"
+#include "server/admin/departure_routes.h"
 #include "server/common/answers.h"
 #include "server/common/caller.h"
 #include "server/common/json_body.h"

@@ -2,8 +2,7 @@
 #include <utility>
 
 #include "platform/text/json_text.h"
-#include "server/admin/endpoints.h"
-#include "server/admin/looks.h"
+#include "server/admin/operations_routes.h"
 #include "server/common/answers.h"
 
 namespace chepiao::api::admin {

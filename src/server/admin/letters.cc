@@ -8,7 +8,7 @@
 
 #include "platform/text/json_text.h"
 #include "platform/text/utf8.h"
-#include "server/admin/endpoints.h"
+#include "server/admin/operations_routes.h"
 #include "server/common/answers.h"
 #include "server/common/query.h"
 

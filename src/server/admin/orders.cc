@@ -2,7 +2,7 @@
 #include <string_view>
 #include <utility>
 
-#include "server/admin/endpoints.h"
+#include "server/admin/order_routes.h"
 #include "server/common/answers.h"
 #include "server/common/caller.h"
 #include "server/common/json_body.h"

@@ -3,7 +3,7 @@
 
 #include "identity/accounts/personal_data.h"
 #include "platform/text/json_text.h"
-#include "server/admin/endpoints.h"
+#include "server/admin/order_routes.h"
 #include "server/common/answers.h"
 #include "server/common/order_text.h"
 

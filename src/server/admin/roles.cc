@@ -3,8 +3,7 @@
 
 #include "identity/accounts/access_control.h"
 #include "platform/text/json_text.h"
-#include "server/admin/endpoints.h"
-#include "server/admin/looks.h"
+#include "server/admin/access_routes.h"
 #include "server/common/answers.h"
 #include "server/common/caller.h"
 #include "server/common/json_body.h"

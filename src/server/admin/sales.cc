@@ -206,4 +206,30 @@ void end_sale::operator()(http::request const& request, reply_to reply) const {
   });
 }
 
+route_table sale_routes(timetable const& schedule,
+                        pipeline& sales,
+                        waiting_hall& rooms,
+                        clock& time) {
+  auto const sale = watch_sale{schedule, sales, rooms, time};
+  auto const audit = audit_rule{audit_mode::with_response, std::bind_front(seen_sale, sale)};
+  return {
+      {"POST",
+       "/api/v1/admin/sales",
+       {.access = needs("announceSale"),
+        .priority = urgency::money,
+        .audit = {audit_mode::with_response}},
+       announce_sale{sale},
+       kBodyBytesMax},
+      {"POST",
+       "/api/v1/admin/sales/{id}/pace",
+       {.access = needs("changeSalePace"), .priority = urgency::money, .audit = audit},
+       change_sale_pace{sale},
+       kBodyBytesMax},
+      {"POST",
+       "/api/v1/admin/sales/{id}/end",
+       {.access = needs("endSale"), .priority = urgency::money, .audit = audit},
+       end_sale{sale}},
+  };
+}
+
 }  // namespace chepiao::api::admin

@@ -1,6 +1,5 @@
 #pragma once
 
-#include <memory>
 #include <string>
 
 #include "catalog/timetable/timetable.h"
@@ -8,12 +7,11 @@
 #include "platform/http_server/server.h"
 #include "retail/waiting_room/waiting_hall.h"
 #include "sales/pipeline/pipeline.h"
+#include "server/middleware/route.h"
 
 // Staff announces sales with a waiting room, and watches over them.
 
 namespace chepiao::api::admin {
-
-using reply_to = std::unique_ptr<http::responder>;
 
 struct watch_sale {
   timetable const& schedule;
@@ -38,5 +36,7 @@ struct change_sale_pace : watch_sale {
 struct end_sale : watch_sale {
   void operator()(http::request const&, reply_to) const;
 };
+
+route_table sale_routes(timetable const&, pipeline&, waiting_hall&, clock&);
 
 }  // namespace chepiao::api::admin

@@ -3,9 +3,9 @@
 #include <utility>
 
 #include "platform/text/json_text.h"
-#include "server/admin/endpoints.h"
+#include "server/admin/operations_routes.h"
 #include "server/common/answers.h"
-#include "server/middleware/warden.h"
+#include "server/middleware/abuse_filter.h"
 
 // Accounts that are not served like others, because they behave like programs; and staff who knows
 // better.

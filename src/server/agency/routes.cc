@@ -40,145 +40,202 @@ struct watch_news {
   }
 };
 
-constexpr auto kOwn = std::to_array<native_operation>({
-    {"POST", "/api/v1/tasks", publish_task},
-    {"POST", "/api/v1/task-quotes", quote_task},
-    {"POST", "/api/v1/task-proposals", propose_tasks},
-    {"GET", "/api/v1/tasks", list_tasks},
-    {"GET", "/api/v1/tasks/{id}", get_task},
-    {"GET", "/api/v1/tasks/{id}/result", get_task_result},
-    {"POST", "/api/v1/tasks/{id}/cancel", cancel_task, {}, true},
-    {"GET", "/api/v1/terminals", list_own_terminals},
-    {"GET", "/api/v1/offices", list_own_offices},
-    {"GET", "/api/v1/agency/me", get_membership},
-    {"POST", "/api/v1/agency/me", join},
-    {"GET", "/api/v1/agency/keys", list_keys},
-    {"POST", "/api/v1/agency/keys", add_key},
-    {"PUT", "/api/v1/agency/keys/{id}", change_key},
-    {"DELETE", "/api/v1/agency/keys/{id}", drop_key},
-    {"POST", "/api/v1/agency/keys/{id}/secret", renew_secret},
-    {"GET", "/api/v1/agency/calls", list_calls},
-    {"POST", "/api/v1/agency/signature-checks", check_signature},
-    {"GET", "/api/v1/agency/funds", list_funds},
-    {"GET", "/api/v1/agency/entries", list_entries},
-    {"GET", "/api/v1/agency/days", list_days},
-    {"GET", "/api/v1/agency/callbacks", list_callbacks},
-    {"GET", "/api/v1/agency/callbacks/{id}", get_callback},
-    {"POST", "/api/v1/agency/callbacks/{id}/replay", replay_callback, {}, true},
-    {"POST", "/api/v1/agency/callback-replays", replay_callbacks},
-    {"GET", "/api/v1/agency/endpoints", list_endpoints},
-    {"POST", "/api/v1/agency/endpoints/enable", enable_endpoint},
-    {"GET", "/api/v1/agency/schedules", list_schedules},
-    {"POST", "/api/v1/agency/schedules", add_schedule},
-    {"PUT", "/api/v1/agency/schedules/{id}", change_schedule},
-    {"DELETE", "/api/v1/agency/schedules/{id}", drop_schedule},
-    {"GET", "/api/v1/agency/notices", list_notices},
-    {"POST", "/api/v1/agency/notices/read", read_notices},
-    {"GET", "/api/v1/agency/statistics", get_statistics},
-    {.method = "GET",
-     .pattern = "/api/v1/agency/exports/{name}",
-     .answer = export_table,
-     .is_long = true},
+constexpr auto kAudited = 1U;
+constexpr auto kNoBody = 2U;
+constexpr auto kLong = 4U;  // native_operation::is_long
+
+// A route whose handler runs on one of the agencies' threads.
+struct blocking_route {
+  std::string_view method;
+  std::string_view pattern;
+  std::string_view permission;
+  native_endpoint handler;
+  unsigned flags = 0;
+};
+
+// `scope` is the permission whose grants limit what the caller sees; empty: only their own data.
+route_row table_row(agency_cloud& all, blocking_route const& row, std::string_view scope) {
+  auto const audit = (row.flags & kAudited) != 0 ? audit_mode::by_handler : audit_mode::none;
+  auto route = route_of(all, {.method = row.method,
+                              .pattern = row.pattern,
+                              .answer = row.handler,
+                              .over = scope,
+                              .is_bare = (row.flags & kNoBody) != 0,
+                              .is_long = (row.flags & kLong) != 0});
+  return {.method = std::move(route.method),
+          .pattern = std::move(route.pattern),
+          .policy = {.access = needs(row.permission), .audit = {audit}},
+          .handle = std::move(route.handle),
+          .body_max = route.body_max};
+}
+
+constexpr auto kOwn = std::to_array<blocking_route>({
+    {"POST", "/api/v1/tasks", "publishTask", publish_task},
+    {"POST", "/api/v1/task-quotes", "quoteTask", quote_task},
+    {"POST", "/api/v1/task-proposals", "proposeTasks", propose_tasks},
+    {"GET", "/api/v1/tasks", "listTasks", list_tasks},
+    {"GET", "/api/v1/tasks/{id}", "getTask", get_task},
+    {"GET", "/api/v1/tasks/{id}/result", "getTaskResult", get_task_result},
+    {"POST", "/api/v1/tasks/{id}/cancel", "cancelTask", cancel_task, kNoBody},
+    {"GET", "/api/v1/terminals", "listOwnTerminals", list_own_terminals},
+    {"GET", "/api/v1/offices", "listOwnOffices", list_own_offices},
+    {"GET", "/api/v1/agency/me", "getMembership", get_membership},
+    {"POST", "/api/v1/agency/me", "joinAgencies", join},
+    {"GET", "/api/v1/agency/keys", "listKeys", list_keys},
+    {"POST", "/api/v1/agency/keys", "addKey", add_key, kAudited},
+    {"PUT", "/api/v1/agency/keys/{id}", "changeKey", change_key, kAudited},
+    {"DELETE", "/api/v1/agency/keys/{id}", "dropKey", drop_key, kAudited},
+    {"POST", "/api/v1/agency/keys/{id}/secret", "renewSecret", renew_secret, kAudited},
+    {"GET", "/api/v1/agency/calls", "listCalls", list_calls},
+    {"POST", "/api/v1/agency/signature-checks", "checkSignature", check_signature},
+    {"GET", "/api/v1/agency/funds", "listFunds", list_funds},
+    {"GET", "/api/v1/agency/entries", "listEntries", list_entries},
+    {"GET", "/api/v1/agency/days", "listDays", list_days},
+    {"GET", "/api/v1/agency/callbacks", "listCallbacks", list_callbacks},
+    {"GET", "/api/v1/agency/callbacks/{id}", "getCallback", get_callback},
+    {"POST", "/api/v1/agency/callbacks/{id}/replay", "replayCallback", replay_callback, kNoBody},
+    {"POST", "/api/v1/agency/callback-replays", "replayCallbacks", replay_callbacks},
+    {"GET", "/api/v1/agency/endpoints", "listEndpoints", list_endpoints},
+    {"POST", "/api/v1/agency/endpoints/enable", "enableEndpoint", enable_endpoint},
+    {"GET", "/api/v1/agency/schedules", "listSchedules", list_schedules},
+    {"POST", "/api/v1/agency/schedules", "addSchedule", add_schedule},
+    {"PUT", "/api/v1/agency/schedules/{id}", "changeSchedule", change_schedule},
+    {"DELETE", "/api/v1/agency/schedules/{id}", "dropSchedule", drop_schedule},
+    {"GET", "/api/v1/agency/notices", "listTaskNotices", list_notices},
+    {"POST", "/api/v1/agency/notices/read", "readTaskNotices", read_notices},
+    {"GET", "/api/v1/agency/statistics", "getStatistics", get_statistics},
+    {"GET", "/api/v1/agency/exports/{name}", "exportTable", export_table, kLong},
 });
 
-// The last column: over which part somebody has it decides what they see and change.
-constexpr auto kForStaff = std::to_array<native_operation>({
-    {"GET", "/api/v1/admin/agency/tasks", list_tasks, "listAgencyTasks"},
-    {"GET", "/api/v1/admin/agency/tasks/{id}", get_task, "getAgencyTask"},
-    {"GET", "/api/v1/admin/agency/tasks/{id}/result", get_task_result, "getAgencyTaskResult"},
-    {"POST", "/api/v1/admin/agency/tasks/{id}/cancel", cancel_task, "cancelAgencyTask", true},
-    {"POST", "/api/v1/admin/agency/tasks/{id}/settle", settle_task, "settleTask"},
-    {"POST", "/api/v1/admin/agency/tasks/{id}/move", move_task, "moveTask"},
-    {"POST", "/api/v1/admin/agency/tasks/{id}/rank", rank_task, "rankTask"},
-    {"POST", "/api/v1/admin/agency/tasks/{id}/retry", retry_task, "retryTask"},
-    {"GET", "/api/v1/admin/agency/terminals", list_terminals, "listTerminals"},
-    {"POST", "/api/v1/admin/agency/terminals", add_terminal, "addTerminal"},
-    {"GET", "/api/v1/admin/agency/terminals/{id}", get_terminal, "getTerminal"},
-    {"PUT", "/api/v1/admin/agency/terminals/{id}", change_terminal, "changeTerminal"},
-    {"POST", "/api/v1/admin/agency/terminals/{id}/invitation", invite_terminal, "inviteTerminal",
-     true},
-    {"PUT", "/api/v1/admin/agency/terminals/{id}/watch", watch_terminal, "watchTerminal", true},
-    {"DELETE", "/api/v1/admin/agency/terminals/{id}/watch", unwatch_terminal, "unwatchTerminal"},
-    {"GET", "/api/v1/admin/agency/terminals/{id}/screens", get_screens, "getTerminalScreens"},
-    {"POST", "/api/v1/admin/agency/terminals/{id}/screens", ask_for_screen, "askForScreen", true},
-    {"GET", "/api/v1/admin/agency/offices", list_offices, "listOffices"},
-    {"PUT", "/api/v1/admin/agency/offices/{id}", put_office, "putOffice"},
-    {"GET", "/api/v1/admin/agency/offices/{id}/users", list_office_grants, "listOfficeUsers"},
-    {"PUT", "/api/v1/admin/agency/offices/{id}/users/{name}", grant_office, "grantOffice"},
-    {"DELETE", "/api/v1/admin/agency/offices/{id}/users/{name}", take_office, "takeOffice"},
-    {"GET", "/api/v1/admin/agency/members", list_members, "listMembers"},
-    {"PUT", "/api/v1/admin/agency/members/{name}", put_member, "putMember"},
-    {"GET", "/api/v1/admin/agency/members/{name}/keys", list_keys, "listMemberKeys"},
-    {"POST", "/api/v1/admin/agency/members/{name}/keys", add_key, "addMemberKey"},
-    {"PUT", "/api/v1/admin/agency/keys/{id}", change_key, "changeMemberKey"},
-    {"DELETE", "/api/v1/admin/agency/keys/{id}", drop_key, "dropMemberKey"},
-    {"POST", "/api/v1/admin/agency/keys/{id}/secret", renew_secret, "renewMemberSecret"},
-    {"POST", "/api/v1/admin/agency/members/{name}/funds", change_funds, "changeFunds"},
-    {"GET", "/api/v1/admin/agency/members/{name}/entries", list_entries, "listMemberEntries"},
-    {"GET", "/api/v1/admin/agency/members/{name}/days", list_days, "listMemberDays"},
-    {"GET", "/api/v1/admin/agency/funds", list_funds, "listMemberFunds"},
-    {"GET", "/api/v1/admin/agency/calls", list_calls, "listMemberCalls"},
-    {"GET", "/api/v1/admin/agency/prices", list_prices, "listPrices"},
-    {"POST", "/api/v1/admin/agency/prices", add_price, "addPrice"},
-    {"PUT", "/api/v1/admin/agency/prices/{id}", change_price, "changePrice"},
-    {"DELETE", "/api/v1/admin/agency/prices/{id}", drop_price, "dropPrice"},
-    {"GET", "/api/v1/admin/agency/settings", list_settings, "listAgencySettings"},
-    {"PUT", "/api/v1/admin/agency/settings/{name}", set_setting, "setAgencySetting"},
-    {"DELETE", "/api/v1/admin/agency/settings/{name}", clear_setting, "clearAgencySetting"},
-    {"GET", "/api/v1/admin/agency/callbacks", list_callbacks, "listMemberCallbacks"},
-    {"GET", "/api/v1/admin/agency/callbacks/{id}", get_callback, "getMemberCallback"},
-    {"POST", "/api/v1/admin/agency/callbacks/{id}/replay", replay_callback, "replayMemberCallback",
-     true},
-    {"POST", "/api/v1/admin/agency/members/{name}/callback-replays", replay_callbacks,
-     "replayMemberCallbacks"},
-    {"GET", "/api/v1/admin/agency/statistics", get_statistics, "getAgencyStatistics"},
-    {.method = "GET",
-     .pattern = "/api/v1/admin/agency/exports/{name}",
-     .answer = export_table,
-     .over = "exportAgencyTable",
-     .is_long = true},
+constexpr auto kForStaff = std::to_array<blocking_route>({
+    {"GET", "/api/v1/admin/agency/tasks", "listAgencyTasks", list_tasks},
+    {"GET", "/api/v1/admin/agency/tasks/{id}", "getAgencyTask", get_task},
+    {"GET", "/api/v1/admin/agency/tasks/{id}/result", "getAgencyTaskResult", get_task_result},
+    {"POST", "/api/v1/admin/agency/tasks/{id}/cancel", "cancelAgencyTask", cancel_task,
+     kAudited | kNoBody},
+    {"POST", "/api/v1/admin/agency/tasks/{id}/settle", "settleTask", settle_task, kAudited},
+    {"POST", "/api/v1/admin/agency/tasks/{id}/move", "moveTask", move_task, kAudited},
+    {"POST", "/api/v1/admin/agency/tasks/{id}/rank", "rankTask", rank_task, kAudited},
+    {"POST", "/api/v1/admin/agency/tasks/{id}/retry", "retryTask", retry_task, kAudited},
+    {"GET", "/api/v1/admin/agency/terminals", "listTerminals", list_terminals},
+    {"POST", "/api/v1/admin/agency/terminals", "addTerminal", add_terminal, kAudited},
+    {"GET", "/api/v1/admin/agency/terminals/{id}", "getTerminal", get_terminal},
+    {"PUT", "/api/v1/admin/agency/terminals/{id}", "changeTerminal", change_terminal, kAudited},
+    {"POST", "/api/v1/admin/agency/terminals/{id}/invitation", "inviteTerminal", invite_terminal,
+     kAudited | kNoBody},
+    {"PUT", "/api/v1/admin/agency/terminals/{id}/watch", "watchTerminal", watch_terminal,
+     kAudited | kNoBody},
+    {"DELETE", "/api/v1/admin/agency/terminals/{id}/watch", "unwatchTerminal", unwatch_terminal,
+     kAudited},
+    {"GET", "/api/v1/admin/agency/terminals/{id}/screens", "getTerminalScreens", get_screens},
+    {"POST", "/api/v1/admin/agency/terminals/{id}/screens", "askForScreen", ask_for_screen,
+     kAudited | kNoBody},
+    {"GET", "/api/v1/admin/agency/offices", "listOffices", list_offices},
+    {"PUT", "/api/v1/admin/agency/offices/{id}", "putOffice", put_office, kAudited},
+    {"GET", "/api/v1/admin/agency/offices/{id}/users", "listOfficeUsers", list_office_grants},
+    {"PUT", "/api/v1/admin/agency/offices/{id}/users/{name}", "grantOffice", grant_office,
+     kAudited},
+    {"DELETE", "/api/v1/admin/agency/offices/{id}/users/{name}", "takeOffice", take_office,
+     kAudited},
+    {"GET", "/api/v1/admin/agency/members", "listMembers", list_members},
+    {"PUT", "/api/v1/admin/agency/members/{name}", "putMember", put_member, kAudited},
+    {"GET", "/api/v1/admin/agency/members/{name}/keys", "listMemberKeys", list_keys},
+    {"POST", "/api/v1/admin/agency/members/{name}/keys", "addMemberKey", add_key, kAudited},
+    {"PUT", "/api/v1/admin/agency/keys/{id}", "changeMemberKey", change_key, kAudited},
+    {"DELETE", "/api/v1/admin/agency/keys/{id}", "dropMemberKey", drop_key, kAudited},
+    {"POST", "/api/v1/admin/agency/keys/{id}/secret", "renewMemberSecret", renew_secret, kAudited},
+    {"POST", "/api/v1/admin/agency/members/{name}/funds", "changeFunds", change_funds, kAudited},
+    {"GET", "/api/v1/admin/agency/members/{name}/entries", "listMemberEntries", list_entries},
+    {"GET", "/api/v1/admin/agency/members/{name}/days", "listMemberDays", list_days},
+    {"GET", "/api/v1/admin/agency/funds", "listMemberFunds", list_funds},
+    {"GET", "/api/v1/admin/agency/calls", "listMemberCalls", list_calls},
+    {"GET", "/api/v1/admin/agency/prices", "listPrices", list_prices},
+    {"POST", "/api/v1/admin/agency/prices", "addPrice", add_price, kAudited},
+    {"PUT", "/api/v1/admin/agency/prices/{id}", "changePrice", change_price, kAudited},
+    {"DELETE", "/api/v1/admin/agency/prices/{id}", "dropPrice", drop_price, kAudited},
+    {"GET", "/api/v1/admin/agency/settings", "listAgencySettings", list_settings},
+    {"PUT", "/api/v1/admin/agency/settings/{name}", "setAgencySetting", set_setting, kAudited},
+    {"DELETE", "/api/v1/admin/agency/settings/{name}", "clearAgencySetting", clear_setting,
+     kAudited},
+    {"GET", "/api/v1/admin/agency/callbacks", "listMemberCallbacks", list_callbacks},
+    {"GET", "/api/v1/admin/agency/callbacks/{id}", "getMemberCallback", get_callback},
+    {"POST", "/api/v1/admin/agency/callbacks/{id}/replay", "replayMemberCallback", replay_callback,
+     kAudited | kNoBody},
+    {"POST", "/api/v1/admin/agency/members/{name}/callback-replays", "replayMemberCallbacks",
+     replay_callbacks, kAudited},
+    {"GET", "/api/v1/admin/agency/statistics", "getAgencyStatistics", get_statistics},
+    {"GET", "/api/v1/admin/agency/exports/{name}", "exportAgencyTable", export_table, kLong},
 });
 
 }  // namespace
 
-std::vector<http::route> signed_agency_routes(agency_cloud& all) {
-  auto out = std::vector<http::route>{
-      {"GET", "/api/task_status", tell_status{all}},
-      {"POST", "/api/task_status", tell_status{all}, kBodyBytesMax},
-      {"POST", "/api/get_task", give_task{all}, kBodyBytesMax},
-      {"POST", "/api/report_result", take_report{all}, kReportBytesMax},
-      {"POST", "/api/v1/agent/enrol", enrol_terminal{all}, kBodyBytesMax},
-      {"POST", "/api/v1/agent/register", register_terminal{all}, kBodyBytesMax},
-      {"POST", "/api/v1/agent/heartbeat", take_heartbeat{all}, kBodyBytesMax},
-      {"PUT", "/api/v1/agent/tasks/{id}/result", take_part{all}, bureau::kInlineMax},
-      {"POST", "/api/v1/agent/host/commands", type_as_terminal{all}, kBodyBytesMax},
+route_table signed_agency_routes(agency_cloud& all) {
+  auto out = route_table{
+      {"GET", "/api/task_status", {.access = kPublic}, tell_status{all}},
+      {"POST", "/api/task_status", {.access = kPublic}, tell_status{all}, kBodyBytesMax},
+      {"POST", "/api/get_task", {.access = kPublic}, give_task{all}, kBodyBytesMax},
+      {"POST", "/api/report_result", {.access = kPublic}, take_report{all}, kReportBytesMax},
+      {"POST", "/api/v1/agent/enrol", {.access = kPublic}, enrol_terminal{all}, kBodyBytesMax},
+      {"POST",
+       "/api/v1/agent/register",
+       {.access = kPublic},
+       register_terminal{all},
+       kBodyBytesMax},
+      {"POST", "/api/v1/agent/heartbeat", {.access = kPublic}, take_heartbeat{all}, kBodyBytesMax},
+      {"PUT",
+       "/api/v1/agent/tasks/{id}/result",
+       {.access = kPublic},
+       take_part{all},
+       bureau::kInlineMax},
+      {"POST",
+       "/api/v1/agent/host/commands",
+       {.access = kPublic},
+       type_as_terminal{all},
+       kBodyBytesMax},
   };
   for (auto i = 0; i < agency::kTaskTypes; ++i) {
     auto const type = static_cast<agency::task_type>(i);
-    out.push_back({"POST", "/api/" + std::string{offices::name_of(type)}, publish_signed{all, type},
+    out.push_back({"POST",
+                   "/api/" + std::string{offices::name_of(type)},
+                   {.access = kPublic},
+                   publish_signed{all, type},
                    kBodyBytesMax});
   }
   return out;
 }
 
-std::vector<http::route> agency_routes(agency_cloud& all) {
-  auto out = std::vector<http::route>{
-      {"GET", "/api/v1/agency/events", watch_news{all, interest_of_user}},
-      {"GET", "/api/v1/admin/agency/events", watch_news{all, interest_of_staff}},
-      {"POST", "/api/v1/host/sessions/{name}/commands", type_as_user{all}, kBodyBytesMax},
-      {"GET", "/api/v1/host/sessions/{name}/socket", type_over_socket{all}},
+route_table agency_routes(agency_cloud& all) {
+  auto out = route_table{
+      {"GET",
+       "/api/v1/agency/events",
+       {.access = needs("watchTasks")},
+       watch_news{all, interest_of_user}},
+      {"GET",
+       "/api/v1/admin/agency/events",
+       {.access = needs("watchAgencyTasks")},
+       watch_news{all, interest_of_staff}},
+      {"POST",
+       "/api/v1/host/sessions/{name}/commands",
+       {.access = needs("typeAtHost")},
+       type_as_user{all},
+       kBodyBytesMax},
+      {"GET",
+       "/api/v1/host/sessions/{name}/socket",
+       {.access = needs("openHostSocket")},
+       type_over_socket{all}},
   };
   for (auto const& each : kOwn) {
-    out.push_back(route_of(all, each));
+    out.push_back(table_row(all, each, {}));
   }
   for (auto const& each : kForStaff) {
-    out.push_back(route_of(all, each));
+    out.push_back(table_row(all, each, each.permission));
   }
   return out;
 }
 
-http::route with_agency_farewell(http::route plain, agency_cloud& all) {
-  return with_farewell(std::move(plain), all);
+http::handler with_agency_erasure(http::handler erase_account, agency_cloud& all) {
+  return with_farewell({.method = {}, .pattern = {}, .handle = std::move(erase_account)}, all)
+      .handle;
 }
 
 }  // namespace chepiao::api

@@ -1,19 +1,20 @@
 #pragma once
 
-#include <vector>
-
 #include "platform/http_server/server.h"
+#include "server/middleware/route.h"
+
+// The agencies' routes. None has a priority: they neither sell seats nor wait for the command
+// queue.
 
 namespace chepiao::api {
 
 struct agency_cloud;
-struct context;
 
-// The addresses of the agencies: those that are signed, which nobody has to sign in for, and those
-// for people.
-std::vector<http::route> signed_agency_routes(agency_cloud&);
-std::vector<http::route> agency_routes(agency_cloud&);
-// The route that erases an account: the agencies' rooms forget it, too.
-http::route with_agency_farewell(http::route, agency_cloud&);
+// For programs and terminals. They take no bearer token; their handlers check a signature.
+route_table signed_agency_routes(agency_cloud&);
+// For signed-in users and staff.
+route_table agency_routes(agency_cloud&);
+// Wraps the handler that erases an account, so that the agencies' data about it is erased too.
+http::handler with_agency_erasure(http::handler erase_account, agency_cloud&);
 
 }  // namespace chepiao::api

@@ -71,7 +71,7 @@ json::object form_of(desk const& d, ticket_stretch const& way, std::string_view 
                                   {"useMasterPool", true},
                                   {"ypInfoDetail", ""}};
   return {{"purpose_codes", "00"},
-          {"key_check_isChange", random_hex(d.c.chance)},
+          {"key_check_isChange", random_hex(d.c.random)},
           {"leftTicketStr", token},
           {"isAsync", "1"},
           {"tour_flag", "dc"},
@@ -92,7 +92,7 @@ json::object request_of(desk const& d, ticket_stretch const& way) {
 }
 
 std::optional<ticket_stretch> stretch_of(desk const& d, std::string_view token) {
-  return stretch_in(d.c.people.signature(), d.c.schedule, token);
+  return stretch_in(d.c.accounts.signature(), d.c.schedule, token);
 }
 
 // What somebody may choose of a class: seats by their letters, berths by how high they are.
@@ -142,7 +142,7 @@ http::response not_checked() {
 // offered here.
 template <typename Tell>
 void check_form(desk const& d, asked const& a, std::string_view train, reply_to reply, Tell tell) {
-  auto const account = account_of(d.c.people, a.request());
+  auto const account = account_of(d.c.accounts, a.request());
   if (!account) {
     return reply->respond(refused(account.error()));
   }
@@ -157,7 +157,7 @@ void check_form(desk const& d, asked const& a, std::string_view train, reply_to 
   on_reader(d, std::move(reply),
             [&d, account = *account, way = *way, party = *std::move(party),
              tell = std::move(tell)](reply_to const& to) {
-              auto const are_known = passengers_of(d.c.people, account, party).has_value();
+              auto const are_known = passengers_of(d.c.accounts, account, party).has_value();
               to->respond(are_known ? tell(way, party.front().seat) : not_checked());
             });
 }
@@ -165,7 +165,7 @@ void check_form(desk const& d, asked const& a, std::string_view train, reply_to 
 }  // namespace
 
 void choose_train(desk const& d, asked const& a, reply_to reply) {
-  if (auto const account = account_of(d.c.people, a.request()); !account) {
+  if (auto const account = account_of(d.c.accounts, a.request()); !account) {
     return reply->respond(refused(account.error()));
   }
   if (!stretch_of(d, a["secretStr"])) {
@@ -190,7 +190,7 @@ void order_page(desk const& d, asked const& a, reply_to reply) {
                        "var ticketInfoForPassengerForm={};\n"
                        "var orderRequestDTO={};\n"
                        "</script></head><body></body></html>\n",
-                       random_hex(d.c.chance), script_object(form_of(d, *way, token)),
+                       random_hex(d.c.random), script_object(form_of(d, *way, token)),
                        script_object(request_of(d, *way)))));
 }
 
@@ -210,7 +210,7 @@ void choose_and_check(desk const& d, asked const& a, reply_to reply) {
   auto const train = std::string{a["secretStr"]};
   check_form(d, a, train, std::move(reply), [&d, train](ticket_stretch const&, char) {
     auto data = checked({}, "100", false);
-    data["result"] = fmt::format("{}#{}#{}#1", kTrainLocation, random_hex(d.c.chance), train);
+    data["result"] = fmt::format("{}#{}#{}#1", kTrainLocation, random_hex(d.c.random), train);
     auto answer = told(std::move(data));
     set_cookie(answer, "chosen", train, "/otn");
     return answer;

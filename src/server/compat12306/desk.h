@@ -10,8 +10,8 @@
 #include "platform/http_server/server.h"
 #include "server/common/answers.h"
 #include "server/compat12306/asked.h"
+#include "server/compat12306/dependencies.h"
 #include "server/compat12306/inner_calls.h"
-#include "server/context/context.h"
 
 namespace chepiao::api::wire12306 {
 
@@ -33,7 +33,7 @@ struct settings {
 
 // What the endpoints of this wire work on.
 struct desk {
-  context& c;
+  dependencies c;
   inner_calls v1;
   settings with;
   std::string station_script;

@@ -24,7 +24,7 @@ struct ticket_question {
   service_day day;
 };
 
-std::expected<ticket_question, std::string> read_question(context const& c,
+std::expected<ticket_question, std::string> read_question(dependencies const& c,
                                                           asked const& a,
                                                           instant now) {
   auto const day = parse_service_day(a["leftTicketDTO.train_date"]);
@@ -61,8 +61,8 @@ void append_names(std::string& out, timetable const& schedule, std::set<station_
   }
 }
 
-search_answer left_tickets_of(context const& c, ticket_question const& q, instant now) {
-  auto rows = ticket_rows{{c.schedule, c.limits, c.quotas, now}, c.prices, c.people.signature()};
+search_answer left_tickets_of(dependencies const& c, ticket_question const& q, instant now) {
+  auto rows = ticket_rows{{c.schedule, c.limits, c.quotas, now}, c.prices, c.accounts.signature()};
   auto named = std::set<station_id>{};
   auto out = std::string{R"({"httpstatus":200,"status":true,"messages":"","data":{"result":[)"};
   auto answer = dated_answer{c.schedule, c.limits, c.sales.seats(), c.quotas, now}.over(

@@ -44,14 +44,14 @@ std::string_view part_at(std::string_view text, char mark, std::size_t at) {
 std::optional<ordered_leg> leg_chosen(desk const& d,
                                       std::string_view token,
                                       std::string_view seat) {
-  auto const way = stretch_in(d.c.people.signature(), d.c.schedule, token);
+  auto const way = stretch_in(d.c.accounts.signature(), d.c.schedule, token);
   auto const places = way && seat.size() == 1 ? places_lettered(d.c, *way, seat[0]) : std::nullopt;
   return places ? std::optional{ordered_leg{.way = *way, .places = *places}} : std::nullopt;
 }
 
 // The trains stand in the cookie, their seats in oldPassengerStr: "G1,O,二等座,20261130,BJP,WHN#".
 std::expected<order_form, std::string> read_transfer(desk const& d, asked const& a) {
-  auto const account = account_of(d.c.people, a.request());
+  auto const account = account_of(d.c.accounts, a.request());
   if (!account) {
     return std::unexpected{message_of(account.error().code)};
   }
@@ -77,12 +77,12 @@ std::expected<order_form, std::string> read_transfer(desk const& d, asked const&
 }  // namespace
 
 void choose_transfer(desk const& d, asked const& a, reply_to reply) {
-  if (auto const account = account_of(d.c.people, a.request()); !account) {
+  if (auto const account = account_of(d.c.accounts, a.request()); !account) {
     return reply->respond(refused(account.error()));
   }
   auto const tokens = tokens_in_secret(a["secretStr"]);
   auto const is_known = [&](std::string const& token) {
-    return stretch_in(d.c.people.signature(), d.c.schedule, token).has_value();
+    return stretch_in(d.c.accounts.signature(), d.c.schedule, token).has_value();
   };
   if (tokens.size() != kTrainsMin || !std::ranges::all_of(tokens, is_known)) {
     return reply->respond(failed(kNotThereNow));

@@ -69,8 +69,8 @@ void front_page(desk const& d, asked const& a, reply_to reply) {
 void device_id(desk const& d, asked const&, reply_to reply) {
   auto const until = (d.c.time.now() + kDeviceDays).time_since_epoch().count();
   auto id = std::string{};
-  append_hex(id, d.c.chance.next_u64());
-  append_hex(id, d.c.chance.next_u64());
+  append_hex(id, d.c.random.next_u64());
+  append_hex(id, d.c.random.next_u64());
   reply->respond(
       {.status = 200,
        .content_type = "text/plain;charset=UTF-8",

@@ -8,7 +8,7 @@
 #include "platform/text/base64url.h"
 #include "server/compat12306/endpoints.h"
 #include "server/compat12306/told.h"
-#include "server/middleware/warden.h"
+#include "server/middleware/abuse_filter.h"
 
 namespace chepiao::api::wire12306 {
 namespace {
@@ -35,13 +35,13 @@ http::response picture_of(inner_answer const& asked) {
 std::string proof_in(desk const& d, asked const& a) {
   auto const challenge = a.cookie(kPassCode);
   auto const letters = a["randCode"];
-  return challenge.empty() || letters.empty() ? d.c.guard.waits_instead()
+  return challenge.empty() || letters.empty() ? d.c.abuse.waits_instead()
                                               : std::string{challenge} + ' ' + std::string{letters};
 }
 
 // Clients of 2019 would send the picture to a service that is no more, and give up.
 bool wants_pass_code(desk const& d, asked const& a) {
-  return !speaks_old_dialect(d, a) && d.c.guard.will_challenge(a.request());
+  return !speaks_old_dialect(d, a) && d.c.abuse.will_challenge(a.request());
 }
 
 void pass_code(desk const& d, asked const& a, reply_to reply) {

@@ -127,12 +127,12 @@ json::array list_of(identity const& people, account_id account) {
 
 template <typename Tell>
 void with_list(desk const& d, asked const& a, reply_to reply, Tell tell) {
-  auto const account = account_of(d.c.people, a.request());
+  auto const account = account_of(d.c.accounts, a.request());
   if (!account) {
     return reply->respond(refused(account.error()));
   }
   on_reader(d, std::move(reply), [&d, account = *account, tell](reply_to const& to) {
-    to->respond(tell(list_of(d.c.people, account)));
+    to->respond(tell(list_of(d.c.accounts, account)));
   });
 }
 
@@ -163,7 +163,7 @@ void passenger_pages(desk const& d, asked const& a, reply_to reply) {
 }
 
 void add_passenger(desk const& d, asked const& a, reply_to reply) {
-  auto const account = account_of(d.c.people, a.request());
+  auto const account = account_of(d.c.accounts, a.request());
   if (!account) {
     return reply->respond(refused(account.error()));
   }
@@ -176,10 +176,10 @@ void add_passenger(desk const& d, asked const& a, reply_to reply) {
                        .document = *document,
                        .document_number = std::string{a["passenger_id_no"]},
                        .type = *type};
-  if (auto const sound = d.c.people.validate(who, ""); !sound) {
+  if (auto const sound = d.c.accounts.validate(who, ""); !sound) {
     return reply->respond(refused(sound.error()));
   }
-  d.c.people.personal().name_traveller(
+  d.c.accounts.personal().name_traveller(
       *account, std::move(who), [reply](result<passenger_id> const& known) {
         reply->respond(known ? told(json::object{{"flag", true}, {"message", ""}})
                              : refused(known.error()));

@@ -66,11 +66,11 @@ std::string_view key_of(asked const& a) {
 }
 
 std::expected<order_form, std::string> read_form(desk const& d, asked const& a) {
-  auto const account = account_of(d.c.people, a.request());
+  auto const account = account_of(d.c.accounts, a.request());
   if (!account) {
     return std::unexpected{message_of(account.error().code)};
   }
-  auto const way = stretch_in(d.c.people.signature(), d.c.schedule, a["leftTicketStr"]);
+  auto const way = stretch_in(d.c.accounts.signature(), d.c.schedule, a["leftTicketStr"]);
   if (!way) {
     return std::unexpected{"非法请求"};
   }
@@ -129,7 +129,7 @@ void send_order(desk const& d,
     return reply->respond(not_placed(form.error()));
   }
   on_reader(d, std::move(reply), [&d, a, form = *std::move(form)](reply_to const& to) {
-    auto people = passengers_of(d.c.people, form.account, form.party);
+    auto people = passengers_of(d.c.accounts, form.account, form.party);
     if (!people) {
       return to->respond(not_placed("乘客信息不正确，请重新选择乘客"));
     }

@@ -1,7 +1,6 @@
 #include "server/compat12306/routes.h"
 
 #include <array>
-#include <cstdint>
 #include <string>
 #include <utility>
 
@@ -166,37 +165,31 @@ std::string script_of(timetable const& schedule) {
 
 }  // namespace
 
-std::vector<http::route> routes(context& c, std::vector<http::route> const& api, settings with) {
+std::vector<http::route> routes(dependencies const& c,
+                                middleware_chain const& chain,
+                                std::vector<http::route> const& api,
+                                settings with) {
   auto const d = std::make_shared<desk const>(desk{
       .c = c,
       .v1 = inner_calls{api},
       .with = std::move(with),
       .station_script = script_of(c.schedule),
       .sale_times = std::make_shared<std::string const>(sale_times_text(c.schedule, c.limits))});
-  enum class guarding : std::uint8_t { none, as_search, by_number };
   auto all = std::vector<http::route>{};
-  auto const add = [&](auto const& part, guarding how) {
+  auto const add = [&](auto const& part, route_policy const& policy) {
     for (auto const& each : part) {
       for (auto const* method : {"GET", "POST"}) {
-        auto route = http::route{.method = method,
-                                 .pattern = std::string{each.path},
-                                 .handle = answering(d, each.answer),
-                                 .body_max = kBodyBytesMax};
-        if (how == guarding::as_search) {
-          route = c.entrance.guarded(urgency::browse,
-                                     c.guard.guarded(errand::browse, std::move(route)));
-        } else if (how == guarding::by_number) {
-          route = c.guard.counted(errand::browse, std::move(route));
-        }
-        route.handle = translated(std::move(route.handle), c.chance);
+        auto route = chain.build_without_metrics(
+            {method, std::string{each.path}, policy, answering(d, each.answer), kBodyBytesMax});
+        route.handle = translated(std::move(route.handle), c.random);
         all.push_back(std::move(route));
       }
     }
   };
-  add(kPages, guarding::none);
-  add(kQueries, guarding::as_search);
+  add(kPages, {.access = kPublic});
+  add(kQueries, {.access = kPublic, .priority = urgency::browse, .rate_limit = errand::browse});
   // Clients go on and on with a step that fails. The operations behind it have guards of their own.
-  add(kSteps, guarding::by_number);
+  add(kSteps, {.access = kPublic, .rate_limit = errand::browse, .scores_risk = false});
   return all;
 }
 

@@ -32,7 +32,7 @@ inner_call who_call() {
 }
 
 bool is_known(desk const& d, asked const& a) {
-  return account_of(d.c.people, a.request()).has_value();
+  return account_of(d.c.accounts, a.request()).has_value();
 }
 
 http::response signed_in(std::string_view token) {
@@ -56,7 +56,7 @@ void begin_qr(desk const& d, asked const& a, reply_to reply) {
          auto const id = got.text("sign_in_id");
          auto const link = fmt::format(
              "{}/confirm-sign-in#{}.{}", d.with.site, id,
-             sign_in_code(d.c.people.signature(), id, got.body.at("number").to_number<int>()));
+             sign_in_code(d.c.accounts.signature(), id, got.body.at("number").to_number<int>()));
          auto const png = qr_png(link, kQrDots);
          reply->respond(flat({{"image", to_base64(std::as_bytes(std::span{png}))},
                               {"result_message", "生成二维码成功"},

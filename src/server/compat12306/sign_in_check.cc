@@ -35,7 +35,7 @@ std::int64_t period_of(instant at) {
 // Six digits.
 std::string message_code_of(desk const& d, std::string_view username, std::int64_t period) {
   auto const text = fmt::format("message code {} {}", period, username);
-  auto const hash = d.c.people.signature().of(std::as_bytes(std::span{text}));
+  auto const hash = d.c.accounts.signature().of(std::as_bytes(std::span{text}));
   return fmt::format("{:06}", first_u64(hash) % 1'000'000);
 }
 
@@ -44,7 +44,7 @@ std::string slider_subject(std::string_view username) {
 }
 
 bool is_slider_known(desk const& d, asked const& a) {
-  auto const digits = digits_in(d.c.people.signature(), slider_subject(a["username"]),
+  auto const digits = digits_in(d.c.accounts.signature(), slider_subject(a["username"]),
                                 a["if_check_slide_passcode_token"], kTimeDigits);
   auto now = std::string{};
   append_hex(now, static_cast<std::uint64_t>(period_of(d.c.time.now())));
@@ -135,7 +135,7 @@ void slider(desk const& d, asked const& a, reply_to reply) {
       flat({{"result_code", "0"},
             {"result_message", ""},
             {"if_check_slide_passcode_token",
-             signed_digits(d.c.people.signature(), slider_subject(a["username"]), digits)}}));
+             signed_digits(d.c.accounts.signature(), slider_subject(a["username"]), digits)}}));
 }
 
 // The picture says that any place on it will do, and that is so.

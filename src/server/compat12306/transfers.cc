@@ -108,11 +108,11 @@ struct transfer {
 // For one answer, on one thread.
 class transfer_writer {
  public:
-  transfer_writer(context const& c, instant now)
+  transfer_writer(dependencies const& c, instant now)
       : c_{c},
         now_{now},
         offsets_{c.schedule},
-        trains_{{c.schedule, c.limits, c.quotas, now}, c.prices, c.people.signature()} {}
+        trains_{{c.schedule, c.limits, c.quotas, now}, c.prices, c.accounts.signature()} {}
 
   json::object operator()(transfer const& t) {
     auto const& from = station_at(t.first, t.first.from);
@@ -199,7 +199,7 @@ class transfer_writer {
     return to_text(day_at(way, stop, at));
   }
 
-  context const& c_;
+  dependencies const& c_;
   instant now_;
   local_offsets offsets_;
   ticket_rows trains_;

@@ -15,7 +15,7 @@ constexpr auto kKeptMax = std::size_t{20};
 }  // namespace
 
 std::vector<chosen_train> trains_in(desk const& d, std::string_view text) {
-  return chosen_trains_in(d.c.people.signature(), d.c.schedule, text);
+  return chosen_trains_in(d.c.accounts.signature(), d.c.schedule, text);
 }
 
 std::optional<waiting_choice> choice_of(desk const& d, asked const& a) {
@@ -30,9 +30,9 @@ std::optional<waiting_choice> choice_of(desk const& d, asked const& a) {
 void set_choice(http::response& answer, desk const& d, std::vector<chosen_train> trains) {
   trains.resize(std::min(trains.size(), kKeptMax));
   auto text = std::string{};
-  append_hex(text, d.c.chance.next_u64());
+  append_hex(text, d.c.random.next_u64());
   text += '|';
-  text += text_of(d.c.people.signature(), d.c.schedule, trains);
+  text += text_of(d.c.accounts.signature(), d.c.schedule, trains);
   set_cookie(answer, kCookie, text, "/otn");
 }
 

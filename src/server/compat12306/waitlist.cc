@@ -110,7 +110,7 @@ struct waiting_form {
 };
 
 std::expected<waiting_form, std::string> read_waiting_form(desk const& d, asked const& a) {
-  auto const account = account_of(d.c.people, a.request());
+  auto const account = account_of(d.c.accounts, a.request());
   if (!account) {
     return std::unexpected{message_of(account.error().code)};
   }
@@ -184,7 +184,7 @@ void count_waiting(desk const& d,
 
 // Nobody shows a face here.
 void check_face(desk const& d, asked const& a, reply_to reply) {
-  if (auto const account = account_of(d.c.people, a.request()); !account) {
+  if (auto const account = account_of(d.c.accounts, a.request()); !account) {
     return reply->respond(refused(account.error()));
   }
   reply->respond(told(json::object{{"login_flag", true},
@@ -194,7 +194,7 @@ void check_face(desk const& d, asked const& a, reply_to reply) {
 }
 
 void choose_waiting(desk const& d, asked const& a, reply_to reply) {
-  if (auto const account = account_of(d.c.people, a.request()); !account) {
+  if (auto const account = account_of(d.c.accounts, a.request()); !account) {
     return reply->respond(refused(account.error()));
   }
   auto trains = trains_in(d, a["secretList"]);
@@ -229,7 +229,7 @@ void confirm_waiting(desk const& d, asked const& a, reply_to reply) {
     return reply->respond(not_waiting(form.error()));
   }
   on_reader(d, std::move(reply), [&d, a, form = *std::move(form)](reply_to const& to) {
-    auto people = passengers_of(d.c.people, form.account, form.party);
+    auto people = passengers_of(d.c.accounts, form.account, form.party);
     if (!people) {
       return to->respond(not_waiting(kWrongPassengers));
     }

@@ -6,7 +6,7 @@
 
 namespace chepiao::api::wire12306 {
 
-std::optional<wanted_places> places_lettered(context const& c,
+std::optional<wanted_places> places_lettered(dependencies const& c,
                                              ticket_stretch const& way,
                                              char letter) {
   auto const& run = *c.schedule.find(way.departure.service);

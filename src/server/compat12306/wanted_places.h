@@ -4,8 +4,8 @@
 #include <optional>
 #include <string_view>
 
+#include "server/compat12306/dependencies.h"
 #include "server/compat12306/tokens.h"
-#include "server/context/context.h"
 
 namespace chepiao::api::wire12306 {
 
@@ -22,6 +22,8 @@ struct wanted_places {
 };
 
 // Nothing: the train has no such places.
-std::optional<wanted_places> places_lettered(context const&, ticket_stretch const&, char letter);
+std::optional<wanted_places> places_lettered(dependencies const&,
+                                             ticket_stretch const&,
+                                             char letter);
 
 }  // namespace chepiao::api::wire12306

@@ -158,7 +158,7 @@ void add_agencies(metric_list& list, agency_figures const& f) {
                       "fault", MetricType::Counter, f.faults));
 }
 
-void add_shed(metric_list& list, pipeline const& sales, door const& entrance) {
+void add_shed(metric_list& list, pipeline const& sales, load_shedder const& entrance) {
   auto family = MetricFamily{"chepiao_overloaded_total",
                              "Requests refused as overloaded, by urgency; queue: too many wait to "
                              "be decided, lag: connections wait too long to be read.",
@@ -178,11 +178,11 @@ void add_shed(metric_list& list, pipeline const& sales, door const& entrance) {
   list.family(std::move(family));
 }
 
-std::vector<ClientMetric::Label> labels_of(traffic::seen_route const& route) {
+std::vector<ClientMetric::Label> labels_of(request_metrics::seen_route const& route) {
   return {{"method", route.method}, {"route", route.pattern}};
 }
 
-void add_answers(metric_list& list, traffic const& seen) {
+void add_answers(metric_list& list, request_metrics const& seen) {
   auto family = MetricFamily{"chepiao_http_answers_total",
                              "Answers by route and class of status; none: the client got 500.",
                              MetricType::Counter,
@@ -203,19 +203,20 @@ void add_answers(metric_list& list, traffic const& seen) {
   list.family(std::move(family));
 }
 
-ClientMetric::Histogram histogram_of(traffic::counters const& count) {
+ClientMetric::Histogram histogram_of(request_metrics::counters const& count) {
   auto out = ClientMetric::Histogram{};
   for (auto i = std::size_t{0}; i < count.by_latency.size(); ++i) {
     out.sample_count += count.by_latency[i].load(std::memory_order_relaxed);
-    auto const last = i == traffic::kBounds.size();
-    out.bucket.push_back({out.sample_count, last ? std::numeric_limits<double>::infinity()
-                                                 : static_cast<double>(traffic::kBounds[i]) / 1e6});
+    auto const last = i == request_metrics::kBounds.size();
+    out.bucket.push_back(
+        {out.sample_count, last ? std::numeric_limits<double>::infinity()
+                                : static_cast<double>(request_metrics::kBounds[i]) / 1e6});
   }
   out.sample_sum = static_cast<double>(count.microseconds.load(std::memory_order_relaxed)) / 1e6;
   return out;
 }
 
-void add_latencies(metric_list& list, traffic const& seen) {
+void add_latencies(metric_list& list, request_metrics const& seen) {
   auto family = MetricFamily{"chepiao_http_answer_seconds",
                              "Time from a request's dispatch to its answer.",
                              MetricType::Histogram,

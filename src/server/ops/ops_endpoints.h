@@ -1,7 +1,6 @@
 #pragma once
 
 #include <functional>
-#include <memory>
 #include <string>
 #include <string_view>
 
@@ -14,8 +13,9 @@
 #include "retail/waiting_room/waiting_hall.h"
 #include "sales/pipeline/pipeline.h"
 #include "sales/read_model/projector.h"
-#include "server/middleware/door.h"
-#include "server/middleware/traffic.h"
+#include "server/middleware/load_shedder.h"
+#include "server/middleware/request_metrics.h"
+#include "server/middleware/route.h"
 
 // What operators and developers ask, outside /api/v1.
 
@@ -27,23 +27,14 @@ namespace chepiao::api::ops {
 
 using outcome = result<http::response>;
 
-struct get_health {
-  outcome operator()(http::request const&) const;
-};
-
-struct get_readiness {
-  pipeline const& sales;
-  outcome operator()(http::request const&) const;
-};
-
 struct get_metrics {
   pipeline const& sales;
   projector const& projected;
   identity const& people;
-  traffic const& seen;
+  request_metrics const& seen;
   worker_pool const& readers;
   clock const& time;
-  door const& entrance;
+  load_shedder const& entrance;
   waiting_hall const& hall;
   std::function<http::server_figures()> const& server_figures;
   outbound::outbox const* letters;
@@ -51,12 +42,8 @@ struct get_metrics {
   outcome operator()(http::request const&) const;
 };
 
-// A document that never changes while the program runs.
-struct get_document {
-  std::string_view content_type;  // a literal
-  std::shared_ptr<std::string const> body;
-  outcome operator()(http::request const&) const;
-};
+// Health, readiness, metrics and the API description. They are never shed.
+route_table ops_routes(get_metrics const&);
 
 // The OpenAPI document as a page to read, and its style sheet. No scripts.
 std::string openapi_page(std::string_view openapi);

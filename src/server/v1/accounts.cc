@@ -9,7 +9,7 @@
 #include "server/common/caller.h"
 #include "server/common/json_body.h"
 #include "server/v1/credential_sizes.h"
-#include "server/v1/endpoints.h"
+#include "server/v1/session_routes.h"
 
 namespace chepiao::api::v1 {
 namespace {

@@ -5,8 +5,8 @@
 #include "server/common/caller.h"
 #include "server/common/quote_token.h"
 #include "server/v1/after_sale_body.h"
+#include "server/v1/after_sale_routes.h"
 #include "server/v1/after_sale_text.h"
-#include "server/v1/endpoints.h"
 
 // Refunds and changes, each in two steps: what it costs, then the same again with that quote. The
 // second step may be taken alone.

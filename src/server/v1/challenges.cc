@@ -4,8 +4,8 @@
 #include "platform/text/json_text.h"
 #include "server/common/answers.h"
 #include "server/common/json_body.h"
-#include "server/middleware/warden.h"
-#include "server/v1/endpoints.h"
+#include "server/middleware/abuse_filter.h"
+#include "server/v1/session_routes.h"
 
 // What people show that they are there with, and the name by which their device is known.
 

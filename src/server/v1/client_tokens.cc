@@ -9,7 +9,7 @@
 #include "platform/text/base64url.h"
 #include "platform/text/json_text.h"
 #include "server/common/answers.h"
-#include "server/v1/endpoints.h"
+#include "server/v1/session_routes.h"
 
 namespace chepiao::api::v1 {
 namespace {

@@ -3,7 +3,7 @@
 #include "sales/availability/sale_start.h"
 #include "server/common/answers.h"
 #include "server/common/stretch.h"
-#include "server/v1/endpoints.h"
+#include "server/v1/search_routes.h"
 
 namespace chepiao::api::v1 {
 namespace {

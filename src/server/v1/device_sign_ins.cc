@@ -11,7 +11,7 @@
 #include "server/common/caller.h"
 #include "server/common/json_body.h"
 #include "server/common/sign_in_code.h"
-#include "server/v1/account_endpoints.h"
+#include "server/v1/account_routes.h"
 #include "server/v1/session_text.h"
 
 // One device asks and shows a code; another one, signed in already, scans it and says yes or no.

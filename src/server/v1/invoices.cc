@@ -12,7 +12,7 @@
 #include "retail/documents/invoice_ubl.h"
 #include "server/common/answers.h"
 #include "server/common/json_body.h"
-#include "server/v1/endpoints.h"
+#include "server/v1/document_routes.h"
 #include "server/v1/invoice_maker.h"
 #include "server/v1/order_answer.h"
 

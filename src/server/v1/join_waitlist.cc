@@ -4,8 +4,8 @@
 
 #include "server/common/answers.h"
 #include "server/common/caller.h"
-#include "server/v1/endpoints.h"
 #include "server/v1/new_party.h"
+#include "server/v1/order_routes.h"
 #include "server/v1/waitlist_body.h"
 
 namespace chepiao::api::v1 {

@@ -5,8 +5,8 @@
 #include "platform/text/json_text.h"
 #include "server/common/answers.h"
 #include "server/common/journeys_text.h"
-#include "server/v1/endpoints.h"
 #include "server/v1/journey_wish.h"
+#include "server/v1/search_routes.h"
 
 namespace chepiao::api::v1 {
 namespace {

@@ -7,7 +7,7 @@
 #include "server/common/answers.h"
 #include "server/common/caller.h"
 #include "server/common/json_body.h"
-#include "server/v1/account_endpoints.h"
+#include "server/v1/account_routes.h"
 #include "server/v1/credential_sizes.h"
 
 // What is proven by a letter: whose address it is, and who forgot a password.

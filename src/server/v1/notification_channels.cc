@@ -187,4 +187,29 @@ void notification_channels::operator()(http::request const& request, reply_to re
   }
 }
 
+route_table channel_routes(identity& accounts, own_channels& channels, worker_pool& readers) {
+  return {
+      {"GET",
+       "/api/v1/me/notification-channels",
+       {.access = person_needs("listNotificationChannels"), .priority = urgency::hold},
+       notification_channels{notification_channels::what::list, accounts, channels, readers}},
+      {"POST",
+       "/api/v1/me/notification-channels",
+       {.access = person_needs("addNotificationChannel"), .priority = urgency::hold},
+       notification_channels{notification_channels::what::add, accounts, channels, readers},
+       kBodyBytesMax},
+      {"DELETE",
+       "/api/v1/me/notification-channels/{id}",
+       {.access = person_needs("removeNotificationChannel"), .priority = urgency::hold},
+       notification_channels{notification_channels::what::remove, accounts, channels, readers}},
+      // Limited like an order, because it sends a message to somebody else.
+      {"POST",
+       "/api/v1/me/notification-channels/{id}/test",
+       {.access = person_needs("testNotificationChannel"),
+        .priority = urgency::hold,
+        .rate_limit = errand::hold},
+       notification_channels{notification_channels::what::test, accounts, channels, readers}},
+  };
+}
+
 }  // namespace chepiao::api::v1

@@ -6,7 +6,7 @@
 #include "platform/http_server/server.h"
 #include "platform/runtime/worker_pool.h"
 #include "server/common/answers.h"
-#include "server/v1/endpoints.h"
+#include "server/middleware/route.h"
 
 // How somebody wants to be told, besides by mail, of what their watch jobs did:
 // docs/guide/notifications.md.
@@ -25,5 +25,7 @@ struct notification_channels {
   worker_pool& readers;
   void operator()(http::request const&, reply_to) const;
 };
+
+route_table channel_routes(identity&, own_channels&, worker_pool& readers);
 
 }  // namespace chepiao::api::v1

@@ -4,7 +4,7 @@
 #include "server/common/caller.h"
 #include "server/common/json_body.h"
 #include "server/v1/decided_order.h"
-#include "server/v1/endpoints.h"
+#include "server/v1/order_routes.h"
 
 namespace chepiao::api::v1 {
 namespace {

@@ -5,8 +5,8 @@
 #include "server/common/answers.h"
 #include "server/common/caller.h"
 #include "server/common/query.h"
-#include "server/v1/endpoints.h"
 #include "server/v1/order_answer.h"
+#include "server/v1/order_routes.h"
 
 namespace chepiao::api::v1 {
 namespace {

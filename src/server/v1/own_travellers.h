@@ -6,7 +6,7 @@
 #include "identity/accounts/identity.h"
 #include "platform/http_server/server.h"
 #include "platform/runtime/worker_pool.h"
-#include "server/v1/endpoints.h"
+#include "server/middleware/route.h"
 
 namespace chepiao::api::v1 {
 

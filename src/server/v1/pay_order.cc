@@ -9,7 +9,7 @@
 #include "server/common/payment_names.h"
 #include "server/common/payment_text.h"
 #include "server/v1/decided_order.h"
-#include "server/v1/endpoints.h"
+#include "server/v1/payment_routes.h"
 
 // With money that is there an order is paid at once; with a provider it is begun here, and made
 // there.

@@ -4,7 +4,7 @@
 #include "server/common/answers.h"
 #include "server/common/caller.h"
 #include "server/common/payment_text.h"
-#include "server/v1/endpoints.h"
+#include "server/v1/payment_routes.h"
 
 // What became of a payment, what the providers say of it, and what somebody has paid in.
 

@@ -3,7 +3,7 @@
 #include "server/common/answers.h"
 #include "server/common/caller.h"
 #include "server/common/permissions_text.h"
-#include "server/v1/endpoints.h"
+#include "server/v1/session_routes.h"
 
 namespace chepiao::api::v1 {
 

@@ -15,8 +15,8 @@
 #include "server/common/caller.h"
 #include "server/common/json_body.h"
 #include "server/v1/credential_sizes.h"
-#include "server/v1/endpoints.h"
 #include "server/v1/own_travellers.h"
+#include "server/v1/personal_data_routes.h"
 #include "server/v1/watch_text.h"
 
 // What is kept of a person, told to that person, and erased.

@@ -8,8 +8,8 @@
 #include "server/common/bookable_legs.h"
 #include "server/common/journey_offers.h"
 #include "server/common/planned_text.h"
-#include "server/v1/endpoints.h"
 #include "server/v1/journey_wish.h"
+#include "server/v1/search_routes.h"
 
 namespace chepiao::api::v1 {
 namespace {

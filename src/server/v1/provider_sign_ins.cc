@@ -7,7 +7,7 @@
 #include "server/common/answers.h"
 #include "server/common/caller.h"
 #include "server/common/json_body.h"
-#include "server/v1/endpoints.h"
+#include "server/v1/session_routes.h"
 #include "server/v1/session_text.h"
 
 namespace chepiao::api::v1 {

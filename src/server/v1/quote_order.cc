@@ -5,7 +5,7 @@
 #include "platform/text/json_text.h"
 #include "server/common/answers.h"
 #include "server/common/quote_token.h"
-#include "server/v1/endpoints.h"
+#include "server/v1/order_routes.h"
 #include "server/v1/order_wish.h"
 
 namespace chepiao::api::v1 {

@@ -197,4 +197,25 @@ void get_sale_record::operator()(http::request const& request,
                });
 }
 
+route_table waiting_room_routes(waiting_room_dependencies const& deps) {
+  auto const entry =
+      get_entry{deps.schedule, deps.accounts, deps.rooms, deps.admissions, deps.time};
+  return {
+      // The next two are never shed: they are answered from memory, and needed most in a rush.
+      {"GET",
+       "/api/v1/sales",
+       {.access = kPublic},
+       synchronous(list_sales{deps.schedule, deps.rooms, deps.time})},
+      {"GET", "/api/v1/sales/{id}/entry", {.access = needs("getEntry")}, synchronous(entry)},
+      {"POST",
+       "/api/v1/sales/{id}/entries",
+       {.access = needs("enterSale"), .priority = urgency::hold},
+       enter_sale{entry, deps.rooms, deps.readers}},
+      {"GET",
+       "/api/v1/sales/{id}/record",
+       {.access = kPublic, .priority = urgency::hold},
+       get_sale_record{deps.rooms, deps.room_records, deps.readers}},
+  };
+}
+
 }  // namespace chepiao::api::v1

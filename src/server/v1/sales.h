@@ -10,6 +10,7 @@
 #include "platform/runtime/worker_pool.h"
 #include "retail/waiting_room/admission_seal.h"
 #include "retail/waiting_room/waiting_hall.h"
+#include "server/middleware/route.h"
 
 // Sales with a waiting room, for those who wait. Asked by a hundred thousand people in turns: all
 // but the record is answered from memory.
@@ -51,5 +52,16 @@ struct get_sale_record {
 
 // The sale that a path names. Refusal: unknown_sale.
 result<sale_id> sale_in(http::request const&);
+
+struct waiting_room_dependencies {
+  timetable const& schedule;
+  identity& accounts;
+  waiting_hall& rooms;
+  hall_records const& room_records;
+  admission_seal const& admissions;
+  worker_pool& readers;
+  clock& time;
+};
+route_table waiting_room_routes(waiting_room_dependencies const&);
 
 }  // namespace chepiao::api::v1

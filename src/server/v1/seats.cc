@@ -6,7 +6,7 @@
 #include "server/common/answers.h"
 #include "server/common/query.h"
 #include "server/common/stretch.h"
-#include "server/v1/endpoints.h"
+#include "server/v1/search_routes.h"
 
 namespace chepiao::api::v1 {
 namespace {

@@ -9,7 +9,7 @@
 #include "server/common/answers.h"
 #include "server/common/caller.h"
 #include "server/common/json_body.h"
-#include "server/v1/account_endpoints.h"
+#include "server/v1/account_routes.h"
 #include "server/v1/credential_sizes.h"
 
 namespace chepiao::api::v1 {

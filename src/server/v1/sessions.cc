@@ -10,7 +10,7 @@
 #include "server/common/caller.h"
 #include "server/common/json_body.h"
 #include "server/v1/credential_sizes.h"
-#include "server/v1/endpoints.h"
+#include "server/v1/session_routes.h"
 #include "server/v1/session_text.h"
 
 namespace chepiao::api::v1 {

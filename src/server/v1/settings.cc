@@ -3,7 +3,7 @@
 #include "platform/text/json_text.h"
 #include "server/common/answers.h"
 #include "server/common/payment_names.h"
-#include "server/v1/endpoints.h"
+#include "server/v1/metadata_routes.h"
 
 namespace chepiao::api::v1 {
 namespace {

@@ -7,7 +7,7 @@
 #include "server/common/caller.h"
 #include "server/common/payment_names.h"
 #include "server/common/query.h"
-#include "server/v1/endpoints.h"
+#include "server/v1/order_routes.h"
 
 // What somebody paid and got back in a month of the operator's calendar.
 

@@ -7,7 +7,7 @@
 #include "platform/text/base64url.h"
 #include "platform/text/json_text.h"
 #include "server/common/answers.h"
-#include "server/v1/endpoints.h"
+#include "server/v1/document_routes.h"
 #include "server/v1/order_answer.h"
 
 namespace chepiao::api::v1 {

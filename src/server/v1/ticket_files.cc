@@ -6,7 +6,7 @@
 #include "retail/documents/calendar_file.h"
 #include "retail/documents/ticket_pdf.h"
 #include "server/common/answers.h"
-#include "server/v1/endpoints.h"
+#include "server/v1/document_routes.h"
 #include "server/v1/order_answer.h"
 
 namespace chepiao::api::v1 {

@@ -8,6 +8,7 @@
 #include "retail/watch/trip_search.h"
 #include "server/common/answers.h"
 #include "server/common/caller.h"
+#include "server/common/json_body.h"
 #include "server/v1/new_party.h"
 #include "server/v1/watch_body.h"
 #include "server/v1/watch_text.h"
@@ -108,6 +109,25 @@ void stop_watch_job::operator()(http::request const& request,
     auto const done = with.watch.stop(account, *id);
     return done ? no_content() : refused(done.error());
   });
+}
+
+route_table watch_routes(watch_dependencies const& deps) {
+  return {
+      {"POST",
+       "/api/v1/watch-jobs",
+       {.access = needs("addWatchJob"), .priority = urgency::hold, .rate_limit = errand::hold},
+       add_watch_job{deps.schedule, deps.limits, deps.accounts, deps.watch, deps.readers, deps.plan,
+                     deps.planners, deps.time},
+       kBodyBytesMax},
+      {"GET",
+       "/api/v1/watch-jobs",
+       {.access = needs("listWatchJobs"), .priority = urgency::hold},
+       list_watch_jobs{deps.schedule, deps.accounts, deps.watch, deps.readers}},
+      {"DELETE",
+       "/api/v1/watch-jobs/{id}",
+       {.access = needs("stopWatchJob"), .priority = urgency::hold},
+       stop_watch_job{deps.accounts, deps.watch, deps.readers}},
+  };
 }
 
 }  // namespace chepiao::api::v1

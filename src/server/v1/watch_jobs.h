@@ -10,6 +10,7 @@
 #include "platform/runtime/worker_pool.h"
 #include "retail/watch/watchman.h"
 #include "sales/command/sale_limits.h"
+#include "server/middleware/route.h"
 
 // Watch jobs: a journey said once, and bought as soon as there are seats.
 
@@ -41,5 +42,17 @@ struct stop_watch_job {
   worker_pool& readers;
   void operator()(http::request const&, std::unique_ptr<http::responder>) const;
 };
+
+struct watch_dependencies {
+  timetable const& schedule;
+  sale_limits const& limits;
+  planner const& plan;
+  identity& accounts;
+  watchman& watch;
+  worker_pool& readers;
+  worker_pool& planners;
+  clock& time;
+};
+route_table watch_routes(watch_dependencies const&);
 
 }  // namespace chepiao::api::v1

@@ -11,13 +11,19 @@
 #include "identity/accounts/access_control.h"
 #include "identity/accounts/form.h"
 #include "platform/text/utf8.h"
-#include "server/admin/looks.h"
+#include "server/admin/departure_routes.h"
+#include "server/admin/operations_routes.h"
 #include "server/wiring/operations.h"
 
 namespace chepiao::app {
 namespace {
 
 constexpr auto kTextBytesMax = std::size_t{4'000};
+
+operations operations_of(server& s) {
+  return {s.sales.writer, *s.config.catalog.schedule, s.accounts.service, s.jobs.board(),
+          [&s] { s.jobs.wake(); }};
+}
 
 std::string roles_of(identity const& people, std::string_view username) {
   auto const book = people.access().book();
@@ -31,37 +37,39 @@ std::string roles_of(identity const& people, std::string_view username) {
 }
 
 // How that stands which the line is about; empty where there is nothing to see.
-std::string seen(sale& s, std::string_view line) {
+std::string seen(server& s, std::string_view line) {
   auto const order = line.substr(0, line.find(' '));
   auto const rest = line.substr(std::min(order.size() + 1, line.size()));
   auto const thing = rest.substr(0, rest.find(' '));
   if (order.ends_with("-staff")) {
-    return roles_of(s.endpoints().people, thing);
+    return roles_of(s.accounts.service, thing);
   }
-  auto const look = api::admin::looks_of(s.endpoints())
-                        .at(order.ends_with("-departure") ? "/departures/{id}"
-                            : order.ends_with("-job")     ? "/jobs/{name}"
-                                                          : "");
+  auto const& schedule = *s.config.catalog.schedule;
   auto about = http::request{};
   about.captures.emplace_back(thing);
-  return look ? look(about) : "";
+  if (order.ends_with("-departure")) {
+    return api::admin::seen_run({schedule, s.handlers.resources().names, s.sales.writer}, about);
+  }
+  if (order.ends_with("-job")) {
+    return api::admin::seen_job({schedule, s.jobs.board(), s.env.time}, about);
+  }
+  return "";
 }
 
 // As what staff asks over HTTP: once before it is done, once with what came of it.
-void record(sale& s, std::string const& line, int status, std::string const& outcome) {
-  auto& with = s.endpoints();
-  with.book.write({.at = with.time.now(),
-                   .who = {},
-                   .peer = "console",
-                   .what = repaired_utf8(line),
-                   .asked = {},
-                   .status = status,
-                   .outcome = repaired_utf8(outcome.substr(0, kTextBytesMax))});
+void record(server& s, std::string const& line, int status, std::string const& outcome) {
+  s.accounts.audit_log.write({.at = s.env.time.now(),
+                              .who = {},
+                              .peer = "console",
+                              .what = repaired_utf8(line),
+                              .asked = {},
+                              .status = status,
+                              .outcome = repaired_utf8(outcome.substr(0, kTextBytesMax))});
 }
 
-std::string recorded(sale& s, std::string const& line) {
+std::string recorded(server& s, std::string const& line) {
   record(s, line, 0, seen(s, line));
-  auto answer = s.orders()(line);
+  auto answer = operations_of(s)(line);
   try {
     auto const is_done = answer.starts_with("ok");
     auto const now = is_done ? seen(s, line) : "";
@@ -74,11 +82,11 @@ std::string recorded(sale& s, std::string const& line) {
 
 }  // namespace
 
-std::string obey(sale& s, std::string const& line) {
+std::string obey(server& s, std::string const& line) {
   constexpr auto kBackup = std::string_view{"backup "};
   if (operations::is_one(line)) {
     auto const only_asks = line == "jobs" || line == "keys" || line == "staff";
-    auto answer = only_asks ? s.orders()(line) : recorded(s, line);
+    auto answer = only_asks ? operations_of(s)(line) : recorded(s, line);
     spdlog::info("{}: {}", operations::logged(line), answer.substr(0, answer.find('\t')));
     return answer;
   }

@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "server/wiring/sale.h"
+#include "server/wiring/server.h"
 
 namespace chepiao::app {
 
@@ -10,6 +10,6 @@ namespace chepiao::app {
 // and answers likewise. What changes something stands in the logbook, with how things were before
 // and after it. Throws std::exception when the logbook cannot be written before it: nothing was
 // done then.
-std::string obey(sale&, std::string const& line);
+std::string obey(server&, std::string const& line);
 
 }  // namespace chepiao::app

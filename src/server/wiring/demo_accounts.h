@@ -6,7 +6,7 @@
 
 #include "identity/accounts/access_change.h"
 #include "identity/accounts/identity.h"
-#include "server/context/context.h"
+#include "server/common/public_facts.h"
 
 namespace chepiao::app {
 

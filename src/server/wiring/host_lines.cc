@@ -8,7 +8,7 @@ namespace chepiao::app {
 
 std::unique_ptr<http::server> open_host_lines(serve_arguments const& arguments,
                                               std::filesystem::path const& data_folder,
-                                              api::context& endpoints) {
+                                              api::agency_cloud& agencies) {
   if (arguments.host_lines.empty()) {
     return nullptr;
   }
@@ -19,7 +19,7 @@ std::unique_ptr<http::server> open_host_lines(serve_arguments const& arguments,
                     ? own_certificate(data_folder / "host-lines", {"localhost"})
                     : http::tls_files{.certificate_chain = arguments.tls_certificate,
                                       .private_key = arguments.tls_key};
-  auto server = std::make_unique<http::server>(options, api::host_lines(*endpoints.agencies));
+  auto server = std::make_unique<http::server>(options, api::host_lines(agencies));
   server->start();
   return server;
 }

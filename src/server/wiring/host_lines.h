@@ -4,7 +4,7 @@
 #include <memory>
 
 #include "platform/http_server/server.h"
-#include "server/context/context.h"
+#include "server/agency/agencies.h"
 #include "server/wiring/commands.h"
 
 namespace chepiao::app {
@@ -14,6 +14,6 @@ namespace chepiao::app {
 // http::server.
 std::unique_ptr<http::server> open_host_lines(serve_arguments const&,
                                               std::filesystem::path const& data_folder,
-                                              api::context&);
+                                              api::agency_cloud&);
 
 }  // namespace chepiao::app

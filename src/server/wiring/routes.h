@@ -3,12 +3,22 @@
 #include <vector>
 
 #include "platform/http_server/server.h"
-#include "server/context/context.h"
+#include "server/compat12306/routes.h"
+#include "server/middleware/route.h"
 
-namespace chepiao::api {
+// Connects the features' route rows to a running server. Rows and routes refer to its modules.
 
-// Every address of the API, as openapi/chepiao.json describes them. The routes refer to the
-// context.
-std::vector<http::route> routes(context&);
+namespace chepiao::app {
 
-}  // namespace chepiao::api
+class server;
+
+// Every operation in openapi/chepiao.json.
+api::route_table api_route_table(server&);
+// The same rows behind the middleware chain. Once for each server: it registers their metrics.
+std::vector<http::route> api_routes(server&);
+// The 12306 interface, which calls `api`.
+std::vector<http::route> compat_routes(server&,
+                                       std::vector<http::route> const& api,
+                                       api::wire12306::settings);
+
+}  // namespace chepiao::app

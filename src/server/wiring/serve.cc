@@ -18,10 +18,10 @@
 #include "server/wiring/known_clients.h"
 #include "server/wiring/listen_address.h"
 #include "server/wiring/routes.h"
-#include "server/wiring/sale.h"
+#include "server/wiring/server.h"
 #include "server/wiring/stop_signals.h"
-#include "server/wiring/wire12306.h"
 #include "server/wiring/web_assets.h"
+#include "server/wiring/wire12306.h"
 
 namespace chepiao::app {
 namespace {
@@ -113,27 +113,25 @@ int serve(serve_arguments const& arguments) {
                arguments.data.string(), arguments.data.string());
     return kBadUsage;
   }
-  auto behind = sale{folder.path(), *std::move(for_sale), arguments};
-  log_recovery(behind.recovered());
-  auto& endpoints = behind.endpoints();
-  auto const routes =
-      with_known_clients(api::routes(endpoints), trusted_proxies{arguments.proxies});
-  auto server = http::server{options, routes, http::static_files(embedded_assets())};
-  endpoints.server_figures = [&] { return server.figures(); };
-  server.start();
-  auto const site = arguments.site.empty() ? address_of(options, server.port()) : arguments.site;
+  auto backend = server{config_of(folder.path(), *std::move(for_sale), arguments)};
+  log_recovery(backend.sales.writer.recovered());
+  auto const routes = with_known_clients(api_routes(backend), trusted_proxies{arguments.proxies});
+  auto listener = http::server{options, routes, http::static_files(embedded_assets())};
+  backend.handlers.resources().http_figures = [&] { return listener.figures(); };
+  listener.start();
+  auto const site = arguments.site.empty() ? address_of(options, listener.port()) : arguments.site;
   auto const others =
-      other_servers{.wire = open_wire12306(arguments, folder.path(), endpoints, routes, site),
-                    .lines = open_host_lines(arguments, folder.path(), endpoints)};
+      other_servers{.wire = open_wire12306(arguments, folder.path(), backend, routes, site),
+                    .lines = open_host_lines(arguments, folder.path(), *backend.agencies.state())};
   {
     auto const control =
-        control_server{folder.path(), [&](std::string const& line) { return obey(behind, line); }};
-    say_welcome(arguments, address_of(options, server.port()), others, endpoints.facts);
+        control_server{folder.path(), [&](std::string const& line) { return obey(backend, line); }};
+    say_welcome(arguments, address_of(options, listener.port()), others, backend.config.facts);
     spdlog::info("stopping on signal {}", signals.wait());
   }
   others.stop();
-  server.stop();
-  behind.stop();
+  listener.stop();
+  backend.stop();
   spdlog::info("stopped");
   return kDone;
 }

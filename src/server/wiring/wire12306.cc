@@ -25,7 +25,7 @@ api::wire12306::settings settings_of(serve_arguments const& a, std::string const
 
 std::unique_ptr<http::server> open_wire12306(serve_arguments const& arguments,
                                              std::filesystem::path const& data_folder,
-                                             api::context& endpoints,
+                                             server& backend,
                                              std::vector<http::route> const& api,
                                              std::string const& site) {
   if (arguments.wire12306.empty()) {
@@ -42,13 +42,12 @@ std::unique_ptr<http::server> open_wire12306(serve_arguments const& arguments,
                     : http::tls_files{.certificate_chain = arguments.wire12306_certificate,
                                       .private_key = arguments.wire12306_key};
   auto const with = settings_of(arguments, site);
-  auto server = std::make_unique<http::server>(
+  auto listener = std::make_unique<http::server>(
       options,
-      with_known_clients(api::wire12306::routes(endpoints, api, with),
-                         trusted_proxies{arguments.proxies}),
+      with_known_clients(compat_routes(backend, api, with), trusted_proxies{arguments.proxies}),
       api::wire12306::elsewhere(with));
-  server->start();
-  return server;
+  listener->start();
+  return listener;
 }
 
 }  // namespace chepiao::app

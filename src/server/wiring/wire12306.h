@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "platform/http_server/server.h"
-#include "server/context/context.h"
 #include "server/wiring/commands.h"
+#include "server/wiring/routes.h"
 
 namespace chepiao::app {
 
@@ -15,7 +15,7 @@ namespace chepiao::app {
 // routes of the API, `site` is where people find the web application. Throws as http::server.
 std::unique_ptr<http::server> open_wire12306(serve_arguments const&,
                                              std::filesystem::path const& data_folder,
-                                             api::context&,
+                                             server&,
                                              std::vector<http::route> const& api,
                                              std::string const& site);
 

@@ -3,21 +3,11 @@
 #include <future>
 #include <utility>
 
-#include "identity/accounts/account_desk.h"
 #include "identity/accounts/api_clients.h"
 #include "retail/waiting_room/sale_gate.h"
+#include "test/server/small_server.h"
 
 namespace chepiao::test {
-namespace {
-
-identity_options light_options() {
-  auto options = identity_options{};
-  options.argon2_memory_kib = 64;
-  options.argon2_passes = 1;
-  return options;
-}
-
-}  // namespace
 
 void called_back::send(outbound::call what, on_answer tell) {
   {
@@ -48,153 +38,43 @@ shop::~shop() {
 }
 
 void shop::open() {
-  files_.create_folders(folder_.path() / "snapshots");
-  log_ = std::make_unique<journal::sqlite_log>(folder_.path());
-  people_ = std::make_unique<identity>(folder_.path(), files_, time, chance_, light_options());
-  people_->accounts().send_letters_by(post, "https://tickets.example");
-  orders_ = std::make_unique<order_store>(folder_.path());
-  feed_ = std::make_unique<live_feed>();
-  projected_ = std::make_unique<projector>(*orders_);
-  auto options = pipeline_options{};
-  options.limits = limits_;
-  sales_ = std::make_unique<pipeline>(
-      pipeline::parts{.schedule = std::make_shared<timetable const>(world_.schedule),
-                      .prices = std::make_shared<tariff const>(world_.prices),
-                      .rules = world_.after_sale
-                                   ? std::make_shared<rulebook const>(*world_.after_sale)
-                                   : nullptr,
-                      .log = *log_,
-                      .time = time,
-                      .files = files_,
-                      .snapshot_folder = (folder_.path() / "snapshots").string()},
-      options);
-  sales_->add_listener(*projected_, orders_->applied_seq());
-  sales_->add_listener(*feed_, orders_->applied_seq());
-  guard_ = std::make_unique<api::warden>(api::warden::parts{.schedule = world_.schedule,
-                                                            .people = *people_,
-                                                            .time = time,
-                                                            .chance = chance_,
-                                                            .is_quiet = [] { return true; }},
-                                         api::warden_settings{.rules = watched_});
-  sales_->add_listener(*guard_, log_->end().seq);
-  watch_records_ = std::make_unique<watch_records>(folder_.path());
-  watch_ = std::make_unique<watchman>(watchman::parts{.schedule = world_.schedule,
-                                                      .prices = world_.prices,
-                                                      .limits = limits_,
-                                                      .sales = *sales_,
-                                                      .records = *watch_records_,
-                                                      .time = time});
-  watch_->on_work([] {});
-  sales_->start();
-  watch_->begin([](account_id, watch_id) { return watchman::found_out{}; });
-  jobs_ = std::make_unique<job_board>(
-      std::vector<job>{{.name = "count",
-                        .text_zh = "数数",
-                        .text_en = "Counts",
-                        .at = std::chrono::hours{3},
-                        .work = [this] { return fmt::format("{}", ++counted_); }}},
-      folder_.path() / "jobs", files_, time, [this](instant now, int days) {
-        return world_.schedule.day_start(world_.schedule.today(now) + days);
-      });
-  book_ = std::make_unique<logbook>(folder_.path(), people_->logbook_key());
-  letters_ = std::make_unique<outbound::outbox>(
-      folder_.path(), outbound::outbox_options{.from = {"Test railway", "tickets@example.org"}},
-      outbound::test::plain_seal(), mail_server_, time);
-  channels_ = std::make_unique<own_channels>(own_channels::parts{.kept = people_->notifications(),
-                                                                 .calls = outside,
-                                                                 .post = nullptr,
-                                                                 .folder = folder_.path(),
-                                                                 .site = "https://tickets.example",
-                                                                 .files = files_,
-                                                                 .time = time,
-                                                                 .chance = chance_});
-  hall_record_ = std::make_unique<hall_database>(folder_.path());
-  hall_ = std::make_unique<waiting_hall>(*hall_record_, time, chance_, people_->hall_key());
-  hall_->on_work([this] { let_in(); });
-  EXPECT_TRUE(api::restore_gates(*sales_, *hall_, time.now()));
-  if (has_agencies_) {
-    agencies_ = std::make_unique<api::agencies>(api::agency_parts{.data_folder = folder_.path(),
-                                                                  .schedule = world_.schedule,
-                                                                  .prices = world_.prices,
-                                                                  .limits = limits_,
-                                                                  .sales = *sales_,
-                                                                  .projected = *projected_,
-                                                                  .orders = *orders_,
-                                                                  .people = *people_,
-                                                                  .time = time,
-                                                                  .files = files_,
-                                                                  .chance = chance_,
-                                                                  .book = *book_,
-                                                                  .way_out = outside});
-    agencies_->start();
-  }
-  context_ = std::unique_ptr<api::context>{
-      new api::context{.schedule = world_.schedule,
-                       .prices = world_.prices,
-                       .limits = limits_,
-                       .facts = {.operator_name = "Test railway",
-                                 .version = "0.0.0",
-                                 .sample_data = true,
-                                 .demo = true,
-                                 .demo_accounts = {{"demo", "demo-password"}}},
-                       .sales = *sales_,
-                       .feed = *feed_,
-                       .projected = *projected_,
-                       .orders = *orders_,
-                       .people = *people_,
-                       .time = time,
-                       .chance = chance_,
-                       .jobs = *jobs_,
-                       .book = *book_,
-                       .guard = *guard_,
-                       .hall = *hall_,
-                       .hall_record = *hall_record_,
-                       .watch = *watch_,
-                       .invoicing = {.seller = {.name = "Test railway"},
-                                     .taxes = {{.from = "2020-01-01", .permille = 90}}},
-                       .provider = provider_.get(),
-                       .letters = letters_.get(),
-                       .channels = channels_.get(),
-                       .agencies = agencies_ ? &agencies_->rooms() : nullptr}};
-  if (provider_) {
-    context_->facts.provider_zh = provider_->with().title_zh;
-    context_->facts.provider_en = provider_->with().title_en;
-  }
-  auto server = http::server_options{};
-  server.port = 0;
-  routes_ = api::routes(*context_);
-  server_ = std::make_unique<http::server>(server, routes_, http::handler{});
-  context_->server_figures = [this] { return server_->figures(); };
+  auto config = small_server_config(folder_.path(), world_, limits_);
+  config.abuse_rules = watched_;
+  config.facts.sample_data = config.facts.demo = true;
+  config.facts.demo_accounts = {{"demo", "demo-password"}};
+  config.invoicing = {.seller = {.name = "Test railway"},
+                      .taxes = {{.from = "2020-01-01", .permille = 90}}};
+  config.sign_on = provider_;
+  auto const count = job{.name = "count",
+                         .text_zh = "数数",
+                         .text_en = "Counts",
+                         .at = std::chrono::hours{3},
+                         .work = [this] { return fmt::format("{}", ++counted_); }};
+  backend_ = std::make_unique<app::server>(std::move(config),
+                                           app::server_overrides{.time = &time,
+                                                                 .random = &chance_,
+                                                                 .external_calls = &outside,
+                                                                 .sign_on_calls = provider_calls_,
+                                                                 .account_mail = &post,
+                                                                 .mail = &letters_,
+                                                                 .daily_jobs = std::vector{count},
+                                                                 .with_agencies = has_agencies_,
+                                                                 .with_timers = false});
+  rooms().on_work([this] { let_in(); });
+  routes_ = app::api_routes(*backend_);
+  server_ =
+      std::make_unique<http::server>(http::server_options{.port = 0}, routes_, http::handler{});
+  backend_->handlers.resources().http_figures = [this] { return server_->figures(); };
   server_->start();
 }
 
 void shop::close() {
-  guard_->stop();
+  backend_->abuse.stop();  // else the HTTP server waits for delayed requests on a standing clock
   server_->stop();
-  if (agencies_) {
-    agencies_->stop();
-  }
-  sales_->stop();
-  letters_->stop();
-  projected_->stop();
+  backend_->stop();
   server_.reset();
   routes_.clear();
-  context_.reset();
-  agencies_.reset();
-  letters_.reset();
-  jobs_.reset();
-  book_.reset();
-  hall_.reset();
-  hall_record_.reset();
-  sales_.reset();
-  watch_.reset();
-  watch_records_.reset();
-  guard_.reset();
-  projected_.reset();
-  feed_.reset();
-  orders_.reset();
-  people_.reset();
-  log_.reset();
+  backend_.reset();
 }
 
 void shop::restart() {
@@ -210,7 +90,8 @@ void shop::open_agencies() {
 
 void shop::trust(oidc::settings provider, outbound::caller& way_there) {
   close();
-  provider_ = std::make_unique<oidc::sign_on>(std::move(provider), way_there, time, chance_);
+  provider_ = std::move(provider);
+  provider_calls_ = &way_there;
   open();
 }
 
@@ -222,7 +103,7 @@ void shop::reimport(small_world next) {
 
 void shop::let_in() {
   auto const lock = std::lock_guard{hall_mutex_};
-  hall_->work();
+  rooms().work();
 }
 
 std::string shop::announce_sale() {
@@ -236,23 +117,23 @@ std::string shop::announce_sale() {
   plan.at_once = 2;
   plan.per_minute = 6;
   auto made = std::promise<result<sale_id>>{};
-  hall_->announce(plan, [&](result<sale_id> id) { made.set_value(std::move(id)); });
+  rooms().announce(plan, [&](result<sale_id> id) { made.set_value(std::move(id)); });
   auto const id = made.get_future().get().value();
-  EXPECT_TRUE(api::restore_gates(*sales_, *hall_, time.now()));
+  EXPECT_TRUE(api::restore_gates(sales(), rooms(), time.now()));
   return std::to_string(std::to_underlying(id));
 }
 
 void shop::advance(milliseconds by) {
   time.advance(by);
   let_in();
-  sales_->clock_moved();
-  if (agencies_) {
-    agencies_->clock_moved();
+  sales().clock_moved();
+  if (has_agencies_) {
+    agencies().clock_moved();
   }
 }
 
 void shop::run_jobs() {
-  while (jobs_->run_next()) {
+  while (backend_->jobs.board().run_next()) {
   }
 }
 
@@ -260,10 +141,10 @@ std::string shop::lose_letter(std::string const& to) {
   namespace mail = outbound::test;
   auto lost = mail::some_letter(outbound::letter_kind::order_ticketed);
   lost.to = to;
-  EXPECT_TRUE(mail::post(*letters_, lost));
-  mail::settle(*letters_);
+  EXPECT_TRUE(mail::post(letters_, lost));
+  mail::settle(letters_);
   constexpr auto kNewest = ~std::uint64_t{0} >> 1U;
-  return std::to_string(letters_->list(outbound::letter_state::failed, kNewest, 1).at(0).id);
+  return std::to_string(letters_.list(outbound::letter_state::failed, kNewest, 1).at(0).id);
 }
 
 std::string shop::sign_up(std::string const& username) {
@@ -285,13 +166,13 @@ std::string shop::hire(std::string const& username, give_role as_what) {
 
 std::string shop::connect_client(std::string const& name, std::string const& role) {
   auto made = std::promise<result<std::string>>{};
-  people_->clients().put({.name = name, .title = "A machine"},
-                         [&](auto secret) { made.set_value(std::move(secret)); });
+  backend_->accounts.service.clients().put({.name = name, .title = "A machine"},
+                                           [&](auto secret) { made.set_value(std::move(secret)); });
   auto const secret = made.get_future().get().value();
   if (!role.empty()) {
     change_access(give_role{.username = name, .role = role});
   }
-  return people_->clients().token_for(name, secret).value().text;
+  return backend_->accounts.service.clients().token_for(name, secret).value().text;
 }
 
 void shop::dismiss(std::string const& username) {
@@ -300,8 +181,8 @@ void shop::dismiss(std::string const& username) {
 
 void shop::change_access(access_change change) {
   auto done = std::promise<result<std::uint64_t>>{};
-  people_->access().change(std::move(change), std::nullopt,
-                           [&](auto r) { done.set_value(std::move(r)); });
+  backend_->accounts.service.access().change(std::move(change), std::nullopt,
+                                             [&](auto r) { done.set_value(std::move(r)); });
   EXPECT_TRUE(done.get_future().get());
 }
 

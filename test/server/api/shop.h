@@ -14,15 +14,10 @@
 #include <boost/json.hpp>
 
 #include "identity/accounts/access_control.h"
-#include "platform/base/io.h"
 #include "platform/http_server/server.h"
-#include "platform/journal/sqlite_log.h"
-#include "retail/order_notices/own_channels.h"
-#include "retail/watch/watchman.h"
-#include "server/agency/agencies.h"
 #include "server/compat12306/routes.h"
-#include "server/middleware/warden.h"
 #include "server/wiring/routes.h"
+#include "server/wiring/server.h"
 #include "test/identity/accounts/post_box.h"
 #include "test/notify/outbox/letters.h"
 #include "test/support/http_client.h"
@@ -111,27 +106,30 @@ class shop {
   // Where existing 12306 clients would call, for a server of its own; until the next start.
   std::vector<http::route> wire12306(api::wire12306::settings with = {
                                          .site = "https://tickets.example.org"}) {
-    return api::wire12306::routes(*context_, routes_, std::move(with));
+    return app::compat_routes(*backend_, routes_, std::move(with));
   }
   std::filesystem::path const& folder() const { return folder_.path(); }
   void advance(milliseconds);
-  ticket_seal const& seal() const { return context_->seal; }
-  pipeline& sales() { return *sales_; }
-  void use(api::payment_counter counter) { context_->counter = counter; }  // before requests
-  rail_seal const& rail() const { return context_->rail; }
+  ticket_seal const& seal() const { return backend_->handlers.resources().ticket_signer; }
+  app::server& backend() { return *backend_; }
+  pipeline& sales() { return backend_->sales.writer; }
+  void use(api::payment_counter counter) {
+    backend_->payments.counter = counter;
+  }  // before requests
+  rail_seal const& rail() const { return backend_->handlers.resources().rail_signer; }
   // The waiting rooms have no thread of their own here: whoever comes is taken in at once.
   void let_in();
   // One with a waiting room, for G2 on 2026-12-01: the doors stand open, it begins in an hour and
   // ends three hours later. Two are let in at once, then one every ten seconds.
   std::string announce_sale();
-  void look_around() { watch_->work(); }  // whoever watches for others has no thread here, either
-  void run_jobs();                        // those that are due or were asked for
+  void look_around() { backend_->watch.scheduler.work(); }  // watch jobs have no thread, either
+  void run_jobs();                                          // those that are due or were asked for
   // One that the mail server refuses; its number.
   std::string lose_letter(std::string const& to = "lina@example.org");
   void restart();
   // Starts again, and sells for agencies from then on.
   void open_agencies();
-  api::agencies& agencies() { return *agencies_; }
+  api::agencies& agencies() { return *backend_->agencies.service(); }
   // Starts again with another timetable.
   void reimport(small_world);
 
@@ -152,35 +150,26 @@ class shop {
   void open();
   void close();
   void change_access(access_change);
+  waiting_hall& rooms() { return backend_->waiting_rooms.rooms(); }
 
   small_world world_;
   temporary_folder folder_;
-  system_io files_;
   seeded_rng chance_{42};
   sale_limits limits_;
-  std::unique_ptr<journal::sqlite_log> log_;
-  std::unique_ptr<identity> people_;
-  std::unique_ptr<order_store> orders_;
-  std::unique_ptr<live_feed> feed_;
-  std::unique_ptr<projector> projected_;
   guard_rules watched_;
-  std::unique_ptr<api::warden> guard_;
-  std::unique_ptr<watch_records> watch_records_;
-  std::unique_ptr<watchman> watch_;
-  std::unique_ptr<pipeline> sales_;
   int counted_ = 0;
-  std::unique_ptr<job_board> jobs_;
-  std::unique_ptr<logbook> book_;
   outbound::test::refusing_carrier mail_server_;
-  std::unique_ptr<outbound::outbox> letters_;
-  std::unique_ptr<own_channels> channels_;
-  std::unique_ptr<hall_database> hall_record_;
-  std::unique_ptr<waiting_hall> hall_;
+  temporary_folder mail_folder_;
+  outbound::outbox letters_{mail_folder_.path(),
+                            {.from = {"Test railway", "tickets@example.org"}},
+                            outbound::test::plain_seal(),
+                            mail_server_,
+                            time};
   std::recursive_mutex hall_mutex_;
-  std::unique_ptr<oidc::sign_on> provider_;
+  std::optional<oidc::settings> provider_;
+  outbound::caller* provider_calls_ = nullptr;
   bool has_agencies_ = false;
-  std::unique_ptr<api::agencies> agencies_;
-  std::unique_ptr<api::context> context_;
+  std::unique_ptr<app::server> backend_;
   std::unique_ptr<http::server> server_;
   std::vector<http::route> routes_;
 };

@@ -1,0 +1,125 @@
+#include "server/middleware/audit_recorder.h"
+
+#include <algorithm>
+#include <exception>
+#include <memory>
+#include <string>
+#include <utility>
+
+#include "platform/text/utf8.h"
+#include "server/common/answers.h"
+#include "server/common/caller.h"
+
+namespace chepiao::api {
+namespace {
+
+constexpr auto kRecordedBytesMax = std::size_t{4'000};
+
+// What stands in JSON later must be text.
+std::string kept_text(std::string text) {
+  text.resize(std::min(text.size(), kRecordedBytesMax));
+  return repaired_utf8(text);
+}
+
+// A request on its way to the endpoint.
+struct audited_request {
+  audit_recorder with;
+  audit_rule rule;
+  std::shared_ptr<http::handler const> endpoint;
+  logbook_entry entry;
+  http::request request;
+  std::unique_ptr<http::responder> reply;
+
+  void begin();
+};
+
+// Stands between the endpoint and who asked.
+class recording_reply final : public http::responder {
+ public:
+  explicit recording_reply(audited_request d) : request_{std::move(d)} {}
+
+  // The thread that decides may be the one that answers: it does not wait for this disk.
+  void respond(http::response answer) override {
+    auto const last = std::make_shared<ending>(ending{std::move(request_), std::move(answer)});
+    auto& writer = last->of.with.writer;
+    if (!writer.run(urgency::money, [last] { last->write(); })) {
+      last->tell();  // that it was asked for is written
+    }
+  }
+  std::shared_ptr<http::event_stream> stream() override { return request_.reply->stream(); }
+
+ private:
+  struct ending {
+    audited_request of;
+    http::response answer;
+
+    void tell() { of.reply->respond(std::move(answer)); }
+    void write() {
+      try {
+        of.with.log.write(entry());
+      } catch (std::exception const&) {
+        tell();  // it was done, and is told
+        throw;   // the pool counts it
+      }
+      tell();
+    }
+    logbook_entry entry() {
+      auto out = std::move(of.entry);
+      out.status = answer.status;
+      if (answer.status != 400 && answer.status != 422) {
+        out.asked = kept_text(of.request.body);
+      }
+      if (of.rule.mode == audit_mode::with_response || answer.status >= 400) {
+        out.outcome = kept_text(answer.content());
+      } else if (of.rule.snapshot) {
+        out.outcome = kept_text(of.rule.snapshot(of.request));
+      }
+      return out;
+    }
+  };
+
+  audited_request request_;
+};
+
+void audited_request::begin() {
+  try {
+    auto asked = entry;
+    asked.outcome = rule.snapshot ? kept_text(rule.snapshot(request)) : "";
+    with.log.write(std::move(asked));
+  } catch (std::exception const&) {
+    reply->respond(refused(refusal_code::overloaded));
+    throw;  // the pool counts it
+  }
+  auto const handle = endpoint;  // all else goes with the reply
+  auto passed_on = request;
+  (*handle)(std::move(passed_on), std::make_unique<recording_reply>(std::move(*this)));
+}
+
+}  // namespace
+
+http::handler audit_recorder::wrap(audit_rule const& rule, http::handler next) const {
+  if (rule.mode == audit_mode::none || rule.mode == audit_mode::by_handler) {
+    return next;
+  }
+  auto const endpoint = std::make_shared<http::handler const>(std::move(next));
+  return [with = *this, rule, endpoint](http::request&& request, reply_to reply) {
+    auto const who = account_of(with.accounts, request);
+    if (!who) {
+      return reply->respond(refused(who.error()));
+    }
+    auto entry = logbook_entry{.at = with.time.now(),
+                               .who = *who,
+                               .peer = request.peer,
+                               .what = request.method + " " + request.path,
+                               .asked = {},
+                               .status = 0,
+                               .outcome = {}};
+    auto const pending = std::make_shared<audited_request>(audited_request{
+        with, rule, endpoint, std::move(entry), std::move(request), std::move(reply)});
+    if (!with.writer.run(urgency::money, [pending] { pending->begin(); })) {
+      pending->reply->respond(refused(refusal_code::overloaded));
+    }
+  };
+}
+
+}  // namespace chepiao::api

@@ -1,0 +1,63 @@
+#include "server/middleware/authorization.h"
+
+#include <stdexcept>
+#include <string>
+#include <utility>
+
+#include "identity/accounts/access_control.h"
+#include "server/common/answers.h"
+#include "server/common/caller.h"
+
+namespace chepiao::api {
+namespace {
+
+struct permission_check {
+  identity const& accounts;
+  permission required;
+  bool every_user_has_it;
+  bool allows_api_clients;
+
+  result<void> operator()(http::request const& request) const {
+    auto const is_client = request.caller.is_api_client;
+    if (is_client && !allows_api_clients) {
+      return refuse(refusal_code::not_allowed);
+    }
+    // The handler asks for the caller's account and finds only what belongs to it.
+    if (every_user_has_it && !is_client) {
+      return {};
+    }
+    auto const account = TRY(account_of(accounts, request));
+    auto const& access = accounts.access();
+    // A caller's own data lies in no part of the operator, so any grant will do.
+    auto const allowed = every_user_has_it || row_of(required).over == permission_row::reach::part
+                             ? access.may_somewhere(account, required)
+                             : access.may(account, required);
+    return allowed ? result<void>{} : refuse(refusal_code::not_allowed);
+  }
+};
+
+}  // namespace
+
+http::handler with_authorization(identity const& accounts,
+                                 route_access access,
+                                 http::handler next) {
+  auto const required = permission_named(access.permission);
+  if (!required) {
+    throw std::logic_error{"a route needs the permission " + std::string{access.permission} +
+                           ", which is not in identity/accounts/permission.cc"};
+  }
+  auto const check = permission_check{
+      .accounts = accounts,
+      .required = *required,
+      .every_user_has_it =
+          permissions_of(standard_role::customer).test(std::to_underlying(*required)),
+      .allows_api_clients = access.allows_api_clients};
+  return [check, next = std::move(next)](http::request&& request, reply_to reply) {
+    if (auto const allowed = check(request); !allowed) {
+      return reply->respond(refused(allowed.error()));
+    }
+    next(std::move(request), std::move(reply));
+  };
+}
+
+}  // namespace chepiao::api

@@ -1,0 +1,49 @@
+#include "server/middleware/middleware_chain.h"
+
+#include <utility>
+
+#include "server/common/caller.h"
+#include "server/middleware/authorization.h"
+
+namespace chepiao::api {
+namespace {
+
+// Refuses nothing: a bad token must still be rate-limited, and some routes work without one.
+http::handler with_authentication(identity const& accounts, http::handler next) {
+  return [&accounts, next = std::move(next)](http::request&& request, reply_to reply) {
+    request.caller = authenticate(accounts, request);
+    next(std::move(request), std::move(reply));
+  };
+}
+
+}  // namespace
+
+http::route middleware_chain::build(route_row row) const {
+  return metrics.wrap(build_without_metrics(std::move(row)));
+}
+
+// Innermost stage first.
+http::route middleware_chain::build_without_metrics(route_row row) const {
+  auto const& policy = row.policy;
+  auto const is_protected = !policy.access.permission.empty();
+  auto handle = audit.wrap(policy.audit, std::move(row.handle));
+  if (is_protected) {
+    handle = with_authorization(accounts, policy.access, std::move(handle));
+  }
+  if (policy.rate_limit) {
+    handle = policy.scores_risk ? abuse.wrap(*policy.rate_limit, std::move(handle))
+                                : abuse.wrap_count_only(*policy.rate_limit, std::move(handle));
+  }
+  if (is_protected || policy.rate_limit) {
+    handle = with_authentication(accounts, std::move(handle));
+  }
+  if (policy.priority) {
+    handle = shedder.wrap(*policy.priority, std::move(handle));
+  }
+  return {.method = std::move(row.method),
+          .pattern = std::move(row.pattern),
+          .handle = std::move(handle),
+          .body_max = row.body_max};
+}
+
+}  // namespace chepiao::api

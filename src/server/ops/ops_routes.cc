@@ -1,0 +1,68 @@
+#include <memory>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "server/common/answers.h"
+#include "server/common/openapi_text.h"
+#include "server/ops/ops_endpoints.h"
+
+namespace chepiao::api::ops {
+namespace {
+
+http::response plain_text(std::string_view text) {
+  auto response = private_json(200, std::string{text});
+  response.content_type = "text/plain; charset=utf-8";
+  return response;
+}
+
+outcome get_health(http::request const&) {
+  return plain_text("ok\n");
+}
+
+struct get_readiness {
+  pipeline const& sales;
+
+  outcome operator()(http::request const&) const {
+    if (!sales.ready()) {
+      return refuse(refusal_code::stopping);
+    }
+    if (sales.figures().storage_full) {
+      return refuse(refusal_code::storage_full);
+    }
+    return plain_text("ready\n");
+  }
+};
+
+// `content_type` is a literal.
+http::handler static_document(std::string_view content_type, std::string text) {
+  // Shared, because routes are copied.
+  auto body = std::make_shared<std::string const>(std::move(text));
+  return synchronous([content_type, body = std::move(body)](http::request const& request) {
+    return shared_answer(request, content_type, *body);
+  });
+}
+
+}  // namespace
+
+route_table ops_routes(get_metrics const& metrics) {
+  return {
+      {"GET", "/healthz", {.access = kPublic}, synchronous(get_health)},
+      {"GET", "/readyz", {.access = kPublic}, synchronous(get_readiness{metrics.sales})},
+      {"GET", "/metrics", {.access = kPublic}, synchronous(metrics)},
+      {"GET",
+       "/openapi.json",
+       {.access = kPublic},
+       static_document("application/json", std::string{openapi_text()})},
+      {"GET",
+       "/api",
+       {.access = kPublic},
+       static_document("text/html; charset=utf-8", openapi_page(openapi_text()))},
+      {"GET",
+       "/api/style.css",
+       {.access = kPublic},
+       static_document("text/css; charset=utf-8", std::string{openapi_style()})},
+  };
+}
+
+}  // namespace chepiao::api::ops

@@ -1,0 +1,71 @@
+#include "server/v1/session_routes.h"
+
+#include "server/common/json_body.h"
+
+namespace chepiao::api::v1 {
+
+route_table session_routes(session_dependencies const& deps) {
+  return {
+      {"POST",
+       "/api/v1/challenges",
+       {.access = kPublic, .priority = urgency::hold, .rate_limit = errand::challenge},
+       ask_for_challenge{deps.abuse},
+       kBodyBytesMax},
+      {"POST",
+       "/api/v1/devices",
+       {.access = kPublic, .priority = urgency::hold, .rate_limit = errand::challenge},
+       name_device{deps.abuse}},
+      {"POST",
+       "/api/v1/accounts",
+       {.access = kPublic, .priority = urgency::hold, .rate_limit = errand::sign_up},
+       create_account{deps.accounts, deps.keys, deps.abuse},
+       kBodyBytesMax},
+      {"POST",
+       "/api/v1/sessions",
+       {.access = kPublic, .priority = urgency::hold, .rate_limit = errand::sign_in},
+       sign_in{deps.accounts, deps.abuse},
+       kBodyBytesMax},
+      {"POST",
+       "/api/v1/provider-sign-ins",
+       {.access = kPublic, .priority = urgency::hold},
+       begin_provider_sign_in{deps.provider}},
+      {"POST",
+       "/api/v1/provider-sign-ins/finish",
+       {.access = kPublic, .priority = urgency::hold},
+       finish_provider_sign_in{deps.accounts, deps.provider},
+       kBodyBytesMax},
+      {"POST",
+       "/api/v1/tokens",
+       {.access = kPublic, .priority = urgency::hold},
+       synchronous(issue_client_token{deps.accounts}),
+       kBodyBytesMax},
+      {"GET",
+       "/api/v1/permissions",
+       {.access = needs("getPermissions"), .priority = urgency::hold},
+       synchronous(get_permissions{deps.schedule, deps.accounts})},
+      {"GET",
+       "/api/v1/sessions",
+       {.access = person_needs("listSessions"), .priority = urgency::hold},
+       list_sessions{deps.accounts, deps.readers}},
+      // Top priority: a buyer who is paying must not be signed out by overload.
+      {"POST",
+       "/api/v1/sessions/refresh",
+       {.access = kPublic, .priority = urgency::money},
+       refresh_session{deps.accounts},
+       kBodyBytesMax},
+      {"DELETE",
+       "/api/v1/sessions",
+       {.access = person_needs("signOut"), .priority = urgency::money},
+       sign_out{deps.accounts}},
+      {"DELETE",
+       "/api/v1/sessions/{id}",
+       {.access = person_needs("endSession"), .priority = urgency::money},
+       end_session{deps.accounts}},
+      {"DELETE",
+       "/api/v1/sessions/others",
+       {.access = person_needs("endOtherSessions"), .priority = urgency::money},
+       end_other_sessions{deps.accounts}},
+  };
+}
+
+}  // namespace chepiao::api::v1

@@ -1,0 +1,55 @@
+#include "server/wiring/agency_module.h"
+
+#include <chrono>
+
+namespace chepiao::app {
+
+agency_module::agency_module(module_environment const& env,
+                             pipeline& sales,
+                             read_model_module& read_model,
+                             accounts_module& accounts,
+                             outbound::caller& callback_client)
+    : overrides_{env.overrides},
+      dependencies_{.data_folder = env.config.folder,
+                    .schedule = *env.config.catalog.schedule,
+                    .prices = *env.config.catalog.prices,
+                    .limits = env.config.sales.limits,
+                    .sales = sales,
+                    .projected = read_model.projection,
+                    .orders = *read_model.orders,
+                    .people = accounts.service,
+                    .time = env.time,
+                    .files = env.files,
+                    .chance = env.random,
+                    .book = accounts.audit_log,
+                    .way_out = callback_client,
+                    .quotas = env.config.quotas.get()} {}
+
+void agency_module::start() {
+  if (!overrides_.with_agencies) {
+    return;
+  }
+  service_ = std::make_unique<api::agencies>(dependencies_);
+  service_->start();
+  if (overrides_.with_timers) {
+    runner_.start([this] {
+      service_->write_down();
+      return milliseconds{std::chrono::minutes{1}};
+    });
+  }
+}
+
+void agency_module::stop() {
+  runner_.stop();
+  if (service_) {
+    service_->stop();
+  }
+}
+
+void agency_module::backup(std::filesystem::path const& folder) {
+  if (service_) {
+    service_->backup_to(folder);
+  }
+}
+
+}  // namespace chepiao::app

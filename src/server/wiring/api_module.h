@@ -1,0 +1,72 @@
+#pragma once
+
+#include <functional>
+#include <memory>
+
+#include "catalog/routing/planner.h"
+#include "platform/runtime/worker_pool.h"
+#include "retail/documents/rail_seal.h"
+#include "retail/documents/ticket_seal.h"
+#include "retail/waiting_room/admission_seal.h"
+#include "sales/read_model/live_feed.h"
+#include "server/common/account_keys.h"
+#include "server/common/live_counts.h"
+#include "server/common/search_answers.h"
+#include "server/common/wire_names.h"
+#include "server/middleware/load_shedder.h"
+#include "server/middleware/request_metrics.h"
+#include "server/wiring/identity_modules.h"
+#include "server/wiring/server_module.h"
+
+namespace chepiao::app {
+
+// The caches, signing keys, counters and thread pools that HTTP handlers share. Only routes.cc
+// sees them all; a handler gets the ones it uses.
+struct api_resources {
+  api_resources(
+      module_environment const&, pipeline&, live_feed&, identity const&, oidc::sign_on const*);
+
+  api::public_facts facts;
+  api::wire_names names;
+  api::account_keys keys;
+  api::search_answers searches;
+  planner plan;
+  api::request_metrics metrics;
+  api::load_shedder shedder;
+  std::function<http::server_figures()> http_figures;  // for /metrics; may be empty
+  ticket_seal ticket_signer;
+  rail_seal rail_signer;
+  api::admission_seal admissions;
+  // Last, so that their threads end before what they use.
+  api::worker_pool readers{{.threads = 2, .queue_max = 256}};
+  api::worker_pool planners{{.threads = 1, .queue_max = 64}};
+  api::worker_pool printers{{.threads = 1, .queue_max = 32}};  // a page takes some milliseconds
+  api::worker_pool signers{{.threads = 1, .queue_max = 256}};  // of requests to payment providers
+  api::worker_pool audit_writer{{.threads = 1, .queue_max = 64}};
+  api::live_counts live;
+};
+
+// Owns the handlers' resources. Threads: the five pools and the live availability feed.
+class api_module final : public server_module {
+ public:
+  api_module(module_environment const& env,
+             pipeline& sales,
+             live_feed& feed,
+             identity const& accounts,
+             sign_in_module const& sign_in)
+      : env_{env}, sales_{sales}, feed_{feed}, accounts_{accounts}, sign_in_{sign_in} {}
+  void start() override;
+  void stop() override { resources_.reset(); }
+
+  api_resources& resources() const { return *resources_; }  // between start() and stop()
+
+ private:
+  module_environment const& env_;
+  pipeline& sales_;
+  live_feed& feed_;
+  identity const& accounts_;
+  sign_in_module const& sign_in_;
+  std::unique_ptr<api_resources> resources_;
+};
+
+}  // namespace chepiao::app

@@ -1,0 +1,40 @@
+#include "server/wiring/notify_module.h"
+
+#include "identity/accounts/account_desk.h"
+
+namespace chepiao::app {
+
+notify_module::notify_module(module_environment const& env,
+                             identity& accounts,
+                             outbound::dialer& mail_client,
+                             outbound::caller& push_client)
+    : post{env.config.mail,
+           {.folder = env.config.folder,
+            .operator_name = env.config.facts.operator_name,
+            .key = accounts.outbox_key(),
+            .way = mail_client,
+            .strangers = push_client,
+            .kept = accounts.notifications(),
+            .site = env.config.site,
+            .files = env.files,
+            .time = env.time,
+            .chance = env.random}},
+      accounts_{accounts},
+      mail_{post.has_mail() ? &post.box() : env.overrides.mail} {
+  auto* const account_mail =
+      env.overrides.account_mail != nullptr ? env.overrides.account_mail : mail_;
+  if (account_mail != nullptr) {
+    accounts.accounts().send_letters_by(*account_mail, env.config.site);
+  }
+}
+
+std::vector<recipient> notify_module::recipients(account_id account, outbound::letter_kind kind) {
+  auto out = post.channels().recipients(account, kind);
+  auto const profile = post.has_mail() ? accounts_.accounts().profile_of(account) : std::nullopt;
+  if (profile && profile->is_email_confirmed) {
+    out.push_back({.address = profile->email, .speaks = profile->speaks});
+  }
+  return out;
+}
+
+}  // namespace chepiao::app

@@ -1,0 +1,32 @@
+#pragma once
+
+#include <vector>
+
+#include "identity/accounts/identity.h"
+#include "server/wiring/post_office.h"
+#include "server/wiring/server_module.h"
+
+namespace chepiao::app {
+
+// Outgoing email and push messages. Thread: the outbox's.
+class notify_module final : public server_module {
+ public:
+  notify_module(module_environment const&,
+                identity&,
+                outbound::dialer& mail_client,
+                outbound::caller& push_client);
+  void stop() override { post.stop(); }
+
+  outbound::outbox* mail() const { return mail_; }  // null: there is no mail server
+  own_channels& channels() { return post.channels(); }
+  // The account's push channels, and its email address if that is confirmed. Reads the database.
+  std::vector<recipient> recipients(account_id, outbound::letter_kind);
+
+  post_office post;
+
+ private:
+  identity& accounts_;
+  outbound::outbox* mail_;
+};
+
+}  // namespace chepiao::app

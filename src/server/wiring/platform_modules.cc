@@ -1,0 +1,18 @@
+#include "server/wiring/platform_modules.h"
+
+namespace chepiao::app {
+
+void jobs_module::start() {
+  auto const& schedule = *env_.config.catalog.schedule;
+  board_.emplace(env_.overrides.daily_jobs ? *env_.overrides.daily_jobs : list_jobs_(),
+                 env_.config.folder / "jobs", env_.files, env_.time,
+                 [&schedule](instant now, int days) {
+                   return schedule.day_start(schedule.today(now) + days);
+                 });
+  if (env_.overrides.with_timers) {
+    runner_.start(
+        [this] { return board_->run_next() ? milliseconds{0} : env_.until(board_->next_due()); });
+  }
+}
+
+}  // namespace chepiao::app

@@ -1,0 +1,165 @@
+#include "server/wiring/retail_modules.h"
+
+#include <cstddef>
+#include <exception>
+#include <future>
+
+#include <spdlog/spdlog.h>
+
+#include "retail/order_notices/watch_letter.h"
+#include "retail/payment/bill_check.h"
+#include "retail/waiting_room/sale_gate.h"
+#include "retail/watch/watch_order.h"
+
+namespace chepiao::app {
+namespace {
+
+// Only the fields that a watch job reads.
+order_view waiting_order_of(stored_order const& stored) {
+  auto out = order_view{};
+  out.order = stored.order;
+  out.status = stored.status;
+  out.expires_at = stored.expires_at;
+  if (stored.waits_for) {
+    out.waits_for = waiting_view{.passengers = {}, .wishes = stored.waits_for->wishes};
+  }
+  return out;
+}
+
+void log_notices_given_up() {
+  spdlog::error(
+      "letters about orders are far behind: see to the mail server, "
+      "then restart, and the rest is written");
+}
+
+}  // namespace
+
+watch_module::watch_module(module_environment const& env,
+                           pipeline& sales,
+                           read_model_module& read_model,
+                           identity& accounts,
+                           notify_module& notifications)
+    : records{env.config.folder},
+      scheduler{{.schedule = *env.config.catalog.schedule,
+                 .prices = *env.config.catalog.prices,
+                 .limits = env.config.sales.limits,
+                 .quotas = env.config.quotas.get(),
+                 .sales = sales,
+                 .records = records,
+                 .time = env.time,
+                 .tell = [this](watch_find const& found) { return notify(found); }}},
+      env_{env},
+      sales_{sales},
+      read_model_{read_model},
+      accounts_{accounts},
+      notify_{notifications} {
+  scheduler.on_work([this] { runner_.ring(); });
+}
+
+void watch_module::start() {
+  scheduler.begin([this](account_id account, watch_id job) { return recover(account, job); });
+  if (env_.overrides.with_timers) {
+    runner_.start([this] { return scheduler.work(); });
+  }
+}
+
+// A job may have got its order just before the last shutdown. The order store knows, once it has
+// caught up with the journal.
+watchman::found_out watch_module::recover(account_id account, watch_id job) {
+  constexpr auto kTimeout = seconds{60};
+  constexpr auto kOrdersMax = std::size_t{100};
+  read_model_.projection.wait_for(sales_.figures().durable_seq, kTimeout);
+  auto out = watchman::found_out{.is_account_gone = !accounts_.username_of(account)};
+  for (auto const& each : read_model_.orders->orders_of(account, "", kOrdersMax).orders) {
+    if (is_order_of(each.order, job)) {
+      out.order = each.order;
+    } else if (!out.waiting && is_waiting_order_of(each.order, job)) {
+      out.waiting = waiting_order_of(each);  // the newest comes first
+    }
+  }
+  return out;
+}
+
+// True once every message is durable in the outbox.
+bool watch_module::notify(watch_find const& found) {
+  try {
+    auto all_stored = true;
+    for (auto const& to : notify_.recipients(found.account, outbound::letter_kind::seats_seen)) {
+      auto stored = std::promise<bool>{};
+      notify_.post.box().post(
+          letter_about(*env_.config.catalog.schedule, found, to), [&](result<void> const& done) {
+            stored.set_value(done || done.error().code == refusal_code::invalid_field);
+          });
+      all_stored = stored.get_future().get() && all_stored;
+    }
+    return all_stored;
+  } catch (std::exception const& e) {  // the account's settings cannot be read
+    spdlog::error("no letter about a watch job yet: {}", e.what());
+    return false;
+  }
+}
+
+order_notices_module::order_notices_module(module_environment const& env,
+                                           std::uint64_t journal_end,
+                                           read_model_module& read_model,
+                                           watch_records& watch_jobs,
+                                           notify_module& notify)
+    : resumes_after{notify.post.letters_end(journal_end)},
+      writer{{.schedule = *env.config.catalog.schedule,
+              .projected = read_model.projection,
+              .orders = *read_model.orders,
+              .data_folder = env.config.folder,
+              .jobs = watch_jobs,
+              .time = env.time,
+              .box = notify.post.box(),
+              .who = std::bind_front(&notify_module::recipients, &notify),
+              .only_of_jobs = !notify.post.has_mail(),
+              .on_given_up = log_notices_given_up},
+             resumes_after} {}
+
+void payments_module::start() {
+  if (auto const& settings = env_.config.payment_providers) {
+    providers_ =
+        std::make_unique<payment_office>(*settings, sales_, env_.files, env_.time, env_.random);
+    // Where real money is taken, sandbox payments must not buy tickets, except in a demo.
+    using sandbox = api::payment_counter::sandbox;
+    counter = {providers_->providers(), providers_->cashier(),
+               env_.config.facts.demo ? sandbox::open : sandbox::shut};
+  }
+}
+
+void payments_module::stop() {
+  if (providers_) {
+    providers_->stop();
+  }
+}
+
+std::function<std::string()> payments_module::bill_checker(order_store& orders) {
+  if (!providers_) {
+    return {};
+  }
+  return [this, &orders] { return bill_check{providers_->providers(), orders, env_.time}.run(); };
+}
+
+void waiting_rooms_module::start() {
+  rooms_.emplace(records, env_.time, env_.random, accounts_.hall_key());
+  if (!api::restore_gates(sales_, *rooms_, env_.time.now())) {
+    spdlog::warn("the engine does not know of every sale with a waiting room");
+  }
+  rooms_->on_work([this] { runner_.ring(); });
+  if (env_.overrides.with_timers) {
+    runner_.start([this] {
+      rooms_->work();
+      return env_.until(rooms_->next_due());
+    });
+  }
+}
+
+void waiting_rooms_module::stop() {
+  runner_.stop();
+  if (rooms_) {
+    rooms_->stop();
+  }
+}
+
+}  // namespace chepiao::app

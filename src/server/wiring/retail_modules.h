@@ -1,0 +1,101 @@
+#pragma once
+
+#include <cstdint>
+#include <filesystem>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+
+#include "platform/runtime/bell_thread.h"
+#include "retail/order_notices/order_letters.h"
+#include "retail/payment/payment_counter.h"
+#include "retail/payment/payment_office.h"
+#include "retail/waiting_room/waiting_hall.h"
+#include "retail/watch/watch_records.h"
+#include "retail/watch/watchman.h"
+#include "server/wiring/notify_module.h"
+#include "server/wiring/sales_modules.h"
+#include "server/wiring/server_module.h"
+
+namespace chepiao::app {
+
+// Watch jobs. Thread: "watch".
+class watch_module final : public server_module {
+ public:
+  watch_module(module_environment const&, pipeline&, read_model_module&, identity&, notify_module&);
+  void start() override;
+  void stop() override { runner_.stop(); }
+  void backup(std::filesystem::path const& folder) override { records.backup_to(folder); }
+
+  watch_records records;
+  watchman scheduler;
+
+ private:
+  watchman::found_out recover(account_id, watch_id);
+  bool notify(watch_find const&);
+
+  module_environment const& env_;
+  pipeline& sales_;
+  read_model_module& read_model_;
+  identity& accounts_;
+  notify_module& notify_;
+  // A busy sale wakes it with every flush; the pause limits it to 200 runs a second.
+  bell_thread runner_{"watch", {.pause = milliseconds{5}}};
+};
+
+// Messages about orders, derived from the journal. Thread: the writer's.
+class order_notices_module final : public server_module {
+ public:
+  order_notices_module(module_environment const&,
+                       std::uint64_t journal_end,
+                       read_model_module&,
+                       watch_records&,
+                       notify_module&);
+  void start() override { writer.has_started(); }
+  void stop() override { writer.stop(); }
+
+  std::uint64_t const resumes_after;  // a journal position
+  order_letters writer;
+};
+
+// Payment providers. Threads, if there are any providers: the reconciler and its HTTP client.
+class payments_module final : public server_module {
+ public:
+  payments_module(module_environment const& env, pipeline& sales) : env_{env}, sales_{sales} {}
+  void start() override;
+  void stop() override;
+
+  // The daily comparison with the providers' bills; empty without providers. After start().
+  std::function<std::string()> bill_checker(order_store&);
+
+  api::payment_counter counter;  // the sandbox until start()
+
+ private:
+  module_environment const& env_;
+  pipeline& sales_;
+  std::unique_ptr<payment_office> providers_;
+};
+
+// Waiting rooms. Thread: "hall".
+class waiting_rooms_module final : public server_module {
+ public:
+  waiting_rooms_module(module_environment const& env, pipeline& sales, identity const& accounts)
+      : records{env.config.folder}, env_{env}, sales_{sales}, accounts_{accounts} {}
+  void start() override;
+  void stop() override;
+  void backup(std::filesystem::path const& folder) override { records.backup_to(folder); }
+
+  waiting_hall& rooms() { return *rooms_; }  // after start()
+
+  hall_database records;
+
+ private:
+  module_environment const& env_;
+  pipeline& sales_;
+  identity const& accounts_;
+  std::optional<waiting_hall> rooms_;
+  bell_thread runner_{"hall"};
+};
+
+}  // namespace chepiao::app

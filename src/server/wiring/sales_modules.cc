@@ -1,0 +1,61 @@
+#include "server/wiring/sales_modules.h"
+
+#include <exception>
+#include <future>
+#include <string>
+
+#include <spdlog/spdlog.h>
+#include <sqlite3.h>
+
+#include "platform/db/open_database.h"
+
+namespace chepiao::app {
+namespace {
+
+// A store that cannot be read, or that is ahead of a restored journal, is rebuilt.
+std::unique_ptr<order_store> open_order_store(std::filesystem::path const& folder,
+                                              std::uint64_t journal_end) {
+  auto reason = std::string{"it is ahead of the journal"};
+  try {
+    auto store = std::make_unique<order_store>(folder);
+    if (store->applied_seq() <= journal_end) {
+      return store;
+    }
+  } catch (unusable_database const& e) {
+    reason = e.what();
+  } catch (sqlite::error const& e) {
+    if (e.primary_code() != SQLITE_CORRUPT && e.primary_code() != SQLITE_NOTADB) {
+      throw;
+    }
+    reason = e.what();
+  }
+  spdlog::warn("the order store is made again from the journal: {}", reason);
+  order_store::erase_files(folder);
+  return std::make_unique<order_store>(folder);
+}
+
+}  // namespace
+
+sales_module::sales_module(module_environment const& env, journal::log& log)
+    : writer{{.schedule = env.config.catalog.schedule,
+              .prices = env.config.catalog.prices,
+              .rules = env.config.catalog.rules,
+              .log = log,
+              .time = env.time,
+              .files = env.files,
+              .snapshot_folder = (env.config.folder / "snapshots").string(),
+              .quotas = env.config.quotas},
+             env.config.sales} {}
+
+void sales_module::backup(std::filesystem::path const& folder) {
+  auto done = std::promise<void>{};
+  writer.backup(folder / "journal.db", [&](std::exception_ptr const& failure) {
+    failure ? done.set_exception(failure) : done.set_value();
+  });
+  done.get_future().get();
+}
+
+read_model_module::read_model_module(module_environment const& env, std::uint64_t journal_end)
+    : orders{open_order_store(env.config.folder, journal_end)}, projection{*orders} {}
+
+}  // namespace chepiao::app

@@ -1,0 +1,159 @@
+#include "server/wiring/server.h"
+
+#include <cstdlib>
+#include <initializer_list>
+#include <stdexcept>
+#include <system_error>
+#include <utility>
+
+#include <spdlog/spdlog.h>
+
+#include "platform/journal/backup.h"
+#include "platform/journal/sqlite_log.h"
+#include "server/wiring/daily_jobs.h"
+
+namespace chepiao::app {
+namespace {
+
+using module_list = std::initializer_list<server_module*>;
+
+void log_clock_jump(milliseconds ahead) {
+  spdlog::error(
+      "the machine's clock was set: it is now {} ms {} the time that passed. Sales go on by the "
+      "time that passed; set the clock right, or restart to go by it",
+      std::abs(ahead.count()), ahead.count() < 0 ? "behind" : "ahead of");
+}
+
+template <typename Interface, typename Real>
+Interface& override_or(Interface* replacement, Real& real) {
+  return replacement != nullptr ? *replacement : real;
+}
+
+std::unique_ptr<journal::log> open_journal(module_environment const& env) {
+  env.files.create_folders(env.config.folder / "snapshots");
+  if (env.overrides.journal_log != nullptr) {
+    return nullptr;
+  }
+  return std::make_unique<journal::sqlite_log>(env.config.folder);
+}
+
+}  // namespace
+
+server::server(server_config settings, server_overrides overrides)
+    : overrides_{std::move(overrides)},
+      time_{wall_clock_, stopwatch_, log_clock_jump},
+      config{std::move(settings)},
+      env{config, overrides_, files_, override_or(overrides_.time, time_),
+          override_or(overrides_.random, random_)},
+      own_journal_{open_journal(env)},
+      journal_{own_journal_ ? *own_journal_ : *overrides_.journal_log},
+      accounts{env},
+      external_client{{.rules = {.networks = config.callback_networks},
+                       .trusted = config.trusted_certificates}},
+      trusted_client{{.rules = {.anywhere = true}, .trusted = config.trusted_certificates}},
+      notify{env, accounts.service, trusted_client.dialer,
+             override_or(overrides_.external_calls, external_client.dialer)},
+      sales{env, journal_},
+      read_model{env, journal_.end().seq},
+      abuse{env, accounts.service, sales.writer},
+      watch{env, sales.writer, read_model, accounts.service, notify},
+      order_notices{env, journal_.end().seq, read_model, watch.records, notify},
+      sign_in{env, accounts.service, override_or(overrides_.sign_on_calls, trusted_client.dialer)},
+      payments{env, sales.writer},
+      agencies{env, sales.writer, read_model, accounts,
+               override_or(overrides_.external_calls, external_client.dialer)},
+      waiting_rooms{env, sales.writer, accounts.service},
+      jobs{env, [this] { return list_daily_jobs(); }},
+      handlers{env, sales.writer, read_model.feed, accounts.service, sign_in} {
+  try {
+    start();
+  } catch (...) {  // the modules' threads call each other, so they must stop in order
+    stop();
+    throw;
+  }
+}
+
+server::~server() {
+  stop();
+}
+
+// The journal's listeners are added first, because starting the pipeline replays to them. All later
+// modules submit commands or wait for the replay.
+void server::start() {
+  auto const projected = read_model.orders->applied_seq();
+  auto const journal_end = journal_.end().seq;
+  sales.writer.add_listener(read_model.projection, projected);
+  sales.writer.add_listener(read_model.feed, projected);
+  sales.writer.add_listener(abuse.filter, journal_end);
+  sales.writer.add_listener(order_notices.writer, order_notices.resumes_after);
+  sales.writer.add_listener(watch.scheduler, journal_end);
+  for (auto* const each : module_list{&accounts, &external_client, &trusted_client, &notify,
+                                      &read_model, &abuse, &sales, &watch, &order_notices, &sign_in,
+                                      &payments, &agencies, &jobs, &waiting_rooms, &handlers}) {
+    each->start();
+  }
+}
+
+// A module stops after those that call it. That is not the reverse of the start order: callbacks of
+// `accounts` submit commands to `sales`, and the last replies of `sales` still use `handlers`,
+// `agencies` and the read model.
+void server::stop() {
+  for (auto* const each :
+       module_list{&payments, &jobs, &watch, &abuse, &waiting_rooms, &agencies, &sign_in, &accounts,
+                   &sales, &order_notices, &notify, &handlers}) {
+    each->stop();
+  }
+  agencies.close();
+  for (auto* const each : module_list{&external_client, &read_model, &trusted_client}) {
+    each->stop();
+  }
+}
+
+// The journal comes first, so that everybody whom it names is in the later copy of the accounts.
+void server::copy_to(std::filesystem::path const& folder) {
+  std::filesystem::create_directories(folder);
+  for (auto* const each : module_list{&sales, &accounts, &waiting_rooms, &watch, &agencies}) {
+    each->backup(folder);
+  }
+  copy_catalogue(config.folder, folder);
+  journal::verify_copy(folder);
+  if (agencies.service() != nullptr) {
+    journal::verify_copy(folder / "agency");
+  }
+}
+
+// The copy is made beside the target and renamed once it is complete and verified.
+void server::backup_to(std::filesystem::path const& target) {
+  if (std::filesystem::exists(target) && !std::filesystem::is_empty(target)) {
+    throw std::runtime_error{target.string() + " is not empty"};
+  }
+  auto partial = target;
+  partial += ".partial";
+  std::filesystem::remove_all(partial);
+  try {
+    copy_to(partial);
+    std::filesystem::remove(target);
+    std::filesystem::rename(partial, target);
+  } catch (...) {  // usually a full disk, which the partial copy would keep full
+    auto ignored = std::error_code{};
+    std::filesystem::remove_all(partial, ignored);
+    throw;
+  }
+}
+
+std::vector<job> server::list_daily_jobs() {
+  return daily_jobs(
+      {.schedule = *config.catalog.schedule,
+       .prices = *config.catalog.prices,
+       .time = env.time,
+       .presale_days = config.sales.limits.presale_days,
+       .backups = config.backups,
+       .backups_kept = config.backups_kept,
+       .back_up = [this](std::filesystem::path const& target) { backup_to(target); },
+       .checkpoint = [this] { return accounts.audit_log.checkpoint(); },
+       .tidy_agencies =
+           [service = agencies.service()] { return service != nullptr ? service->tidy() : ""; },
+       .check_bills = payments.bill_checker(*read_model.orders)});
+}
+
+}  // namespace chepiao::app

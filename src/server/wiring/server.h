@@ -1,0 +1,78 @@
+#pragma once
+
+#include <filesystem>
+#include <memory>
+#include <vector>
+
+#include "platform/base/io.h"
+#include "platform/base/rng.h"
+#include "platform/base/steady_wall_clock.h"
+#include "server/wiring/agency_module.h"
+#include "server/wiring/api_module.h"
+#include "server/wiring/identity_modules.h"
+#include "server/wiring/notify_module.h"
+#include "server/wiring/platform_modules.h"
+#include "server/wiring/retail_modules.h"
+#include "server/wiring/sales_modules.h"
+#include "server/wiring/server_module.h"
+
+namespace chepiao::app {
+
+// Everything behind the HTTP listeners: the modules, and the order in which they open, start, stop
+// and are backed up. For the wiring and for tests; handlers never see it.
+class server {
+ public:
+  // Recovers and starts. Throws what the modules throw.
+  explicit server(server_config, server_overrides = {});
+  ~server();  // stop()
+  server(server const&) = delete;
+  server& operator=(server const&) = delete;
+
+  // Decides and flushes what is queued, and folds it into the read models. Call it after the HTTP
+  // listeners have stopped. A second call does nothing.
+  void stop();
+
+  // Copies the data folder consistently into an empty or new one while the server runs.
+  void backup_to(std::filesystem::path const& target);
+
+ private:
+  void start();
+  void copy_to(std::filesystem::path const& folder);
+  std::vector<job> list_daily_jobs();
+
+  server_overrides const overrides_;
+  system_io files_;
+  system_clock wall_clock_;
+  system_stopwatch stopwatch_;
+  steady_wall_clock time_;
+  system_rng random_;
+
+ public:
+  server_config const config;
+  module_environment const env;
+
+ private:
+  // Opened first: its lock keeps a second server away from the other files.
+  std::unique_ptr<journal::log> const own_journal_;  // null if overridden
+  journal::log& journal_;
+
+ public:
+  // Opened in this order, destroyed in reverse. Each uses only those above it.
+  accounts_module accounts;
+  client_module external_client;  // to addresses that users gave: never an internal one
+  client_module trusted_client;   // to addresses that the operator gave
+  notify_module notify;
+  sales_module sales;
+  read_model_module read_model;
+  abuse_module abuse;
+  watch_module watch;
+  order_notices_module order_notices;
+  sign_in_module sign_in;
+  payments_module payments;
+  agency_module agencies;
+  waiting_rooms_module waiting_rooms;
+  jobs_module jobs;
+  api_module handlers;
+};
+
+}  // namespace chepiao::app

@@ -1,0 +1,118 @@
+#include "server/wiring/server_config.h"
+
+#include <chrono>
+#include <cstddef>
+#include <stdexcept>
+#include <utility>
+
+#include "catalog/routing/change_table.h"
+#include "catalog/timetable/sale_times.h"
+#include "server/wiring/demo_accounts.h"
+
+namespace chepiao::app {
+namespace {
+
+sale_limits limits_of(serve_arguments const& a) {
+  auto limits = sale_limits{};
+  limits.hold_time = seconds{a.hold_seconds};
+  limits.presale_days = a.presale_days;
+  limits.passengers_per_order_max = a.passengers_per_order_max;
+  limits.unpaid_orders_per_account_max = a.unpaid_orders_per_account_max;
+  limits.open_orders_per_account_max = a.open_orders_per_account_max;
+  limits.cancellations_per_day_max = a.cancellations_per_day_max;
+  limits.unpaid = a.unpaid == "counted" ? sale_limits::unpaid_rule::as_cancelled
+                                        : sale_limits::unpaid_rule::forgiven;
+  limits.documents = a.documents == "any" ? sale_limits::document_rule::any_journeys
+                                          : sale_limits::document_rule::one_journey_at_a_time;
+  limits.children =
+      a.children == "alone" ? sale_limits::child_rule::alone : sale_limits::child_rule::accompanied;
+  limits.standing_percent_max = a.standing_percent_max;
+  return limits;
+}
+
+change_rules changes_of(timetable const& schedule, serve_arguments const& a) {
+  auto rules = change_rules{};
+  rules.at_station = std::chrono::minutes{a.change_minutes};
+  rules.between_stations = std::chrono::minutes{a.city_change_minutes};
+  rules.wait_max = std::chrono::hours{a.change_wait_hours_max};
+  if (a.changes_table) {
+    auto table = file_source{*a.changes_table};
+    rules.rows = read_change_table(schedule, table, a.changes_table->filename().string());
+  }
+  return rules;
+}
+
+std::vector<seconds> sale_times_of(timetable const& schedule, serve_arguments const& a) {
+  if (!a.sale_times) {
+    return {};
+  }
+  auto table = file_source{*a.sale_times};
+  return read_sale_times(schedule, table, a.sale_times->filename().string());
+}
+
+std::shared_ptr<quota_policies const> load_quotas(std::filesystem::path const& folder,
+                                                  timetable const& schedule) {
+  auto const file = folder / "quotas.toml";
+  if (!std::filesystem::exists(file)) {
+    return nullptr;
+  }
+  return std::make_shared<quota_policies const>(quota_book::load(file), schedule);
+}
+
+invoice_terms load_invoice_terms(std::filesystem::path const& folder,
+                                 std::string const& operator_name) {
+  auto const file = folder / "invoices.toml";
+  return std::filesystem::exists(file)
+             ? invoice_terms::load(file)
+             : invoice_terms{.seller = {.name = operator_name}, .taxes = {}};
+}
+
+std::vector<outbound::ip_network> callback_networks(serve_arguments const& a) {
+  auto out = std::vector<outbound::ip_network>{};
+  for (auto const& each : a.callback_networks) {
+    auto const network = outbound::ip_network_in(each);
+    if (!network) {
+      throw std::invalid_argument{
+          "a callback network is an address or a range like 10.0.0.0/8, not \"" + each + "\""};
+    }
+    out.push_back(*network);
+  }
+  return out;
+}
+
+}  // namespace
+
+server_config config_of(std::filesystem::path const& folder,
+                        catalogue catalog,
+                        serve_arguments const& a) {
+  auto config = server_config{.folder = folder, .catalog = std::move(catalog)};
+  auto const& schedule = *config.catalog.schedule;
+  auto const is_demo = a.run == serve_arguments::mode::demo;
+  config.changes = changes_of(schedule, a);
+  config.quotas = load_quotas(folder, schedule);
+  config.callback_networks = callback_networks(a);
+  config.sales.limits = limits_of(a);
+  config.sales.limits.sale_times = sale_times_of(schedule, a);
+  config.sales.queue_max = static_cast<std::size_t>(a.queue_max);
+  config.abuse_rules = a.guarded ? guard_rules{} : no_rules();
+  config.facts = {
+      .operator_name = schedule.name,
+      .version = CHEPIAO_VERSION,
+      .sample_data = is_demo,
+      .demo = is_demo,
+      .demo_accounts = is_demo ? demo_accounts::list() : std::vector<api::demo_account>{}};
+  config.demo = is_demo ? demo_policy::create : demo_policy::disarm;
+  if (a.sign_on) {
+    config.sign_on = oidc::settings::load(*a.sign_on);
+  }
+  config.invoicing = load_invoice_terms(folder, schedule.name);
+  config.payment_providers = a.payments;
+  config.mail = a.mail;
+  config.site = a.site.empty() ? "http://" + a.listen : a.site;
+  config.trusted_certificates = a.trusted;
+  config.backups = a.backups;
+  config.backups_kept = a.backups_kept;
+  return config;
+}
+
+}  // namespace chepiao::app

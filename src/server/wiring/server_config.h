@@ -1,0 +1,56 @@
+#pragma once
+
+#include <cstdint>
+#include <filesystem>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "catalog/routing/change_rules.h"
+#include "identity/abuse/sentry.h"
+#include "identity/accounts/identity.h"
+#include "identity/oidc/sign_on.h"
+#include "platform/ip/ip_address.h"
+#include "retail/documents/invoice_terms.h"
+#include "sales/pipeline/pipeline.h"
+#include "sales/quota/quota_policies.h"
+#include "server/common/public_facts.h"
+#include "server/wiring/catalogue.h"
+#include "server/wiring/commands.h"
+#include "server/wiring/mail_settings.h"
+
+namespace chepiao::app {
+
+// What start-up does about the demo accounts, whose passwords are public.
+enum class demo_policy : std::uint8_t { create, disarm, ignore };
+
+// The settings of a server, parsed and checked.
+struct server_config {
+  std::filesystem::path folder;  // the data folder
+  catalogue catalog;
+  change_rules changes = {};
+  std::shared_ptr<quota_policies const> quotas = {};  // null: first come, first served
+  pipeline_options sales = {};
+  identity_options accounts = {};
+  guard_rules abuse_rules = {};
+  api::public_facts facts = {};
+  demo_policy demo = demo_policy::ignore;
+  invoice_terms invoicing = {};
+  std::optional<oidc::settings> sign_on = {};
+  std::optional<std::filesystem::path> payment_providers = {};  // none: only the sandbox
+  mail_settings mail = {};
+  std::string site = {};  // the web application's address, for links in messages
+  std::filesystem::path trusted_certificates = {};
+  std::vector<outbound::ip_network> callback_networks = {};  // internal, yet open to callbacks
+  std::optional<std::filesystem::path> backups = {};
+  int backups_kept = 0;  // days
+};
+
+// Reads the arguments of `chepiao serve`, the files that they name, and quotas.toml and
+// invoices.toml in the data folder. Throws what reading those throws.
+server_config config_of(std::filesystem::path const& data_folder,
+                        catalogue,
+                        serve_arguments const&);
+
+}  // namespace chepiao::app
