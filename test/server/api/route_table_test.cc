@@ -1,0 +1,94 @@
+#include <algorithm>
+#include <stdexcept>
+#include <string>
+
+#include <gtest/gtest.h>
+
+#include "server/common/caller.h"
+#include "server/middleware/authorization.h"
+#include "test/server/api/contract.h"
+#include "test/server/api/shop.h"
+
+namespace chepiao::test::route_table_tests {
+namespace {
+
+api::route_table full_table(shop& world) {
+  world.open_agencies();
+  auto table = app::api_route_table(world.backend());
+  EXPECT_EQ(table.size(), world.routes().size());
+  return table;
+}
+
+TEST(route_table, asks_for_the_permission_that_the_contract_names) {
+  auto world = shop{};
+  auto const contract = load_contract();
+  for (auto const& row : full_table(world)) {
+    auto method = row.method;
+    std::ranges::transform(method, method.begin(),
+                           [](char c) { return static_cast<char>(c | 0x20); });
+    auto const& operation = contract.at("paths").at(row.pattern).at(method);
+    auto const& schemes = operation.at("security").as_array();
+    auto const is_public = schemes.empty() || !schemes.at(0).as_object().contains("bearer");
+    EXPECT_EQ(row.policy.access.permission,
+              is_public ? "" : std::string{operation.at("operationId").as_string()})
+        << row.method << ' ' << row.pattern;
+  }
+}
+
+TEST(route_table, audits_every_change_by_staff) {
+  auto world = shop{};
+  for (auto const& row : full_table(world)) {
+    if (row.method != "GET" && row.pattern.starts_with("/api/v1/admin/")) {
+      EXPECT_NE(row.policy.audit.mode, api::audit_mode::none) << row.method << ' ' << row.pattern;
+    }
+  }
+}
+
+TEST(route_table, keeps_names_and_secrets_out_of_the_audit_log) {
+  auto world = shop{};
+  for (auto const& row : full_table(world)) {
+    if (row.pattern.contains("/orders/") || row.pattern.contains("/clients/")) {
+      EXPECT_NE(row.policy.audit.mode, api::audit_mode::with_response) << row.pattern;
+    }
+  }
+}
+
+TEST(route_table, keeps_api_clients_away_from_personal_routes) {
+  auto world = shop{};
+  for (auto const& row : full_table(world)) {
+    auto const is_personal = row.pattern.starts_with("/api/v1/me") ||
+                             row.pattern.starts_with("/api/v1/sessions") ||
+                             row.pattern.starts_with("/api/v1/device-sign-ins");
+    if (is_personal && !row.policy.access.permission.empty()) {
+      EXPECT_FALSE(row.policy.access.allows_api_clients) << row.method << ' ' << row.pattern;
+    }
+  }
+}
+
+TEST(route_table, rejects_an_unknown_permission) {
+  auto world = shop{};
+  EXPECT_THROW(api::with_authorization(world.backend().accounts.service, api::needs("fly"), {}),
+               std::logic_error);
+}
+
+TEST(principal, is_looked_up_again_only_for_an_unresolved_request) {
+  auto world = shop{};
+  auto const token = world.sign_up("lina");
+  auto const& accounts = world.backend().accounts.service;
+  auto unresolved = http::request{};
+  unresolved.headers = {{"authorization", "Bearer " + token}};
+  auto resolved = unresolved;
+  resolved.caller = api::authenticate(accounts, resolved);
+  auto const lina = api::account_of(accounts, unresolved);
+  ASSERT_TRUE(lina);
+
+  ASSERT_EQ(world.connect().request("DELETE", "/api/v1/sessions", "", as(token)).status, 204);
+
+  EXPECT_EQ(api::account_of(accounts, resolved).value(), *lina);
+  auto const signed_out = api::account_of(accounts, unresolved);
+  ASSERT_FALSE(signed_out);
+  EXPECT_EQ(signed_out.error().code, refusal_code::unauthenticated);
+}
+
+}  // namespace
+}  // namespace chepiao::test::route_table_tests
