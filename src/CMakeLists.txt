@@ -4,41 +4,43 @@
 
 chepiao_domain(platform)
 chepiao_library(platform/base)
-chepiao_library(platform/crypto PUBLIC platform/base EXTERNAL OpenSSL::Crypto)
-chepiao_library(platform/db EXTERNAL SQLite::SQLite3)
-chepiao_library(platform/ip PRIVATE platform/base)
-chepiao_library(platform/http_client PUBLIC platform/base platform/ip EXTERNAL PkgConfig::libcurl)
-chepiao_library(platform/http_server PUBLIC platform/base EXTERNAL Boost::url OpenSSL::SSL)
+chepiao_library(platform/text
+  PUBLIC platform/base
+  EXTERNAL Boost::json Boost::url tomlplusplus::tomlplusplus)
+chepiao_library(platform/crypto PUBLIC platform/base PRIVATE platform/text EXTERNAL OpenSSL::Crypto)
+chepiao_library(platform/db PUBLIC platform/base EXTERNAL SQLite::SQLite3)
+chepiao_library(platform/ip PRIVATE platform/text)
+chepiao_library(platform/runtime PUBLIC platform/base)
+chepiao_library(platform/http_client
+  PUBLIC platform/base platform/ip
+  PRIVATE platform/runtime platform/text
+  EXTERNAL PkgConfig::libcurl)
+chepiao_library(platform/http_server PUBLIC platform/text EXTERNAL Boost::url OpenSSL::SSL)
 chepiao_library(platform/journal
   PUBLIC platform/base
   PRIVATE platform/crypto platform/db
   EXTERNAL SQLite::SQLite3)
-chepiao_library(platform/text PUBLIC platform/base EXTERNAL Boost::json Boost::url)
 chepiao_library(platform/render
   PUBLIC platform/base
   PRIVATE platform/text
   EXTERNAL PkgConfig::pangocairo PkgConfig::qrencode PkgConfig::xlsxwriter zint)
-chepiao_library(platform/runtime PUBLIC platform/base)
 
 chepiao_domain(catalog USES platform)
-chepiao_library(catalog/feed PRIVATE platform/text EXTERNAL PkgConfig::libzip)
+chepiao_library(catalog/feed PUBLIC platform/text EXTERNAL PkgConfig::libzip)
 chepiao_library(catalog/timetable
-  PUBLIC catalog/feed platform/base
-  PRIVATE platform/crypto platform/text
-  EXTERNAL date::date-tz proto tomlplusplus::tomlplusplus)
-chepiao_library(catalog/import
-  PUBLIC catalog/timetable
-  PRIVATE platform/crypto platform/text
-  EXTERNAL tomlplusplus::tomlplusplus)
+  PUBLIC catalog/feed
+  PRIVATE platform/crypto
+  EXTERNAL date::date-tz proto)
+chepiao_library(catalog/import PUBLIC catalog/timetable PRIVATE platform/crypto)
 chepiao_library(catalog/fare
   PUBLIC catalog/timetable
   PRIVATE catalog/import platform/crypto
-  EXTERNAL proto tomlplusplus::tomlplusplus)
+  EXTERNAL proto)
 chepiao_library(catalog/routing PUBLIC catalog/timetable)
 
 chepiao_domain(sales USES catalog)
 chepiao_library(sales/event PUBLIC platform/base EXTERNAL proto)
-chepiao_library(sales/inventory PUBLIC platform/base)
+chepiao_library(sales/inventory PUBLIC platform/base PRIVATE platform/text)
 chepiao_library(sales/command PUBLIC sales/event sales/inventory)
 chepiao_library(sales/quota
   PUBLIC catalog/timetable sales/event sales/inventory
@@ -49,120 +51,120 @@ chepiao_library(sales/engine PUBLIC sales/booking PRIVATE platform/crypto)
 chepiao_library(sales/pipeline
   PUBLIC catalog/fare platform/journal platform/runtime sales/command sales/quota
   PRIVATE platform/crypto sales/engine)
+chepiao_library(sales/orders PUBLIC sales/pipeline PRIVATE platform/crypto)
 chepiao_library(sales/read_model PUBLIC platform/db sales/pipeline)
-chepiao_library(sales/verify PUBLIC platform/journal PRIVATE platform/crypto sales/event)
+chepiao_library(sales/verify
+  PUBLIC platform/journal
+  PRIVATE platform/crypto platform/text sales/event)
 
 chepiao_domain(notify USES platform)
 chepiao_library(notify/outbox
-  PUBLIC platform/db platform/http_client
-  PRIVATE platform/crypto
-  EXTERNAL OpenSSL::Crypto PkgConfig::libcurl)
+  PUBLIC platform/db platform/http_client platform/runtime
+  PRIVATE platform/crypto platform/text
+  EXTERNAL PkgConfig::libcurl)
 chepiao_library(notify/push
   PUBLIC notify/outbox platform/crypto
   PRIVATE platform/text
-  EXTERNAL Boost::json OpenSSL::Crypto)
+  EXTERNAL Boost::json)
 
 chepiao_domain(identity USES sales notify)
 chepiao_library(identity/abuse
-  PUBLIC platform/crypto
+  PUBLIC platform/crypto platform/runtime
   PRIVATE platform/text
-  EXTERNAL OpenSSL::Crypto PkgConfig::pangocairo)
+  EXTERNAL PkgConfig::pangocairo)
 chepiao_library(identity/accounts
-  PUBLIC notify/outbox platform/crypto platform/runtime sales/event
+  PUBLIC notify/outbox platform/crypto sales/event
   PRIVATE platform/text
-  EXTERNAL OpenSSL::Crypto PkgConfig::argon2)
-chepiao_library(identity/audit_log PUBLIC platform/crypto PRIVATE platform/db)
+  EXTERNAL PkgConfig::argon2)
+chepiao_library(identity/audit_log PUBLIC platform/crypto PRIVATE platform/db platform/text)
 chepiao_library(identity/oidc
   PUBLIC platform/http_client
   PRIVATE platform/crypto platform/text
-  EXTERNAL Boost::json OpenSSL::Crypto tomlplusplus::tomlplusplus)
+  EXTERNAL Boost::json OpenSSL::Crypto)
 
 chepiao_domain(retail USES identity)
 chepiao_library(retail/documents
   PUBLIC platform/base
   PRIVATE platform/crypto platform/render platform/text
-  EXTERNAL OpenSSL::Crypto PkgConfig::pangocairo tomlplusplus::tomlplusplus)
+  EXTERNAL OpenSSL::Crypto PkgConfig::pangocairo)
 chepiao_library(retail/watch
-  PUBLIC catalog/routing platform/db sales/availability sales/pipeline
-  PRIVATE platform/crypto
+  PUBLIC catalog/routing platform/db sales/availability sales/orders
   EXTERNAL proto)
 chepiao_library(retail/order_notices
   PUBLIC identity/accounts notify/push retail/watch sales/read_model
   EXTERNAL Boost::json)
 chepiao_library(retail/payment
   PUBLIC platform/http_client sales/read_model
-  PRIVATE platform/crypto platform/text
-  EXTERNAL Boost::json OpenSSL::Crypto PkgConfig::libzip spdlog::spdlog tomlplusplus::tomlplusplus)
+  PRIVATE platform/crypto
+  EXTERNAL Boost::json PkgConfig::libzip spdlog::spdlog)
 chepiao_library(retail/waiting_room PUBLIC platform/crypto platform/db sales/pipeline sales/verify)
 
 chepiao_domain(agency USES identity)
-chepiao_library(agency/dispatch PUBLIC platform/base EXTERNAL proto)
+chepiao_library(agency/dispatch PUBLIC platform/base PRIVATE platform/text EXTERNAL proto)
 chepiao_library(agency/signing
   PUBLIC platform/base platform/ip
   PRIVATE platform/crypto platform/text
-  EXTERNAL Boost::json Boost::url OpenSSL::Crypto)
+  EXTERNAL Boost::json Boost::url)
 chepiao_library(agency/directory
   PUBLIC agency/dispatch agency/signing identity/accounts
   PRIVATE platform/text)
 chepiao_library(agency/host
   PUBLIC agency/dispatch catalog/timetable sales/command
-  PRIVATE identity/accounts platform/text sales/availability sales/read_model
+  PRIVATE identity/accounts sales/availability sales/orders sales/read_model
   EXTERNAL Boost::json)
-chepiao_library(agency/nlu
-  PUBLIC agency/dispatch catalog/timetable
-  PRIVATE platform/text
-  EXTERNAL Boost::json)
+chepiao_library(agency/nlu PUBLIC agency/dispatch catalog/timetable EXTERNAL Boost::json)
 chepiao_library(agency/tasks
   PUBLIC agency/dispatch platform/db platform/http_client platform/runtime
   PRIVATE platform/crypto platform/journal
   EXTERNAL Boost::json SQLite::SQLite3)
 chepiao_library(agency/reports PUBLIC agency/tasks platform/render PRIVATE agency/directory)
+chepiao_library(agency/service
+  PUBLIC agency/directory agency/host agency/tasks identity/abuse identity/audit_log
+    sales/read_model
+  EXTERNAL Boost::json)
 
 chepiao_domain(server USES agency retail)
 chepiao_library(server/common
-  PUBLIC catalog/routing identity/accounts platform/http_server platform/text retail/documents
-    retail/payment retail/waiting_room sales/availability
+  PUBLIC catalog/routing identity/accounts platform/http_server retail/documents retail/payment
+    retail/waiting_room sales/availability
   PRIVATE platform/render
   EXTERNAL Boost::json)
-chepiao_library(server/middleware
-  PUBLIC identity/abuse identity/accounts platform/http_server retail/waiting_room
-  PRIVATE server/common
-  EXTERNAL Boost::json)
-chepiao_library(server/context
-  PUBLIC identity/audit_log identity/oidc server/common server/middleware)
+chepiao_library(server/middleware PUBLIC identity/abuse identity/audit_log server/common)
 chepiao_library(server/v1
-  PUBLIC retail/watch server/context
+  PUBLIC identity/oidc retail/watch server/middleware
   PRIVATE platform/render retail/order_notices
   EXTERNAL Boost::json)
 chepiao_library(server/admin PUBLIC server/v1)
 chepiao_library(server/agency
-  PUBLIC identity/accounts identity/audit_log platform/http_server sales/read_model
-  PRIVATE agency/directory agency/host agency/nlu agency/reports identity/abuse server/common
+  PUBLIC server/middleware
+  PRIVATE agency/nlu agency/reports agency/service
   EXTERNAL Boost::json)
 chepiao_library(server/compat12306
-  PUBLIC server/context
+  PUBLIC server/middleware
   PRIVATE platform/render
-  EXTERNAL Boost::json OpenSSL::Crypto)
+  EXTERNAL Boost::json)
 chepiao_library(server/ops
-  PUBLIC sales/read_model server/middleware
-  PRIVATE server/agency server/common
+  PUBLIC server/middleware
+  PRIVATE agency/service
   EXTERNAL Boost::json prometheus-cpp::core)
 chepiao_library(server/wiring
-  PUBLIC retail/order_notices server/agency server/context
-  PRIVATE server/admin server/compat12306 server/ops
+  PUBLIC catalog/fare
+  PRIVATE agency/service retail/order_notices server/admin server/agency server/compat12306
+    server/ops
   EXTERNAL OpenSSL::Crypto SQLite::SQLite3 spdlog::spdlog)
 
 chepiao_domain(cli USES server)
 chepiao_library(cli/agent
-  PUBLIC platform/http_client
-  PRIVATE agency/dispatch agency/signing platform/crypto
-  EXTERNAL Boost::json tomlplusplus::tomlplusplus)
+  PUBLIC platform/http_client platform/runtime
+  PRIVATE agency/dispatch agency/signing platform/crypto platform/text
+  EXTERNAL Boost::json)
 chepiao_library(cli/watch
   PUBLIC notify/push platform/http_server
   PRIVATE server/common
-  EXTERNAL Boost::json Boost::url OpenSSL::Crypto tomlplusplus::tomlplusplus)
+  EXTERNAL Boost::json Boost::url tomlplusplus::tomlplusplus)
 chepiao_library(cli/commands
-  PRIVATE catalog/import cli/agent cli/watch platform/render sales/engine server/wiring
+  PRIVATE agency/service catalog/import cli/agent cli/watch platform/render retail/waiting_room
+    retail/watch sales/engine server/wiring
   EXTERNAL Boost::json CLI11::CLI11)
 
 include("${PROJECT_SOURCE_DIR}/cmake/program.cmake")

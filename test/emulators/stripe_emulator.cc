@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "platform/crypto/hash.h"
+#include "platform/text/hex.h"
 
 namespace chepiao::emulators {
 namespace {

@@ -7,6 +7,7 @@
 
 #include "platform/crypto/hash.h"
 #include "platform/journal/sqlite_log.h"
+#include "platform/text/hex.h"
 #include "sales/event/record.h"
 
 namespace chepiao::history {

@@ -11,6 +11,7 @@
 #include "agency/directory/terminal_rows.h"
 #include "platform/crypto/hash.h"
 #include "platform/db/open_database.h"
+#include "platform/text/hex.h"
 
 namespace chepiao::offices {
 namespace {

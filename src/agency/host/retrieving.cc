@@ -7,6 +7,7 @@
 #include "agency/host/pnr_lines.h"
 #include "agency/host/reading.h"
 #include "agency/host/words.h"
+#include "platform/text/ascii.h"
 #include "sales/read_model/order_view.h"
 
 namespace chepiao::host {
@@ -159,7 +160,7 @@ answer retrieve(turn const& t, std::string_view argument) {
     t.work() = *std::move(found);
     return booking_page(t, t.work());
   }
-  if (auto const order = parse_order_id(to_small(order_text_in(argument)))) {
+  if (auto const order = parse_order_id(lower_case(order_text_in(argument)))) {
     return take_up(t, bookings_of(t, t.records.of_order(*order), {}, {}));
   }
   return retrieve_by_name(t, argument);

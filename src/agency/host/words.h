@@ -2,11 +2,8 @@
 
 #include <cstddef>
 #include <optional>
-#include <string>
 #include <string_view>
 #include <vector>
-
-#include "platform/text/ascii.h"
 
 namespace chepiao::host {
 
@@ -16,9 +13,6 @@ namespace chepiao::host {
 std::vector<std::string_view> pieces(std::string_view text, char separator);
 // Up to six digits and nothing else.
 std::optional<int> number_in(std::string_view);
-inline std::string to_small(std::string_view text) {
-  return lower_case(text);
-}
 // Takes the word off the front, if it is there and ends there, and what separates it from the rest.
 bool take_word(std::string_view& text, std::string_view word);
 // What follows the last "/P" with its digits: the passenger; taken off. 0: none is named.

@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "agency/signing/fault.h"
-#include "agency/tasks/sql.h"
+#include "platform/db/values.h"
 #include "platform/base/bytes.h"
 #include "platform/db/transaction.h"
 
@@ -60,9 +60,9 @@ std::vector<std::uint64_t> numbers_of(sqlite::connection& db,
       "SELECT number FROM calls WHERE config = ? AND (? = 0 OR number < ?) "
       "ORDER BY number DESC LIMIT ?");
   for (auto const config : configs) {
-    bureau::fill(query, config, before, before, most);
+    fill(query, config, before, before, most);
     while (query.step()) {
-      out.push_back(bureau::value_at<std::uint64_t>(query, 0));
+      out.push_back(value_at<std::uint64_t>(query, 0));
     }
     query.reset();
   }
@@ -76,7 +76,7 @@ logged_call call_in(sqlite::statement const& row, cipher const& seal) {
   auto took = std::int64_t{0};
   auto fault = std::string{};
   auto sealed = std::vector<std::byte>{};
-  bureau::read_row(row, out.number, out.config, out.user, out.at, out.code, out.true_code, fault,
+  read_row(row, out.number, out.config, out.user, out.at, out.code, out.true_code, fault,
                    took, sealed);
   out.fault = fault_named(fault);
   out.took = milliseconds{took};
@@ -90,7 +90,7 @@ call_log::call_log(trace_file& file) : file_{file} {
   last_ = file_.with([](auto& db) {
     auto query = db.prepare("SELECT coalesce(max(number), 0) FROM calls");
     query.step();
-    return bureau::value_at<std::uint64_t>(query, 0);
+    return value_at<std::uint64_t>(query, 0);
   });
 }
 
@@ -149,14 +149,14 @@ void call_log::write(sqlite::connection& db, std::deque<logged_call> const& fres
 
 void call_log::insert(sqlite::statement& insertion, logged_call const& one) {
   auto const sealed = file_.seal().seal(words_of(one), place_of(one.number));
-  bureau::fill(insertion, one.number, one.config, one.user, one.at, one.code, one.true_code,
+  fill(insertion, one.number, one.config, one.user, one.at, one.code, one.true_code,
                one.fault, one.took.count(), sealed)
       .run();
 }
 
 void call_log::drop_old(sqlite::connection& db, instant now) {
-  bureau::run_once(db, "DELETE FROM calls WHERE at < ?", now - kKept);
-  bureau::run_once(db,
+  run_once(db, "DELETE FROM calls WHERE at < ?", now - kKept);
+  run_once(db,
                    "DELETE FROM calls WHERE number <= "
                    "(SELECT number FROM calls ORDER BY number DESC LIMIT 1 OFFSET ?)",
                    kInAll);
@@ -172,7 +172,7 @@ std::vector<logged_call> call_log::of(std::vector<std::uint64_t> const& configs,
         "SELECT number, config, user, at, code, true_code, fault, took, sealed FROM calls "
         "WHERE number = ?");
     for (auto const number : numbers_of(db, configs, before, most)) {
-      if (bureau::fill(query, number).step()) {
+      if (fill(query, number).step()) {
         out.push_back(call_in(query, file_.seal()));
       }
       query.reset();
@@ -189,7 +189,7 @@ std::map<std::string_view, std::uint64_t> call_log::faults() const {
 void call_log::forget(account_id user) {
   file_.with([&](auto& db) {
     write_down(db);
-    bureau::run_once(db, "DELETE FROM calls WHERE user = ?", user);
+    run_once(db, "DELETE FROM calls WHERE user = ?", user);
   });
 }
 

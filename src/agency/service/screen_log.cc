@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "agency/directory/limits.h"
-#include "agency/tasks/sql.h"
+#include "platform/db/values.h"
 #include "platform/base/bytes.h"
 #include "platform/db/transaction.h"
 
@@ -21,7 +21,7 @@ cell place_of_screen(std::uint64_t number) {
 }
 
 void drop_old(sqlite::connection& db, instant now) {
-  bureau::run_once(db, "DELETE FROM screens WHERE at < ?", now - kScreensKept);
+  run_once(db, "DELETE FROM screens WHERE at < ?", now - kScreensKept);
 }
 
 }  // namespace
@@ -36,7 +36,7 @@ screen_log::screen_log(trace_file& file, offices::terminal_watch& watch, instant
       auto terminal = agency::terminal_id{};
       auto screen = offices::terminal_screen{};
       auto sealed = std::vector<std::byte>{};
-      bureau::read_row(query, last_, terminal, screen.at, screen.kind, sealed);
+      read_row(query, last_, terminal, screen.at, screen.kind, sealed);
       try {
         screen.body = file_.seal().open(sealed, place_of_screen(last_));
         static_cast<void>(watch.show(terminal, std::move(screen)));
@@ -99,7 +99,7 @@ void screen_log::insert(sqlite::connection& db,
                         agency::terminal_id id,
                         offices::terminal_screen const& screen) {
   auto const number = ++last_;
-  bureau::run_once(db, "INSERT INTO screens VALUES (?, ?, ?, ?, ?)", number, id, screen.at,
+  run_once(db, "INSERT INTO screens VALUES (?, ?, ?, ?, ?)", number, id, screen.at,
                    screen.kind, file_.seal().seal(screen.body, place_of_screen(number)));
 }
 

@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "agency/tasks/sql.h"
+#include "platform/db/values.h"
 #include "platform/db/open_database.h"
 
 namespace chepiao::api::cloud {
@@ -38,7 +38,7 @@ CREATE INDEX screens_by_time ON screens (at);
 
 sqlite::connection opened(std::filesystem::path const& file) {
   auto const open = [&] {
-    return open_writer(file, durability::in_order, {.version = 1, .tables = kTraceTables});
+    return open_database(file, durability::in_order, {{1, kTraceTables}});
   };
   auto db = [&] {
     try {
@@ -70,7 +70,7 @@ void keep_newest(sqlite::connection& db,
                  std::string_view owner_column,
                  std::uint64_t owner,
                  std::size_t most) {
-  bureau::run_once(db,
+  run_once(db,
                    fmt::format("DELETE FROM {0} WHERE {1} = ? AND number <= "
                                "(SELECT number FROM {0} WHERE {1} = ? ORDER BY number DESC "
                                "LIMIT 1 OFFSET ?)",

@@ -8,7 +8,7 @@
 
 #include <fmt/format.h>
 
-#include "agency/tasks/sql.h"
+#include "platform/db/values.h"
 #include "agency/tasks/task_papers.h"
 #include "platform/runtime/backoff.h"
 

@@ -11,6 +11,7 @@
 
 #include "agency/signing/signature.h"
 #include "platform/crypto/hash.h"
+#include "platform/text/hex.h"
 
 namespace chepiao::agent {
 namespace {

@@ -16,6 +16,7 @@
 
 #include "platform/crypto/hash.h"
 #include "platform/journal/sqlite_log.h"
+#include "platform/text/hex.h"
 #include "retail/waiting_room/fairness.h"
 #include "retail/waiting_room/hall_records.h"
 #include "server/wiring/commands.h"

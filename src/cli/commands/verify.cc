@@ -8,13 +8,13 @@
 #include <fmt/format.h>
 #include <boost/json.hpp>
 
+#include "agency/service/audit.h"
 #include "cli/commands/progress_bar.h"
 #include "identity/audit_log/logbook.h"
 #include "platform/base/io.h"
 #include "platform/crypto/key_ring.h"
 #include "platform/journal/sqlite_log.h"
 #include "sales/verify/audit.h"
-#include "server/agency/audit.h"
 #include "server/wiring/commands.h"
 #include "server/wiring/data_folder.h"
 #include "server/wiring/exit_code.h"

@@ -6,6 +6,7 @@
 #include "platform/base/bytes.h"
 #include "platform/crypto/cipher.h"
 #include "platform/crypto/hash.h"
+#include "platform/db/open_database.h"
 #include "platform/db/transaction.h"
 
 namespace chepiao::upstream {
@@ -44,12 +45,8 @@ CREATE TABLE IF NOT EXISTS sign_ins (account TEXT PRIMARY KEY) STRICT;
 
 // Several processes write it now and then: no write-ahead log, which they would have to share.
 sqlite::connection opened(std::filesystem::path const& file) {
-  auto db = sqlite::connection{file};
-  db.execute("PRAGMA synchronous = EXTRA");
-  db.execute(kTables);
-  std::filesystem::permissions(
-      file, std::filesystem::perms::owner_read | std::filesystem::perms::owner_write);
-  return db;
+  // Release 003bb6a stored no version, so step 1 may find its tables present.
+  return open_database(file, durability::every_commit_without_wal, {{0, ""}, {1, kTables}});
 }
 
 secret_key key_in(std::filesystem::path const& file, io& files, rng& chance) {

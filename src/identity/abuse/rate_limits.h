@@ -29,7 +29,7 @@ constexpr auto kErrands = std::size_t{6};
 struct asker {
   std::optional<account_id> account;
   std::uint64_t device = 0;   // 0: none was named
-  std::uint64_t network = 0;  // net_address::subscriber()
+  std::uint64_t network = 0;  // subscriber_of()
 };
 
 enum class limited_by : std::uint8_t { account, device, address };

@@ -14,6 +14,7 @@
 #include "identity/accounts/form.h"
 #include "identity/accounts/token.h"
 #include "platform/crypto/hash.h"
+#include "platform/text/hex.h"
 
 namespace chepiao {
 namespace {

@@ -10,6 +10,7 @@
 
 #include "platform/crypto/hash.h"
 #include "platform/db/open_database.h"
+#include "platform/text/hex.h"
 
 namespace chepiao {
 namespace {

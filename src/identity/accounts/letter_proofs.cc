@@ -7,6 +7,7 @@
 #include "identity/accounts/token.h"
 #include "platform/base/check.h"
 #include "platform/crypto/hash.h"
+#include "platform/text/hex.h"
 
 namespace chepiao {
 namespace {

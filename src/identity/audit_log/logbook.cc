@@ -15,6 +15,7 @@
 #include "platform/db/open_database.h"
 #include "platform/db/sqlite.h"
 #include "platform/db/transaction.h"
+#include "platform/text/hex.h"
 
 namespace chepiao {
 namespace {

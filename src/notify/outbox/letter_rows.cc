@@ -203,7 +203,7 @@ std::string letter_tables() {
 
 letter_rows open_letter_writer(std::filesystem::path const& file) {
   return letter_rows{
-      open_writer(file, durability::every_commit, {.version = 1, .tables = kLetterTables})};
+      open_database(file, durability::every_commit, {{1, kLetterTables}})};
 }
 
 letter_rows open_letter_reader(std::filesystem::path const& file) {

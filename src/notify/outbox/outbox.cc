@@ -16,6 +16,7 @@
 #include "platform/db/sqlite.h"
 #include "platform/runtime/backoff.h"
 #include "platform/runtime/bell_thread.h"
+#include "platform/text/hex.h"
 
 namespace chepiao::outbound {
 namespace {

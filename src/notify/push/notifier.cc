@@ -13,9 +13,9 @@
 #include "notify/outbox/delivery_queue.h"
 #include "notify/push/channel.h"
 #include "notify/push/message_store.h"
-#include "notify/push/text.h"
 #include "notify/push/web_push.h"
 #include "platform/runtime/backoff.h"
+#include "platform/text/utf8.h"
 
 namespace chepiao::channels {
 namespace {

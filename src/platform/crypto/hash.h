@@ -3,7 +3,6 @@
 #include <cstddef>
 #include <cstdint>
 #include <span>
-#include <string>
 #include <string_view>
 
 #include "platform/base/ids.h"
@@ -36,8 +35,5 @@ std::uint64_t first_u64(digest256 const&);
 
 // The only comparison allowed for secrets: its time does not depend on the content.
 bool equal_in_constant_time(std::span<std::byte const>, std::span<std::byte const>);
-
-// Lower-case hex.
-std::string to_hex(std::span<std::byte const>);
 
 }  // namespace chepiao

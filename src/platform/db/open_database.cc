@@ -100,18 +100,4 @@ sqlite::connection open_reader(std::filesystem::path const& path) {
   return db;
 }
 
-sqlite::connection open_writer(std::filesystem::path const& path,
-                               durability wanted,
-                               schema const& tables) {
-  if (tables.upgrades.empty() || !std::filesystem::exists(path) ||
-      sqlite::connection{path}.query_text("PRAGMA user_version") == "0") {
-    return open_database(path, wanted, {{tables.version, tables.tables}});
-  }
-  auto migrations = std::vector<migration>{{tables.oldest, ""}};
-  for (auto const& sql : tables.upgrades) {
-    migrations.push_back({migrations.back().version + 1, sql});
-  }
-  return open_database(path, wanted, migrations);
-}
-
 }  // namespace chepiao

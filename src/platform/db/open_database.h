@@ -43,13 +43,4 @@ sqlite::connection open_database(std::filesystem::path const&,
 // when several connections checkpoint: this one never does.
 sqlite::connection open_reader(std::filesystem::path const&);
 
-// A schema as its current tables and the upgrades of older files. New code lists migrations.
-struct schema {
-  int version = 0;
-  std::string tables;
-  int oldest = version;
-  std::vector<std::string> upgrades{};  // from `oldest` on
-};
-sqlite::connection open_writer(std::filesystem::path const&, durability, schema const&);
-
 }  // namespace chepiao

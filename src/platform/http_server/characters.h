@@ -36,8 +36,6 @@ constexpr bool is_control(char c) {
   return kControls[static_cast<unsigned char>(c)];
 }
 
-using chepiao::equals_ignoring_case;
-
 // Without the optional white space around a field value.
 constexpr std::string_view trimmed(std::string_view text) {
   return trim(text, kSpaceOrTab);

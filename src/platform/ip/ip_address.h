@@ -48,11 +48,3 @@ ip_network to_v6(ip_network const&);
 std::uint64_t subscriber_of(std::string_view address);
 
 }  // namespace chepiao
-
-// Former names, until their last callers have moved.
-namespace chepiao::outbound {
-using chepiao::ip_address;
-using chepiao::ip_address_in;
-using chepiao::ip_network;
-using chepiao::ip_network_in;
-}  // namespace chepiao::outbound

@@ -12,6 +12,7 @@
 
 #include "platform/base/bytes.h"
 #include "platform/crypto/hash.h"
+#include "platform/text/hex.h"
 
 namespace chepiao {
 namespace {

@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include "platform/crypto/hash.h"
+#include "platform/text/hex.h"
 
 namespace chepiao {
 namespace {

@@ -8,6 +8,7 @@
 
 #include "platform/base/check.h"
 #include "platform/crypto/hash.h"
+#include "platform/text/hex.h"
 
 namespace chepiao {
 namespace {

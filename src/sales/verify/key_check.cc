@@ -1,6 +1,7 @@
 #include "sales/verify/key_check.h"
 
 #include "platform/crypto/hash.h"
+#include "platform/text/hex.h"
 
 namespace chepiao {
 

@@ -4,6 +4,7 @@
 
 #include "identity/audit_log/checkpoint.h"
 #include "platform/crypto/hash.h"
+#include "platform/text/hex.h"
 #include "platform/text/json_text.h"
 #include "server/admin/operations_routes.h"
 #include "server/common/answers.h"

@@ -9,6 +9,7 @@
 #include "identity/accounts/api_clients.h"
 #include "platform/http_server/characters.h"
 #include "platform/http_server/talk.h"
+#include "platform/text/ascii.h"
 #include "server/agency/host_typing.h"
 #include "server/common/answers.h"
 #include "server/common/caller.h"
@@ -41,7 +42,7 @@ bool is_from_own_page(http::request const& asked) {
   }
   auto const host = origin->find("://");
   return host != std::string_view::npos &&
-         http::equals_ignoring_case(origin->substr(host + 3), asked.header("host").value_or(""));
+         equals_ignoring_case(origin->substr(host + 3), asked.header("host").value_or(""));
 }
 
 // What each message is taken for, as soon as it has a body. A page can give a WebSocket no header

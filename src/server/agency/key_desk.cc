@@ -7,6 +7,7 @@
 #include "agency/service/cloud.h"
 #include "agency/service/numbers.h"
 #include "agency/signing/debugger.h"
+#include "platform/text/ascii.h"
 #include "server/agency/endpoints.h"
 #include "server/agency/read_types.h"
 #include "server/agency/task_text.h"
@@ -120,8 +121,7 @@ result<signing::header_list> read_headers(json_fields const& fields) {
       return refuse(refusal_code::invalid_field, "headers");
     }
     auto name = std::string{(*pair)[0].as_string()};
-    std::ranges::transform(name, name.begin(),
-                           [](char c) { return c >= 'A' && c <= 'Z' ? char(c - 'A' + 'a') : c; });
+    std::ranges::transform(name, name.begin(), to_lower);
     out.emplace_back(std::move(name), std::string{(*pair)[1].as_string()});
   }
   return out;

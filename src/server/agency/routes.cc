@@ -5,12 +5,13 @@
 #include <utility>
 
 #include "agency/directory/task_names.h"
-#include "server/agency/cloud.h"
+#include "agency/service/cloud.h"
+#include "agency/service/interest.h"
+#include "server/agency/change_stream.h"
 #include "server/agency/endpoints.h"
 #include "server/agency/farewell.h"
 #include "server/agency/host_socket.h"
 #include "server/agency/host_typing.h"
-#include "server/agency/interest.h"
 #include "server/agency/terminal_calls.h"
 #include "server/agency/wire_tasks.h"
 #include "server/common/answers.h"
@@ -28,14 +29,14 @@ constexpr auto kReportBytesMax = std::size_t{1'048'576};
 // What is new, as server-sent events: whoever hears of it asks for what they show.
 struct watch_news {
   agency_cloud& all;
-  news_board::interest (*interest_of)(agency_cloud&, account_id);
+  agency::change_filter (*interest_of)(agency_cloud&, account_id);
   void operator()(http::request const& request, std::unique_ptr<http::responder> reply) const {
     auto const who = account_of(all.with.people, request);
     if (!who) {
       return reply->respond(refused(who.error()));
     }
     if (auto stream = reply->stream()) {
-      all.news.add(interest_of(all, *who), std::move(stream));
+      stream_changes(all.changes, interest_of(all, *who), std::move(stream));
     }
   }
 };

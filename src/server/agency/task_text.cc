@@ -12,7 +12,8 @@
 #include "agency/service/numbers.h"
 #include "agency/service/outcome.h"
 #include "agency/service/task_words.h"
-#include "agency/signing/text.h"
+#include "platform/text/base64url.h"
+#include "platform/text/byte_view.h"
 
 namespace chepiao::api::cloud {
 namespace {
@@ -143,7 +144,7 @@ json::object result_part_of(agency_cloud& all, agency::task_id task, std::uint64
   auto const next = start + part.size();
   return {{"offset", start},
           {"bytes", bytes},
-          {"part", signing::to_base64(signing::bytes_of(part))},
+          {"part", to_base64(bytes_of(part))},
           {"next", part.empty() || next >= bytes ? json::value{} : json::value(next)}};
 }
 

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <string>
 #include <utility>
 
@@ -11,6 +10,7 @@
 #include "agency/directory/amount.h"
 #include "agency/service/cloud.h"
 #include "agency/service/numbers.h"
+#include "platform/text/hex.h"
 #include "server/common/json_body.h"
 #include "server/common/query.h"
 
@@ -62,17 +62,7 @@ result<agency::report_task::outcome> outcome_named(std::string_view name) {
 
 result<digest256> digest_in(std::string_view hex, std::string const& field) {
   auto out = digest256{};
-  for (auto i = std::size_t{0}; i < out.size(); ++i) {
-    auto byte = 0U;
-    auto const pair = hex.substr(std::min(2 * i, hex.size()), 2);
-    auto const read = std::from_chars(pair.data(), pair.data() + pair.size(), byte, 16);
-    if (pair.size() != 2 || read.ec != std::errc{} || read.ptr != pair.data() + 2) {
-      return refuse(refusal_code::invalid_field, field);
-    }
-    out[i] = static_cast<std::byte>(byte);
-  }
-  return hex.size() == 2 * out.size() ? result<digest256>{out}
-                                      : refuse(refusal_code::invalid_field, field);
+  return from_hex(hex, out) ? result<digest256>{out} : refuse(refusal_code::invalid_field, field);
 }
 
 result<bureau::long_result> read_upload(json::object const& body) {

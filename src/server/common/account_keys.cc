@@ -1,22 +1,11 @@
 #include "server/common/account_keys.h"
 
-#include <algorithm>
 #include <span>
 
 #include "platform/crypto/hash.h"
+#include "platform/text/ascii.h"
 
 namespace chepiao::api {
-namespace {
-
-std::string without_case(std::string_view text) {
-  auto out = std::string{text};
-  std::ranges::transform(out, out.begin(), [](char c) {
-    return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  });
-  return out;
-}
-
-}  // namespace
 
 account_keys::account_keys(rng& chance) {
   chance.fill(secret_);
@@ -47,7 +36,7 @@ result<std::optional<account_id>> account_keys::begin(std::string_view key,
 
 void account_keys::finish(std::string_view key, std::string_view username, account_id account) {
   auto const name = hash_of(key);
-  auto const user = hash_of(without_case(username));
+  auto const user = hash_of(lower_case(username));
   auto const guard = std::lock_guard{mutex_};
   auto const found = entries_.find(name);
   if (found == entries_.end()) {
@@ -72,7 +61,7 @@ void account_keys::forget(std::string_view key) {
 }
 
 bool account_keys::created_here(std::string_view username) const {
-  auto const user = hash_of(without_case(username));
+  auto const user = hash_of(lower_case(username));
   auto const guard = std::lock_guard{mutex_};
   return users_.contains(user);
 }

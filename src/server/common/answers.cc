@@ -4,6 +4,7 @@
 #include <span>
 
 #include "platform/crypto/hash.h"
+#include "platform/text/hex.h"
 
 namespace chepiao::api {
 namespace {

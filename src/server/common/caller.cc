@@ -8,6 +8,7 @@
 #include "identity/accounts/session_book.h"
 #include "platform/crypto/hash.h"
 #include "platform/db/sqlite.h"
+#include "platform/text/ascii.h"
 
 namespace chepiao::api {
 namespace {
@@ -21,10 +22,7 @@ bool is_visible(char c) {
 }
 
 bool is_bearer(std::string_view scheme) {
-  return std::ranges::equal(
-      scheme, std::string_view{"bearer "}, {},
-      [](char c) { return c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : int{c}; },
-      [](char c) { return int{c}; });
+  return equals_ignoring_case(scheme, "bearer ");
 }
 
 // With two of them, whoever stands before this server may have looked at the other one.

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <vector>
 
+#include "platform/text/ascii.h"
+
 namespace chepiao::api {
 namespace {
 
@@ -11,12 +13,7 @@ namespace json = boost::json;
 bool is_json(http::request const& request) {
   auto const type = request.header("content-type").value_or("");
   auto const essence = type.substr(0, type.find(';'));
-  auto const last = essence.find_last_not_of(" \t");
-  auto const trimmed = essence.substr(0, last == std::string_view::npos ? 0 : last + 1);
-  return std::ranges::equal(
-      trimmed, std::string_view{"application/json"}, {},
-      [](char c) { return c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : int{c}; },
-      [](char c) { return int{c}; });
+  return equals_ignoring_case(trim_end(essence, kSpaceOrTab), "application/json");
 }
 
 bool is_plain(char c) {

@@ -7,6 +7,7 @@
 
 #include "platform/base/bytes.h"
 #include "platform/text/json_text.h"
+#include "platform/text/utf8.h"
 #include "server/common/place_class_text.h"
 #include "server/common/waiting_text.h"
 
@@ -146,7 +147,7 @@ std::string masked_name(std::string_view name) {
   auto out = std::string{};
   auto first = true;
   for (auto const c : name) {
-    auto const continues = (static_cast<unsigned char>(c) & 0xC0U) == 0x80U;
+    auto const continues = is_utf8_continuation(c);
     if (c == ' ') {
       out += c;
       first = true;

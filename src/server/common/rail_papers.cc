@@ -5,6 +5,7 @@
 #include <string_view>
 #include <utility>
 
+#include "platform/text/utf8.h"
 #include "retail/documents/amount_text.h"
 #include "server/common/order_text.h"
 
@@ -24,13 +25,7 @@ std::string code_text(std::string const& text) {
 
 // Never within a character.
 std::string short_name(std::string text) {
-  if (text.size() > kNameBytesMax) {
-    auto cut = kNameBytesMax;
-    while ((static_cast<unsigned char>(text[cut]) & 0xC0U) == 0x80U) {
-      --cut;
-    }
-    text.resize(cut);
-  }
+  text.resize(utf8_prefix(text, kNameBytesMax).size());
   return text;
 }
 

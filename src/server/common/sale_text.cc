@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "platform/crypto/hash.h"
+#include "platform/text/hex.h"
 #include "platform/text/json_text.h"
 
 namespace chepiao::api {

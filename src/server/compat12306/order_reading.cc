@@ -4,6 +4,8 @@
 #include <charconv>
 #include <memory>
 
+#include "platform/text/json_members.h"
+
 namespace chepiao::api::wire12306 {
 namespace {
 
@@ -38,7 +40,7 @@ class order_walk : public std::enable_shared_from_this<order_walk> {
       return reply_->respond(std::move(got.raw));
     }
     for (auto& each : got.body.at("orders").get_array()) {
-      if (text_in(each.get_object(), "created_at").substr(0, reach_.first_day.size()) <
+      if (string_at(each.get_object(), "created_at").substr(0, reach_.first_day.size()) <
           reach_.first_day) {
         return reply_->respond(tell_(std::move(all_)));
       }

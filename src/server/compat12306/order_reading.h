@@ -15,11 +15,6 @@
 
 namespace chepiao::api::wire12306 {
 
-inline std::string_view text_in(boost::json::object const& of, std::string_view name) {
-  auto const* const found = of.if_contains(name);
-  return found != nullptr && found->is_string() ? std::string_view{found->get_string()} : "";
-}
-
 // Of "2026-11-30T09:00:00+08:00": "2026-11-30", "09:00". Of nothing: nothing.
 inline std::string date_of(std::string_view time) {
   return std::string{time.substr(0, 10)};

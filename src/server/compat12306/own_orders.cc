@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 #include <boost/json.hpp>
 
+#include "platform/text/json_members.h"
 #include "server/compat12306/endpoints.h"
 #include "server/compat12306/order_reading.h"
 #include "server/compat12306/told.h"
@@ -19,56 +20,56 @@ namespace json = boost::json;
 json::object ticket_of(json::object const& ticket, std::string_view state) {
   auto const& from = ticket.at("from").as_object();
   auto const& to = ticket.at("to").as_object();
-  auto const train = json::object{{"station_train_code", text_in(ticket, "service")},
-                                  {"from_station_telecode", text_in(from, "code")},
-                                  {"from_station_name", text_in(from, "name")},
-                                  {"to_station_telecode", text_in(to, "code")},
-                                  {"to_station_name", text_in(to, "name")},
-                                  {"start_time", clock_of(text_in(ticket, "departs_at"))},
-                                  {"arrive_time", clock_of(text_in(ticket, "arrives_at"))}};
+  auto const train = json::object{{"station_train_code", string_at(ticket, "service")},
+                                  {"from_station_telecode", string_at(from, "code")},
+                                  {"from_station_name", string_at(from, "name")},
+                                  {"to_station_telecode", string_at(to, "code")},
+                                  {"to_station_name", string_at(to, "name")},
+                                  {"start_time", clock_of(string_at(ticket, "departs_at"))},
+                                  {"arrive_time", clock_of(string_at(ticket, "arrives_at"))}};
   auto const& who = ticket.at("passenger").as_object();
   return {{"stationTrainDTO", train},
-          {"passengerDTO", json::object{{"passenger_name", text_in(who, "name")},
-                                        {"passenger_id_no", text_in(who, "document_number")}}},
-          {"ticket_no", text_in(ticket, "ticket_id")},
-          {"train_date", date_of(text_in(ticket, "departs_at"))},
-          {"start_train_date_page",
-           date_of(text_in(ticket, "departs_at")) + ' ' + clock_of(text_in(ticket, "departs_at"))},
-          {"coach_name", text_in(ticket, "coach")},
-          {"seat_name", text_in(ticket, "seat")},
-          {"seat_type_name", text_in(ticket, "class_name")},
+          {"passengerDTO", json::object{{"passenger_name", string_at(who, "name")},
+                                        {"passenger_id_no", string_at(who, "document_number")}}},
+          {"ticket_no", string_at(ticket, "ticket_id")},
+          {"train_date", date_of(string_at(ticket, "departs_at"))},
+          {"start_train_date_page", date_of(string_at(ticket, "departs_at")) + ' ' +
+                                        clock_of(string_at(ticket, "departs_at"))},
+          {"coach_name", string_at(ticket, "coach")},
+          {"seat_name", string_at(ticket, "seat")},
+          {"seat_type_name", string_at(ticket, "class_name")},
           {"str_ticket_price_page", price_of(ticket.at("price").as_object())},
           {"ticket_status_name", state}};
 }
 
 json::object order_of(json::object const& order) {
-  auto const state = name_of_status(text_in(order, "status"));
+  auto const state = name_of_status(string_at(order, "status"));
   auto tickets = json::array{};
   for (auto const& each : order.at("tickets").as_array()) {
     tickets.push_back(ticket_of(each.as_object(), state));
   }
-  auto const placed = text_in(order, "created_at");
-  return {{"sequence_no", text_in(order, "order_id")},
+  auto const placed = string_at(order, "created_at");
+  return {{"sequence_no", string_at(order, "order_id")},
           {"order_date", date_of(placed) + ' ' + clock_of(placed)},
           {"ticket_totalnum", tickets.size()},
           {"ticket_total_price_page", price_of(order.at("total").as_object())},
-          {"pay_flag", text_in(order, "status") == "RESERVED" ? "Y" : "N"},
+          {"pay_flag", string_at(order, "status") == "RESERVED" ? "Y" : "N"},
           {"tickets", std::move(tickets)}};
 }
 
 std::string travel_day_of(json::object const& order) {
   auto const& tickets = order.at("tickets").get_array();
-  return tickets.empty() ? "" : date_of(text_in(tickets.front().get_object(), "departs_at"));
+  return tickets.empty() ? "" : date_of(string_at(tickets.front().get_object(), "departs_at"));
 }
 
 // By its number, its train or somebody who travels; nothing typed names all.
 bool is_named(json::object const& order, std::string_view typed) {
   auto const& tickets = order.at("tickets").get_array();
-  return typed.empty() || typed == text_in(order, "order_id") ||
+  return typed.empty() || typed == string_at(order, "order_id") ||
          std::ranges::any_of(tickets, [typed](json::value const& each) {
            auto const& ticket = each.get_object();
-           return typed == text_in(ticket, "service") ||
-                  typed == text_in(ticket.at("passenger").get_object(), "name");
+           return typed == string_at(ticket, "service") ||
+                  typed == string_at(ticket.at("passenger").get_object(), "name");
          });
 }
 
@@ -83,9 +84,9 @@ struct order_question {
 
   bool matches(json::object const& order) const {
     auto const travels = travel_day_of(order);
-    auto const is_ahead = text_in(order, "status") == "TICKETED" && travels >= today;
+    auto const is_ahead = string_at(order, "status") == "TICKETED" && travels >= today;
     return (where == "G" ? is_ahead : where != "H" || !is_ahead) &&
-           is_within(by_travel ? travels : date_of(text_in(order, "created_at")), first_day,
+           is_within(by_travel ? travels : date_of(string_at(order, "created_at")), first_day,
                      last_day) &&
            is_named(order, typed);
   }
@@ -106,7 +107,7 @@ void unpaid_orders(desk const& d, asked const& a, reply_to reply) {
   with_orders(d, a, {}, std::move(reply), [](json::array const& all) {
     auto out = json::array{};
     for (auto const& each : all) {
-      if (text_in(each.get_object(), "status") == "RESERVED") {
+      if (string_at(each.get_object(), "status") == "RESERVED") {
         out.push_back(order_of(each.get_object()));
       }
     }

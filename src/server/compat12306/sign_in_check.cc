@@ -12,6 +12,7 @@
 
 #include "platform/crypto/hash.h"
 #include "platform/render/qr_code.h"
+#include "platform/text/ascii.h"
 #include "platform/text/base64url.h"
 #include "server/common/signed_digits.h"
 #include "server/compat12306/endpoints.h"
@@ -58,9 +59,8 @@ bool is_slider_known(desk const& d, asked const& a) {
 http::response told_to_script(asked const& a, json::object what) {
   auto answer = flat(std::move(what));
   auto const name = a["callback"];
-  auto const is_name = !name.empty() && std::ranges::all_of(name, [](char c) {
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_';
-  });
+  auto const is_name =
+      !name.empty() && std::ranges::all_of(name, [](char c) { return is_alnum(c) || c == '_'; });
   if (is_name) {
     answer.content_type = "application/javascript;charset=UTF-8";
     answer.body = fmt::format("/**/{}({});", name, answer.body);
@@ -74,8 +74,8 @@ bool is_touched(std::string_view answer) {
   while (!answer.empty()) {
     auto const end = std::min(answer.find(','), answer.size());
     auto const number = answer.substr(0, end);
-    auto const is_number = !number.empty() && number.size() <= 3 &&
-                           std::ranges::all_of(number, [](char c) { return c >= '0' && c <= '9'; });
+    auto const is_number =
+        !number.empty() && number.size() <= 3 && std::ranges::all_of(number, is_digit);
     if (!is_number) {
       return false;
     }

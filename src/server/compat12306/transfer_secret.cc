@@ -9,6 +9,7 @@
 #include <fmt/ranges.h>
 
 #include "platform/text/base64url.h"
+#include "platform/text/byte_view.h"
 #include "platform/text/form.h"
 
 namespace chepiao::api::wire12306 {
@@ -56,7 +57,7 @@ std::vector<std::string> tokens_in_secret(std::string_view secret) {
   if (!bytes || bytes->empty()) {
     return out;
   }
-  auto rest = std::string_view{reinterpret_cast<char const*>(bytes->data()), bytes->size()};
+  auto rest = chars_of(*bytes);
   while (!rest.empty()) {
     auto const end = std::min(rest.find(kBetweenTrains), rest.size());
     if (end == 0) {

@@ -3,6 +3,7 @@
 
 #include <boost/json.hpp>
 
+#include "platform/text/json_members.h"
 #include "server/compat12306/endpoints.h"
 #include "server/compat12306/order_reading.h"
 #include "server/compat12306/told.h"
@@ -15,20 +16,20 @@ namespace {
 namespace json = boost::json;
 
 bool still_waits(json::object const& order) {
-  auto const status = text_in(order, "status");
+  auto const status = string_at(order, "status");
   return status == "INIT" || status == "PAID";
 }
 
 json::object need_of(json::object const& wish) {
   auto const& from = wish.at("from").get_object();
   auto const& to = wish.at("to").get_object();
-  auto const departs = text_in(wish, "departs_at");
-  return {{"board_train_code", text_in(wish, "service")},
-          {"from_station_name", text_in(from, "name")},
-          {"to_station_name", text_in(to, "name")},
+  auto const departs = string_at(wish, "departs_at");
+  return {{"board_train_code", string_at(wish, "service")},
+          {"from_station_name", string_at(from, "name")},
+          {"to_station_name", string_at(to, "name")},
           {"train_date", date_of(departs)},
           {"start_time", clock_of(departs)},
-          {"seat_name", text_in(wish, "class_name")}};
+          {"seat_name", string_at(wish, "class_name")}};
 }
 
 json::object waiting_order_of(json::object const& order) {
@@ -40,13 +41,13 @@ json::object waiting_order_of(json::object const& order) {
   auto people = json::array{};
   for (auto const& ticket : order.at("tickets").get_array()) {
     people.push_back(
-        json::object{{"passenger_name", text_in(ticket.at("passenger").get_object(), "name")}});
+        json::object{{"passenger_name", string_at(ticket.at("passenger").get_object(), "name")}});
   }
-  auto const status = text_in(order, "status");
-  auto const placed = text_in(order, "created_at");
-  auto const ends = text_in(waits, "ends_at");
-  return {{"reserve_no", text_in(order, "order_id")},
-          {"sequence_no", text_in(order, "order_id")},
+  auto const status = string_at(order, "status");
+  auto const placed = string_at(order, "created_at");
+  auto const ends = string_at(waits, "ends_at");
+  return {{"reserve_no", string_at(order, "order_id")},
+          {"sequence_no", string_at(order, "order_id")},
           {"status_name", name_of_status(status)},
           {"status_code", status},
           {"reserve_time", date_of(placed) + ' ' + clock_of(placed)},
@@ -70,7 +71,7 @@ void tell_waiting_orders(desk const& d, asked const& a, reply_to reply, bool wai
                 auto out = json::array{};
                 for (auto const& each : all) {
                   auto const& order = each.get_object();
-                  auto const made = date_of(text_in(order, "created_at"));
+                  auto const made = date_of(string_at(order, "created_at"));
                   if (!order.at("waits_for").is_null() && still_waits(order) == waiting &&
                       is_within(made, first, last)) {
                     out.push_back(waiting_order_of(order));

@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 #include <boost/json.hpp>
 
+#include "platform/text/ascii.h"
 #include "server/common/caller.h"
 #include "server/compat12306/endpoints.h"
 #include "server/compat12306/party.h"
@@ -61,7 +62,7 @@ constexpr auto kOffsetAt = std::size_t{19};   // +08:00
 std::optional<std::string> end_in(desk const& d, std::string_view text, chosen_train const& best) {
   constexpr auto kPattern = std::string_view{"dddd-dd-dd#dd#dd"};
   auto const fits = std::ranges::equal(text, kPattern, [](char c, char wanted) {
-    return wanted == 'd' ? c >= '0' && c <= '9' : c == wanted;
+    return wanted == 'd' ? is_digit(c) : c == wanted;
   });
   return fits ? std::optional{fmt::format("{}T{}:{}:00{}", text.substr(0, kDateChars),
                                           text.substr(11, 2), text.substr(14, 2),

@@ -10,6 +10,8 @@
 #include "identity/abuse/picture_challenge.h"
 #include "identity/abuse/work_challenge.h"
 #include "platform/crypto/hash.h"
+#include "platform/ip/ip_address.h"
+#include "platform/text/hex.h"
 #include "server/common/answers.h"
 #include "server/common/caller.h"
 
@@ -101,11 +103,10 @@ digest256 abuse_filter::new_secret() const {
 }
 
 asker abuse_filter::asker_of(http::request const& request) const {
-  auto const address = parse_net_address(request.peer);
   auto const account = account_of(parts_.people, request);
   return {.account = account ? std::optional{*account} : std::nullopt,
           .device = devices_.read(request.header("device-id").value_or("")),
-          .network = address ? address->subscriber() : 0};
+          .network = subscriber_of(request.peer)};
 }
 
 http::handler abuse_filter::wrap(errand what, http::handler next) {

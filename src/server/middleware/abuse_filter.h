@@ -12,7 +12,6 @@
 #include "platform/base/clock.h"
 #include "platform/base/rng.h"
 #include "platform/http_server/server.h"
-#include "platform/ip/net_address.h"
 #include "platform/runtime/worker_pool.h"
 #include "sales/pipeline/pipeline.h"
 #include "server/middleware/slow_lane.h"

@@ -9,7 +9,7 @@
 #include <prometheus/metric_family.h>
 #include <prometheus/text_serializer.h>
 
-#include "server/agency/figures.h"
+#include "agency/service/figures.h"
 #include "server/common/answers.h"
 #include "server/ops/ops_endpoints.h"
 

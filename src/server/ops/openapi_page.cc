@@ -5,6 +5,8 @@
 #include <fmt/format.h>
 #include <boost/json.hpp>
 
+#include "platform/text/ascii.h"
+#include "platform/text/json_members.h"
 #include "platform/text/markup_text.h"
 #include "server/ops/ops_endpoints.h"
 
@@ -27,28 +29,13 @@ table { border-collapse: collapse; display: block; overflow-x: auto; width: 100%
 td, th { border-bottom: 1px solid var(--line); padding: .3rem .8rem .3rem 0; text-align: left; vertical-align: top; }
 )"};
 
-// The text of a member, or nothing.
-std::string_view text_at(json::object const& object, std::string_view name) {
-  auto const* value = object.if_contains(name);
-  auto const* text = value == nullptr ? nullptr : value->if_string();
-  return text == nullptr ? std::string_view{} : std::string_view{*text};
-}
-
-std::string upper(std::string_view text) {
-  auto out = std::string{text};
-  std::ranges::transform(out, out.begin(), [](char c) {
-    return c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
-  });
-  return out;
-}
-
 std::string_view last_of(std::string_view reference) {
   return reference.substr(reference.rfind('/') + 1);
 }
 
 // What "#/components/parameters/X" points to; the object itself when it is no reference.
 json::object const& resolved(json::object const& document, json::object const& object) {
-  auto const reference = text_at(object, "$ref");
+  auto const reference = string_at(object, "$ref");
   if (reference.empty()) {
     return object;
   }
@@ -60,7 +47,7 @@ json::object const& resolved(json::object const& document, json::object const& o
 
 // A schema in a few words: a link, "integer", "list of X", "a | b".
 std::string words_of(json::object const& schema) {
-  if (auto const reference = text_at(schema, "$ref"); !reference.empty()) {
+  if (auto const reference = string_at(schema, "$ref"); !reference.empty()) {
     auto const name = markup_text(last_of(reference));
     return fmt::format("<a href=\"#{}\">{}</a>", name, name);
   }
@@ -91,8 +78,8 @@ std::string words_of(json::object const& schema) {
     }
     return out;
   }
-  auto const format = text_at(schema, "format");
-  return markup_text(format.empty() ? text_at(schema, "type") : format);
+  auto const format = string_at(schema, "format");
+  return markup_text(format.empty() ? string_at(schema, "type") : format);
 }
 
 void append_row(std::string& out,
@@ -127,9 +114,9 @@ void append_parameters(std::string& out,
     for (auto const& each : parameters->as_array()) {
       auto const& p = resolved(document, each.as_object());
       auto const needed = p.contains("required") && p.at("required").as_bool();
-      append_row(out, text_at(p, "name"),
-                 fmt::format("{}{}", text_at(p, "in"), needed ? "" : ", optional"),
-                 p.at("schema").as_object(), text_at(p, "description"));
+      append_row(out, string_at(p, "name"),
+                 fmt::format("{}{}", string_at(p, "in"), needed ? "" : ", optional"),
+                 p.at("schema").as_object(), string_at(p, "description"));
     }
   }
   if (body != nullptr) {
@@ -147,7 +134,7 @@ void append_responses(std::string& out,
     auto const& told = resolved(document, value.as_object());
     out += fmt::format("<tr><td><code>{}</code></td><td>{}</td><td>{}</td></tr>\n",
                        markup_text(status), body_words(told),
-                       markup_text(text_at(told, "description")));
+                       markup_text(string_at(told, "description")));
   }
   out += "</table>\n";
 }
@@ -161,10 +148,10 @@ void append_operation(std::string& out,
   auto const locked = security != nullptr && !security->as_array().empty();
   out += fmt::format(
       "<article id=\"{}\"><h3><code class=\"method\">{}</code><code>{}</code> {}</h3>\n",
-      markup_text(text_at(operation, "operationId")), upper(method), markup_text(path),
+      markup_text(string_at(operation, "operationId")), upper_case(method), markup_text(path),
       locked ? "<span class=\"lock\">bearer token</span>" : "");
-  out += fmt::format("<p>{}. {}</p>\n", markup_text(text_at(operation, "summary")),
-                     markup_text(text_at(operation, "description")));
+  out += fmt::format("<p>{}. {}</p>\n", markup_text(string_at(operation, "summary")),
+                     markup_text(string_at(operation, "description")));
   append_parameters(out, document, operation);
   append_responses(out, document, operation);
   out += "</article>\n";
@@ -183,7 +170,7 @@ void append_operations(std::string& out, json::object const& document, std::stri
 
 void append_schema(std::string& out, std::string_view name, json::object const& schema) {
   out += fmt::format("<article id=\"{0}\"><h3><code>{0}</code></h3>\n<p>{1}</p>\n",
-                     markup_text(name), markup_text(text_at(schema, "description")));
+                     markup_text(name), markup_text(string_at(schema, "description")));
   auto const* properties = schema.if_contains("properties");
   if (properties == nullptr) {
     out += "<p>" + words_of(schema) + "</p>";
@@ -195,7 +182,7 @@ void append_schema(std::string& out, std::string_view name, json::object const& 
           required != nullptr &&
           std::ranges::find(required->as_array(), json::value{key}) != required->as_array().end();
       append_row(out, key, needed ? "" : "optional", value.as_object(),
-                 text_at(value.as_object(), "description"));
+                 string_at(value.as_object(), "description"));
     }
     out += "</table>\n";
   }
@@ -218,11 +205,11 @@ std::string openapi_page(std::string_view openapi) {
       "<link rel=\"stylesheet\" href=\"/api/style.css\"></head>\n<body><h1>{0} API "
       "{1}</h1>\n<p>{2}</p>\n"
       "<p>For programs: <a href=\"/openapi.json\">openapi.json</a> (OpenAPI {3}).</p>\n",
-      markup_text(text_at(info, "title")), markup_text(text_at(info, "version")),
-      markup_text(text_at(info, "description")), markup_text(text_at(document, "openapi")));
+      markup_text(string_at(info, "title")), markup_text(string_at(info, "version")),
+      markup_text(string_at(info, "description")), markup_text(string_at(document, "openapi")));
   for (auto const& tag : document.at("tags").as_array()) {
-    auto const name = text_at(tag.as_object(), "name");
-    out += fmt::format("<h2>{}</h2>\n", markup_text(text_at(tag.as_object(), "description")));
+    auto const name = string_at(tag.as_object(), "name");
+    out += fmt::format("<h2>{}</h2>\n", markup_text(string_at(tag.as_object(), "description")));
     append_operations(out, document, name);
   }
   out += "<h2>Shapes</h2>\n";

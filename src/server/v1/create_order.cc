@@ -5,8 +5,8 @@
 #include "server/common/answers.h"
 #include "server/common/caller.h"
 #include "server/common/quote_token.h"
-#include "server/v1/endpoints.h"
 #include "server/v1/new_party.h"
+#include "server/v1/order_routes.h"
 #include "server/v1/order_wish.h"
 
 namespace chepiao::api::v1 {

@@ -68,21 +68,22 @@ void quote_order::operator()(http::request request, reply_to reply) const {
     return reply->respond(refused(known.error()));
   }
   auto subject = subject_of(*wanted, meaning_of(wanted->order, *known));
-  auto asked = hold_of(*wanted, *known, chance.next_order_id(time.now()));
-  sales.quote(std::move(asked), [with = *this, known = *std::move(known),
-                                 subject = std::move(subject),
-                                 reply = std::move(reply)](result<quote_view> cost) mutable {
-    if (!cost) {
-      return reply->respond(refused(cost.error()));
-    }
-    auto const promise = quoted_cost{.to_pay = cost->to_pay,
-                                     .to_return = {},
-                                     .fee = {},
-                                     .valid_until = cost->asked_at + with.limits.quote_lifetime};
-    auto const token = token_of(with.people.signature(), subject, promise);
-    reply->respond(
-        private_json(200, order_quote_text(with, *cost, known, token, promise.valid_until)));
-  });
+  auto asked = order_request_of(std::move(*wanted), *known, chance.next_order_id(time.now()));
+  api_orders(sales).quote(
+      std::move(asked), [with = *this, known = *std::move(known), subject = std::move(subject),
+                         reply = std::move(reply)](result<quote_view> cost) mutable {
+        if (!cost) {
+          return reply->respond(refused(cost.error()));
+        }
+        auto const promise =
+            quoted_cost{.to_pay = cost->to_pay,
+                        .to_return = {},
+                        .fee = {},
+                        .valid_until = cost->asked_at + with.limits.quote_lifetime};
+        auto const token = token_of(with.people.signature(), subject, promise);
+        reply->respond(
+            private_json(200, order_quote_text(with, *cost, known, token, promise.valid_until)));
+      });
 }
 
 }  // namespace chepiao::api::v1

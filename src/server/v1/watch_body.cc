@@ -6,6 +6,8 @@
 #include <utility>
 
 #include "catalog/timetable/search.h"
+#include "platform/text/ascii.h"
+#include "platform/text/utf8.h"
 #include "sales/inventory/seat_wish.h"
 #include "server/common/json_body.h"
 #include "server/common/stretch.h"
@@ -55,7 +57,7 @@ result<std::int32_t> minute_of_day(json_fields const& fields,
   constexpr auto kPattern = std::string_view{"dd:dd"};
   auto const text = TRY(fields.text(name, kPattern.size()));
   auto const fits = std::ranges::equal(text, kPattern, [](char c, char wanted) {
-    return wanted == 'd' ? c >= '0' && c <= '9' : c == wanted;
+    return wanted == 'd' ? is_digit(c) : c == wanted;
   });
   if (fits) {
     auto const minute = (text[3] - '0') * 10 + (text[4] - '0');
@@ -82,8 +84,8 @@ result<std::string> read_group(json_fields const& fields) {
     return std::string{};
   }
   auto const text = TRY(fields.text("group", 4 * std::size_t{kGroupMax}));
-  auto const characters = std::ranges::count_if(
-      text, [](char c) { return (static_cast<unsigned char>(c) & 0xC0U) != 0x80U; });
+  auto const characters =
+      std::ranges::count_if(text, [](char c) { return !is_utf8_continuation(c); });
   return characters <= kGroupMax ? result<std::string>{std::string{text}}
                                  : refuse(refusal_code::invalid_field, fields.path_of("group"));
 }

@@ -3,8 +3,8 @@
 #include <filesystem>
 #include <memory>
 
+#include "agency/service/agencies.h"
 #include "platform/runtime/bell_thread.h"
-#include "server/agency/agencies.h"
 #include "server/wiring/identity_modules.h"
 #include "server/wiring/sales_modules.h"
 #include "server/wiring/server_module.h"

@@ -6,6 +6,8 @@
 #include <utility>
 #include <vector>
 
+#include "platform/text/ascii.h"
+
 namespace chepiao::app {
 namespace {
 
@@ -14,8 +16,8 @@ constexpr auto kDayLength = std::string_view{"chepiao-0000-00-00"}.size();
 constexpr auto kUnfinished = std::string_view{".partial"};
 
 bool is_name(std::string_view text) {
-  return std::ranges::equal(
-      text, kShape, [](char c, char as) { return as == '0' ? c >= '0' && c <= '9' : c == as; });
+  return std::ranges::equal(text, kShape,
+                            [](char c, char as) { return as == '0' ? is_digit(c) : c == as; });
 }
 
 }  // namespace

@@ -3,8 +3,8 @@
 #include <filesystem>
 #include <memory>
 
+#include "agency/service/agencies.h"
 #include "platform/http_server/server.h"
-#include "server/agency/agencies.h"
 #include "server/wiring/commands.h"
 
 namespace chepiao::app {

@@ -5,6 +5,8 @@
 #include <string_view>
 #include <utility>
 
+#include "platform/ip/trusted_proxies.h"
+
 namespace chepiao::app {
 namespace {
 

@@ -3,7 +3,7 @@
 #include <vector>
 
 #include "platform/http_server/server.h"
-#include "platform/ip/net_address.h"
+#include "platform/ip/trusted_proxies.h"
 
 namespace chepiao::app {
 

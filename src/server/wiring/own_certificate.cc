@@ -23,9 +23,6 @@ constexpr auto kGoodFor = 800 * kDay;  // browsers take no more than 825 days
 constexpr auto kRenewBefore = 30 * kDay;
 
 using evp::freed;
-using key_ptr = std::unique_ptr<EVP_PKEY, freed<EVP_PKEY_free>>;
-using certificate_ptr = std::unique_ptr<X509, freed<X509_free>>;
-using extension_ptr = std::unique_ptr<X509_EXTENSION, freed<X509_EXTENSION_free>>;
 using file_ptr = std::unique_ptr<std::FILE, freed<std::fclose>>;
 
 void require(bool holds) {
@@ -40,8 +37,8 @@ bool is_good(std::filesystem::path const& certificate, std::filesystem::path con
   if (!open || !secret) {
     return false;
   }
-  auto const known = certificate_ptr{PEM_read_X509(open.get(), nullptr, nullptr, nullptr)};
-  auto const its = key_ptr{PEM_read_PrivateKey(secret.get(), nullptr, nullptr, nullptr)};
+  auto const known = evp::certificate{PEM_read_X509(open.get(), nullptr, nullptr, nullptr)};
+  auto const its = evp::key{PEM_read_PrivateKey(secret.get(), nullptr, nullptr, nullptr)};
   if (!known || !its || X509_check_private_key(known.get(), its.get()) != 1) {
     return false;  // a full disk, or a sudden end while they were written
   }
@@ -52,12 +49,12 @@ bool is_good(std::filesystem::path const& certificate, std::filesystem::path con
 }
 
 void add(X509& to, int what, std::string const& value) {
-  auto const extension = extension_ptr{X509V3_EXT_conf_nid(nullptr, nullptr, what, value.c_str())};
+  auto const extension = evp::extension{X509V3_EXT_conf_nid(nullptr, nullptr, what, value.c_str())};
   require(extension != nullptr && X509_add_ext(&to, extension.get(), -1) == 1);
 }
 
-certificate_ptr certificate_for(EVP_PKEY& key, std::vector<std::string> const& names) {
-  auto out = certificate_ptr{X509_new()};
+evp::certificate certificate_for(EVP_PKEY& key, std::vector<std::string> const& names) {
+  auto out = evp::certificate{X509_new()};
   require(out != nullptr);
   auto serial = 0L;
   require(RAND_bytes(reinterpret_cast<unsigned char*>(&serial), sizeof serial) == 1);
@@ -97,7 +94,7 @@ http::tls_files own_certificate(std::filesystem::path const& stem,
   if (is_good(files.certificate_chain, files.private_key)) {
     return files;
   }
-  auto const key = key_ptr{EVP_EC_gen("P-256")};
+  auto const key = evp::key{EVP_EC_gen("P-256")};
   require(key != nullptr);
   auto const certificate = certificate_for(*key, names);
   auto const secret = created(files.private_key);

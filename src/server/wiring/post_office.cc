@@ -8,6 +8,7 @@
 
 #include "notify/outbox/folder_carrier.h"
 #include "notify/outbox/smtp_carrier.h"
+#include "platform/text/byte_view.h"
 
 namespace chepiao::app {
 namespace {
@@ -23,7 +24,7 @@ std::string password_in(std::filesystem::path const& file, io& files) {
   if (!bytes) {
     throw std::invalid_argument{file.string() + " is not there: the mail server's password"};
   }
-  auto text = std::string{reinterpret_cast<char const*>(bytes->data()), bytes->size()};
+  auto text = std::string{chars_of(*bytes)};
   return text.substr(0, text.find_first_of("\r\n"));
 }
 

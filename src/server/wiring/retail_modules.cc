@@ -10,21 +10,10 @@
 #include "retail/payment/bill_check.h"
 #include "retail/waiting_room/sale_gate.h"
 #include "retail/watch/watch_order.h"
+#include "sales/read_model/order_view.h"
 
 namespace chepiao::app {
 namespace {
-
-// Only the fields that a watch job reads.
-order_view waiting_order_of(stored_order const& stored) {
-  auto out = order_view{};
-  out.order = stored.order;
-  out.status = stored.status;
-  out.expires_at = stored.expires_at;
-  if (stored.waits_for) {
-    out.waits_for = waiting_view{.passengers = {}, .wishes = stored.waits_for->wishes};
-  }
-  return out;
-}
 
 void log_notices_given_up() {
   spdlog::error(
@@ -74,7 +63,7 @@ watchman::found_out watch_module::recover(account_id account, watch_id job) {
     if (is_order_of(each.order, job)) {
       out.order = each.order;
     } else if (!out.waiting && is_waiting_order_of(each.order, job)) {
-      out.waiting = waiting_order_of(each);  // the newest comes first
+      out.waiting = view_of(each);  // the newest comes first
     }
   }
   return out;

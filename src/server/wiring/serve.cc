@@ -8,6 +8,8 @@
 #include "platform/crypto/hash.h"
 #include "platform/http_server/server.h"
 #include "platform/http_server/static_files.h"
+#include "platform/ip/trusted_proxies.h"
+#include "platform/text/hex.h"
 #include "server/wiring/catalogue.h"
 #include "server/wiring/commands.h"
 #include "server/wiring/console.h"

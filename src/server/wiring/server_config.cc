@@ -67,10 +67,10 @@ invoice_terms load_invoice_terms(std::filesystem::path const& folder,
              : invoice_terms{.seller = {.name = operator_name}, .taxes = {}};
 }
 
-std::vector<outbound::ip_network> callback_networks(serve_arguments const& a) {
-  auto out = std::vector<outbound::ip_network>{};
+std::vector<ip_network> callback_networks(serve_arguments const& a) {
+  auto out = std::vector<ip_network>{};
   for (auto const& each : a.callback_networks) {
-    auto const network = outbound::ip_network_in(each);
+    auto const network = ip_network_in(each);
     if (!network) {
       throw std::invalid_argument{
           "a callback network is an address or a range like 10.0.0.0/8, not \"" + each + "\""};

@@ -42,7 +42,7 @@ struct server_config {
   mail_settings mail = {};
   std::string site = {};  // the web application's address, for links in messages
   std::filesystem::path trusted_certificates = {};
-  std::vector<outbound::ip_network> callback_networks = {};  // internal, yet open to callbacks
+  std::vector<ip_network> callback_networks = {};  // internal, yet open to callbacks
   std::optional<std::filesystem::path> backups = {};
   int backups_kept = 0;  // days
 };

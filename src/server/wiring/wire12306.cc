@@ -1,5 +1,6 @@
 #include "server/wiring/wire12306.h"
 
+#include "platform/ip/trusted_proxies.h"
 #include "server/compat12306/routes.h"
 #include "server/wiring/known_clients.h"
 #include "server/wiring/listen_address.h"

@@ -3,6 +3,7 @@
 #include "identity/accounts/identity_db.h"
 #include "platform/crypto/hash.h"
 #include "platform/db/sqlite.h"
+#include "platform/text/hex.h"
 #include "test/support/temporary_folder.h"
 
 namespace chepiao {

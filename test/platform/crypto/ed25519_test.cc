@@ -7,6 +7,7 @@
 #include <gtest/gtest.h>
 
 #include "platform/crypto/hash.h"
+#include "platform/text/hex.h"
 
 namespace chepiao {
 namespace {

@@ -1,4 +1,5 @@
 #include "platform/crypto/hash.h"
+#include "platform/text/hex.h"
 
 #include <thread>
 

@@ -4,6 +4,7 @@
 
 #include "platform/crypto/hash.h"
 #include "platform/journal/memory_log.h"
+#include "platform/text/hex.h"
 #include "samples.h"
 
 namespace chepiao::journal {

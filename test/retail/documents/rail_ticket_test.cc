@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "platform/crypto/hash.h"
+#include "platform/text/hex.h"
 
 namespace chepiao {
 namespace {

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "platform/crypto/hash.h"
+#include "platform/text/hex.h"
 
 // Journals of release 0.1.0 hold these hashes. Each is the first half of the SHA-256 of the text
 // in the comment above it.

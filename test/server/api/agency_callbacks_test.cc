@@ -6,6 +6,7 @@
 #include <openssl/evp.h>
 
 #include "platform/crypto/hash.h"
+#include "platform/text/hex.h"
 #include "test/server/api/agency_house.h"
 
 // Who is called back, signed with what, and whose calls are believed. Checked by the documents

@@ -7,6 +7,7 @@
 #include <openssl/hmac.h>
 
 #include "platform/crypto/hash.h"
+#include "platform/text/hex.h"
 
 namespace chepiao::test {
 namespace {

@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "platform/crypto/hash.h"
+#include "platform/text/hex.h"
 #include "test/server/api/agency_house.h"
 
 // What is set holds from the next request on, for everybody.

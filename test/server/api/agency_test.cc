@@ -7,6 +7,7 @@
 #include <openssl/evp.h>
 
 #include "platform/crypto/hash.h"
+#include "platform/text/hex.h"
 #include "test/server/api/agency_house.h"
 
 // Tasks of agencies, from the signed request to the callback, through real sockets.

@@ -6,6 +6,8 @@
 
 #include <gtest/gtest.h>
 
+#include "platform/ip/trusted_proxies.h"
+
 namespace chepiao::app {
 namespace {
 

@@ -1,9 +1,9 @@
-#include "server/agency/call_quota.h"
+#include "agency/service/call_quota.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "platform/ip/net_address.h"
+#include "platform/ip/ip_address.h"
 
 namespace chepiao::api::cloud {
 namespace {
@@ -24,8 +24,7 @@ call_quota::call_quota(rng& chance)
     : strangers_{rules_for_strangers(), {chance.next_u64(), chance.next_u64()}} {}
 
 bool call_quota::take_in_vain(std::string_view peer, instant now) {
-  auto const address = parse_net_address(peer);
-  auto const who = asker{.account = {}, .network = address ? address->subscriber() : 0};
+  auto const who = asker{.account = {}, .network = subscriber_of(peer)};
   return !strangers_.count(who, errand::failed_sign_in, now);
 }
 
