@@ -1,0 +1,100 @@
+// Decoders of the events of departures.
+
+#include "sales/event/decoders.h"
+
+namespace chepiao::field {
+namespace {
+
+departure_opened::class_stock decode_class_stock(std::string_view bytes) {
+  using w = wire::ClassStock;
+  auto out = departure_opened::class_stock{};
+  read_message(bytes, varint<w::kPlaceClassFieldNumber>(out.place_class),
+               varint<w::kSeatsFieldNumber>(out.seats),
+               varint<w::kStandingFieldNumber>(out.standing));
+  return out;
+}
+
+departure_cancelled decode_departure_cancelled(std::string_view bytes) {
+  using w = wire::Cancelled;
+  auto out = departure_cancelled{};
+  read_message(bytes, repeated<w::kReplacementsFieldNumber, decode_departure_id>(out.replacements));
+  return out;
+}
+
+departure_shortened decode_departure_shortened(std::string_view bytes) {
+  using w = wire::Shortened;
+  auto out = departure_shortened{};
+  read_message(bytes, varint<w::kFromFieldNumber>(out.from), varint<w::kToFieldNumber>(out.to),
+               repeated<w::kReplacementsFieldNumber, decode_departure_id>(out.replacements));
+  return out;
+}
+
+departure_restocked::new_place decode_new_place(std::string_view bytes) {
+  using w = wire::NewPlace;
+  auto out = departure_restocked::new_place{};
+  read_message(bytes, order<w::kOrderFieldNumber>(out.order),
+               varint<w::kTicketFieldNumber>(out.ticket),
+               enum_or_first<w::kPlaceFieldNumber>(out.place, ticket_place::none),
+               varint<w::kSeatFieldNumber>(out.seat), text<w::kCoachFieldNumber>(out.coach),
+               text<w::kLabelFieldNumber>(out.label));
+  return out;
+}
+
+departure_restocked decode_departure_restocked(std::string_view bytes) {
+  using w = wire::Restocked;
+  auto out = departure_restocked{};
+  read_message(bytes, text<w::kFormationFieldNumber>(out.formation),
+               fixed64<w::kLayoutFieldNumber>(out.layout),
+               repeated<w::kClassesFieldNumber, decode_class_stock>(out.classes),
+               repeated<w::kPlacesFieldNumber, decode_new_place>(out.places),
+               repeated<w::kReplacementsFieldNumber, decode_departure_id>(out.replacements));
+  return out;
+}
+
+ticket_checked_in decode_ticket_checked_in(std::string_view bytes) {
+  using w = wire::CheckedIn;
+  auto out = ticket_checked_in{};
+  read_message(
+      bytes, order<w::kOrderFieldNumber>(out.order), varint<w::kTicketFieldNumber>(out.ticket),
+      varint<w::kSeenAtMsFieldNumber>(out.seen_at), fixed64<w::kStaffFieldNumber>(out.staff));
+  return out;
+}
+
+}  // namespace
+
+departure_opened decode_departure_opened(std::string_view bytes) {
+  using w = wire::DepartureOpened;
+  auto out = departure_opened{};
+  read_message(bytes, departure<w::kDepartureFieldNumber>(out.departure),
+               varint<w::kStopsFieldNumber>(out.stops), fixed64<w::kLayoutFieldNumber>(out.layout),
+               repeated<w::kClassesFieldNumber, decode_class_stock>(out.classes),
+               varint<w::kClosesAtMsFieldNumber>(out.closes_at));
+  return out;
+}
+
+departure_closed decode_departure_closed(std::string_view bytes) {
+  using w = wire::DepartureClosed;
+  auto out = departure_closed{};
+  read_message(bytes, departure<w::kDepartureFieldNumber>(out.departure));
+  return out;
+}
+
+void decode_departure_changed(std::string_view bytes, std::vector<event>& out) {
+  using w = wire::DepartureChanged;
+  auto id = departure_id{};
+  read_one_event(bytes, out, departure<w::kDepartureFieldNumber>(id),
+                 repeated<w::kCancelledFieldNumber, decode_departure_cancelled>(out),
+                 repeated<w::kShortenedFieldNumber, decode_departure_shortened>(out),
+                 repeated<w::kServedFieldNumber, decode_empty<disruption_served>>(out),
+                 repeated<w::kRestockedFieldNumber, decode_departure_restocked>(out),
+                 repeated<w::kCheckedInFieldNumber, decode_ticket_checked_in>(out));
+  std::visit(
+      [&](auto& change) {
+        if constexpr (requires { change.departure; }) {
+          change.departure = id;
+        }
+      },
+      out.back());
+}
+
+}  // namespace chepiao::field
