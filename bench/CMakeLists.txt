@@ -3,8 +3,15 @@ file(GLOB sources CONFIGURE_DEPENDS *.cc)
 list(FILTER sources EXCLUDE REGEX "/main\\.cc$")
 add_library(bench STATIC)
 chepiao_sources(bench standard ${sources})
-target_link_libraries(bench PUBLIC domain_server load)
+target_link_libraries(bench PUBLIC domain_server bid_prices load)
 chepiao_program(chepiao_bench SOURCES main.cc LINKS bench spdlog::spdlog)
+
+# Admission by bid prices is a study: the server does not sell by them.
+file(GLOB sources CONFIGURE_DEPENDS bid_prices/*.cc)
+add_library(bid_prices STATIC)
+chepiao_sources(bid_prices standard ${sources})
+target_link_libraries(bid_prices PUBLIC sales_inventory)
+target_include_directories(bid_prices PUBLIC "${PROJECT_SOURCE_DIR}")
 
 # The HTTP load generators know the API and none of the product's code.
 file(GLOB sources CONFIGURE_DEPENDS load/*.cc)

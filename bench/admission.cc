@@ -9,12 +9,12 @@
 
 #include <fmt/format.h>
 
+#include "bench/bid_prices/best_sale.h"
+#include "bench/bid_prices/bid_price_solver.h"
+#include "bench/bid_prices/bid_prices.h"
 #include "bench/presale.h"
-#include "sales/inventory/bid_prices.h"
 #include "sales/inventory/departure_stock.h"
 #include "sales/inventory/quota_plan.h"
-#include "sales/quota/best_sale.h"
-#include "sales/quota/bid_price_solver.h"
 
 namespace chepiao::bench {
 namespace {

@@ -16,7 +16,8 @@ set(identity/accounts INPUTS src/identity/accounts)
 set(retail/payment LINKS emulators)
 set(sales/engine SOURCES scenarios/after_sale_case.cc)
 set(sales/event LINKS proto)
-set(sales/quota INPUTS docs)
+set(sales/inventory LINKS bid_prices)
+set(sales/quota LINKS bid_prices INPUTS docs)
 set(server/api SOURCES agency/reports/readers.cc LINKS emulators cli_watch SHARDS 4)
 
 set(threaded platform/http_server platform/runtime sales/pipeline) # these run with TSan too

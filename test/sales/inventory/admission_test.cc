@@ -7,7 +7,7 @@
 
 #include <gtest/gtest.h>
 
-#include "sales/inventory/bid_prices.h"
+#include "bench/bid_prices/bid_prices.h"
 #include "sales/inventory/quota_plan.h"
 
 namespace chepiao::admission_tests {

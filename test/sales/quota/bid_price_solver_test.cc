@@ -1,4 +1,4 @@
-#include "sales/quota/bid_price_solver.h"
+#include "bench/bid_prices/bid_price_solver.h"
 
 #include <utility>
 

@@ -1,10 +1,10 @@
-#include "sales/quota/bid_price_solver.h"
+#include "bench/bid_prices/bid_price_solver.h"
 
 #include <bit>
 #include <utility>
 
+#include "bench/bid_prices/best_sale.h"
 #include "platform/base/check.h"
-#include "sales/quota/best_sale.h"
 
 namespace chepiao {
 namespace {

@@ -1,4 +1,4 @@
-#include "sales/inventory/bid_prices.h"
+#include "bench/bid_prices/bid_prices.h"
 
 #include <algorithm>
 

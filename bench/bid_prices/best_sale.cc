@@ -1,4 +1,4 @@
-#include "sales/quota/best_sale.h"
+#include "bench/bid_prices/best_sale.h"
 
 #include <algorithm>
 #include <limits>
