@@ -10,7 +10,7 @@ chepiao_library(platform/text
 chepiao_library(platform/crypto PUBLIC platform/base PRIVATE platform/text EXTERNAL OpenSSL::Crypto)
 chepiao_library(platform/db PUBLIC platform/base EXTERNAL SQLite::SQLite3)
 chepiao_library(platform/ip PRIVATE platform/text)
-chepiao_library(platform/runtime PUBLIC platform/base)
+chepiao_library(platform/runtime PUBLIC platform/base PRIVATE platform/text)
 chepiao_library(platform/http_client
   PUBLIC platform/base platform/ip
   PRIVATE platform/runtime platform/text
@@ -26,16 +26,21 @@ chepiao_library(platform/render
   EXTERNAL PkgConfig::pangocairo PkgConfig::qrencode PkgConfig::xlsxwriter zint)
 
 chepiao_domain(catalog USES platform)
-chepiao_library(catalog/feed PUBLIC platform/text EXTERNAL PkgConfig::libzip)
+chepiao_library(catalog/feed
+  PUBLIC platform/text
+  EXTERNAL PkgConfig::libzip tomlplusplus::tomlplusplus)
 chepiao_library(catalog/timetable
   PUBLIC catalog/feed
   PRIVATE platform/crypto
-  EXTERNAL date::date-tz proto)
-chepiao_library(catalog/import PUBLIC catalog/timetable PRIVATE platform/crypto)
+  EXTERNAL date::date-tz proto tomlplusplus::tomlplusplus)
+chepiao_library(catalog/import
+  PUBLIC catalog/timetable
+  PRIVATE platform/crypto
+  EXTERNAL tomlplusplus::tomlplusplus)
 chepiao_library(catalog/fare
   PUBLIC catalog/timetable
   PRIVATE catalog/import platform/crypto
-  EXTERNAL proto)
+  EXTERNAL proto tomlplusplus::tomlplusplus)
 chepiao_library(catalog/routing PUBLIC catalog/timetable)
 
 chepiao_domain(sales USES catalog)
@@ -44,7 +49,8 @@ chepiao_library(sales/inventory PUBLIC platform/base PRIVATE platform/text)
 chepiao_library(sales/command PUBLIC sales/event sales/inventory)
 chepiao_library(sales/quota
   PUBLIC catalog/timetable sales/event sales/inventory
-  PRIVATE catalog/fare)
+  PRIVATE catalog/fare
+  EXTERNAL tomlplusplus::tomlplusplus)
 chepiao_library(sales/availability PUBLIC catalog/fare sales/command sales/quota)
 chepiao_library(sales/booking PUBLIC catalog/fare sales/command sales/quota PRIVATE platform/crypto)
 chepiao_library(sales/engine PUBLIC sales/booking PRIVATE platform/crypto)
@@ -80,13 +86,13 @@ chepiao_library(identity/audit_log PUBLIC platform/crypto PRIVATE platform/db pl
 chepiao_library(identity/oidc
   PUBLIC platform/http_client
   PRIVATE platform/crypto platform/text
-  EXTERNAL Boost::json OpenSSL::Crypto)
+  EXTERNAL Boost::json OpenSSL::Crypto tomlplusplus::tomlplusplus)
 
 chepiao_domain(retail USES identity)
 chepiao_library(retail/documents
   PUBLIC platform/base
   PRIVATE platform/crypto platform/render platform/text
-  EXTERNAL OpenSSL::Crypto PkgConfig::pangocairo)
+  EXTERNAL OpenSSL::Crypto PkgConfig::pangocairo tomlplusplus::tomlplusplus)
 chepiao_library(retail/watch
   PUBLIC catalog/routing platform/db sales/availability sales/orders
   EXTERNAL proto)
@@ -96,7 +102,7 @@ chepiao_library(retail/order_notices
 chepiao_library(retail/payment
   PUBLIC platform/http_client sales/read_model
   PRIVATE platform/crypto
-  EXTERNAL Boost::json PkgConfig::libzip spdlog::spdlog)
+  EXTERNAL Boost::json PkgConfig::libzip spdlog::spdlog tomlplusplus::tomlplusplus)
 chepiao_library(retail/waiting_room PUBLIC platform/crypto platform/db sales/pipeline sales/verify)
 
 chepiao_domain(agency USES identity)
@@ -127,7 +133,7 @@ chepiao_domain(server USES agency retail)
 chepiao_library(server/common
   PUBLIC catalog/routing identity/accounts platform/http_server retail/documents retail/payment
     retail/waiting_room sales/availability
-  PRIVATE platform/render
+  PRIVATE platform/render sales/orders
   EXTERNAL Boost::json)
 chepiao_library(server/middleware PUBLIC identity/abuse identity/audit_log server/common)
 chepiao_library(server/v1
@@ -157,7 +163,7 @@ chepiao_domain(cli USES server)
 chepiao_library(cli/agent
   PUBLIC platform/http_client platform/runtime
   PRIVATE agency/dispatch agency/signing platform/crypto platform/text
-  EXTERNAL Boost::json)
+  EXTERNAL Boost::json tomlplusplus::tomlplusplus)
 chepiao_library(cli/watch
   PUBLIC notify/push platform/http_server
   PRIVATE server/common

@@ -1,12 +1,12 @@
 #include "agency/directory/setting.h"
 
 #include <algorithm>
-#include <charconv>
 
 #include <fmt/format.h>
 
 #include "agency/directory/amount.h"
 #include "agency/directory/limits.h"
+#include "platform/text/scan.h"
 
 namespace chepiao::offices {
 namespace {
@@ -165,17 +165,10 @@ std::string_view above(std::string_view where) {
   return where.substr(0, std::max(where.rfind('/'), std::size_t{1}));
 }
 
-std::optional<std::int64_t> number_in(std::string_view text) {
-  auto out = std::int64_t{};
-  auto const [end, error] = std::from_chars(text.data(), text.data() + text.size(), out);
-  auto const is_whole = error == std::errc{} && end == text.data() + text.size();
-  return is_whole ? std::optional{out} : std::nullopt;
-}
-
 std::optional<std::int64_t> read(setting_row const& row, std::string_view text) {
   switch (row.type) {
     case kind::number:
-      return number_in(text);
+      return parse_integer<std::int64_t>(text);
     case kind::yes_or_no:
       return text == "true"    ? std::optional<std::int64_t>{1}
              : text == "false" ? std::optional<std::int64_t>{0}

@@ -120,10 +120,6 @@ static_assert(is_complete());
 
 }  // namespace
 
-std::span<trouble_row const> trouble_table() {
-  return kTroubles;
-}
-
 std::unexpected<trouble> no(why_not why, std::string_view detail) {
   auto const& row = kTroubles[std::to_underlying(why)];
   auto out = trouble{

@@ -60,7 +60,6 @@ struct trouble_row {
   std::string_view zh;
   std::string_view en;
 };
-std::span<trouble_row const> trouble_table();
 
 // A "no" on its way to the screen.
 struct trouble {

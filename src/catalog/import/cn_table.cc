@@ -1,6 +1,5 @@
 #include "catalog/import/cn_table.h"
 
-#include <charconv>
 #include <optional>
 #include <string_view>
 #include <utility>
@@ -9,22 +8,13 @@
 
 #include "catalog/feed/byte_source.h"
 #include "catalog/feed/csv.h"
+#include "platform/text/scan.h"
 
 namespace chepiao {
 namespace {
 
 constexpr auto kNoTimeText = std::string_view{"-99:00"};
 constexpr auto kReportEvery = std::uint64_t{8'192};  // rows between two calls of progress
-
-std::optional<std::int32_t> whole_number(std::string_view text) {
-  auto value = std::int32_t{0};
-  auto const end = text.data() + text.size();
-  auto const [stop, error] = std::from_chars(text.data(), end, value);
-  if (error != std::errc{} || stop != end) {
-    return std::nullopt;
-  }
-  return value;
-}
 
 // "18:07" and "9:55"; kNoTime for "-99:00".
 std::optional<std::int32_t> clock_time(std::string_view text) {
@@ -35,8 +25,8 @@ std::optional<std::int32_t> clock_time(std::string_view text) {
   if (colon == std::string_view::npos || text.size() != colon + 3) {
     return std::nullopt;
   }
-  auto const hours = whole_number(text.substr(0, colon));
-  auto const minutes = whole_number(text.substr(colon + 1));
+  auto const hours = parse_integer<std::int32_t>(text.substr(0, colon));
+  auto const minutes = parse_integer<std::int32_t>(text.substr(colon + 1));
   if (!hours || !minutes || *hours < 0 || *hours > 23 || *minutes < 0 || *minutes > 59) {
     return std::nullopt;
   }
@@ -81,7 +71,7 @@ class cn_table::reading {
 
   // Nothing when the row is rejected.
   std::optional<cn_row> row() {
-    auto const stop = whole_number(rows_[stop_]);
+    auto const stop = parse_integer<std::int32_t>(rows_[stop_]);
     if (rows_[number_].empty() || rows_[name_].empty() || !stop) {
       return reject("field_missing");
     }
@@ -90,11 +80,11 @@ class cn_table::reading {
     if (!arrives || !departs) {
       return reject("bad_time");
     }
-    auto const day = whole_number(rows_[day_]);
+    auto const day = parse_integer<std::int32_t>(rows_[day_]);
     if (!day || *day < 0 || *day > 14) {
       return reject("bad_day");
     }
-    auto const kilometres = whole_number(rows_[kilometres_]);
+    auto const kilometres = parse_integer<std::int32_t>(rows_[kilometres_]);
     auto const known = kilometres && *kilometres >= 0 && *kilometres <= 100'000;
     return cn_row{
         rows_.line(), *stop, station_at(), *arrives, *departs, *day, known ? *kilometres : -1};

@@ -21,8 +21,6 @@ class gtfs_distances {
   // for `none`, kNoDistance everywhere.
   origin measure(std::span<gtfs_call const> calls, std::span<call> out) const;
 
-  double unit_m() const { return unit_m_; }
-
  private:
   bool by_feed(std::span<gtfs_call const> calls, std::span<call> out) const;
   bool by_great_circles(std::span<gtfs_call const> calls, std::span<call> out) const;

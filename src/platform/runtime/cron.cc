@@ -1,7 +1,8 @@
 #include "platform/runtime/cron.h"
 
-#include <charconv>
 #include <vector>
+
+#include "platform/text/scan.h"
 
 namespace chepiao::bureau {
 namespace {
@@ -23,13 +24,6 @@ std::vector<std::string_view> split(std::string_view text, char at) {
   }
 }
 
-std::optional<unsigned> number_in(std::string_view text) {
-  auto out = 0U;
-  auto const* const end = text.data() + text.size();
-  auto const read = std::from_chars(text.data(), end, out);
-  return read.ec == std::errc{} && read.ptr == end ? std::optional{out} : std::nullopt;
-}
-
 struct bounds {
   unsigned first;
   unsigned last;
@@ -41,8 +35,8 @@ std::optional<bounds> range_in(std::string_view text, bounds all) {
     return all;
   }
   auto const ends = split(text, '-');
-  auto const first = number_in(ends.front());
-  auto const last = number_in(ends.back());
+  auto const first = parse_integer<unsigned>(ends.front());
+  auto const last = parse_integer<unsigned>(ends.back());
   auto const is_fine = ends.size() <= 2 && first && last && all.first <= *first &&
                        *first <= *last && *last <= all.last;
   return is_fine ? std::optional{bounds{*first, *last}} : std::nullopt;
@@ -54,7 +48,7 @@ bool read_field(std::string_view text, bounds all, std::bitset<Size>& out) {
   for (auto const part : split(text, ',')) {
     auto const sides = split(part, '/');
     auto const range = range_in(sides.front(), all);
-    auto const step = sides.size() == 2 ? number_in(sides.back()) : std::optional{1U};
+    auto const step = sides.size() == 2 ? parse_integer<unsigned>(sides.back()) : std::optional{1U};
     if (sides.size() > 2 || !range || !step || *step == 0) {
       return false;
     }

@@ -20,18 +20,13 @@ namespace {
 constexpr auto kNobody = account_id{0};
 
 // A request on its way to the endpoint.
-struct errand {
+struct native_call {
   agency_cloud& all;
   native_operation what;
   http::request request;
   account_id who{};
   std::shared_ptr<void> turn{};  // of what is long
 
-  // What staff does, and what anybody does with their own keys.
-  bool is_noted() const {
-    auto const is_about_keys = what.pattern.starts_with("/api/v1/agency/keys");
-    return what.method != "GET" && (!what.over.empty() || is_about_keys);
-  }
   void note(int status, std::string outcome) const {
     all.with.book.write({.at = all.with.time.now(),
                          .who = who,
@@ -43,7 +38,7 @@ struct errand {
   }
   // It was done, and is told, whatever the disk does now: that it was asked for is written.
   void note_end(result<told> const& done) const {
-    if (!is_noted()) {
+    if (!what.is_audited) {
       return;
     }
     try {
@@ -61,7 +56,7 @@ struct errand {
     return what.answer(asked);
   }
   http::response answer() const {
-    if (is_noted()) {
+    if (what.is_audited) {
       note(0, {});
     }
     auto done = run();
@@ -86,8 +81,8 @@ http::route route_of(agency_cloud& all, native_operation const& what) {
     if (!who) {
       return reply->respond(refused(who.error()));
     }
-    auto const next = std::make_shared<errand>(
-        errand{.all = all, .what = what, .request = std::move(request), .who = *who});
+    auto const next = std::make_shared<native_call>(
+        native_call{.all = all, .what = what, .request = std::move(request), .who = *who});
     if (what.is_long && !(next->turn = all.turns.take(*who))) {
       return reply->respond(refused({refusal_code::rate_limited, "account"}));
     }

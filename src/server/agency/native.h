@@ -51,6 +51,7 @@ struct native_operation {
   std::string_view over = {};  // the permission that says what they administer; empty: their own
   bool is_bare = false;        // takes no body
   bool is_long = false;        // one at a time for each user, and out of the way of all others
+  bool is_audited = false;
 };
 
 // What changes something for others stands in the logbook, durably, before it is done, and what

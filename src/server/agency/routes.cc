@@ -62,7 +62,8 @@ route_row table_row(agency_cloud& all, blocking_route const& row, std::string_vi
                               .answer = row.handler,
                               .over = scope,
                               .is_bare = (row.flags & kNoBody) != 0,
-                              .is_long = (row.flags & kLong) != 0});
+                              .is_long = (row.flags & kLong) != 0,
+                              .is_audited = audit != audit_mode::none});
   return {.method = std::move(route.method),
           .pattern = std::move(route.pattern),
           .policy = {.access = needs(row.permission), .audit = {audit}},

@@ -6,9 +6,9 @@
 
 #include "identity/accounts/api_clients.h"
 #include "identity/accounts/session_book.h"
-#include "platform/crypto/hash.h"
 #include "platform/db/sqlite.h"
 #include "platform/text/ascii.h"
+#include "sales/orders/idempotency.h"
 
 namespace chepiao::api {
 namespace {
@@ -119,16 +119,8 @@ command_identity identity_of_command(account_id account,
                                      std::string_view key,
                                      http::request const& request,
                                      std::string_view meaning) {
-  auto who = std::string{};
-  append_hex(who, std::to_underlying(account));
-  return {.id = {first_half(sha256{}.update(who).update(" ").update(key).finish())},
-          .digest = first_half(sha256{}
-                                   .update(request.method)
-                                   .update(" ")
-                                   .update(request.path)
-                                   .update("\n")
-                                   .update(meaning)
-                                   .finish())};
+  auto const content = sales::content_digest({request.method, " ", request.path, "\n", meaning});
+  return sales::identify(sales::order_source::api, account, {.name = key, .content = content});
 }
 
 }  // namespace chepiao::api

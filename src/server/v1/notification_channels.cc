@@ -1,7 +1,6 @@
 #include "server/v1/notification_channels.h"
 
 #include <array>
-#include <charconv>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -10,6 +9,7 @@
 #include "notify/push/kind.h"
 #include "platform/text/base64url.h"
 #include "platform/text/json_text.h"
+#include "platform/text/scan.h"
 #include "retail/order_notices/own_channels.h"
 #include "server/common/caller.h"
 #include "server/common/json_body.h"
@@ -117,13 +117,6 @@ result<channel_settings> channel_in(http::request const& request) {
   return out;
 }
 
-std::optional<std::uint64_t> id_in(std::string_view text) {
-  auto id = std::uint64_t{0};
-  auto const end = text.data() + text.size();
-  auto const [stopped, error] = std::from_chars(text.data(), end, id);
-  return error == std::errc{} && stopped == end ? std::optional{id} : std::nullopt;
-}
-
 http::response told(receipt const& got) {
   auto out = std::string{"{\"outcome\":"};
   append_quoted(out, kOutcomes.at(std::to_underlying(got.is)));
@@ -168,7 +161,7 @@ void notification_channels::operator()(http::request const& request, reply_to re
   if (asked == what::add) {
     return add(*this, *account, request, std::move(reply));
   }
-  auto const id = id_in(request.captures.at(0));
+  auto const id = parse_integer<std::uint64_t>(request.captures.at(0));
   if (!id) {
     return reply->respond(refused(refusal_code::not_found));
   }
