@@ -25,7 +25,7 @@ const plan = wish.quick
   ? { rounds: 1, seconds: 2, rivalSeconds: 2, inProcess: { commands: 200_000, rounds: 5, days: 5 } }
   : { rounds: 3, seconds: 5, rivalSeconds: 4, inProcess: { commands: 1_000_000, rounds: 20, days: 50 } }
 if (wish.smoke) {
-  Object.assign(plan, { rounds: 1, seconds: 1, rivalSeconds: 1, inProcess: { commands: 4_000, rounds: 1, days: 1, admission: ['--demands', 0.1], tickets: 10 } })
+  Object.assign(plan, { rounds: 1, seconds: 0.3, rivalSeconds: 1, inProcess: { commands: 4_000, rounds: 1, days: 1, admission: ['--demands', 0.1], tickets: 10 } })
   Object.assign(limits, { connections: 4, warmUpSeconds: 0, rivalDepartures: 50, nationLines: 5 })
 }
 if (wish.rounds) plan.rounds = Number(wish.rounds)

@@ -19,7 +19,8 @@ function(chepiao_suite name)
     REQUIRED_FILES "${arg_PROGRAMS}" LABELS "${labels}" COST "${arg_SECONDS}" TIMEOUT 1200)
 endfunction()
 
-# Test code runs once and is larger than what it tests: optimising it costs more than it saves.
+# Most test code runs once and is larger than what it tests: optimising it costs more than it saves.
+chepiao_precompiled(test_optimised HEADERS <gtest/gtest.h> <gmock/gmock.h> LINKS GTest::gmock)
 chepiao_precompiled(test HEADERS <gtest/gtest.h> <gmock/gmock.h> LINKS GTest::gmock OPTIONS -O0)
 chepiao_precompiled(test_json HEADERS <gtest/gtest.h> <gmock/gmock.h> <boost/json.hpp> LINKS GTest::gmock Boost::json
                     OPTIONS -O0)
@@ -30,22 +31,27 @@ target_compile_definitions(test_main PRIVATE CHEPIAO_PROJECT_ROOT="${PROJECT_SOU
                            INTERFACE CHEPIAO_SOURCE_DIR=".")
 target_include_directories(test_main INTERFACE "${PROJECT_SOURCE_DIR}")
 
-# chepiao_unit_suite(NAME SOURCES file... LINKS target... [INPUTS folder...] [SHARDS n]): a GoogleTest
-# program, NAME_test with "_" for "/". A slow one is run as the suites NAME/1 to NAME/n, side by side.
+# chepiao_unit_suite(NAME SOURCES file... LINKS target... [INPUTS folder...] [SHARDS n] [OPTIMISED]): a
+# GoogleTest program, NAME_test with "_" for "/". A slow one is run as the suites NAME/1 to NAME/n,
+# side by side. OPTIMISED is for tests that compute much themselves, such as an exhaustive search.
 function(chepiao_unit_suite name)
-  cmake_parse_arguments(PARSE_ARGV 1 arg "" "SHARDS" "SOURCES;LINKS;INPUTS")
+  cmake_parse_arguments(PARSE_ARGV 1 arg "OPTIMISED" "SHARDS" "SOURCES;LINKS;INPUTS")
   string(REPLACE "/" "_" target "${name}_test")
   add_executable(${target})
-  if(name MATCHES "^(server|cli)/")
-    chepiao_sources(${target} test_json ${arg_SOURCES})
+  if(arg_OPTIMISED)
+    chepiao_sources(${target} test_optimised ${arg_SOURCES})
   else()
-    chepiao_sources(${target} test ${arg_SOURCES})
+    set(pch test)
+    if(name MATCHES "^(server|cli)/")
+      set(pch test_json)
+    endif()
+    chepiao_sources(${target} ${pch} ${arg_SOURCES})
+    target_compile_options(${target} PRIVATE -O0)
   endif()
-  target_compile_options(${target} PRIVATE -O0)
   target_link_libraries(${target} PRIVATE test_main ${arg_LINKS} Boost::json OpenSSL::SSL SQLite::SQLite3 z)
   set(run $<TARGET_FILE:${target}> --gtest_color=no)
   if(NOT arg_SHARDS)
-    chepiao_suite(${name} PROGRAMS ${target} INPUTS ${arg_INPUTS} SECONDS 16 COMMAND ${run})
+    chepiao_suite(${name} PROGRAMS ${target} INPUTS ${arg_INPUTS} SECONDS 14 COMMAND ${run})
     return()
   endif()
   foreach(shard RANGE 1 ${arg_SHARDS})

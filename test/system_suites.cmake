@@ -24,13 +24,14 @@ list(TRANSFORM drills REPLACE ".*/" "")
 foreach(drill IN LISTS drills)
   chepiao_suite(drill/${drill} PROGRAMS ${drill_programs} SECONDS 15 COMMAND node test/drill/run.mjs --short ${drill})
 endforeach()
+set_tests_properties(drill/agency-deaths PROPERTIES COST 90)
 
 chepiao_suite(compat PROGRAMS chepiao SECONDS 30 COMMAND node test/compat/run.mjs)
 chepiao_suite(manual/examples PROGRAMS chepiao INPUTS . SECONDS 20 COMMAND node test/docs/run.mjs)
 chepiao_suite(manual/reference PROGRAMS chepiao INPUTS . COMMAND node tools/generate-reference.mjs --check)
 
 chepiao_suite(web/browser PROGRAMS chepiao INPUTS web SECONDS 150 COMMAND bash tools/browser-test.sh)
-chepiao_suite(web/components INPUTS web SECONDS 130
+chepiao_suite(web/components INPUTS web SECONDS 40
               COMMAND bash -c "bash tools/npm-install.sh web && node tools/vitest-count.mjs")
 chepiao_suite(web/contract INPUTS web COMMAND bash tools/check-contract.sh)
 

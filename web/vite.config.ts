@@ -19,7 +19,12 @@ export default defineConfig({
   server: { proxy: { '/api': backend } },
   test: {
     environment: 'jsdom',
-    include: ['src/**/*.spec.ts'],
+    projects: [
+      // Each file gets a fresh context, but jsdom is loaded once, not in a new process every time.
+      { extends: true, test: { name: 'app', pool: 'vmThreads', include: ['src/**/*.spec.ts'], exclude: ['src/api/**'] } },
+      // The client tells errors of Node's Response by their class, which differs between contexts.
+      { extends: true, test: { name: 'api', include: ['src/api/**/*.spec.ts'] } },
+    ],
     restoreMocks: true,
     // Not performance: vue-i18n makes marks with it, and Node 18 refuses times that ran backwards.
     fakeTimers: { toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'Date'] },

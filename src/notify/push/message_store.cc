@@ -60,9 +60,8 @@ bool has_version_1_table(sqlite::connection& db) {
 
 outbound::letter_rows open_message_store(std::filesystem::path const& file) {
   auto const tables = outbound::letter_tables();
-  auto rows = outbound::letter_rows{
-      open_database(file, durability::every_commit,
-                  {{1, ""}, {2, tables}})};
+  auto rows =
+      outbound::letter_rows{open_database(file, durability::every_commit, {{1, ""}, {2, tables}})};
   // Decided by the table, not the version, so that a crash after the upgrade loses nothing.
   if (has_version_1_table(rows.connection())) {
     auto conversion = transaction{rows.connection()};
