@@ -12,7 +12,7 @@ const folder = buildFolder('dev')
 function compileFlags() {
   const found = new Map()
   for (const { file, command } of JSON.parse(readFileSync(join(folder, 'compile_commands.json'), 'utf8'))) {
-    const target = command.match(/CMakeFiles\/(\w+)\.dir\//)[1]
+    const target = command.match(/ -o \S*CMakeFiles\/(\w+)\.dir\//)[1]
     // Without gcc's precompiled header, so that a missing include shows.
     const flags = [...command.matchAll(/ (-[ID]\S+|-isystem \S+|-std=\S+)/g)].flatMap((match) => match[1].replaceAll('\\"', '"').split(' '))
     const sources = file.includes('/unity/')

@@ -1,22 +1,23 @@
 #include "catalog/fare/toml_values.h"
 
+#include <algorithm>
 #include <array>
-#include <charconv>
 
 #include <fmt/format.h>
+
+#include "platform/text/scan.h"
 
 namespace chepiao {
 namespace {
 
 std::optional<lead_time> parse_lead(std::string_view text) {
-  auto amount = std::int32_t{0};
-  auto const* const last = text.data() + text.size();
-  auto const [end, error] = std::from_chars(text.data(), last, amount);
   constexpr auto kMax = 10'000;
-  if (error != std::errc{} || amount < 0 || amount > kMax) {
+  auto const digits = std::min(text.find_first_not_of("-0123456789"), text.size());
+  auto const amount = parse_non_negative(text.substr(0, digits)).value_or(kMax + 1);
+  if (amount > kMax) {
     return std::nullopt;
   }
-  auto const unit = std::string_view{end, last};
+  auto const unit = text.substr(digits);
   if (unit == "d") return lead_time{.days = amount};
   if (unit == "h") return lead_time{.time = seconds{amount * 3600}};
   if (unit == "min") return lead_time{.time = seconds{amount * 60}};

@@ -11,38 +11,38 @@
 namespace chepiao::api::admin {
 namespace {
 
-// Tells what a GET endpoint answers.
-class overheard final : public http::responder {
+// Responder that captures the body of a successful response.
+class body_capture final : public http::responder {
  public:
-  explicit overheard(std::promise<std::string> told) : told_{std::move(told)} {}
+  explicit body_capture(std::promise<std::string> state) : body_{std::move(state)} {}
 
   void respond(http::response answer) override {
-    told_.set_value(answer.status < 400 ? answer.content() : "");
+    body_.set_value(answer.status < 400 ? answer.content() : "");
   }
   std::shared_ptr<http::event_stream> stream() override { return nullptr; }
 
  private:
-  std::promise<std::string> told_;
+  std::promise<std::string> body_;
 };
 
 }  // namespace
 
-std::string seen_run(get_run const& run, http::request const& request) {
-  auto told = std::promise<std::string>{};
-  auto answer = told.get_future();
-  run(request, std::make_unique<overheard>(std::move(told)));
+std::string departure_snapshot(get_run const& run, http::request const& request) {
+  auto state = std::promise<std::string>{};
+  auto answer = state.get_future();
+  run(request, std::make_unique<body_capture>(std::move(state)));
   return answer.get();
 }
 
-std::string seen_order(pipeline& sales, http::request const& request) {
+std::string order_snapshot(pipeline& sales, http::request const& request) {
   auto const id = parse_order_id(request.captures.at(0));
   if (!id) {
     return "";
   }
-  auto told = std::promise<std::string>{};
-  auto answer = told.get_future();
-  sales.find_order(*id, [told = std::move(told)](result<order_view> const& found) mutable {
-    told.set_value(found ? state_text(*found) : "");
+  auto state = std::promise<std::string>{};
+  auto answer = state.get_future();
+  sales.find_order(*id, [state = std::move(state)](result<order_view> const& found) mutable {
+    state.set_value(found ? state_text(*found) : "");
   });
   return answer.get();
 }

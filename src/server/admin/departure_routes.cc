@@ -8,7 +8,8 @@ namespace chepiao::api::admin {
 
 route_table departure_routes(departure_dependencies const& deps) {
   auto const run = get_run{deps.schedule, deps.names, deps.sales};
-  auto const audit = audit_rule{audit_mode::with_response, std::bind_front(seen_run, run)};
+  auto const audit =
+      audit_rule{audit_mode::with_response, std::bind_front(departure_snapshot, run)};
   return {
       {"GET",
        "/api/v1/admin/departures/{id}",

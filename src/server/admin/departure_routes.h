@@ -58,7 +58,7 @@ struct get_formations {
 };
 
 // Snapshots for the audit log (audit_snapshot).
-std::string seen_run(get_run const&, http::request const&);
+std::string departure_snapshot(get_run const&, http::request const&);
 
 struct departure_dependencies {
   timetable const& schedule;

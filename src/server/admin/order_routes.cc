@@ -13,7 +13,7 @@ route_table order_routes(identity& accounts,
   auto masked = renderer;
   masked.text.names_are_masked = true;
   auto const audit =
-      audit_rule{audit_mode::status_only, std::bind_front(seen_order, std::ref(sales))};
+      audit_rule{audit_mode::status_only, std::bind_front(order_snapshot, std::ref(sales))};
   return {
       {"GET",
        "/api/v1/admin/orders/{id}",

@@ -43,7 +43,7 @@ struct take_cash {
 };
 
 // Snapshots for the audit log (audit_snapshot).
-std::string seen_order(pipeline&, http::request const&);
+std::string order_snapshot(pipeline&, http::request const&);
 
 route_table order_routes(identity&, pipeline&, v1::order_teller const&, v1::past_orders const&);
 

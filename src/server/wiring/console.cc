@@ -48,7 +48,8 @@ std::string seen(server& s, std::string_view line) {
   auto about = http::request{};
   about.captures.emplace_back(thing);
   if (order.ends_with("-departure")) {
-    return api::admin::seen_run({schedule, s.handlers.resources().names, s.sales.writer}, about);
+    return api::admin::departure_snapshot({schedule, s.handlers.resources().names, s.sales.writer},
+                                          about);
   }
   if (order.ends_with("-job")) {
     return api::admin::seen_job({schedule, s.jobs.board(), s.env.time}, about);

@@ -29,7 +29,7 @@ std::optional<outbound::call> called_back::next() {
 }
 
 shop::shop(sale_limits limits, small_world world, guard_rules watched)
-    : world_{std::move(world)}, limits_{limits}, watched_{watched} {
+    : world_{std::move(world)}, limits_{std::move(limits)}, watched_{watched} {
   open();
 }
 
