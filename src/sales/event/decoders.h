@@ -53,7 +53,9 @@ auto departure(departure_id& out) {
 
 // Reads a choice, of whose entries exactly one must append to `out`.
 template <typename... Entries>
-void read_one_event(std::string_view bytes, std::vector<event>& out, Entries... entries) {
+[[gnu::always_inline]] inline void read_one_event(std::string_view bytes,
+                                                  std::vector<event>& out,
+                                                  Entries&&... entries) {
   auto const before = out.size();
   read_message(bytes, entries...);
   require(out.size() > before, other_kinds::kError);

@@ -61,11 +61,12 @@ struct other_kinds {
   static void finish() {}
 };
 
+// Inlined, so that the entries become plain local variables.
 template <typename... Entries>
-void read_message(std::string_view bytes, Entries... entries) {
+[[gnu::always_inline]] inline void read_message(std::string_view bytes, Entries&&... entries) {
   for (auto in = wire_reader{bytes}; in.more();) {
     auto const tag = in.tag();
-    if (!((Entries::matches(tag) && (entries.read(in), true)) || ...)) {
+    if (!((entries.matches(tag) && (entries.read(in), true)) || ...)) {
       wire_reader::refuse_field();
     }
   }

@@ -12,9 +12,14 @@
 
 namespace chepiao {
 
+// Out of line, so that require() is small enough to be inlined.
+[[noreturn, gnu::noinline]] inline void throw_corrupt(char const* what) {
+  throw corrupt_bytes{what};
+}
+
 inline void require(bool holds, char const* what) {
   if (!holds) [[unlikely]] {
-    throw corrupt_bytes{what};
+    throw_corrupt(what);
   }
 }
 
