@@ -1,34 +1,37 @@
 // Comparison of this build with another one, on holds and searches.
 import { resolve } from 'node:path'
-import { median, shown } from './figures.mjs'
+import { shown } from './figures.mjs'
 import * as ours from './ours.mjs'
 
 const loads = {
   holds: { scenario: 'hold', connections: 256 },
   searches: { scenario: 'search', connections: 64 },
 }
-
-async function perSecond(imported, binary, load, seconds) {
-  const server = await ours.serve(ours.unsold(imported, 'sale'), binary)
-  const found = await ours.load(server.port, { ...load, seconds })
-  await server.stop()
-  return ours.succeeded(found, load.scenario).perSecond
-}
+const mean = (numbers) => numbers.reduce((sum, each) => sum + each) / numbers.length
 
 /**
- * The two builds take turns, and swap places each round, so that a drifting machine affects both.
- * @returns {Promise<Record<string, { ours: number, baseline: number }>>} medians of the rounds
+ * A shared machine changes speed within seconds. So both servers stay up, take many short turns, and
+ * swap places each round.
+ * @returns {Promise<Record<string, { ours: number, baseline: number }>>} mean requests a second
  */
-export async function compareWithBaseline(imported, buildFolder, rounds, seconds, say) {
-  const binaries = [['ours', undefined], ['baseline', resolve(buildFolder, 'chepiao')]]
-  const medians = {}
+export async function compareWithBaseline(imported, buildFolder, rounds, say) {
+  const means = {}
   for (const [name, load] of Object.entries(loads)) {
-    const rates = { ours: [], baseline: [] }
-    for (let round = 0; round < rounds; ++round) {
-      for (const [who, binary] of binaries.reverse()) rates[who].push(await perSecond(imported, binary, load, seconds))
+    const servers = {
+      ours: await ours.serve(ours.unsold(imported, 'ours')),
+      baseline: await ours.serve(ours.unsold(imported, 'baseline'), resolve(buildFolder, 'chepiao')),
     }
-    say(`${name}: ours ${rates.ours.map(shown).join(' ')}; baseline ${rates.baseline.map(shown).join(' ')}`)
-    medians[name] = { ours: median(rates.ours), baseline: median(rates.baseline) }
+    const rates = { ours: [], baseline: [] }
+    const turns = Object.keys(servers)
+    for (let round = 0; round < rounds; ++round) {
+      for (const who of turns.reverse()) {
+        const found = await ours.load(servers[who].port, { ...load, seconds: 0.5, warmUpSeconds: 0.15 })
+        rates[who].push(ours.succeeded(found, load.scenario).perSecond)
+      }
+    }
+    for (const server of Object.values(servers)) await server.stop()
+    say(`${name}, ours against the baseline in each round: ${rates.ours.map((rate, at) => shown(rate / rates.baseline[at])).join(' ')}`)
+    means[name] = { ours: mean(rates.ours), baseline: mean(rates.baseline) }
   }
-  return medians
+  return means
 }

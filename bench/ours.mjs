@@ -49,8 +49,8 @@ export async function serve(data, binary = program) {
   return { port, memory: () => status('VmRSS'), stop: () => server.stop() }
 }
 
-export async function load(port, { scenario, connections, seconds, lines = shape.lines, more = [] }) {
-  const given = ['--port', port, '--scenario', scenario, '-c', Math.min(connections, limits.connections), '--seconds', seconds, '--warm-up', limits.warmUpSeconds, '--accounts', 8, '--json', ...more]
+export async function load(port, { scenario, connections, seconds, warmUpSeconds = limits.warmUpSeconds, lines = shape.lines, more = [] }) {
+  const given = ['--port', port, '--scenario', scenario, '-c', Math.min(connections, limits.connections), '--seconds', seconds, '--warm-up', warmUpSeconds, '--accounts', 8, '--json', ...more]
   for (let n = 0; n < lines; ++n) given.push('--line', line(n, shape.stations))
   return JSON.parse(await finish(join(build, 'chepiao_load'), given.map(String)))
 }

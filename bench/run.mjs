@@ -65,7 +65,7 @@ for (const name of Object.keys(rounds[0])) {
   const of = (field) => median(rounds.map((round) => round[name][field]))
   seen[name] = { perSecond: of('perSecond'), p99Ms: of('p99Ms') }
 }
-const baseline = wish.baseline ? await compareWithBaseline(imported, wish.baseline, wish.smoke ? 1 : 5, plan.seconds, say) : undefined
+const baseline = wish.baseline ? await compareWithBaseline(imported, wish.baseline, wish.smoke ? 1 : 30, say) : undefined
 const table = rows(seen, baseline)
 const git = (...args) => run('git', ['-C', here, ...args]).trim()
 const result = {
