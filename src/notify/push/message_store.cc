@@ -63,8 +63,8 @@ outbound::letter_rows open_message_store(std::filesystem::path const& file) {
   auto rows =
       outbound::letter_rows{open_database(file, durability::every_commit, {{1, ""}, {2, tables}})};
   // Decided by the table, not the version, so that a crash after the upgrade loses nothing.
-  if (has_version_1_table(rows.connection())) {
-    auto conversion = transaction{rows.connection()};
+  // Under the write lock, because another process may be converting the same file.
+  if (auto conversion = transaction{rows.connection()}; has_version_1_table(rows.connection())) {
     copy_version_1_rows(rows);
     rows.connection().execute("DROP TABLE messages");
     conversion.commit();
