@@ -48,7 +48,7 @@ struct agency_parts {
 // outlives it.
 class agencies {
  public:
-  // Throws what the rooms throw: see offices/back_office.h, bureau/bureau.h, host/host.h.
+  // Throws what the constructors of back_office, bureau and the host sessions throw.
   explicit agencies(agency_parts);
   ~agencies();  // stop()
   agencies(agencies const&) = delete;

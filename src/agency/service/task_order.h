@@ -28,7 +28,8 @@ struct task_order {
   std::string group{};                           // of terminals; empty: any
 };
 
-// The parameters of one of the eight operations, which docs/agencies/overview.md lists. Refusal:
+// The parameters of one of the eight operations, which docs/agencies/api-and-signing.md lists.
+// Refusal:
 // invalid_field: below `prefix`, unknown ones too.
 result<task_order> read_parameters(agency::task_type,
                                    boost::json::object const& given,

@@ -166,6 +166,7 @@ void abuse_filter::receive_order(std::shared_ptr<visit> const& v) {
                   return v->refuse(solved.error());
                 }
                 watch_.solved_challenge(account, v->at);
+                v->request.caller = authenticate(parts_.people, v->request);  // it has waited
                 treat(v);
               });
 }

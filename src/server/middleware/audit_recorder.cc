@@ -92,6 +92,8 @@ void audited_request::begin() {
   }
   auto const handle = endpoint;  // all else goes with the reply
   auto passed_on = request;
+  // The session may have ended while the request waited for the disk.
+  passed_on.caller = authenticate(with.accounts, passed_on);
   (*handle)(std::move(passed_on), std::make_unique<recording_reply>(std::move(*this)));
 }
 

@@ -14,13 +14,12 @@
 #include "server/common/search_answers.h"
 #include "server/common/wire_names.h"
 #include "server/middleware/load_shedder.h"
-#include "server/middleware/request_metrics.h"
 #include "server/wiring/identity_modules.h"
 #include "server/wiring/server_module.h"
 
 namespace chepiao::app {
 
-// The caches, signing keys, counters and thread pools that HTTP handlers share. Only routes.cc
+// The caches, signing keys and thread pools that HTTP handlers share. Only routes.cc
 // sees them all; a handler gets the ones it uses.
 struct api_resources {
   api_resources(
@@ -31,7 +30,6 @@ struct api_resources {
   api::account_keys keys;
   api::search_answers searches;
   planner plan;
-  api::request_metrics metrics;
   api::load_shedder shedder;
   std::function<http::server_figures()> http_figures;  // for /metrics; may be empty
   ticket_seal ticket_signer;

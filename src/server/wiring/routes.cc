@@ -197,7 +197,7 @@ void add_admin_rows(route_table& table, server& s) {
 api::middleware_chain chain_of(server& s) {
   auto& shared = s.handlers.resources();
   return {.accounts = s.accounts.service,
-          .metrics = shared.metrics,
+          .metrics = s.metrics,
           .shedder = shared.shedder,
           .abuse = s.abuse.filter,
           .audit = {s.accounts.service, s.accounts.audit_log, s.env.time, shared.audit_writer}};
@@ -215,7 +215,7 @@ route_table api_route_table(server& s) {
     append(table, api::signed_agency_routes(*agencies));
   }
   append(table, api::ops::ops_routes({s.sales.writer, s.read_model.projection, s.accounts.service,
-                                      shared.metrics, shared.readers, s.env.time, shared.shedder,
+                                      s.metrics, shared.readers, s.env.time, shared.shedder,
                                       s.waiting_rooms.rooms(), shared.http_figures, s.notify.mail(),
                                       s.agencies.state()}));
   return table;

@@ -7,6 +7,7 @@
 #include "platform/base/io.h"
 #include "platform/base/rng.h"
 #include "platform/base/steady_wall_clock.h"
+#include "server/middleware/request_metrics.h"
 #include "server/wiring/agency_module.h"
 #include "server/wiring/api_module.h"
 #include "server/wiring/identity_modules.h"
@@ -50,6 +51,8 @@ class server {
  public:
   server_config const config;
   module_environment const env;
+  // Outlives the modules: a reply that one of them still holds is counted when it ends.
+  api::request_metrics metrics;
 
  private:
   // Opened first: its lock keeps a second server away from the other files.

@@ -7,7 +7,7 @@
 #include "test/server/api/contract.h"
 #include "test/server/api/shop.h"
 
-// Jobs over HTTP; how they find seats: test/assist.
+// Jobs over HTTP; how they find seats: test/retail/watch.
 
 namespace chepiao::test::watch_jobs_tests {
 namespace {
