@@ -144,6 +144,11 @@ class model {
   void count_students(held_ticket const&, int tickets);
   std::int32_t boarding_day(departure_id, stop_index from) const;
 
+  // model_children.cc: the children that a refund or a change leaves behind
+  std::optional<refusal_id> children_refusal(order_view const&,
+                                             std::set<std::size_t> const& tickets,
+                                             std::vector<held_ticket> const& instead) const;
+
   // model_places.cc: seats, places to stand, seats that are changed
   std::optional<refusal_id> places_refusal(leg_request const&,
                                            std::size_t people,

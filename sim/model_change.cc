@@ -94,7 +94,7 @@ std::optional<refusal_id> model::refusal_of(refund_tickets const& asked, instant
       return refusal_code::not_refundable;
     }
   }
-  return {};
+  return asked.waived ? std::nullopt : children_refusal(*o, these, {});
 }
 
 std::optional<refusal_id> model::refusal_of(change_tickets const& asked, instant now) const {
@@ -139,6 +139,8 @@ std::optional<refusal_id> model::refusal_of(change_tickets const& asked, instant
   fresh.departure = asked.leg.departure;
   fresh.from = asked.leg.from;
   fresh.to = asked.leg.to;
+  fresh.place_class = asked.leg.place_class;
+  auto instead = std::vector<held_ticket>{};
   auto due = std::int64_t{0};
   auto party = std::vector<passenger_ref>{};
   auto people = std::size_t{0};
@@ -150,6 +152,9 @@ std::optional<refusal_id> model::refusal_of(change_tickets const& asked, instant
     }
     due += count(fresh.price) + cost.fee + cost.difference_fee - count(one.price);
     party.push_back(one.who);
+    fresh.type = one.who.type;
+    fresh.place = one.who.on_lap ? ticket_place::lap : ticket_place::seat;
+    instead.push_back(fresh);
     people += one.who.on_lap ? 0U : 1U;
   }
   if (orders_.contains(asked.new_order)) {
@@ -161,6 +166,9 @@ std::optional<refusal_id> model::refusal_of(change_tickets const& asked, instant
   auto leg = asked.leg;
   leg.relay_parts_max = 1;
   if (auto const refused = places_refusal(leg, people, {sales_channel::web, now})) {
+    return refused;
+  }
+  if (auto const refused = children_refusal(*o, these, instead)) {
     return refused;
   }
   auto const unpaid = std::ranges::count_if(orders_, [&](auto const& one) {

@@ -16,6 +16,9 @@ inline constexpr auto kFare = std::to_array<refusal_row>({
      "It is too late to change the destination"},
     {"station_change_not_allowed", 409, "该车票不能变更乘车站或到站",
      "This ticket cannot be changed to other stations"},
+    {"too_many_lap_children", 422,
+     "每名成人只能携带一名免费儿童，请将儿童车票与成人车票一并退票或改签",
+     "An adult can have only one child on the lap; refund or change a lap child's ticket too"},
 });
 
 inline constexpr auto no_fare = refusal_id{kFare, "no_fare"};
@@ -26,5 +29,6 @@ inline constexpr auto change_too_late = refusal_id{kFare, "change_too_late"};
 inline constexpr auto destination_change_too_late =
     refusal_id{kFare, "destination_change_too_late"};
 inline constexpr auto station_change_not_allowed = refusal_id{kFare, "station_change_not_allowed"};
+inline constexpr auto too_many_lap_children = refusal_id{kFare, "too_many_lap_children"};
 
 }  // namespace chepiao::refusal_code

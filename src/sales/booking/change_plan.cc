@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "catalog/fare/refusals.h"
+#include "sales/booking/check_children.h"
 #include "sales/booking/check_party.h"
 #include "sales/booking/check_passengers.h"
 #include "sales/booking/leg_tickets.h"
@@ -170,6 +171,8 @@ result<change_plan> plan_change(book const& b,
   auto leg = asked.leg;
   leg.relay_parts_max = 1;  // a ticket for a ticket
   TRY(add_tickets(s, out.place, party, leg, 0, {}, now, out.tickets));
+  TRY(check_children_left(
+      b, s.rules.limits, {.order = slot, .tickets = out.old_tickets, .replacements = out.tickets}));
   for (auto i = std::size_t{0}; i < old.size(); ++i) {
     auto const fresh = fresh_terms(s, out.place, out.tickets[i].price, now);
     add_cost(out, old[i], out.tickets[i],

@@ -29,8 +29,8 @@ struct change_plan {
 // Refusals, the first that holds: unknown_order, not_changeable (no tickets, or none that rules
 // allow to be changed), already_refunded, quote_expired, unknown_ticket, invalid_field (tickets
 // that do not belong together, an order's id in use), change_pending; those of check_leg and
-// cost_of_change, check_company, check_passengers and add_tickets; unpaid_order_exists;
-// quote_outdated.
+// cost_of_change, check_company, check_passengers, add_tickets and check_children_left;
+// unpaid_order_exists; quote_outdated.
 result<change_plan> plan_change(book const&, sale const&, change_tickets const&, instant now);
 
 }  // namespace chepiao

@@ -2,6 +2,7 @@
 #include <utility>
 
 #include "catalog/fare/refusals.h"
+#include "sales/booking/check_children.h"
 #include "sales/booking/decide.h"
 #include "sales/booking/own_order.h"
 #include "sales/booking/ticket_terms.h"
@@ -60,6 +61,10 @@ result<refund_plan> plan(book const& b, sale const& s, refund_tickets const& ask
     cost.to_return += t.price() - *fee;
   });
   if (refused) return std::unexpected{*std::move(refused)};
+  // Staff decide for themselves: a waiver may be compensation for a journey that was made.
+  if (!asked.waived) {
+    TRY(check_children_left(b, s.rules.limits, {.order = slot, .tickets = mask}));
+  }
   TRY(check_quoted(asked.quoted, cost));
   return refund_plan{.order = slot, .tickets = mask, .cost = std::move(cost)};
 }

@@ -1,0 +1,29 @@
+#pragma once
+
+#include <cstdint>
+#include <span>
+
+#include "platform/base/result.h"
+#include "sales/booking/book.h"
+#include "sales/command/sale_limits.h"
+#include "sales/event/event.h"
+
+namespace chepiao {
+
+// Tickets that a refund or a change takes out of an order, and those that a change issues instead.
+struct ticket_removal {
+  std::uint32_t order = 0;    // slot
+  std::uint64_t tickets = 0;  // bit i: ticket i
+  std::span<held_ticket const> replacements = {};
+};
+
+// The purchase rules for children, applied to each segment that the removal takes an adult off.
+// The booking (the order and those linked to it by changes) must keep an adult for its children and
+// a lap for each lap child there. The account must keep an adult for children that were bought with
+// `accompanies`. Both must hold whichever unpaid orders and changes are paid later.
+//
+// Removing only children always passes, so an order that already breaks the rules can be refunded.
+// Refusals: child_alone, too_many_lap_children.
+result<void> check_children_left(book const&, sale_limits const&, ticket_removal const&);
+
+}  // namespace chepiao
