@@ -35,6 +35,12 @@ bool is_same_person(traveller const& one, traveller const& other) {
   return one.document == other.document && one.document_number == other.document_number;
 }
 
+// Orders keep the name that they were bought with, so only a row that none uses is erased.
+void unlist(identity_db& db, passenger_id id) {
+  db.travellers.erase_named(id);
+  db.travellers.move(id, listing::bought_for, listing::taken_off);
+}
+
 // What is deleted is overwritten in the file (secure_delete); the log in front of it still has the
 // pages as they were, until it is written over from its start.
 class erasure final : public write_job {
@@ -126,14 +132,23 @@ void personal_data::name_traveller(account_id account,
       with_.writes,
       [this, account, id, who = std::move(who)](identity_db& db) -> result<passenger_id> {
         if (!db.persons.facts_of(account)) return refuse(refusal_code::unauthenticated);
-        if (db.travellers.contains(id)) {
-          db.travellers.move(id, listing::taken_off, listing::bought_for);
-          return id;
-        }
-        if (db.travellers.named(account) >= kNamedMax) {
+        // The id covers the name and the type, so a correction is a new row that replaces others.
+        auto replaced = read(db, with_.seals, db.travellers.listed(account));
+        std::erase_if(replaced, [&](known_person const& known) {
+          return known.first == id || !is_same_person(known.second, who);
+        });
+        auto const is_new = !db.travellers.contains(id);
+        if (is_new && replaced.empty() && db.travellers.named(account) >= kNamedMax) {
           return refuse(refusal_code::too_many_passengers);
         }
-        db.travellers.insert(id, account, who, with_.time.now(), with_.seals, listing::named);
+        for (auto const& old : replaced) {
+          unlist(db, old.first);
+        }
+        if (is_new) {
+          db.travellers.insert(id, account, who, with_.time.now(), with_.seals, listing::named);
+        } else {
+          db.travellers.move(id, listing::taken_off, listing::bought_for);
+        }
         return id;
       },
       std::move(tell));
@@ -150,8 +165,7 @@ void personal_data::take_off(account_id account,
         if (gone == all.end()) return refuse(refusal_code::not_found);
         for (auto const& [each, who] : all) {
           if (is_same_person(who, gone->second)) {
-            db.travellers.erase_named(each);
-            db.travellers.move(each, listing::bought_for, listing::taken_off);
+            unlist(db, each);
           }
         }
         return {};
