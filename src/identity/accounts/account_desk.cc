@@ -46,6 +46,10 @@ account_desk::account_desk(identity_means const& with, session_book& sessions)
   add_missing_keys();
 }
 
+bool account_desk::admit(peer_limit& limit, std::string_view peer) {
+  return !limits_addresses_ || limit.admit(peer, with_.time.now());
+}
+
 void account_desk::send_letters_by(outbound::letter_box& box, std::string address) {
   box_ = &box;
   address_ = std::move(address);
@@ -179,7 +183,7 @@ void account_desk::change_password(open_session const& by,
 void account_desk::ask_recovery(std::string name_or_email,
                                 visitor const& from,
                                 std::move_only_function<void(result<letter_receipt>)> answer) {
-  if (!askers_.admit(from.peer, with_.time.now())) {
+  if (!admit(askers_, from.peer)) {
     answer(refuse(refusal_code::too_many_attempts));
     return;
   }
@@ -216,7 +220,7 @@ void account_desk::recover(letter_proof proof,
     answer(std::unexpected{shape.error()});
     return;
   }
-  if (!askers_.admit(from.peer, with_.time.now())) {
+  if (!admit(askers_, from.peer)) {
     answer(refuse(refusal_code::too_many_attempts));
     return;
   }

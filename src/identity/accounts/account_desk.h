@@ -37,6 +37,11 @@ class account_desk {
   // box outlives identity's threads.
   void send_letters_by(outbound::letter_box&, std::string address);
 
+  // Turns off the limits by address on sign-ups and recovery. Call before the first request.
+  void disable_address_limits() { limits_addresses_ = false; }
+  // Whether this address may sign up now. If so, the sign-up is counted.
+  bool admit_sign_up(std::string_view peer) { return admit(sign_ups_, peer); }
+
   // Reads the database.
   std::optional<account_profile> profile_of(account_id) const;
   void set_language(account_id, outbound::language, std::move_only_function<void(result<void>)>);
@@ -98,12 +103,15 @@ class account_desk {
                                 std::string to,
                                 letter_proofs::written const&) const;
   void post(letters);
+  bool admit(peer_limit&, std::string_view peer);
 
   identity_means const with_;
   session_book& sessions_;
   letter_proofs const proofs_;
   peer_limit askers_;   // by address
   peer_limit readers_;  // by account
+  peer_limit sign_ups_{peer_limit::settings{}};
+  bool limits_addresses_ = true;
   outbound::letter_box* box_ = nullptr;
   std::string address_;
 };

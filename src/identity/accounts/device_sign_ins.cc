@@ -32,7 +32,7 @@ void device_sign_ins::sweep() {
 
 result<device_sign_ins::asked> device_sign_ins::begin(visitor from) {
   auto const now = with_.time.now();
-  if (!askers_.admit(from.peer, now)) {
+  if (limits_addresses_ && !askers_.admit(from.peer, now)) {
     return refuse(refusal_code::too_many_attempts);
   }
   auto out = asked{.id = new_token(with_.random),

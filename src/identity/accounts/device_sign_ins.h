@@ -24,6 +24,9 @@ class device_sign_ins {
  public:
   device_sign_ins(identity_means const&, session_book&);
 
+  // Turns off the limit by address. Call before the first request.
+  void disable_address_limit() { limits_addresses_ = false; }
+
   struct asked {
     std::string id;      // in the code that the other device scans
     std::string secret;  // of the device that asked: only it gets the session
@@ -75,6 +78,7 @@ class device_sign_ins {
   identity_means const with_;
   session_book& sessions_;
   peer_limit askers_;
+  bool limits_addresses_ = true;
   mutable std::mutex mutex_;
   table all_;
 };

@@ -30,7 +30,6 @@
 #include "platform/db/open_database.h"
 #include "platform/db/reader_pool.h"
 #include "platform/db/sqlite.h"
-#include "platform/runtime/peer_limit.h"
 #include "sales/command/refusals.h"
 
 namespace chepiao {
@@ -135,7 +134,6 @@ struct identity::impl {
   cipher seals;
   password_hasher const hasher;
   attempt_limit attempts;
-  peer_limit sign_ups{peer_limit::settings{}};
   recent_travellers recent{kRecentTravellersMax};
   write_queue writes;
   reader_pool<identity_db> readers;
@@ -285,7 +283,7 @@ void identity::create_account(new_account account,
                               std::string const& peer,
                               answer_to<account_id> answer) {
   // What is misspelt costs nothing and is not counted.
-  if (check(account) && !impl_->sign_ups.admit(peer, impl_->time.now())) {
+  if (check(account) && !impl_->accounts.admit_sign_up(peer)) {
     answer(refuse(refusal_code::too_many_attempts));
     return;
   }
