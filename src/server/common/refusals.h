@@ -10,11 +10,14 @@ inline constexpr auto kApi = std::to_array<refusal_row>({
     {"quote_invalid", 422, "报价无效", "This quote is not valid here"},
     {"ticket_invalid", 422, "车票条码无效", "This barcode is not a valid ticket"},
     {"other_departure", 409, "这不是本次列车的车票", "This ticket is for another departure"},
+    {"conflicting_headers", 400, "该请求头只能有一个值，但请求中出现了不同的值",
+     "This header can have only one value, but the request has different ones"},
 });
 
 inline constexpr auto unknown_station = refusal_id{kApi, "unknown_station"};
 inline constexpr auto quote_invalid = refusal_id{kApi, "quote_invalid"};
 inline constexpr auto ticket_invalid = refusal_id{kApi, "ticket_invalid"};
 inline constexpr auto other_departure = refusal_id{kApi, "other_departure"};
+inline constexpr auto conflicting_headers = refusal_id{kApi, "conflicting_headers"};
 
 }  // namespace chepiao::refusal_code

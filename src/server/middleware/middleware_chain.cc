@@ -4,6 +4,7 @@
 
 #include "server/common/caller.h"
 #include "server/middleware/authorization.h"
+#include "server/middleware/single_headers.h"
 
 namespace chepiao::api {
 namespace {
@@ -42,7 +43,7 @@ http::route middleware_chain::build_without_metrics(route_row row) const {
   }
   return {.method = std::move(row.method),
           .pattern = std::move(row.pattern),
-          .handle = std::move(handle),
+          .handle = with_single_headers(std::move(handle)),
           .body_max = row.body_max};
 }
 
