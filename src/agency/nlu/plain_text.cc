@@ -26,7 +26,7 @@ char narrow(std::string_view character) {
 }  // namespace
 
 std::string plain_text(std::string_view said) {
-  auto const whole = repaired_utf8(said.substr(0, kSaidMax));
+  auto const whole = repaired_utf8(utf8_prefix(said, kSaidMax));
   auto out = std::string{};
   for (auto rest = std::string_view{whole}; !rest.empty();) {
     auto const character = rest.substr(0, first_length(rest));

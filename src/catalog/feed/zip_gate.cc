@@ -24,7 +24,7 @@ constexpr unsigned kAnyEncryption = kZipEncrypted | kZipStrongEncryption | kZipM
 
 // Names come from the archive: shortened and made printable for messages.
 std::string shown(std::string_view name) {
-  auto text = repaired_utf8(name.substr(0, 60));
+  auto text = repaired_utf8(utf8_prefix(name, 60));
   std::ranges::replace_if(text, [](unsigned char c) { return c < 0x20 || c == 0x7F; }, '?');
   return '"' + text + '"';
 }

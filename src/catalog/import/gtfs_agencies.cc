@@ -6,6 +6,7 @@
 #include "catalog/import/gtfs_value.h"
 #include "catalog/timetable/builder.h"
 #include "platform/text/ascii.h"
+#include "platform/text/utf8.h"
 
 namespace chepiao {
 namespace {
@@ -32,7 +33,7 @@ void read_agency_rows(gtfs_table& table, gtfs_feed& feed) {
     if (!timetable_builder::zone_known(row.zone)) {
       if (feed.agencies.size() == 0) {
         throw unusable_feed{"unknown_zone",
-                            "agency.txt: time zone " + row.zone.substr(0, 60) + " is not known"};
+                            "agency.txt: time zone " + shortened(row.zone, 60) + " is not known"};
       }
       table.repair("unknown_zone", row.zone);
       row.zone = feed.agencies[0].zone;

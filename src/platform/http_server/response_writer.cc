@@ -7,6 +7,7 @@
 #include <boost/beast/http/status.hpp>
 
 #include "platform/http_server/characters.h"
+#include "platform/text/utf8.h"
 
 namespace chepiao::http {
 namespace {
@@ -91,6 +92,17 @@ bool is_sendable(response const& answer) {
            return !field.first.empty() && std::ranges::all_of(field.first, is_token_char) &&
                   clean(field.second);
          });
+}
+
+void repair_text_body(response& answer) {
+  auto const is_text =
+      answer.content_type.contains("json") || answer.content_type.contains("charset=utf-8");
+  auto const is_encoded = [](auto const& field) {
+    return equals_ignoring_case(field.first, "content-encoding");
+  };
+  if (is_text && std::ranges::none_of(answer.headers, is_encoded) && !is_utf8(answer.body)) {
+    answer.body = repaired_utf8(answer.body);
+  }
 }
 
 response internal_error() {

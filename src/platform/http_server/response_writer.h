@@ -25,6 +25,10 @@ void append_stream_head(std::string& out, std::string_view date);
 // Whether the response can be put on the wire as it is: no line breaks where one line belongs.
 bool is_sendable(response const&);
 
+// Replaces malformed UTF-8 in a JSON or text body with U+FFFD. A shared body is not scanned again
+// for each response: whoever builds it makes it valid.
+void repair_text_body(response&);
+
 // For what has no refusal: a bug or a failure behind the handler.
 response internal_error();
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "platform/http_server/session.h"
+#include "platform/text/utf8.h"
 
 namespace chepiao::http {
 namespace {
@@ -10,7 +11,7 @@ namespace {
 // One line each in the wire format: a line break would start another field.
 void append_line(std::string& out, std::string_view field, std::string_view value) {
   out += field;
-  std::ranges::copy_if(value, std::back_inserter(out),
+  std::ranges::copy_if(repaired_utf8(value), std::back_inserter(out),
                        [](char c) { return c != '\r' && c != '\n' && c != '\0'; });
   out.push_back('\n');
 }

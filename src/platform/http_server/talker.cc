@@ -4,6 +4,8 @@
 #include <exception>
 #include <utility>
 
+#include "platform/text/utf8.h"
+
 namespace chepiao::http {
 namespace {
 
@@ -113,7 +115,7 @@ void talker::say(talk::answer given) {
   }
   phase_ = phase::saying;
   set_deadline(thread_->shared().options.write_deadline);
-  wire_->write(std::move(given.text),
+  wire_->write(is_utf8(given.text) ? std::move(given.text) : repaired_utf8(given.text),
                [self = shared_from_this()](error_code ec) { self->on_said(ec); });
 }
 

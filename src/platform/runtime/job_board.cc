@@ -7,6 +7,7 @@
 
 #include "platform/base/bytes.h"
 #include "platform/runtime/job_record.h"
+#include "platform/text/utf8.h"
 
 namespace chepiao {
 namespace {
@@ -130,7 +131,7 @@ bool job_board::run_next() {
     outcome = job_outcome::failed;
     said = e.what();
   }
-  said.resize(std::min(said.size(), kSaidBytesMax));
+  said = shortened(said, kSaidBytesMax);
   lock.lock();
   next->is_running = false;
   next->history.ended_at = time_.now();

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "platform/text/json_text.h"
+#include "platform/text/utf8.h"
 
 namespace chepiao::api {
 
@@ -16,7 +17,7 @@ result<json_fields> json_fields::of(boost::json::value const& value, std::string
 result<void> json_fields::only(std::initializer_list<std::string_view> known) const {
   for (auto const& entry : object_) {
     if (std::ranges::find(known, std::string_view{entry.key()}) == known.end()) {
-      auto const shown = std::string_view{entry.key()}.substr(0, 64);
+      auto const shown = utf8_prefix(entry.key(), 64);
       return refuse(refusal_code::invalid_field, path_of(shown));
     }
   }

@@ -1,5 +1,8 @@
 #include "platform/text/utf8.h"
 
+#include <cstdint>
+#include <cstring>
+
 namespace chepiao {
 namespace {
 
@@ -23,6 +26,15 @@ lead_byte classify_lead(unsigned char byte) {
     return {4, byte & 0x07U, 0x1'0000};
   }
   return {};
+}
+
+bool starts_with_ascii_word(std::string_view text) {
+  auto word = std::uint64_t{0};
+  if (text.size() < sizeof word) {
+    return false;
+  }
+  std::memcpy(&word, text.data(), sizeof word);
+  return (word & 0x8080'8080'8080'8080U) == 0;
 }
 
 }  // namespace
@@ -49,7 +61,9 @@ std::optional<char32_t> take_code_point(std::string_view& text) {
 
 bool is_utf8(std::string_view text) {
   while (!text.empty()) {
-    if (static_cast<unsigned char>(text.front()) < 0x80) {  // most of every request target
+    if (starts_with_ascii_word(text)) {  // every response body passes through here
+      text.remove_prefix(sizeof(std::uint64_t));
+    } else if (static_cast<unsigned char>(text.front()) < 0x80) {  // most of every request target
       text.remove_prefix(1);
     } else if (!take_code_point(text)) {
       return false;

@@ -3,6 +3,7 @@
 #include <string_view>
 
 #include "platform/base/bytes.h"
+#include "platform/text/utf8.h"
 
 namespace chepiao {
 namespace {
@@ -10,7 +11,7 @@ namespace {
 constexpr auto kTextBytesMax = std::size_t{63};
 
 void put_short(byte_writer& out, std::string_view text) {
-  auto const kept = text.substr(0, kTextBytesMax);
+  auto const kept = utf8_prefix(text, kTextBytesMax);
   out.put(static_cast<std::uint8_t>(kept.size()));
   out.put_bytes(std::as_bytes(std::span{kept.data(), kept.size()}));
 }

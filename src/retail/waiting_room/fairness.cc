@@ -10,6 +10,7 @@
 
 #include "platform/crypto/hash.h"
 #include "platform/text/hex.h"
+#include "platform/text/utf8.h"
 
 namespace chepiao {
 namespace {
@@ -116,7 +117,7 @@ class fairness_walk {
       found_.at(number++, 0);
       auto const all = words_of(line);
       if (!read_line(line, all)) {
-        found_.add("unknown_line", line.substr(0, 80));
+        found_.add("unknown_line", repaired_utf8(utf8_prefix(line, 80)));
       }
     }
   }
@@ -142,7 +143,7 @@ class fairness_walk {
       return false;
     }
     auto const now = instant{milliseconds{*at}};
-    found_.demand(now >= now_, "time_went_back", std::string{line.substr(0, 80)});
+    found_.demand(now >= now_, "time_went_back", repaired_utf8(utf8_prefix(line, 80)));
     now_ = std::max(now_, now);
     return read_fact(what, all);
   }

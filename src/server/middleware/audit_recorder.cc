@@ -16,9 +16,8 @@ namespace {
 constexpr auto kRecordedBytesMax = std::size_t{4'000};
 
 // What stands in JSON later must be text.
-std::string kept_text(std::string text) {
-  text.resize(std::min(text.size(), kRecordedBytesMax));
-  return repaired_utf8(text);
+std::string kept_text(std::string_view text) {
+  return repaired_utf8(utf8_prefix(text, kRecordedBytesMax));
 }
 
 // A request on its way to the endpoint.

@@ -26,6 +26,18 @@ TEST(server, answers_a_get) {
   EXPECT_FALSE(answer.header("connection"));
 }
 
+TEST(server, repairs_malformed_utf8_in_json_but_not_in_binary_bodies) {
+  auto const sending = [](std::string_view type) {
+    return [type](request const&, auto reply) {
+      reply->respond({.content_type = type, .body = "\"eight ascii 票\xE7\xA5\""});
+    };
+  };
+  auto server = test_server{
+      {get("/json", sending("application/json")), get("/pdf", sending("application/pdf"))}};
+  EXPECT_EQ(server.connect().get("/json").body, "\"eight ascii 票\uFFFD\uFFFD\"");
+  EXPECT_EQ(server.connect().get("/pdf").body, "\"eight ascii 票\xE7\xA5\"");
+}
+
 TEST(server, dates_its_answers) {
   auto server = test_server{{get("/", answering(""))}};
   EXPECT_THAT(*server.connect().get("/").header("date"),
