@@ -39,6 +39,27 @@ std::vector<draft> bookings_of(turn const& t,
   return out;
 }
 
+// The newest bookings of the office with a name, document or remark.
+struct marked_bookings {
+  std::vector<pnr> newest;
+  bool more = false;
+};
+
+marked_bookings find_marked(turn const& t, mark by, std::string_view text) {
+  auto out = marked_bookings{.newest = t.records.marked(t.office->number, by, text, kFoundMax + 1)};
+  out.more = out.newest.size() > kFoundMax;
+  if (out.more) {
+    out.newest.pop_back();
+  }
+  return out;
+}
+
+page with_older_note(page shown) {
+  shown.lines.push_back(fmt::format("ONLY THE NEWEST {} PNRS WERE SEARCHED", kFoundMax));
+  shown.data["more"] = true;
+  return shown;
+}
+
 page list_page(turn const& t, std::vector<draft> const& all) {
   auto out = page{};
   auto found = boost::json::array{};
@@ -81,8 +102,10 @@ answer retrieve_by_name(turn const& t, std::string_view argument) {
   }
   auto const name =
       words.size() > 1 ? fmt::format("{}/{}", words[0], words[1]) : std::string{words[0]};
-  return take_up(t, bookings_of(t, t.records.marked(t.office->number, mark::name, name, kFoundMax),
-                                train, day));
+  auto marked = find_marked(t, mark::name, name);
+  auto found = bookings_of(t, std::move(marked.newest), train, day);
+  // With older ones unread, a single match need not be the only one, and none is no proof.
+  return marked.more ? answer{with_older_note(list_page(t, found))} : take_up(t, std::move(found));
 }
 
 struct shown_ticket {
@@ -168,8 +191,9 @@ answer retrieve(turn const& t, std::string_view argument) {
 
 answer find_by_remark(turn const& t, std::string_view argument) {
   if (argument.empty()) return no(why_not::format);
-  auto const found =
-      bookings_of(t, t.records.marked(t.office->number, mark::remark, argument, kFoundMax), {}, {});
+  auto marked = find_marked(t, mark::remark, argument);
+  auto const found = bookings_of(t, std::move(marked.newest), {}, {});
+  if (marked.more) return with_older_note(list_page(t, found));
   return found.empty() ? answer{no(why_not::no_pnr)} : answer{list_page(t, found)};
 }
 
@@ -197,9 +221,11 @@ answer show_ticket(turn const& t, std::string_view argument) {
                       ? std::optional{mark::document}
                       : std::nullopt;
   if (!by || what.empty()) return no(why_not::format);
-  return ticket_page(
-      t, bookings_of(t, t.records.marked(t.office->number, *by, what, kFoundMax), {}, {}),
-      with_document);
+  auto marked = find_marked(t, *by, what);
+  auto shown = ticket_page(t, bookings_of(t, std::move(marked.newest), {}, {}), with_document);
+  if (!marked.more) return shown;
+  return with_older_note(
+      shown.value_or(page{.lines = {}, .data = {{"tickets", boost::json::array{}}}}));
 }
 
 }  // namespace chepiao::host

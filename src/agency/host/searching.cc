@@ -54,7 +54,6 @@ std::vector<direct_journey> find_journeys(turn const& t, availability_question c
   } else if (q.order == 'E') {
     std::ranges::stable_sort(found, {}, duration_of);
   }
-  found.resize(std::min(found.size(), kLinesMax));
   return found;
 }
 
@@ -146,6 +145,8 @@ answer show_question(turn const& t, availability_question const& q) {
   if (q.day > last) return no(refusal{refusal_code::not_on_sale});
   auto found = find_journeys(t, q);
   if (found.empty()) return no(why_not::no_routing);
+  auto const more = found.size() > kLinesMax;
+  found.resize(std::min(found.size(), kLinesMax));
   auto out = page{.lines = {heading(q)}};
   auto lines = boost::json::array{};
   for (auto i = std::size_t{0}; i < found.size(); ++i) {
@@ -153,6 +154,10 @@ answer show_question(turn const& t, availability_question const& q) {
   }
   out.data = {
       {"date", to_text(q.day)}, {"from", q.from}, {"to", q.to}, {"lines", std::move(lines)}};
+  if (more) {
+    out.lines.emplace_back("MORE TRAINS NOT SHOWN - ADD A TIME OR A KIND OF TRAIN");
+    out.data["more"] = true;
+  }
   t.area().journeys = std::move(found);
   t.area().question = q;
   return out;

@@ -62,7 +62,11 @@ void add_watch(CLI::App& app, watch_arguments& a, std::function<int()>& run) {
   add("run", "look for seats and order them, until it is stopped", run_assistant);
   add_new_job(add("create", "a new job", create_watch), a);
   add("list", "the jobs, and what became of them", list_watches);
-  add("log", "what happened", show_watch_log).add_option("name", a.name, "of a job or an account");
+  auto& log = add("log", "what happened", show_watch_log);
+  log.add_option("name", a.name, "of a job or an account");
+  log.add_option("--lines", a.log_lines, "how many of the last lines to show")
+      ->check(CLI::Range(1, 10'000))
+      ->capture_default_str();
   add("stop", "a job looks no longer", stop_watch).add_option("name", a.name)->required();
   add("restart", "a job that has ended looks again, and may order again", restart_watch)
       .add_option("name", a.name)

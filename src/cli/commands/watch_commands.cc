@@ -20,8 +20,6 @@ namespace {
 
 using upstream::assistant_records;
 
-constexpr auto kLinesShown = std::size_t{100};
-
 std::string content_of(std::filesystem::path const& file) {
   auto in = std::ifstream{file, std::ios::binary};
   if (!in) {
@@ -122,7 +120,12 @@ int list_watches(watch_arguments const& a) {
 }
 
 int show_watch_log(watch_arguments const& a) {
-  for (auto const& line : records_in(a.folder).log(a.name, 0, kLinesShown)) {
+  auto lines = records_in(a.folder).log(a.name, 0, a.log_lines + 1);
+  if (lines.size() > a.log_lines) {
+    lines.erase(lines.begin());
+    fmt::print(stderr, "Only the last {} lines are shown; use --lines for more.\n", a.log_lines);
+  }
+  for (auto const& line : lines) {
     print(line);
   }
   return kDone;

@@ -25,6 +25,7 @@ struct watch_arguments {
   std::string leaves_from, leaves_until, begins;
   double price_max = 0;  // yuan
   bool follows = false;  // the log
+  std::size_t log_lines = 100;
 };
 
 // What the chosen one does goes into `run`.

@@ -242,7 +242,7 @@ void watchman::forget(account_id account) {
 }
 
 std::vector<watch_job> watchman::jobs_of(account_id account) const {
-  return with_.records.of(account, kJobsShownMax);
+  return with_.records.of(account, kJobsPerAccountMax + watch_records::kEndedKept);  // all it keeps
 }
 
 std::size_t watchman::watching() const {

@@ -87,7 +87,6 @@ class watchman final : public durable_listener {
   void forget(account_id);
   std::vector<watch_job> jobs_of(account_id) const;
   static constexpr auto kJobsPerAccountMax = std::size_t{20};
-  static constexpr auto kJobsShownMax = std::size_t{50};
 
   // Does what there is to do; for how long there will be nothing else unless it is woken. One
   // thread.

@@ -45,13 +45,19 @@ std::optional<account_id> account_named(std::string_view hex) {
 
 void list_watched::operator()(http::request const&, reply_to reply) const {
   respond_from(readers, urgency::order_read, std::move(reply), [with = *this] {
-    auto const found = with.guard.watch().demoted(with.time.now(), kShownMax);
+    auto found = with.guard.watch().demoted(with.time.now(), kShownMax + 1);
+    auto const more = found.size() > kShownMax;
+    if (more) {
+      found.pop_back();
+    }
     auto out = std::string{"{\"accounts\":["};
     for (auto const& each : found) {
       out += out.back() == '[' ? "" : ",";
       append_account(out, with, each);
     }
-    out += "]}";
+    out += "],\"more\":";
+    out += json_bool(more);
+    out += '}';
     return private_json(200, std::move(out));
   });
 }

@@ -34,13 +34,19 @@ outcome find_stations_endpoint::operator()(http::request const& request) const {
   }
   auto const limit = TRY(query_number(request, "limit", {.least = 1, .most = 50, .otherwise = 20}));
   auto out = std::string{"{\"stations\":["};
-  auto const found =
-      text.empty() ? busiest_stations(schedule, limit) : find_stations(schedule, text, limit);
+  auto found = text.empty() ? busiest_stations(schedule, limit + 1)
+                            : find_stations(schedule, text, limit + 1);
+  auto const more = found.size() > limit;
+  if (more) {
+    found.pop_back();
+  }
   for (auto const id : found) {
     out += out.back() == '[' ? "" : ",";
     append_station(out, *schedule.find(id));
   }
-  out += "]}";
+  out += "],\"more\":";
+  out += json_bool(more);
+  out += '}';
   return shared_answer(request, "application/json", std::move(out));
 }
 
