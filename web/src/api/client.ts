@@ -75,6 +75,12 @@ export async function getBlob(path: string, query?: Query): Promise<Blob> {
   return read((await send('GET', path, { query })).blob())
 }
 
+// One page of a file, and the cursor of the next page if there is one.
+export async function getTextPage(path: string, query?: Query) {
+  const response = await send('GET', path, { query })
+  return { text: await read(response.text()), next: response.headers.get('next-cursor') ?? undefined }
+}
+
 export const remove = <Result = undefined>(path: string) => json<Result>('DELETE', path, {})
 
 export function url(path: string, query: Query = {}): string {

@@ -15,12 +15,12 @@ export type OrderFile = 'tickets.pdf' | 'journey.ics' | 'invoice.pdf' | 'invoice
 export const api = {
   settings: () => get<Settings>('/settings'),
   stations: (q: string, signal?: AbortSignal) =>
-    get<{ stations: Station[] }>('/stations', { q, limit: 8 }, signal).then(({ stations }) => stations),
+    get<{ stations: Station[]; more: boolean }>('/stations', { q, limit: 8 }, signal),
   journeys: (query: Stretch & { date: string }, signal?: AbortSignal) =>
     get<{ journeys: Journey[] }>('/journeys', { ...query }, signal).then(({ journeys }) => journeys),
   // With changes, only what can be booked.
   planned: (query: Stretch & { date: string; changes: number }, signal?: AbortSignal) =>
-    get<{ journeys: Journey[] }>('/journeys', { ...query, only_available: 'true' }, signal).then(({ journeys }) => journeys),
+    get<{ journeys: Journey[]; more?: boolean }>('/journeys', { ...query, only_available: 'true' }, signal),
   departure: (id: string) => get<Departure>(`/departures/${segment(id)}`),
   seats: (id: string, query: Stretch & { class: string }) =>
     get<SeatMap>(`/departures/${segment(id)}/seats`, { ...query }),
@@ -97,7 +97,7 @@ export const api = {
   phone: () => get<Phone>('/me/phone'),
   setPhone: (phone: string) => put<Phone>('/me/phone', { phone }),
   erasePhone: () => remove<Phone>('/me/phone'),
-  personalData: () => getBlob('/me/data'),
+  personalData: () => getText('/me/data'),
   // Whom the account may choose for a journey.
   travellers: () => get<{ travellers: KnownTraveller[] }>('/me/travellers').then(({ travellers }) => travellers),
   addTraveller: (who: NewPassenger) => post<KnownTraveller>('/me/travellers', who),

@@ -4,7 +4,9 @@ import type { Problem } from '@/api/problem'
 // What a problem says in the chosen language: the API's own text, or ours where it had none.
 export function useProblemText() {
   const { t, te, locale } = useI18n()
-  return ({ code, text }: Problem) => {
+  return ({ code, text, field }: Problem) => {
+    // The API states the rule; for a refund or a change the page also says what to do.
+    if (code === 'child_alone' && field === 'ticket_ids') return t('problem.childLeftBehind')
     if (text) return text[locale.value as 'zh' | 'en']
     const key = `problem.${code}`
     return te(key) ? t(key) : t('problem.unexpected_answer')

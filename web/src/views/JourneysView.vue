@@ -14,6 +14,7 @@ import UiButton from '@/ui/UiButton.vue'
 import UiChip from '@/ui/UiChip.vue'
 import UiEmpty from '@/ui/UiEmpty.vue'
 import UiLoading from '@/ui/UiLoading.vue'
+import UiNotice from '@/ui/UiNotice.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 
 const changesMax = 2
@@ -34,14 +35,15 @@ const ends = useLoad(async () => {
   const [from, to] = await Promise.all([stations.byCode(query.value.from), stations.byCode(query.value.to)])
   return { from, to }
 })
-const { data: journeys, problem, pending, load } = useLoad(async (signal) => {
+const { data: found, problem, pending, load } = useLoad(async (signal) => {
   // All direct departures, and what is better with changes.
   const [direct, planned] = await Promise.all([
     api.journeys(query.value, signal),
-    changes.value ? api.planned({ ...query.value, changes: changesMax }, signal) : [],
+    changes.value ? api.planned({ ...query.value, changes: changesMax }, signal) : undefined,
   ])
-  return [...direct, ...planned.filter(({ legs }) => legs.length > 1)]
+  return { journeys: [...direct, ...(planned?.journeys.filter(({ legs }) => legs.length > 1) ?? [])], more: planned?.more }
 })
+const journeys = computed(() => found.value?.journeys)
 
 watch(
   () => route.query,
@@ -80,5 +82,6 @@ function choose(journey: Journey, classes: string[]) {
       <UiButton v-if="!changes" variant="quiet" @click="search({ changes: true })">{{ $t('journey.tryChanges') }}</UiButton>
     </UiEmpty>
     <JourneyList v-else-if="journeys" :journeys="journeys" @choose="choose" />
+    <UiNotice v-if="found?.more && !pending && !problem">{{ $t('journey.moreWithChanges') }}</UiNotice>
   </div>
 </template>

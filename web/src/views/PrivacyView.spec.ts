@@ -37,11 +37,14 @@ it('keeps a phone number in its one form, and takes it away', async () => {
 })
 
 it('saves all that is kept', async () => {
-  const content = new Blob(['{}'])
-  vi.spyOn(api, 'personalData').mockResolvedValue(content)
-  const { press } = await opened()
+  const content = '{"all_orders":true}'
+  vi.spyOn(api, 'personalData').mockResolvedValueOnce(content).mockResolvedValueOnce('{"all_orders":false}')
+  const { view, press } = await opened()
   await press('Download my data')
-  expect(saveFile).toHaveBeenCalledWith(content, 'chepiao.json')
+  expect(saveFile).toHaveBeenCalledWith(expect.objectContaining({ size: content.length, type: 'application/json' }), 'chepiao.json')
+  expect(view.text()).not.toContain('newest 10,000 orders')
+  await press('Download my data')
+  expect(view.text()).toContain('newest 10,000 orders')
 })
 
 it('erases the account only after name and password, and says what is in the way', async () => {

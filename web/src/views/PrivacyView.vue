@@ -6,6 +6,7 @@ import { useLoad } from '@/composables/useLoad'
 import EraseAccount from '@/features/account/EraseAccount.vue'
 import { saveFile } from '@/features/order/saveFile'
 import UiButton from '@/ui/UiButton.vue'
+import UiNotice from '@/ui/UiNotice.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 import UiTextField from '@/ui/UiTextField.vue'
 
@@ -21,9 +22,12 @@ const { run: setPhone, pending, problem } = useAsyncAction(async () => {
   phone.value = (await (phone.value.trim() ? api.setPhone(phone.value.trim()) : api.erasePhone())).phone ?? ''
   saved.value = true
 })
-const { run: download, pending: downloading, problem: failed } = useAsyncAction(async () =>
-  saveFile(await api.personalData(), 'chepiao.json'),
-)
+const ordersOmitted = ref(false)
+const { run: download, pending: downloading, problem: failed } = useAsyncAction(async () => {
+  const text = await api.personalData()
+  saveFile(new Blob([text], { type: 'application/json' }), 'chepiao.json')
+  ordersOmitted.value = !(JSON.parse(text) as { all_orders: boolean }).all_orders
+})
 </script>
 
 <template>
@@ -43,6 +47,7 @@ const { run: download, pending: downloading, problem: failed } = useAsyncAction(
       <h2 class="text-xl font-semibold">{{ $t('privacy.exportHeading') }}</h2>
       <p>{{ $t('privacy.exportText') }}</p>
       <UiProblem :problem="failed" />
+      <UiNotice v-if="ordersOmitted">{{ $t('privacy.ordersOmitted') }}</UiNotice>
       <UiButton :pending="downloading" @click="download()">{{ $t('privacy.export') }}</UiButton>
     </section>
     <EraseAccount />

@@ -24,9 +24,15 @@ const { run: load, pending, problem } = useAsyncAction(async () => {
 })
 void load()
 
-const { run: save, pending: saving, problem: refusal } = useAsyncAction(async () =>
-  saveFile(await staffApi.closedDaysTable(), 'books.csv'),
-)
+const { run: save, pending: saving, problem: refusal } = useAsyncAction(async () => {
+  let page = await staffApi.closedDaysTable()
+  const parts = [page.text]
+  while (page.next) {
+    page = await staffApi.closedDaysTable(page.next)
+    parts.push(page.text.slice(page.text.indexOf('\n') + 1)) // without the heading row
+  }
+  saveFile(new Blob(parts, { type: 'text/csv' }), 'books.csv')
+})
 </script>
 
 <template>

@@ -6,9 +6,9 @@ import StaffWatchedView from './StaffWatchedView.vue'
 
 it('tells who is held back and why, and serves them like others again', async () => {
   await signInWith('listWatched', 'excuseAccount')
-  vi.spyOn(staffApi, 'watched').mockResolvedValue([
+  vi.spyOn(staffApi, 'watched').mockResolvedValue({ more: false, accounts: [
     { account_id: '2a', username: 'bot', grade: 'refused', reason: 'instant_order', points: 150, until: '2026-12-18T09:30:00+08:00' },
-  ])
+  ] })
   const excuse = vi.spyOn(staffApi, 'excuse').mockResolvedValue()
   const view = mount(StaffWatchedView)
   await flushPromises()
@@ -17,4 +17,12 @@ it('tells who is held back and why, and serves them like others again', async ()
   await flushPromises()
   expect(excuse).toHaveBeenCalledWith('2a')
   expect(view.text()).toContain('Everybody behaves like people do')
+})
+
+it('says when more accounts are flagged than it lists', async () => {
+  await signInWith('listWatched')
+  vi.spyOn(staffApi, 'watched').mockResolvedValue({ accounts: [], more: true })
+  const view = mount(StaffWatchedView)
+  await flushPromises()
+  expect(view.text()).toContain('More accounts are flagged')
 })

@@ -8,19 +8,24 @@ import { useAccessStore } from '@/stores/access'
 import UiButton from '@/ui/UiButton.vue'
 import UiEmpty from '@/ui/UiEmpty.vue'
 import UiLoading from '@/ui/UiLoading.vue'
+import UiNotice from '@/ui/UiNotice.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 
 const access = useAccessStore()
 const accounts = ref<WatchedAccount[]>()
+const more = ref(false)
 
 const { run: load, problem } = useAsyncAction(async () => {
-  accounts.value = await staffApi.watched()
+  const found = await staffApi.watched()
+  accounts.value = found.accounts
+  more.value = found.more
 })
 void load()
 
 const { run: excuse, pending, problem: refusal } = useAsyncAction(async (id: string) => {
   await staffApi.excuse(id)
   accounts.value = accounts.value?.filter(({ account_id }) => account_id !== id)
+  if (more.value) await load()
 })
 </script>
 
@@ -46,5 +51,6 @@ const { run: excuse, pending, problem: refusal } = useAsyncAction(async (id: str
       </li>
     </ul>
     <UiEmpty v-else-if="accounts" :heading="$t('staff.watched.empty')" />
+    <UiNotice v-if="more">{{ $t('staff.watched.more') }}</UiNotice>
   </div>
 </template>

@@ -2,6 +2,7 @@ import { flushPromises, mount } from '@vue/test-utils'
 import { createPinia, setActivePinia } from 'pinia'
 import { beforeEach, expect, it, vi } from 'vitest'
 import { api } from '@/api/endpoints'
+import { ApiError } from '@/api/problem'
 import { sampleOrder, sampleTicket } from '@/test-samples'
 import OrderTickets from './OrderTickets.vue'
 
@@ -18,4 +19,14 @@ it('refunds all tickets but those that were used at a gate', async () => {
   await flushPromises()
   expect(view.findAll('dialog li').map((item) => item.text().slice(0, 11))).toEqual(['Passenger 2', 'Passenger 3'])
   expect(quote).toHaveBeenCalledWith('abc', ['abc-2', 'abc-3'])
+})
+
+it('says what to do when a refund would leave a child alone', async () => {
+  const problem = { code: 'child_alone', status: 422, text: { zh: '儿童须与成人同行', en: 'A child travels with an adult' }, field: 'ticket_ids' }
+  vi.spyOn(api, 'refundQuote').mockRejectedValue(new ApiError(problem))
+  const view = mount(OrderTickets, { props: { order: sampleOrder({ tickets: [sampleTicket(1), sampleTicket(2)] }) } })
+  await view.findAll('button').at(-1)!.trigger('click')
+  await flushPromises()
+  expect(view.find('dialog [role=alert]').text()).toContain('Select the child’s ticket too')
+  expect(view.findAll('dialog button').at(-1)!.attributes('disabled')).toBeDefined()
 })

@@ -38,3 +38,11 @@ it('tries again with the same key', async () => {
   }
   expect(waive.mock.calls[0]).toEqual(waive.mock.calls[1])
 })
+
+it('warns when a child would stay without an adult', async () => {
+  const child = sampleTicket(2, { passenger: { ...sampleTicket(2).passenger, type: 'child' } })
+  const view = mount(WaiverDialog, { props: { orderId: 'abc', tickets: [sampleTicket(1), child] } })
+  expect(view.text()).not.toContain('without an adult')
+  await view.findAll('input')[1]?.setValue(false)
+  expect(view.text()).toContain('without an adult')
+})

@@ -9,6 +9,7 @@ import TicketChoice from '@/features/ticket/TicketChoice.vue'
 import { money } from '@/i18n/format'
 import UiButton from '@/ui/UiButton.vue'
 import UiDialog from '@/ui/UiDialog.vue'
+import UiNotice from '@/ui/UiNotice.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 import UiSelect from '@/ui/UiSelect.vue'
 import { waiverReasons } from './waiverReasons'
@@ -28,6 +29,13 @@ const sum = computed(() => {
   return first && { ...first, amount: prices.reduce((all, { amount }) => all + amount, 0) }
 })
 
+// The server lets staff refund any ticket, so the page points out what a buyer would be refused.
+const leavesChild = computed(() => {
+  const staying = tickets.filter(({ ticket_id }) => !chosen.value.includes(ticket_id))
+  const hasAdult = (among: readonly Ticket[], leg: number) => among.some((each) => each.leg === leg && each.passenger.type !== 'child')
+  return staying.some(({ leg }) => hasAdult(tickets, leg) && !hasAdult(staying, leg))
+})
+
 const { run: waive, pending, problem } = useAsyncAction(async () => {
   const waiver = { ticket_ids: chosen.value, reason: reason.value }
   const now = await staffApi.waiveFee(orderId, waiver, key.keyFor([orderId, waiver]))
@@ -40,6 +48,7 @@ const { run: waive, pending, problem } = useAsyncAction(async () => {
   <UiDialog :heading="$t('staff.waiver.button')" @close="$emit('close')">
     <p class="mb-3 text-muted">{{ $t('staff.waiver.text') }}</p>
     <TicketChoice v-model="chosen" :tickets="tickets" />
+    <UiNotice v-if="leavesChild" tone="warn" class="mt-4">{{ $t('staff.waiver.leavesChild') }}</UiNotice>
     <UiSelect v-model="reason" :label="$t('staff.waiver.reason')" :options="reasons" class="mt-4" />
     <p v-if="sum" class="mt-4 text-lg font-semibold" aria-live="polite">{{ $t('staff.waiver.sum', { amount: money(sum) }) }}</p>
     <UiProblem :problem="problem" class="mt-4" />

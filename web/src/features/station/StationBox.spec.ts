@@ -13,7 +13,7 @@ const west = station('BXP', '北京西', 'beijingxi')
 
 beforeEach(() => {
   setActivePinia(createPinia())
-  vi.spyOn(api, 'stations').mockImplementation(async (q) => (q === 'zzz' ? [] : [south, west]))
+  vi.spyOn(api, 'stations').mockImplementation(async (q) => ({ stations: q === 'zzz' ? [] : [south, west], more: q === 'b' }))
 })
 
 async function opened() {
@@ -74,4 +74,9 @@ it('says when nothing is found, and leaves no false choice', async () => {
   await box.find('input').trigger('blur')
   await flushPromises()
   expect(box.find('input').element.value).toBe('')
+})
+
+it('says when more stations match than it lists', async () => {
+  expect((await typed('b')).text()).toContain('More stations match')
+  expect((await typed('bj')).text()).not.toContain('More stations match')
 })

@@ -13,7 +13,7 @@ const text = ref(station.value?.name ?? '')
 const open = ref(false)
 const typed = ref(false)
 const active = ref(0)
-const { options, answered, problem, find, findNow } = useStationSearch()
+const { options, more, answered, problem, find, findNow } = useStationSearch()
 
 const activeId = computed(() => (open.value && options.value[active.value] ? `${listId}-${active.value}` : undefined))
 
@@ -119,6 +119,7 @@ async function leave() {
           <span class="truncate text-sm text-muted">{{ option.whole ? $t('search.wholeCity') : option.pinyin }}</span>
         </li>
       </ul>
+      <p v-if="typed && more" class="px-4 pb-3 text-sm text-muted">{{ $t('search.moreStations') }}</p>
       <p v-if="nothing" class="px-4 py-3 text-muted">
         {{ $t('search.noStation', { query: text }) }}
       </p>

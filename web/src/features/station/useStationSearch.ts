@@ -9,6 +9,7 @@ const typingPauseMs = 120
 export function useStationSearch() {
   const stations = useStationStore()
   const options = shallowRef<Place[]>([])
+  const more = ref(false)
   const answered = ref('')
   const problem = shallowRef<Problem>()
   let controller: AbortController | undefined
@@ -23,11 +24,12 @@ export function useStationSearch() {
     stop()
     const mine = (controller = new AbortController())
     try {
-      const stationsFound = await stations.find(query, mine.signal)
+      const { stations: stationsFound, more: cut } = await stations.find(query, mine.signal)
       if (mine.signal.aborted) return []
       const found = query ? withWholeCity(stationsFound) : stationsFound
       problem.value = undefined
       options.value = found
+      more.value = cut
       answered.value = query
       return found
     } catch (error) {
@@ -42,5 +44,5 @@ export function useStationSearch() {
   }
 
   onScopeDispose(stop)
-  return { options, answered, problem, find, findNow }
+  return { options, more, answered, problem, find, findNow }
 }
