@@ -68,6 +68,8 @@ bool rests_on_an_order(refusal_id code) {
                                                 refusal_code::not_served,
                                                 refusal_code::departure_cancelled,
                                                 refusal_code::already_cancelled,
+                                                refusal_code::child_alone,
+                                                refusal_code::too_many_lap_children,
                                                 refusal_code::not_admitted});
   return std::ranges::find(kCodes, code) != kCodes.end();
 }

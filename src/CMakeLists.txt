@@ -124,7 +124,7 @@ chepiao_library(agency/host
 chepiao_library(agency/nlu PUBLIC agency/dispatch catalog/timetable EXTERNAL Boost::json)
 chepiao_library(agency/tasks
   PUBLIC agency/dispatch platform/db platform/http_client platform/runtime
-  PRIVATE platform/crypto platform/journal sales/command
+  PRIVATE platform/crypto platform/journal platform/text sales/command
   EXTERNAL Boost::json SQLite::SQLite3)
 chepiao_library(agency/reports PUBLIC agency/tasks platform/render PRIVATE agency/directory)
 chepiao_library(agency/service

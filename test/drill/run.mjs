@@ -16,6 +16,7 @@ import * as keeping from './keeping.mjs'
 import * as kill from './kill.mjs'
 import * as longRun from './long-run.mjs'
 import * as newcomer from './newcomer.mjs'
+import * as orders from './orders.mjs'
 import * as overload from './overload.mjs'
 import * as saleStart from './sale-start.mjs'
 import * as sandbox from './sandbox.mjs'
@@ -29,7 +30,7 @@ import * as wireForms from './wire-forms.mjs'
 import * as wire12306 from './wire12306.mjs'
 import * as wire12306Waiting from './wire12306-waiting.mjs'
 
-const drills = { newcomer, sandbox, services, crowd, keeping, stores, kill, disk, expiry, 'bad-input': badInput, 'long-run': longRun, startup, tickets, currencies, invoices, canary, history, overload, 'sale-start': saleStart, 'sign-ins': signIns, 'watch-jobs': watchJobs, wire12306, assistant, 'wire12306-waiting': wire12306Waiting, 'wire-forms': wireForms, channels, agency, 'agency-deaths': agencyDeaths, 'agency-polls': agencyPolls }
+const drills = { newcomer, sandbox, services, crowd, keeping, stores, kill, disk, expiry, 'bad-input': badInput, 'long-run': longRun, startup, tickets, currencies, invoices, canary, history, orders, overload, 'sale-start': saleStart, 'sign-ins': signIns, 'watch-jobs': watchJobs, wire12306, assistant, 'wire12306-waiting': wire12306Waiting, 'wire-forms': wireForms, channels, agency, 'agency-deaths': agencyDeaths, 'agency-polls': agencyPolls }
 const names = process.argv.slice(2).filter((a) => !a.startsWith('--'))
 const short = process.argv.includes('--short')
 

@@ -6,6 +6,7 @@
 #include "agency/reports/period.h"
 #include "agency/reports/tasks.h"
 #include "agency/reports/words.h"
+#include "agency/tasks/list_limits.h"
 
 namespace chepiao::reports {
 namespace {
@@ -13,8 +14,6 @@ namespace {
 using bureau::dimension;
 using bureau::figures_row;
 using sheets::kind;
-
-constexpr auto kRowsMax = std::size_t{10'000};  // as many as the desk tells
 
 // Rows of the books, put together over their outcomes.
 struct figures_line {
@@ -137,7 +136,7 @@ result<sheets::table> figures(bureau::statistics_desk const& desk,
   auto by_outcome = wanted;  // how many were done is told in any case
   by_outcome.by.set(static_cast<std::size_t>(dimension::outcome));
   auto const rows = desk.sum(by_outcome);
-  if (rows.size() >= kRowsMax) {
+  if (rows.size() >= bureau::kStatisticsRowsMax) {
     return refuse(refusal_code::invalid_field, "by");
   }
   return sheets::table{.title = w.in("任务统计", "Task statistics"),

@@ -14,6 +14,7 @@
 #include "agency/service/numbers.h"
 #include "platform/base/service_day.h"
 #include "platform/text/json_fields.h"
+#include "platform/text/utf8.h"
 
 namespace chepiao::api::cloud {
 namespace {
@@ -131,7 +132,7 @@ result<void> only_known(std::span<parameter const> known,
   for (auto const& each : given) {
     auto const name = std::string_view{each.key()};
     if (std::ranges::find(known, name, &parameter::name) == known.end()) {
-      return refuse(refusal_code::invalid_field, fields.path_of(name.substr(0, 64)));
+      return refuse(refusal_code::invalid_field, fields.path_of(utf8_prefix(name, 64)));
     }
   }
   return {};

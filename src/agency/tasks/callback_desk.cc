@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "agency/tasks/callback_sender.h"
+#include "agency/tasks/list_limits.h"
 #include "agency/tasks/reading_room.h"
 #include "agency/tasks/where.h"
 #include "agency/tasks/writer.h"
@@ -11,8 +12,6 @@
 namespace chepiao::bureau {
 namespace {
 
-constexpr auto kAttemptsMax = 1000;
-constexpr auto kEndpointsMax = 1000;
 constexpr auto kEveryCallback =
     "SELECT task, user, url, state, attempts, created_at, iif(state = 0, next_at, NULL) FROM "
     "callbacks";
@@ -63,7 +62,7 @@ std::vector<callback_attempt_row> callback_desk::attempts(agency::task_id task) 
   return room_.with([&](auto& db) {
     return rows_of<callback_attempt_row>(
         db, "SELECT number, at, status, said FROM callback_attempts WHERE task = ? ORDER BY number",
-        kAttemptsMax, read, task);
+        kListRowsMax, read, task);
   });
 }
 
@@ -77,7 +76,7 @@ std::vector<endpoint_row> callback_desk::endpoints(account_id user) const {
     return rows_of<endpoint_row>(
         db,
         "SELECT user, url, failing_since, disabled_at FROM endpoints WHERE user = ? ORDER BY url",
-        kEndpointsMax, read, user);
+        kListRowsMax, read, user);
   });
 }
 

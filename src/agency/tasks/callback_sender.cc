@@ -8,9 +8,10 @@
 
 #include <fmt/format.h>
 
-#include "platform/db/values.h"
 #include "agency/tasks/task_papers.h"
+#include "platform/db/values.h"
 #include "platform/runtime/backoff.h"
+#include "platform/text/utf8.h"
 
 namespace chepiao::bureau {
 namespace {
@@ -233,8 +234,7 @@ void callback_sender::write_down(letter const& what, outcome const& came, instan
     return;
   }
   auto const status = came ? came->status : 0;
-  auto const said =
-      came ? std::string_view{came->body}.substr(0, kSaidMax) : reason_of(came.error());
+  auto const said = came ? utf8_prefix(came->body, kSaidMax) : reason_of(came.error());
   note_attempt(what, status, said, now);
   if (came && is_delivered(*came)) {
     run_once(writer_.db(), "DELETE FROM endpoints WHERE user = ? AND url = ?", what.user,

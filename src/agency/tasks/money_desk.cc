@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "agency/tasks/list_limits.h"
 #include "agency/tasks/publication.h"
 #include "agency/tasks/reading_room.h"
 #include "agency/tasks/where.h"
@@ -12,7 +13,6 @@ namespace chepiao::bureau {
 namespace {
 
 constexpr auto kRemarkMax = std::size_t{500};
-constexpr auto kDaysMax = 1000;
 constexpr auto kEntriesOfTaskMax = 100;
 constexpr auto kEveryEntry = "SELECT id, at, user, from_fund, to_fund, amount, task FROM entries";
 
@@ -145,7 +145,7 @@ std::vector<day_row> money_desk::days(account_id user,
         db,
         "SELECT day, opening, credits, debits FROM days WHERE user = ? AND day BETWEEN ? AND ? "
         "ORDER BY day",
-        kDaysMax, read, user, first, last);
+        kListRowsMax, read, user, first, last);
   });
 }
 

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "agency/tasks/list_limits.h"
 #include "agency/tasks/reading_room.h"
 #include "agency/tasks/where.h"
 #include "platform/db/values.h"
@@ -13,7 +14,6 @@
 namespace chepiao::bureau {
 namespace {
 
-constexpr auto kRowsMax = std::size_t{10'000};
 constexpr auto kHour = 3'600'000;
 
 std::int64_t hour_of(instant at) {
@@ -83,7 +83,7 @@ std::vector<figures_row> statistics_desk::sum(figures_wish const& wanted) const 
                     by.columns, only.text(), by.group, by.group));
     only.bind(query);
     auto out = std::vector<figures_row>{};
-    while (out.size() < kRowsMax && query.step()) {
+    while (out.size() < kStatisticsRowsMax && query.step()) {
       out.push_back(figures_in(query));
     }
     return out;

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "agency/tasks/list_limits.h"
 #include "agency/tasks/papers.h"
 #include "agency/tasks/publisher.h"
 #include "agency/tasks/reading_room.h"
@@ -19,7 +20,6 @@ namespace chepiao::bureau {
 namespace {
 
 constexpr auto kReasonMax = std::size_t{500};
-constexpr auto kLinesMax = 1000;
 constexpr auto kErasedAtOnce = 1000;  // tasks: terminals must not wait for more
 
 // Most tasks are over: among those the index of states would go through everybody's. (The plus
@@ -183,7 +183,7 @@ std::vector<task_event_row> task_desk::timeline(agency::task_id task) const {
         db,
         "SELECT seq, at, what, state, terminal, lease, mode, reason, candidates, score, staff "
         "FROM timeline WHERE task = ? ORDER BY seq, place",
-        kLinesMax, read, task);
+        kListRowsMax, read, task);
   });
 }
 
@@ -199,7 +199,7 @@ std::vector<attempt_row> task_desk::attempts(agency::task_id task) const {
         db,
         "SELECT lease, terminal, mode, taken_at, ended_at, state, reason FROM attempts "
         "WHERE task = ? ORDER BY lease",
-        kLinesMax, read, task);
+        kListRowsMax, read, task);
   });
 }
 
@@ -211,7 +211,7 @@ std::vector<task_remark> task_desk::remarks(agency::task_id task) const {
   };
   return room_.with([&](auto& db) {
     return rows_of<task_remark>(
-        db, "SELECT at, staff, text FROM task_remarks WHERE task = ? ORDER BY number", kLinesMax,
+        db, "SELECT at, staff, text FROM task_remarks WHERE task = ? ORDER BY number", kListRowsMax,
         read, task);
   });
 }

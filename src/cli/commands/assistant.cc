@@ -11,6 +11,7 @@
 
 #include "cli/commands/watch_commands.h"
 #include "cli/commands/watch_log.h"
+#include "cli/watch/console_desk.h"
 #include "cli/watch/watch_console.h"
 #include "platform/base/steady_wall_clock.h"
 #include "platform/http_client/machine_dialer.h"
@@ -32,8 +33,7 @@ class teller {
     last_ = before.empty() ? 0 : before.back().id;
   }
   void tell() {
-    constexpr auto kLinesMax = std::size_t{100};
-    for (auto const& line : of_.records().log("", last_, kLinesMax)) {
+    for (auto const& line : of_.records().log("", last_, kLinesKept)) {
       print(line);
       last_ = line.id;
       if (line.what == upstream::log_line::step::sign_in_needed) {

@@ -100,7 +100,8 @@ void print_report(import_report const& report) {
     fmt::print("  {}:{}: {}: {}\n", f.file, f.line, f.reason, f.detail);
   }
   if (report.findings.size() > kShown) {
-    fmt::print("  ... all findings: import-report.csv in the data folder\n");
+    fmt::print("  ... {} of {} findings are in import-report.csv in the data folder\n",
+               report.findings.size(), report.rejected + report.repaired);
   }
 }
 
@@ -119,6 +120,10 @@ void save_findings(io& files, std::filesystem::path const& folder, import_report
   auto csv = std::string{"file,line,reason,detail\n"};
   for (auto const& f : report.findings) {
     csv += fmt::format("{},{},{},{}\n", quoted(f.file), f.line, f.reason, quoted(f.detail));
+  }
+  if (auto const total = report.rejected + report.repaired; total > report.findings.size()) {
+    csv += fmt::format("\"\",0,findings_omitted,\"{} more findings are not listed\"\n",
+                       total - report.findings.size());
   }
   files.write_atomic(folder / "import-report.csv", std::as_bytes(std::span{csv}));
 }

@@ -89,6 +89,9 @@ void print_text(audit_report const& report, other_flaws const& flaws) {
   for (auto const& each : flaws.stores) {
     fmt::print("{}: {}\n", each.file, code_of(each.fault));
   }
+  if (report.findings_total > report.findings.size()) {
+    fmt::print("... and {} more findings\n", report.findings_total - report.findings.size());
+  }
   if (flaws.logbook) {
     fmt::print("logbook of staff: {}\n", *flaws.logbook);
   }

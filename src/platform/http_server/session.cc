@@ -296,6 +296,7 @@ void session::finish() {
   if (phase_ != phase::handling) {
     return;
   }
+  repair_text_body(answer_);
   if (!is_sendable(answer_)) {
     answer_ = internal_error();
     thread_->shared().figures.handler_failures.fetch_add(1, std::memory_order_relaxed);

@@ -4,6 +4,7 @@
 #include <chrono>
 
 #include "platform/base/currency_digits.h"
+#include "platform/text/utf8.h"
 
 namespace chepiao::api {
 namespace {
@@ -18,6 +19,11 @@ void put_two(char* at, unsigned value) {
 }  // namespace
 
 void append_quoted(std::string& out, std::string_view text) {
+  auto repaired = std::string{};
+  if (!is_utf8(text)) {
+    repaired = repaired_utf8(text);
+    text = repaired;
+  }
   out += '"';
   for (auto const c : text) {
     if (c == '"' || c == '\\') {

@@ -17,6 +17,18 @@ namespace {
 constexpr auto kReaders = std::size_t{3};
 constexpr auto kPageMax = std::size_t{100};
 
+// The row of a change gets its credit only when the change completes, but the amount due needs it.
+void add_pending_credit(order_reader& reader, stored_order& order) {
+  if (!order.replaces || order.status != order_status::reserved) {
+    return;
+  }
+  if (auto const old = reader.find(order.replaces->order)) {
+    for (auto const index : order.replaces->tickets) {
+      order.credit += old->tickets.at(index).price;
+    }
+  }
+}
+
 std::filesystem::path database_in(std::filesystem::path const& folder) {
   return folder / "store.db";
 }
@@ -88,8 +100,13 @@ order_page order_store::orders_of(account_id account, std::string_view cursor, s
   auto const before = impl_->number_below(account, cursor);
   auto const size = std::clamp(limit, std::size_t{1}, kPageMax);
   auto page = order_page{};
-  page.orders =
-      impl_->readers.with([&](order_reader& r) { return r.newest(account, before, size + 1); });
+  page.orders = impl_->readers.with([&](order_reader& r) {
+    auto orders = r.newest(account, before, size + 1);
+    for (auto& each : orders) {
+      add_pending_credit(r, each);
+    }
+    return orders;
+  });
   if (page.orders.size() > size) {
     page.orders.pop_back();
     page.next = to_text(page.orders.back().order);
@@ -121,7 +138,13 @@ std::vector<provider_move> order_store::moved_by(payment_method by, instant from
 }
 
 std::optional<stored_order> order_store::find(order_id order) {
-  return impl_->readers.with([&](order_reader& r) { return r.find(order); });
+  return impl_->readers.with([&](order_reader& r) {
+    auto found = r.find(order);
+    if (found) {
+      add_pending_credit(r, *found);
+    }
+    return found;
+  });
 }
 
 }  // namespace chepiao

@@ -1,5 +1,6 @@
 #include "sales/read_model/order_view.h"
 
+#include <algorithm>
 #include <cstdint>
 #include <utility>
 
@@ -16,7 +17,8 @@ order_view view_of(stored_order stored) {
                         .expires_at = stored.expires_at,
                         .refunded = stored.refunded,
                         .tickets = std::move(stored.tickets),
-                        .changed = stored.changed};
+                        .changed = stored.changed,
+                        .due = stored.total};
   out.is_test = stored.is_test;
   if (stored.replaces) {
     out.replaces = exchange_view{.order = stored.replaces->order,
@@ -26,9 +28,11 @@ order_view view_of(stored_order stored) {
     for (auto const index : stored.replaces->tickets) {
       out.replaces->tickets |= std::uint64_t{1} << index;
     }
+    out.due = std::max(stored.total + out.replaces->fee - stored.credit, minor_units{});
   }
   if (stored.waits_for) {
     auto& waiting = *stored.waits_for;
+    out.due = waiting.deposit;
     out.waits_for = waiting_view{.passengers = std::move(waiting.passengers),
                                  .wishes = std::move(waiting.wishes),
                                  .ends_at = waiting.ends_at,

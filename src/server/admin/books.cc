@@ -106,6 +106,9 @@ http::response as_csv(told_days const& days) {
   }
   auto answer = private_json(200, std::move(out));
   answer.content_type = "text/csv; charset=utf-8";
+  if (days.has_more()) {
+    answer.headers.emplace_back("Next-Cursor", to_text(shown.back().day));
+  }
   return answer;
 }
 

@@ -8,6 +8,7 @@
 #include "agency/service/cloud.h"
 #include "agency/service/numbers.h"
 #include "agency/service/told_by.h"
+#include "agency/tasks/list_limits.h"
 #include "server/agency/endpoints.h"
 #include "server/agency/task_text.h"
 #include "server/common/json_body.h"
@@ -71,6 +72,7 @@ result<told> get_callback(asking const& a) {
                                  {"said", each.said}});
   }
   out["tries"] = tries;
+  out["more"] = tries.size() >= bureau::kListRowsMax;
   return told{.body = out};
 }
 
@@ -105,7 +107,8 @@ result<told> list_endpoints(asking const& a) {
                                {"failing_since", time_text(a.all, each.failing_since)},
                                {"disabled_at", time_text(a.all, each.disabled_at)}});
   }
-  return told{.body = json::object{{"endpoints", out}}};
+  return told{.body =
+                  json::object{{"endpoints", out}, {"more", out.size() >= bureau::kListRowsMax}}};
 }
 
 result<told> enable_endpoint(asking const& a) {

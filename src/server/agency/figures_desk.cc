@@ -12,6 +12,7 @@
 #include "agency/service/numbers.h"
 #include "agency/service/task_words.h"
 #include "agency/service/told_by.h"
+#include "agency/tasks/list_limits.h"
 #include "server/agency/endpoints.h"
 #include "server/agency/task_text.h"
 #include "server/agency/wanted_rows.h"
@@ -128,7 +129,8 @@ result<told> get_statistics(asking const& a) {
   for (auto const& each : a.all.tasks.statistics().sum(wanted)) {
     out.push_back(told_of(a, each));
   }
-  return told{.body = json::object{{"rows", out}}};
+  return told{.body =
+                  json::object{{"rows", out}, {"more", out.size() >= bureau::kStatisticsRowsMax}}};
 }
 
 }  // namespace chepiao::api::cloud

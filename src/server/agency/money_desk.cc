@@ -9,6 +9,7 @@
 #include "agency/service/cloud.h"
 #include "agency/service/numbers.h"
 #include "agency/service/told_by.h"
+#include "agency/tasks/list_limits.h"
 #include "platform/base/service_day.h"
 #include "server/agency/endpoints.h"
 #include "server/agency/task_text.h"
@@ -152,7 +153,7 @@ result<told> list_days(asking const& a) {
                                {"debits", offices::to_text(each.debits)},
                                {"closing", offices::to_text(each.closing)}});
   }
-  return told{.body = json::object{{"days", out}}};
+  return told{.body = json::object{{"days", out}, {"more", out.size() >= bureau::kListRowsMax}}};
 }
 
 }  // namespace chepiao::api::cloud

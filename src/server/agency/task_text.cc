@@ -12,6 +12,7 @@
 #include "agency/service/numbers.h"
 #include "agency/service/outcome.h"
 #include "agency/service/task_words.h"
+#include "agency/tasks/list_limits.h"
 #include "platform/text/base64url.h"
 #include "platform/text/byte_view.h"
 
@@ -187,6 +188,13 @@ json::object detail_of(agency_cloud& all, bureau::task_row const& task) {
   out["timeline"] = all_of(all, desk.timeline(task.id));
   out["tries"] = all_of(all, desk.attempts(task.id));
   out["remarks"] = all_of(all, desk.remarks(task.id));
+  auto more_in = json::array{};
+  for (auto const* const list : {"timeline", "tries", "remarks"}) {
+    if (out[list].get_array().size() >= bureau::kListRowsMax) {
+      more_in.emplace_back(list);
+    }
+  }
+  out["more_in"] = std::move(more_in);
   return out;
 }
 

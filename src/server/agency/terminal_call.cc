@@ -22,7 +22,7 @@ std::optional<wire_no> terminal_call::check(http::request const& request) {
   if (!said) {
     return wire_no_of(said.error());
   }
-  nonce_ = repaired_utf8(std::string_view{said->request_id}.substr(0, bureau::kRequestIdMax));
+  nonce_ = repaired_utf8(utf8_prefix(said->request_id, bureau::kRequestIdMax));
   auto const id = id_in<agency::terminal_id>(said->key);
   auto const owner = id ? all_.back.terminals.credential_of(*id) : std::nullopt;
   auto const now = all_.with.time.now();

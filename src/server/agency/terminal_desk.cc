@@ -68,20 +68,28 @@ json::object line_of(asking const& a, offices::terminal const& t) {
           {"commands", facts.commands}};
 }
 
-json::array pnrs_of(asking const& a, agency::terminal_id id, bureau::pnr_use use) {
+// The newest rows of one of a terminal's lists.
+struct newest_rows {
+  json::array rows;
+  bool more = false;
+};
+
+newest_rows pnrs_of(asking const& a, agency::terminal_id id, bureau::pnr_use use) {
   auto out = json::array{};
-  for (auto const& each : a.all.tasks.terminals().pnrs(id, use, {.limit = kPnrsShown}).rows) {
+  auto const found = a.all.tasks.terminals().pnrs(id, use, {.limit = kPnrsShown});
+  for (auto const& each : found.rows) {
     out.push_back(json::object{{"pnr", each.pnr.text()},
                                {"task_id", text_of(each.task)},
                                {"tickets", each.tickets},
                                {"at", time_text(a.all, each.at)}});
   }
-  return out;
+  return {std::move(out), found.next != 0};
 }
 
-json::array history_of(asking const& a, agency::terminal_id id) {
+newest_rows history_of(asking const& a, agency::terminal_id id) {
   auto out = json::array{};
-  for (auto const& each : a.all.tasks.terminals().history(id, {}).rows) {
+  auto const found = a.all.tasks.terminals().history(id, {});
+  for (auto const& each : found.rows) {
     using enum bureau::terminal_step;
     out.push_back(json::object{{"at", time_text(a.all, each.at)},
                                {"what", each.what == online    ? "online"
@@ -89,17 +97,17 @@ json::array history_of(asking const& a, agency::terminal_id id) {
                                                                : "changed"},
                                {"mode", offices::name_of(each.mode)}});
   }
-  return out;
+  return {std::move(out), found.next != 0};
 }
 
-json::array tasks_of(asking const& a, agency::terminal_id id, std::vector<agency::task_state> in) {
+newest_rows tasks_of(asking const& a, agency::terminal_id id, std::vector<agency::task_state> in) {
   auto out = json::array{};
   auto const found =
       a.all.tasks.tasks().list({.terminals = {id}, .states = std::move(in)}, {.limit = kPnrsShown});
   for (auto const& each : found.rows) {
     out.push_back(cloud::line_of(a.all, each));
   }
-  return out;
+  return {std::move(out), found.next != 0};
 }
 
 result<std::uint8_t> small(json_fields const& fields,
@@ -166,11 +174,19 @@ result<told> get_terminal(asking const& a) {
   using enum agency::task_state;
   auto const found = TRY(terminal_in(a));
   auto out = line_of(a, found);
-  out["queue_now"] = tasks_of(a, found.id, {assigned, running});
-  out["tasks"] = tasks_of(a, found.id, {agency::task_state::done, agency::task_state::failed});
-  out["produced_pnrs"] = pnrs_of(a, found.id, bureau::pnr_use::produced);
-  out["ticketed_pnrs"] = pnrs_of(a, found.id, bureau::pnr_use::ticketed);
-  out["history"] = history_of(a, found.id);
+  auto more_in = json::array{};
+  auto const add = [&](std::string_view name, newest_rows list) {
+    out[name] = std::move(list.rows);
+    if (list.more) {
+      more_in.emplace_back(name);
+    }
+  };
+  add("queue_now", tasks_of(a, found.id, {assigned, running}));
+  add("tasks", tasks_of(a, found.id, {agency::task_state::done, agency::task_state::failed}));
+  add("produced_pnrs", pnrs_of(a, found.id, bureau::pnr_use::produced));
+  add("ticketed_pnrs", pnrs_of(a, found.id, bureau::pnr_use::ticketed));
+  add("history", history_of(a, found.id));
+  out["more_in"] = std::move(more_in);
   return told{.body = out};
 }
 

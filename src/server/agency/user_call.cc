@@ -16,7 +16,7 @@ constexpr auto kLoggedMax = std::size_t{500};
 // As it can stand in JSON: what callers write may be cut in the middle of a letter, or no text at
 // all.
 std::string at_most(std::string_view text, std::size_t bytes) {
-  return repaired_utf8(text.substr(0, bytes));
+  return repaired_utf8(utf8_prefix(text, bytes));
 }
 
 // Without who travels and how to reach them.

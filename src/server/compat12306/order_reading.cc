@@ -5,6 +5,7 @@
 #include <memory>
 
 #include "platform/text/json_members.h"
+#include "server/compat12306/told.h"
 
 namespace chepiao::api::wire12306 {
 namespace {
@@ -17,7 +18,7 @@ constexpr auto kOrdersPerPage = std::size_t{50};
 // Asks for one part after the other, until there is enough or no more.
 class order_walk : public std::enable_shared_from_this<order_walk> {
  public:
-  using teller = std::move_only_function<http::response(json::array)>;
+  using teller = std::move_only_function<json::object(json::array)>;
 
   order_walk(desk const& d, http::request from, order_reach reach, reply_to reply, teller tell)
       : desk_{d},
@@ -42,15 +43,23 @@ class order_walk : public std::enable_shared_from_this<order_walk> {
     for (auto& each : got.body.at("orders").get_array()) {
       if (string_at(each.get_object(), "created_at").substr(0, reach_.first_day.size()) <
           reach_.first_day) {
-        return reply_->respond(tell_(std::move(all_)));
+        return finish(false);
       }
       all_.push_back(std::move(each));
     }
     auto const next = std::string{got.text("next_cursor")};
     if (next.empty() || all_.size() >= reach_.orders_max) {
-      return reply_->respond(tell_(std::move(all_)));
+      return finish(!next.empty());
     }
     ask(next);
+  }
+
+  void finish(bool more) {
+    auto data = tell_(std::move(all_));
+    if (more) {
+      data["more"] = true;
+    }
+    reply_->respond(told(std::move(data)));
   }
 
   desk const& desk_;
@@ -74,7 +83,7 @@ void with_orders(desk const& d,
                  asked const& a,
                  order_reach reach,
                  reply_to reply,
-                 std::move_only_function<http::response(json::array)> tell) {
+                 std::move_only_function<json::object(json::array)> tell) {
   std::make_shared<order_walk>(d, a.request(), std::move(reach), std::move(reply), std::move(tell))
       ->ask();
 }

@@ -48,12 +48,13 @@ struct order_reach {
 };
 inline constexpr auto kOrdersReadMax = std::size_t{1'000};
 
-// Answers with what tell(orders) makes of them, the newest first.
+// Answers with the data that tell(orders) makes of them, the newest first. The data also gets
+// "more": true if older orders were not read because of `orders_max`.
 void with_orders(desk const&,
                  asked const&,
                  order_reach,
                  reply_to,
-                 std::move_only_function<http::response(boost::json::array)> tell);
+                 std::move_only_function<boost::json::object(boost::json::array)> tell);
 
 // The page of the list that the form asks for by these two fields, of so many where it does not
 // say: pages are counted from 0.

@@ -111,7 +111,7 @@ void unpaid_orders(desk const& d, asked const& a, reply_to reply) {
         out.push_back(order_of(each.get_object()));
       }
     }
-    return told(json::object{{"orderDBList", std::move(out)}, {"to_page", "db"}});
+    return json::object{{"orderDBList", std::move(out)}, {"to_page", "db"}};
   });
 }
 
@@ -128,8 +128,8 @@ void all_orders(desk const& d, asked const& a, reply_to reply) {
                     out.push_back(order_of(each.get_object()));
                   }
                 }
-                return told(json::object{{"order_total_number", std::to_string(out.size())},
-                                         {"OrderDTODataList", page_of(out, index, size)}});
+                return json::object{{"order_total_number", std::to_string(out.size())},
+                                    {"OrderDTODataList", page_of(out, index, size)}};
               });
 }
 

@@ -77,7 +77,7 @@ void tell_waiting_orders(desk const& d, asked const& a, reply_to reply, bool wai
                     out.push_back(waiting_order_of(order));
                   }
                 }
-                return told(json::object{{"flag", true}, {"list", page_of(out, index)}});
+                return json::object{{"flag", true}, {"list", page_of(out, index)}};
               });
 }
 

@@ -65,7 +65,7 @@ void record(server& s, std::string const& line, int status, std::string const& o
                               .what = repaired_utf8(line),
                               .asked = {},
                               .status = status,
-                              .outcome = repaired_utf8(outcome.substr(0, kTextBytesMax))});
+                              .outcome = repaired_utf8(utf8_prefix(outcome, kTextBytesMax))});
 }
 
 std::string recorded(server& s, std::string const& line) {

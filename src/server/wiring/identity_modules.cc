@@ -1,5 +1,7 @@
 #include "server/wiring/identity_modules.h"
 
+#include "identity/accounts/account_desk.h"
+#include "identity/accounts/device_sign_ins.h"
 #include "server/wiring/demo_accounts.h"
 #include "server/wiring/reencrypt_stores.h"
 
@@ -17,6 +19,10 @@ void accounts_module::backup(std::filesystem::path const& folder) {
 }
 
 void sign_in_module::start() {
+  if (!env_.config.limits_addresses) {
+    accounts_.accounts().disable_address_limits();
+    accounts_.devices().disable_address_limit();
+  }
   if (auto const& settings = env_.config.sign_on) {
     provider_ =
         std::make_unique<oidc::sign_on>(*settings, client_, env_.time, env_.random, failures_);

@@ -100,6 +100,7 @@ server_config config_of(std::filesystem::path const& folder,
   config.sales.limits.sale_times = sale_times_of(schedule, a);
   config.sales.queue_max = static_cast<std::size_t>(a.queue_max);
   config.abuse_rules = a.guarded ? guard_rules{} : no_rules();
+  config.limits_addresses = a.guarded;
   config.facts = {
       .operator_name = schedule.name,
       .version = CHEPIAO_VERSION,

@@ -35,6 +35,7 @@ struct server_config {
   pipeline_options sales = {};
   identity_options accounts = {};
   guard_rules abuse_rules = {};
+  bool limits_addresses = true;  // on sign-ups, account recovery and device sign-ins
   api::public_facts facts = {};
   demo_policy demo = demo_policy::ignore;
   invoice_terms invoicing = {};

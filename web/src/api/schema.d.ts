@@ -3632,6 +3632,8 @@ export interface components {
             attempts: number;
             /** Format: date-time */
             created_at: string;
+            /** @description `tries` reached its limit of 1,000. */
+            more?: boolean;
             /** Format: date-time */
             next_at: string | null;
             /** @enum {string} */
@@ -3696,6 +3698,8 @@ export interface components {
                 /** @description CNY, four digits behind the point: "12.3400". */
                 opening: string;
             }[];
+            /** @description The list reached its limit of 1,000 days; ask again from the day after the last. */
+            more?: boolean;
         };
         AgencyEndpoint: {
             url: string;
@@ -3708,6 +3712,8 @@ export interface components {
                 failing_since: string;
                 url: string;
             }[];
+            /** @description The list reached its limit of 1,000. */
+            more?: boolean;
         };
         AgencyEntries: {
             entries: {
@@ -4098,6 +4104,8 @@ export interface components {
             verdict: "done" | "not_done";
         };
         AgencyStatistics: {
+            /** @description The list reached its limit of 10,000 rows; ask for a shorter period. */
+            more?: boolean;
             rows: {
                 attempts: number;
                 /** Format: date-time */
@@ -4174,6 +4182,8 @@ export interface components {
             fee: string;
             /** @description CNY, four digits behind the point: "12.3400". */
             fee_paid: string;
+            /** @description The names of the lists in this object that reached their limit. */
+            more_in?: string[];
             office: string | null;
             params: unknown;
             /** @description Of a task that several terminals do. */
@@ -4329,6 +4339,8 @@ export interface components {
             memory: number;
             /** @enum {string} */
             mode: "active" | "quiet" | "disabled";
+            /** @description The names of the lists in this object that reached their limit. */
+            more_in?: string[];
             name: string;
             /** @description Three capital letters and three digits. */
             office: string;
@@ -5554,7 +5566,7 @@ export interface components {
              * @description Stable code to program against.
              * @enum {string}
              */
-            code: "malformed_json" | "invalid_field" | "missing_idempotency_key" | "invalid_idempotency_key" | "idempotency_key_reused" | "unsupported_media_type" | "body_too_large" | "headers_too_large" | "bad_framing" | "request_timeout" | "method_not_allowed" | "not_found" | "unauthenticated" | "wrong_credentials" | "username_taken" | "unknown_account" | "weak_password" | "too_many_attempts" | "rate_limited" | "challenge_required" | "challenge_failed" | "automated_request" | "waiting_room" | "admission_invalid" | "unknown_sale" | "not_allowed" | "own_order" | "second_factor_required" | "code_invalid" | "session_reused" | "unknown_session" | "unknown_sign_in" | "email_not_verified" | "identity_provider_failed" | "unknown_role" | "unknown_client" | "journeys_ahead" | "unknown_station" | "unknown_departure" | "unknown_class" | "unknown_seat" | "not_served" | "past_date" | "departed" | "departure_cancelled" | "not_on_sale" | "not_on_sale_yet" | "no_fare" | "sold_out" | "seat_taken" | "seats_available" | "waitlist_closed" | "too_many_wishes" | "duplicate_wish" | "too_many_waiting" | "wish_not_met" | "not_admitted" | "overlapping_legs" | "too_many_passengers" | "duplicate_passenger" | "unpaid_order_exists" | "too_many_orders" | "too_many_cancellations" | "ticket_exists" | "journey_conflict" | "child_alone" | "age_does_not_fit" | "student_trips_used_up" | "unknown_order" | "unknown_ticket" | "hold_expired" | "not_payable" | "not_cancellable" | "already_cancelled" | "unknown_formation" | "same_formation" | "not_refundable" | "already_refunded" | "not_changeable" | "already_changed" | "change_too_late" | "destination_change_too_late" | "station_change_not_allowed" | "change_pending" | "quote_outdated" | "quote_expired" | "quote_invalid" | "unsupported_payment_method" | "unknown_payment" | "payment_pending" | "payment_mismatch" | "notice_invalid" | "payment_provider_failed" | "insufficient_balance" | "unknown_payout" | "ticket_invalid" | "already_checked_in" | "other_departure" | "check_in_closed" | "unknown_job" | "job_running" | "unknown_message" | "address_not_allowed" | "overloaded" | "stopping" | "storage_full" | "too_many_streams" | "internal";
+            code: "malformed_json" | "invalid_field" | "missing_idempotency_key" | "invalid_idempotency_key" | "idempotency_key_reused" | "unsupported_media_type" | "body_too_large" | "headers_too_large" | "bad_framing" | "request_timeout" | "method_not_allowed" | "not_found" | "unauthenticated" | "wrong_credentials" | "username_taken" | "unknown_account" | "weak_password" | "too_many_attempts" | "rate_limited" | "challenge_required" | "challenge_failed" | "automated_request" | "waiting_room" | "admission_invalid" | "unknown_sale" | "not_allowed" | "own_order" | "second_factor_required" | "code_invalid" | "session_reused" | "unknown_session" | "unknown_sign_in" | "email_not_verified" | "identity_provider_failed" | "unknown_role" | "unknown_client" | "journeys_ahead" | "unknown_station" | "unknown_departure" | "unknown_class" | "unknown_seat" | "not_served" | "past_date" | "departed" | "departure_cancelled" | "not_on_sale" | "not_on_sale_yet" | "no_fare" | "sold_out" | "seat_taken" | "seats_available" | "waitlist_closed" | "too_many_wishes" | "duplicate_wish" | "too_many_waiting" | "wish_not_met" | "not_admitted" | "overlapping_legs" | "too_many_passengers" | "duplicate_passenger" | "unpaid_order_exists" | "too_many_orders" | "too_many_cancellations" | "ticket_exists" | "journey_conflict" | "child_alone" | "age_does_not_fit" | "student_trips_used_up" | "unknown_order" | "unknown_ticket" | "hold_expired" | "not_payable" | "not_cancellable" | "already_cancelled" | "unknown_formation" | "same_formation" | "not_refundable" | "already_refunded" | "not_changeable" | "already_changed" | "change_too_late" | "destination_change_too_late" | "station_change_not_allowed" | "too_many_lap_children" | "change_pending" | "quote_outdated" | "quote_expired" | "quote_invalid" | "unsupported_payment_method" | "unknown_payment" | "payment_pending" | "payment_mismatch" | "notice_invalid" | "payment_provider_failed" | "insufficient_balance" | "unknown_payout" | "ticket_invalid" | "already_checked_in" | "other_departure" | "conflicting_headers" | "check_in_closed" | "unknown_job" | "job_running" | "unknown_message" | "address_not_allowed" | "overloaded" | "stopping" | "storage_full" | "too_many_streams" | "internal";
             /** @description Text for people, in English. */
             detail: string;
             /** @description The same in Chinese. */
@@ -5928,6 +5940,8 @@ export interface components {
             name: string;
         };
         Stations: {
+            /** @description More stations match than `limit`. */
+            more?: boolean;
             /** @description Best match first. */
             stations: components["schemas"]["Station"][];
         };
@@ -6086,6 +6100,8 @@ export interface components {
                 until: string;
                 username: string;
             }[];
+            /** @description More than 100 accounts are flagged. */
+            more?: boolean;
         };
         WatchJob: {
             /** Format: date-time */
@@ -6170,7 +6186,7 @@ export interface components {
         };
     };
     responses: {
-        /** @description malformed_json, missing_idempotency_key, invalid_idempotency_key */
+        /** @description malformed_json, missing_idempotency_key, invalid_idempotency_key, conflicting_headers */
         BadRequest: {
             headers: {
                 [name: string]: unknown;
@@ -6260,7 +6276,7 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
-        /** @description invalid_field, past_date, idempotency_key_reused, too_many_passengers, duplicate_passenger, child_alone, age_does_not_fit, overlapping_legs, weak_password, unsupported_payment_method */
+        /** @description invalid_field, past_date, idempotency_key_reused, too_many_passengers, duplicate_passenger, child_alone, too_many_lap_children, age_does_not_fit, overlapping_legs, weak_password, unsupported_payment_method */
         Unprocessable: {
             headers: {
                 [name: string]: unknown;
@@ -8547,6 +8563,8 @@ export interface operations {
             /** @description With a header line; amounts in minor units. */
             200: {
                 headers: {
+                    /** @description Present when there are earlier days: the `cursor` of the next page. */
+                    "Next-Cursor"?: string;
                     [name: string]: unknown;
                 };
                 content: {

@@ -1,4 +1,4 @@
-import { get, getBlob, post, put, remove } from './client'
+import { get, getTextPage, post, put, remove } from './client'
 import type {
   ApiClient, Boarding, BoardingTicket, ClientSecret, ClosedDays, DepartureRun, Formation, Grant, Job, LettersPage, LetterStatus, LogbookCheckpoint, LogbookPage,
   NewGrant, NewSale, Order, Passengers, Payouts, Role, Roles, Sale, ServiceFailure, Waiver, WatchedAccount,
@@ -24,8 +24,8 @@ export const staffApi = {
   waiveFee: (id: string, waiver: Waiver, key: string) => post<Order>(`/admin/orders/${segment(id)}/refunds`, waiver, key),
 
   closedDays: (cursor?: string) => get<ClosedDays>('/admin/closed-days', { cursor }),
-  closedDaysTable: () => getBlob('/admin/closed-days.csv', { limit: 366 }),
-  watched: () => get<{ accounts: WatchedAccount[] }>('/admin/watched').then(({ accounts }) => accounts),
+  closedDaysTable: (cursor?: string) => getTextPage('/admin/closed-days.csv', { cursor, limit: 366 }),
+  watched: () => get<{ accounts: WatchedAccount[]; more: boolean }>('/admin/watched'),
   excuse: (id: string) => post<void>(`/admin/watched/${segment(id)}/excuse`, undefined),
 
   letters: (status: LetterStatus, cursor?: number, signal?: AbortSignal) =>

@@ -161,6 +161,7 @@ export const en: typeof zh = {
     soldOut: 'Sold out',
     stops: 'Stops',
     time: 'Departure time',
+    moreWithChanges: 'There are more journeys with changes than can be shown here.',
     tryChanges: 'Look for journeys with changes',
   },
   notFound: {
@@ -323,6 +324,7 @@ export const en: typeof zh = {
     export: 'Download my data',
     exportHeading: 'What we keep of you',
     exportText: 'Your account, passengers, orders and invoices in one file (JSON). Names and document numbers stand in it whole: keep it safe.',
+    ordersOmitted: 'The file holds your newest 10,000 orders. Older ones are on the orders page.',
     heading: 'My data',
     phone: 'Phone number',
     phoneHint: 'With the country code, like +86. Leave it empty to take it away.',
@@ -330,6 +332,7 @@ export const en: typeof zh = {
     saved: 'Saved',
   },
   problem: {
+    childLeftBehind: 'A child would be left without an adult. Select the child’s ticket too. If it is in another order, refund or cancel that one first. If a change is unpaid, pay or cancel it first.',
     client_failure: 'Something went wrong on this page. Please try again',
     network_failure: 'The server cannot be reached. Check your connection and try again',
     unexpected_answer: 'The server gave an answer we do not understand. Please try again later',
@@ -399,6 +402,7 @@ export const en: typeof zh = {
     heading: 'Where to?',
     intro: 'Type a station name, pinyin or its initials.',
     missing: 'Please choose a station',
+    moreStations: 'More stations match. Keep typing to narrow the list.',
     noStation: 'Nothing found for “{query}”',
     placeholder: 'Name or pinyin',
     popular: 'Popular stations',
@@ -468,6 +472,7 @@ export const en: typeof zh = {
       text: 'As they stood at the end of each day. All balances of a day sum up to nothing.',
     },
     watched: {
+      more: 'More accounts are flagged than can be shown here.',
       empty: 'Everybody behaves like people do',
       excuse: 'Serve like others',
       grades: { challenged: 'Has to solve a challenge', delayed: 'Has to wait', refused: 'Not served', slow_lane: 'After everybody else' },
@@ -716,6 +721,7 @@ export const en: typeof zh = {
       sales: 'Sales',
     },
     waiver: {
+      leavesChild: 'A child’s ticket would stay valid without an adult in this order.',
       button: 'Refund without a fee',
       reason: 'Reason',
       reasons: {

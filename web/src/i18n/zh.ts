@@ -159,6 +159,7 @@ export const zh = {
     soldOut: '售罄',
     stops: '经停站',
     time: '出发时间',
+    moreWithChanges: '换乘方案较多，此处仅显示一部分。',
     tryChanges: '看看换乘方案',
   },
   notFound: {
@@ -321,6 +322,7 @@ export const zh = {
     export: '下载我的数据',
     exportHeading: '我们保存了您的哪些信息',
     exportText: '账号、乘车人、订单和发票汇总在一个文件 (JSON) 中，含完整姓名和证件号码，请妥善保管。',
+    ordersOmitted: '文件仅包含最近 10,000 个订单，更早的订单请在订单页面查看。',
     heading: '我的数据',
     phone: '手机号',
     phoneHint: '境外号码请加国家代码，如 +41。留空即删除。',
@@ -328,6 +330,7 @@ export const zh = {
     saved: '已保存',
   },
   problem: {
+    childLeftBehind: '儿童将没有成人同行，请同时选择儿童车票。儿童车票在其他订单中的，请先退票或取消该订单；有未支付的改签订单的，请先支付或取消。',
     client_failure: '页面出了点问题，请重试',
     network_failure: '网络连接不上服务器，请检查网络后重试',
     unexpected_answer: '服务器的回应无法理解，请稍后重试',
@@ -397,6 +400,7 @@ export const zh = {
     heading: '去哪儿？',
     intro: '站名、拼音或首字母都可以。',
     missing: '请选择车站',
+    moreStations: '还有更多车站，请继续输入以缩小范围。',
     noStation: '没有找到“{query}”',
     placeholder: '站名 / 拼音',
     popular: '常用车站',
@@ -466,6 +470,7 @@ export const zh = {
       text: '每日结束时的账目，同一天所有余额之和为零。',
     },
     watched: {
+      more: '被限制的账户较多，此处仅显示一部分。',
       empty: '没有被限制的账户',
       excuse: '解除限制',
       grades: { challenged: '需先完成验证', delayed: '延迟受理', refused: '暂不受理', slow_lane: '排在所有人之后' },
@@ -714,6 +719,7 @@ export const zh = {
       sales: '起售',
     },
     waiver: {
+      leavesChild: '退票后，本订单中的儿童车票仍然有效，但没有成人同行。',
       button: '免手续费退票',
       reason: '原因',
       reasons: {
