@@ -52,6 +52,22 @@ result<parameters> read_parameters(call const& from) {
   return out;
 }
 
+result<parameters> unpack_biz_content(parameters given) {
+  auto const packed = given.extract("biz_content");
+  if (packed.empty() || packed.mapped().empty()) {
+    return given;
+  }
+  auto members = read_json(packed.mapped());
+  if (!members || given.size() + members->size() > kParametersMax) {
+    return refuse(refusal_code::invalid_field, "biz_content");
+  }
+  given.merge(*members);
+  if (!members->empty()) {
+    return refuse(refusal_code::invalid_field, members->begin()->first);
+  }
+  return given;
+}
+
 std::string_view value_of(parameters const& given, std::string_view name) {
   auto const found = given.find(std::string{name});
   return found == given.end() ? std::string_view{} : found->second;

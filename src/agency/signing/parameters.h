@@ -28,6 +28,10 @@ constexpr auto kDepthMax = std::size_t{8};  // of objects and arrays, the body's
 result<parameters> read_parameters(call const&);
 result<parameters> read_json(std::string_view object);
 
+// Replaces `biz_content`, a JSON object in a string, by its members. For use after the signature
+// has been checked. Refusal: invalid_field (biz_content, or a name that is also outside of it).
+result<parameters> unpack_biz_content(parameters);
+
 // "" when it was not said.
 std::string_view value_of(parameters const&, std::string_view name);
 

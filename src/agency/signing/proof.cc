@@ -17,7 +17,8 @@ bool fits(claim const& c, std::string_view text, std::string_view secret, sign_s
 
 bool is_of(std::string_view username, claim const& c) {
   auto const said = value_of(c.given, "username");
-  return said == username || (said.empty() && c.by == tier::raw);
+  // Accounts are stored under their name in lower case, however it was registered.
+  return lower_case(said) == lower_case(username) || (said.empty() && c.by == tier::raw);
 }
 
 bool is_request_id(std::string_view text) {

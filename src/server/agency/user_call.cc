@@ -103,6 +103,12 @@ std::optional<wire_no> user_call::check(http::request const& request, signing::c
     return refused(*why);
   }
   all_.back.watch.used(caller->config, note_.at);
+  auto unpacked = signing::unpack_biz_content(said_.given);
+  if (!unpacked) {
+    return wire_no_of(unpacked.error());
+  }
+  said_.given = *std::move(unpacked);
+  note_.parameters = masked(said_.given);
   return std::nullopt;
 }
 
