@@ -34,6 +34,9 @@ std::string callback_text(bureau::callback_note const& note) {
   if (task.office) {
     out["officeNo"] = task.office->text();
   }
+  if (task.pnr) {
+    out["pnr"] = task.pnr->text();
+  }
   out["finishedAt"] = to_rfc3339_utc(task.ended_at.value_or(task.since));
   return boost::json::serialize(out);
 }

@@ -92,16 +92,6 @@ digest256 papers::sum_of(paper_name name) const {
   }
 }
 
-std::optional<agency::lease_id> papers::result_lease(agency::task_id task,
-                                                     std::optional<agency::lease_id> wanted) const {
-  if (wanted && has({task, paper_kind::result, *wanted})) {
-    return wanted;
-  }
-  auto query = db_.prepare("SELECT max(lease) FROM papers WHERE task = ? AND kind = ?");
-  fill(query, task, paper_kind::result).step();
-  return value_at<std::optional<agency::lease_id>>(query, 0);
-}
-
 void papers::remove(paper_name name) {
   run_once(db_, "DELETE FROM papers WHERE task = ? AND kind = ? AND lease = ?", name.task,
            name.kind, name.lease);

@@ -11,7 +11,7 @@
 
 namespace chepiao::bureau {
 
-enum class paper_kind : std::uint8_t { parameters = 1, result, error, choices };
+enum class paper_kind : std::uint8_t { parameters = 1, result, error, choices, host_payment };
 
 struct paper_name {
   agency::task_id task{};
@@ -39,10 +39,6 @@ class papers {
   // the writer's thread, which goes on without.
   std::optional<std::string> read_if_whole(paper_name) const;
   digest256 sum_of(paper_name) const;
-
-  // The result to show of a task: of this lease, or else the last one that came in.
-  std::optional<agency::lease_id> result_lease(agency::task_id,
-                                               std::optional<agency::lease_id> wanted) const;
 
   void remove(paper_name);
 

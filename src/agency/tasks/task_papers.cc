@@ -26,10 +26,18 @@ std::optional<std::string> parameters_of(sqlite::connection& db,
 std::optional<agency::lease_id> lease_of_result(sqlite::connection& db,
                                                 papers const& all,
                                                 agency::task_id task) {
-  auto query = db.prepare("SELECT lease FROM tasks WHERE id = ?");
-  return fill(query, task).step()
-             ? all.result_lease(task, value_at<std::optional<agency::lease_id>>(query, 0))
-             : std::nullopt;
+  // An attempt ends with a report that counts, or else because its lease ran out.
+  auto query = db.prepare(
+      "SELECT lease FROM attempts WHERE task = ? AND ended_at IS NOT NULL AND reason IS NOT ? "
+      "ORDER BY lease DESC");
+  fill(query, task, agency::task_released::reason::lease_ended);
+  while (query.step()) {
+    auto const lease = value_at<agency::lease_id>(query, 0);
+    if (all.has({task, paper_kind::result, lease})) {
+      return lease;
+    }
+  }
+  return std::nullopt;
 }
 
 }  // namespace chepiao::bureau

@@ -15,7 +15,7 @@ std::optional<task_row> find_task(sqlite::connection&, agency::task_id);
 // Those of the whole, when it is a part. Nothing: there are none any more, or they are damaged.
 std::optional<std::string> parameters_of(sqlite::connection&, cipher const&, agency::task_id);
 
-// Under which lease the result to show was reported. Nothing: no terminal reported one.
+// Under which lease the result to show was reported. Nothing: no report has counted.
 std::optional<agency::lease_id> lease_of_result(sqlite::connection&,
                                                 papers const&,
                                                 agency::task_id);

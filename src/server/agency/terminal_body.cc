@@ -11,6 +11,7 @@
 #include "agency/service/cloud.h"
 #include "agency/service/numbers.h"
 #include "platform/text/hex.h"
+#include "platform/text/json_members.h"
 #include "server/common/json_body.h"
 #include "server/common/query.h"
 
@@ -90,6 +91,12 @@ result<void> read_deeds(json_fields const& fields, agency::report_task& into) {
     into.fare = *fare;
   }
   return {};
+}
+
+// Some terminals name the booking only in their result.
+std::optional<agency::locator> pnr_in_result(json::value const& result) {
+  auto const* const fields = result.if_object();
+  return fields == nullptr ? std::nullopt : agency::locator::parse(string_at(*fields, "pnr"));
 }
 
 // Null counts as not said.
@@ -180,6 +187,7 @@ result<bureau::task_report> read_report(http::request const& request, agency::te
     out.uploaded = TRY(read_upload(body));
   } else if (auto const* const result = body.if_contains("result")) {
     out.result = json::serialize(*result);
+    out.what.pnr = out.what.pnr ? out.what.pnr : pnr_in_result(*result);
   }
   if (auto const* const error = body.if_contains("error_message")) {
     if (!error->is_string()) return refuse(refusal_code::invalid_field, "error_message");
