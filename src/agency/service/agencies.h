@@ -14,6 +14,7 @@
 #include "platform/base/io.h"
 #include "platform/base/rng.h"
 #include "platform/http_client/caller.h"
+#include "platform/http_client/egress_rules.h"
 #include "sales/command/sale_limits.h"
 #include "sales/pipeline/pipeline.h"
 #include "sales/quota/quota_policies.h"
@@ -42,6 +43,7 @@ struct agency_parts {
   logbook& book;
   outbound::caller& way_out;  // to addresses that strangers gave
   quota_policies const* quotas = nullptr;
+  outbound::egress_rules callback_rules{};  // those of way_out
 };
 
 // Opens with it what is kept in the data folder: agency.db, host.db and agency/. What it is given
@@ -59,7 +61,8 @@ class agencies {
   // Answers everybody who waits. After the HTTP server, before the pipeline. Idempotent.
   void stop();
 
-  // To be called every minute or so: writes down who was heard of, and reminds users of what ends.
+  // To be called every minute or so: writes down who was heard of, reminds users of what ends, and
+  // credits the refunds of tickets that tasks paid for.
   void write_down();
   // Daily: clears away what nobody needs, accounts that are gone included. Says what it did.
   std::string tidy();

@@ -147,6 +147,24 @@ result<agency::fine_units> fare_most_of(agency_cloud& all,
   return most ? result<agency::fine_units>{*most} : refuse(refusal_code::invalid_field, "maxFare");
 }
 
+// Other names are resolved only when the callback is sent: a lookup can take seconds, and one that
+// fails now may succeed by then.
+result<void> check_callback_url(outbound::egress_rules const& rules, std::string const& url) {
+  if (url.empty()) {
+    return {};
+  }
+  auto const to = outbound::destination_in(url);
+  if (!to || (to->scheme != "http" && to->scheme != "https")) {
+    return refuse(refusal_code::invalid_field, "callbackUrl");
+  }
+  auto const is_local = to->host == "localhost" || to->host.ends_with(".localhost");
+  auto const address = ip_address_in(is_local ? std::string{"127.0.0.1"} : to->host);
+  if (!allows(rules, *to) || (address && !allows(rules, *address))) {
+    return refuse(refusal_code::address_not_allowed, "callbackUrl");
+  }
+  return {};
+}
+
 }  // namespace
 
 bool may_have_done(access_control const& access, offices::member const& who, task_type type) {
@@ -189,7 +207,8 @@ void publish(agency_cloud& all,
              task_order const& order,
              publishing_terms how,
              bureau::told<bureau::published_task> tell) {
-  auto made = draw_up(all, user, order);
+  auto const callable = check_callback_url(all.with.callback_rules, how.callback_url);
+  auto made = callable ? draw_up(all, user, order) : std::unexpected{callable.error()};
   if (!made && all.tasks.tasks().find(user, how.request_id)) {  // it was allowed the first time
     made = bureau::publication{.wish = {.user = user, .type = order.type},
                                .parameters = order.parameters,

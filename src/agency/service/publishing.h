@@ -33,7 +33,8 @@ struct publishing_terms {
 };
 
 // Has it accepted. A request that came before is the same task, whatever its user may do by now.
-// Reads databases, then answers as bureau::task_desk::publish.
+// Reads databases, then answers as bureau::task_desk::publish. A callback URL that cannot be
+// called is refused: invalid_field, address_not_allowed.
 void publish(agency_cloud&,
              account_id user,
              task_order const&,

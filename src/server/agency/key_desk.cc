@@ -38,6 +38,21 @@ result<std::uint64_t> key_in(asking const& a) {
                                                       : refuse(refusal_code::not_found);
 }
 
+json::array warnings_about(asking const& a, offices::api_config_details const& key) {
+  auto out = json::array{};
+  if (key.tier == signing::tier::md5 &&
+      !a.all.back.now()->settings->is_on(offices::setting::md5_allowed)) {
+    out.push_back(json::object{
+        {"name", "md5_not_allowed"},
+        {"text_zh",
+         "设置 signing.md5_allowed 未开启，MD5 签名会被拒绝；请开启它或改用 HMAC-SHA256"},
+        {"text_en",
+         "MD5 signatures are refused while the setting signing.md5_allowed is off: turn it on, or "
+         "sign with HMAC-SHA256"}});
+  }
+  return out;
+}
+
 json::object json_of(asking const& a, offices::api_config const& c) {
   auto const& d = c.details;
   return {{"key_id", std::to_string(c.number)},
@@ -49,6 +64,7 @@ json::object json_of(asking const& a, offices::api_config const& c) {
           {"addresses", json::value_from(d.addresses.texts())},
           {"always_200", d.is_always_200},
           {"enabled", d.is_enabled},
+          {"warnings", warnings_about(a, d)},
           {"created_at", time_text(a.all, c.created_at)},
           {"used_at", time_text(a.all, a.all.back.watch.last_use_of(c.number))}};
 }

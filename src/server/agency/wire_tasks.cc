@@ -34,13 +34,6 @@ void later(agency_cloud& all, urgency u, call_ptr const& call, Work work) {
   }
 }
 
-result<std::string> callback_in(signing::parameters const& given) {
-  auto const url = signing::value_of(given, "callbackUrl");
-  auto const is_url = url.empty() || url.starts_with("https://") || url.starts_with("http://");
-  return is_url ? result<std::string>{std::string{url}}
-                : refuse(refusal_code::invalid_field, "callbackUrl");
-}
-
 boost::json::value standing_of(bureau::published_task const& task) {
   return boost::json::object{{"status", status_of(task.state)},
                              {"statusCode", code_of(task.state)},
@@ -78,14 +71,13 @@ void look_and_tell(agency_cloud& all, call_ptr const& call, agency::accepted_tas
 
 void accept(agency_cloud& all, agency::task_type type, call_ptr const& call) {
   auto const order = read_signed_order(type, call->given());
-  auto url = callback_in(call->given());
-  if (!order || !url) {
-    return call->refuse(order ? url.error() : order.error());
+  if (!order) {
+    return call->refuse(order.error());
   }
   publish(all, call->user(), *order,
           {.source = bureau::task_source::api,
            .request_id = call->request_id(),
-           .callback_url = *std::move(url),
+           .callback_url = std::string{signing::value_of(call->given(), "callbackUrl")},
            .credential = call->callback_credential()},
           [&all, call](result<bureau::published_task> const& accepted) {
             if (!accepted) {

@@ -23,7 +23,9 @@ agency_module::agency_module(module_environment const& env,
                     .chance = env.random,
                     .book = accounts.audit_log,
                     .way_out = callback_client,
-                    .quotas = env.config.quotas.get()} {}
+                    .quotas = env.config.quotas.get(),
+                    .callback_rules = {.ports = env.config.callback_ports,
+                                       .networks = env.config.callback_networks}} {}
 
 void agency_module::start() {
   if (!overrides_.with_agencies) {

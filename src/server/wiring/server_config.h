@@ -12,6 +12,7 @@
 #include "identity/abuse/sentry.h"
 #include "identity/accounts/identity.h"
 #include "identity/oidc/sign_on.h"
+#include "platform/http_client/egress_rules.h"
 #include "platform/ip/ip_address.h"
 #include "retail/documents/invoice_terms.h"
 #include "sales/pipeline/pipeline.h"
@@ -46,6 +47,7 @@ struct server_config {
   std::string site = {};  // the web application's address, for links in messages
   std::filesystem::path trusted_certificates = {};
   std::vector<ip_network> callback_networks = {};  // internal, yet open to callbacks
+  std::vector<std::uint16_t> callback_ports = outbound::egress_rules{}.ports;
   std::optional<std::filesystem::path> backups = {};
   int backups_kept = 0;  // days
 };

@@ -106,8 +106,11 @@ TEST_F(agency_callbacks, are_signed_as_the_request_was) {
 TEST_F(agency_callbacks, of_some_hours_are_sent_again) {
   auto const from = to_rfc3339_utc(h.world.time.now());
   auto const until = to_rfc3339_utc(h.world.time.now() + seconds{1});
-  auto const nowhere = R"({"callbackUrl":"https://agency.example/a b",)" + kQuery.substr(1);
-  h.post(h.program, "/api/query_av", nowhere);
+  // The callback is given up at once, because the key that would sign it is gone.
+  auto const made = h.told("POST", kAdmin + "/members/wei/keys", R"({"name":"gone"})", h.chief);
+  h.post({.name = text(made.at("api_key")), .secret = text(made.at("secret"))}, "/api/query_av",
+         kCalled);
+  h.ask("DELETE", "/api/v1/agency/keys/" + text(made.at("key_id")), "", h.wei);
   h.report(h.take(), R"({"status":"DONE","result":{}})");
   auto const times = R"({"from":")" + from + R"(","until":")" + until + "\"}";
   auto const own = std::string{"/api/v1/agency/callback-replays"};
