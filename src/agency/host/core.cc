@@ -1,6 +1,7 @@
 #include "agency/host/core.h"
 
 #include "agency/host/turn.h"
+#include "platform/base/bytes.h"
 #include "sales/read_model/order_view.h"
 
 namespace chepiao::host {
@@ -56,6 +57,11 @@ sales::order_request order_request_of(draft const& work,
                         .standing = leg.stands ? standing_choice::only : standing_choice::never});
   }
   return out;
+}
+
+order_id successor_of(order_id order) {
+  auto const digest = sales::content_digest({"successor ", to_text(order)});
+  return {.high = order.high, .low = byte_reader{digest}.get<std::uint64_t>()};
 }
 
 result<order_view> find_order(parts const& with, order_id order, account_id account) {

@@ -45,6 +45,10 @@ sales::order_request order_request_of(draft const&,
                                       account_id,
                                       std::vector<passenger_ref>);
 
+// The id of the order that replaces an unpaid one when passengers leave it. Derived, so that a PNR
+// finds its new order even if the process ends before that is recorded.
+order_id successor_of(order_id);
+
 // As it is now, also when the core has put it away. Refusals: unknown_order, overloaded.
 result<order_view> find_order(parts const&, order_id, account_id);
 

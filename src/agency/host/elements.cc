@@ -159,8 +159,10 @@ asked<void> remove_element(turn const& t, element const& what) {
 answer leaving_page(turn const& t) {
   auto out = booking_page(t, t.work());
   for (auto const who : t.work().leaving) {
-    out.lines.push_back(
-        fmt::format("   {} LEAVES AT @: THE TICKETS ARE REFUNDED", t.work().text.people[who].name));
+    out.lines.push_back(fmt::format("   {} LEAVES AT @: {}", t.work().text.people[who].name,
+                                    t.work().order->status == order_status::ticketed
+                                        ? "THE TICKETS ARE REFUNDED"
+                                        : "THE SEATS ARE RELEASED"));
   }
   return out;
 }
@@ -285,7 +287,10 @@ answer remove_people(turn const& t, std::string_view argument) {
   if (!who) return std::unexpected{who.error()};
   auto& work = t.work();
   if (work.saved) {
-    if (work.order->status != order_status::ticketed) return no(why_not::passenger_unpaid);
+    auto const status = work.order->status;
+    if (status != order_status::ticketed && status != order_status::reserved) {
+      return no(why_not::passenger_unpaid);
+    }
     if (!work.parting.empty()) return no(why_not::finish_first);
     work.leaving.assign(who->begin(), who->end());
     return leaving_page(t);

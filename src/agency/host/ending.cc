@@ -278,6 +278,44 @@ answer refund_leaving(turn const& t) {
   return out;
 }
 
+// Before ticketing. Those who stay keep their seats and the deadline, in a new order under the same
+// PNR; if nobody stays, the order is cancelled.
+answer release_leaving(turn const& t) {
+  auto const& work = t.work();
+  auto const& saved = *work.saved;
+  auto staying = std::vector<passenger_ref>{};
+  for (auto const index : travelling(work)) {
+    auto const& who = work.text.people[index];
+    auto const tickets = tickets_of(*work.order, who);
+    if (!tickets.empty() && std::ranges::count(work.leaving, index) == 0) {
+      staying.push_back({.passenger = who.id,
+                         .document = work.order->tickets[tickets.front()].document,
+                         .type = who.type,
+                         .on_lap = who.on_lap});
+    }
+  }
+  note_done(t, "XEP", saved);
+  auto const meaning = to_text(saved.order) + meaning_of(work, staying);
+  auto const name = t.name_of("XEP", to_text(saved.order));
+  auto const key = command_key(name, meaning);
+  auto const done =
+      staying.empty()
+          ? submit(t.with, key, cancel_order{.order = saved.order, .account = saved.account})
+          : place_order(t.with, key,
+                        {.order = successor_of(saved.order),
+                         .account = saved.account,
+                         .legs = {},
+                         .passengers = std::move(staying),
+                         .instead_of = saved.order});
+  if (!done) return no(done.error());
+  t.records.tie(saved.number, done->order.order);
+  auto const code = t.names.pnr_code(saved.number);
+  auto out = page{.lines = {fmt::format("{} -EOT SUCCESSFUL", code)},
+                  .data = {{"pnr", code}, {"cancelled", work.leaving.size()}}};
+  t.area().work = {};
+  return out;
+}
+
 answer save(turn const& t) {
   auto& work = t.work();
   auto changed = *work.saved;
@@ -288,7 +326,9 @@ answer save(turn const& t) {
   changed.version += is_changed ? 1 : 0;
   work.saved = changed;
   if (!work.parting.empty()) return split(t);
-  if (!work.leaving.empty()) return refund_leaving(t);
+  if (!work.leaving.empty()) {
+    return work.order->status == order_status::reserved ? release_leaving(t) : refund_leaving(t);
+  }
   auto const code = t.names.pnr_code(changed.number);
   t.area().work = {};
   return page{.lines = {fmt::format("{} -EOT SUCCESSFUL", code)}, .data = {{"pnr", code}}};

@@ -22,10 +22,26 @@ bool has_ticket(draft const& booking, std::uint8_t index) {
                                                      &person::id) != booking.text.people.end();
 }
 
+// Follows the replacements of a cancelled order, and records the last one in the PNR.
+result<order_view> current_order(turn const& t, pnr& booking) {
+  auto order = TRY(find_order(t.with, booking.order, booking.account));
+  while (order.status == order_status::cancelled) {
+    auto next = find_order(t.with, successor_of(order.order), booking.account);
+    if (!next) {
+      if (next.error().code == refusal_code::unknown_order) break;
+      return next;
+    }
+    order = *std::move(next);
+    booking.order = order.order;
+    t.records.tie(booking.number, order.order);
+  }
+  return order;
+}
+
 }  // namespace
 
 asked<draft> read_booking(turn const& t, pnr found) {
-  auto order = find_order(t.with, found.order, found.account);
+  auto order = current_order(t, found);
   if (!order) {
     auto const is_unknown = order.error().code == refusal_code::unknown_order;
     return is_unknown ? no(why_not::no_pnr) : no(order.error());

@@ -34,7 +34,7 @@ tell = { fare = "/total" }
 [extract_pnr]
 steps = [{ type = "RT{pnr}" }]
 
-# Whose tickets are issued; who is not ticketed is cancelled with the whole booking.
+# Refunds their tickets, or releases their seats before ticketing.
 [cancel_passenger]
 steps = [
   { type = "RT{pnr}", stop = [{ field = "/names", passengers = "misses_some", why = "no_passenger" }] },
@@ -44,7 +44,7 @@ change = "@"
 look = [
   { type = "RT{pnr}", not_done = [{ field = "/names", passengers = "has_all" }], done = [
     { field = "/names", passengers = "has_none" },
-    { field = "/status", is = ["REFUNDED"] },
+    { field = "/status", is = ["REFUNDED", "CANCELLED"] },
   ] },
 ]
 

@@ -144,6 +144,50 @@ result<outcome> hold(
   return out;
 }
 
+// A hold without legs takes its passengers' seats, prices and deadline over from the unpaid order
+// `instead_of`, which ends in the same record. The other seats of that order become free.
+result<outcome> reduce_hold(book const& b, sale const& s, hold_seats asked, instant now) {
+  auto const slot = TRY(own_order(b, asked.instead_of.value(), asked.account));
+  auto const old = b.view(slot, order_status{b.order(slot).status}, 0);
+  if (old.status != order_status::reserved || old.replaces) {
+    return refuse(refusal_code::not_cancellable, "instead_of");
+  }
+  if (now >= old.expires_at) return refuse(refusal_code::hold_expired);
+  if (b.payments().open_for(old.order) > 0) {
+    return refuse(refusal_code::payment_pending, "instead_of");
+  }
+  auto const is_id_used = b.slot_of(asked.order) != book::kNone;
+  if (is_id_used) return refuse(refusal_code::invalid_field, "order");
+
+  auto kept = old.tickets;
+  std::erase_if(kept, [&](held_ticket const& ticket) {
+    return std::ranges::count(asked.passengers, ticket.passenger, &passenger_ref::passenger) == 0;
+  });
+  for (auto const& ticket : kept) {
+    if (ticket.passenger == kept.front().passenger) {
+      asked.legs.push_back({.departure = ticket.departure,
+                            .from = ticket.from,
+                            .to = ticket.to,
+                            .place_class = ticket.place_class,
+                            .seats = {}});
+    }
+  }
+  if (kept.size() != asked.legs.size() * asked.passengers.size()) {
+    return refuse(refusal_code::invalid_field, "passengers");
+  }
+  auto const party = TRY(check_party(asked, s.rules.limits));
+  auto const places = TRY(check_legs(b, s, asked, now));
+  TRY(check_company(b, s, asked.account, party, places, std::nullopt));
+  return outcome{
+      .events = {order_cancelled{.order = old.order}, order_reserved{.order = asked.order,
+                                                                     .account = asked.account,
+                                                                     .money = old.money,
+                                                                     .expires_at = old.expires_at,
+                                                                     .tickets = std::move(kept),
+                                                                     .channel = asked.channel}},
+      .answer = recorded_result{.order = asked.order, .status = order_status::reserved}};
+}
+
 }  // namespace
 
 result<quote_view> quote(book const& b, sale const& s, hold_seats const& asked, instant now) {
@@ -152,6 +196,9 @@ result<quote_view> quote(book const& b, sale const& s, hold_seats const& asked, 
 }
 
 result<outcome> decide(book const& b, sale const& s, hold_seats const& asked, instant now) {
+  if (asked.instead_of && asked.legs.empty()) {
+    return reduce_hold(b, s, asked, now);
+  }
   return hold(b, s, asked, now, purpose::order);
 }
 
