@@ -203,7 +203,8 @@ async function audit(check, agency, tasks, start) {
   const paid = [...known.values()].reduce((sum, t) => sum + Number(t.fee_paid) + Number(t.fare_paid), 0)
   check('and the user has the rest', Math.abs(start.paidIn - paid - account.balance) < 1e-6 && Number(account.held) === 0, `${paid} ${JSON.stringify(account)}`)
   const spent = orders.filter((o) => ['TICKETED', 'REFUNDED'].includes(o.status)).reduce((sum, o) => sum + o.total.amount - o.refunded.amount, 0)
-  check('the office paid for its tickets once', start.purse - (await agency.balance()) === spent, `${start.purse - (await agency.balance())} ${spent}`)
+  const byTasks = Math.round(100 * [...known.values()].reduce((sum, t) => sum + Number(t.fare_paid), 0))
+  check('each ticket is paid once, by its task or by the office', start.purse - (await agency.balance()) + byTasks === spent, `${start.purse - (await agency.balance())} ${spent}`)
 }
 
 export async function drill(check, { short }) {

@@ -32,13 +32,13 @@ export class Agency {
   }
 
   // `user` publishes, `buyer` is the account with which the office buys.
-  async open({ paidIn = 10_000, settings = {} } = {}) {
+  async open({ paidIn = 10_000, buyerBalance = 100_000_000, settings = {} } = {}) {
     this.staff = await this.client.signIn('head')
     run('staff', 'appoint', 'head', '--data', this.server.data)
     this.user = await this.client.signIn('publisher')
     run('staff', 'appoint', 'publisher', '--role', 'clerk', '--data', this.server.data)
     this.buyer = await this.client.signIn('buyer')
-    await this.told('PUT', '/api/v1/admin/balances/buyer', { balance: 100_000_000, was: 0 })
+    if (buyerBalance > 0) await this.told('PUT', '/api/v1/admin/balances/buyer', { balance: buyerBalance, was: 0 })
     for (const [name, value] of Object.entries(settings)) await this.told('PUT', `${admin}/settings/${name}`, { value: String(value) })
     await this.told('PUT', `${admin}/members/publisher`, { status: 'active' })
     await this.openOffice(office, 'publisher')

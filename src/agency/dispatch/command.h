@@ -113,7 +113,7 @@ struct put_terminal {
 // idempotency_key_reused (for another user, amount, reason or task), invalid_field (nothing, too
 // much, or the wrong way: a deduction takes, a refund gives).
 struct change_funds {
-  enum class reason : std::uint8_t { recharge, deduction, refund, correction };
+  enum class reason : std::uint8_t { recharge, deduction, refund, correction, fare_refund };
   account_id user{};
   reason why{};
   fine_units amount{};  // less than nothing: taken away

@@ -9,7 +9,8 @@ bool is_sensible(change_funds const& asked) {
   using enum change_funds::reason;
   auto const amount = count(asked.amount);
   return amount != 0 && amount <= count(kAmountMax) && amount >= -count(kAmountMax) &&
-         (asked.why != deduction || amount < 0) && (asked.why != refund || amount > 0);
+         (asked.why != deduction || amount < 0) && (asked.why != refund || amount > 0) &&
+         (asked.why != fare_refund || amount > 0);
 }
 
 }  // namespace

@@ -117,7 +117,7 @@ terminal_seen taken_from(wire::TerminalSeen const& from) {
 
 funds_changed taken_from(wire::FundsChanged const& from) {
   return {{.user = account_id{from.user()},
-           .why = enum_from_wire(from.why(), change_funds::reason::correction),
+           .why = enum_from_wire(from.why(), change_funds::reason::fare_refund),
            .amount = fine_units{from.amount()},
            .request = digest_from(from.request()),
            .staff = account_id{from.staff()},

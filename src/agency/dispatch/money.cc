@@ -32,6 +32,8 @@ fund source_of(change_funds::reason why) {
       return fund::paid_in;
     case change_funds::reason::refund:
       return fund::revenue;
+    case change_funds::reason::fare_refund:
+      return fund::fares;
     case change_funds::reason::deduction:
     case change_funds::reason::correction:
       return fund::adjusted;

@@ -6,11 +6,15 @@
 #include <filesystem>
 #include <functional>
 #include <memory>
+#include <mutex>
+#include <optional>
 #include <string>
 
 #include "agency/host/office_desk.h"
 #include "platform/base/clock.h"
 #include "platform/base/ids.h"
+#include "platform/base/money.h"
+#include "platform/base/result.h"
 #include "platform/base/rng.h"
 #include "sales/command/sale_limits.h"
 
@@ -60,6 +64,21 @@ struct screen {
       "{}";  // the same as a JSON object, all pages of it; of a refusal: line, zh, en
 };
 
+// A booking that is about to be paid.
+struct fare_request {
+  account_id typist{};
+  agency::locator pnr{};
+  account_id buyer{};
+  minor_units due{};
+};
+
+// The payment of a fare out of a task's hold, in place of the buyer's balance.
+struct task_payment {
+  payment_id payment;
+  account_id payer{};
+  std::unique_lock<std::mutex> lock;  // the task cannot end while this is held
+};
+
 struct parts {
   std::filesystem::path data_folder;
   timetable const& schedule;
@@ -77,6 +96,8 @@ struct parts {
   // Has the work done soon on a thread that may block: most commands wait for the disk. False when
   // there is too much to do already. Not a thread of the pipeline or of identity.
   std::function<bool(std::move_only_function<void()>)> run;
+  // The task that pays the fare, if any does. May block; may be empty.
+  std::function<result<std::optional<task_payment>>(fare_request const&)> paying_task = {};
 };
 
 struct figures {

@@ -112,6 +112,31 @@ payment_id payment_named(order_id order, std::string_view name) {
   return {high, in.get<std::uint64_t>()};
 }
 
+// A task's user has prepaid the fare to the operator, so the sales engine takes it as money
+// received at a counter. Everything else is paid from the office's balance.
+result<reply> pay_booking(turn const& t, draft const& booking) {
+  auto const& saved = *booking.saved;
+  auto const name = t.name_of("ETDZ", to_text(saved.order));
+  auto wanted = pay_order{.order = saved.order,
+                          .account = saved.account,
+                          .method = payment_method::balance,
+                          .payment = payment_named(saved.order, name)};
+  auto by_task = std::optional<task_payment>{};
+  if (t.with.paying_task && booking.order->status == order_status::reserved) {
+    by_task = TRY(
+        t.with.paying_task({.typist = t.at.user,
+                            .pnr = agency::locator::parse(t.names.pnr_code(saved.number)).value(),
+                            .buyer = saved.account,
+                            .due = booking.order->total}));
+  }
+  if (by_task) {
+    wanted.method = payment_method::counter;
+    wanted.payment = by_task->payment;
+    wanted.staff = by_task->payer;
+  }
+  return submit(t.with, command_key(name, to_text(saved.order)), wanted);
+}
+
 page issued_page(turn const& t, draft const& booking) {
   auto const code = t.names.pnr_code(booking.saved->number);
   auto const paid = booking.order->due > minor_units{} && booking.order->tickets.empty()
@@ -268,14 +293,8 @@ answer issue_tickets(turn const& t, std::string_view argument) {
     booking = own_booking(t, t.names.pnr_code(before->number));
     if (!booking) return std::unexpected{std::move(booking).error()};
   }
-  auto const& saved = *booking->saved;
-  note_done(t, "ETDZ", saved);
-  auto const name = t.name_of("ETDZ", to_text(saved.order));
-  auto paid = submit(t.with, command_key(name, to_text(saved.order)),
-                     pay_order{.order = saved.order,
-                               .account = saved.account,
-                               .method = payment_method::balance,
-                               .payment = payment_named(saved.order, name)});
+  note_done(t, "ETDZ", *booking->saved);
+  auto paid = pay_booking(t, *booking);
   if (!paid) {
     auto const is_ticketed = booking->order->status == order_status::ticketed;
     return is_ticketed ? answer{no(why_not::ticketed_already)} : answer{no(paid.error())};

@@ -33,7 +33,7 @@ std::string name_of(bureau::entry_row const& e, wording const& w) {
     case fund::revenue:
       return is_coming ? w.in("退款", "Refund") : w.in("服务费", "Fee");
     case fund::fares:
-      return w.in("票款", "Fare");
+      return is_coming ? w.in("退票款", "Fare refund") : w.in("票款", "Fare");
     case fund::adjusted:
       return is_coming ? w.in("更正", "Correction") : w.in("扣款", "Deduction");
     case fund::cash:
@@ -115,6 +115,8 @@ std::string name_of(agency::change_funds::reason why, wording const& w) {
       return w.in("退款", "Refund");
     case correction:
       return w.in("更正", "Correction");
+    case fare_refund:
+      return w.in("退票款", "Fare refund");
   }
   return {};
 }

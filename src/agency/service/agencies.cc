@@ -1,6 +1,7 @@
 #include "agency/service/agencies.h"
 
 #include <algorithm>
+#include <exception>
 #include <string>
 #include <utility>
 
@@ -63,6 +64,11 @@ void agencies::stop() {
 void agencies::write_down() {
   rooms_->reminder.look(*rooms_, rooms_->with.time.now());
   static_cast<void>(rooms_->back.watch.write_down());  // it is tried again
+  try {
+    static_cast<void>(rooms_->fares.credit_refunds());
+  } catch (std::exception const&) {  // the books cannot be read now; the refunds stay due
+    return;
+  }
 }
 
 std::string agencies::tidy() {

@@ -18,6 +18,7 @@
 #include "agency/service/planned_tasks.h"
 #include "agency/service/screen_log.h"
 #include "agency/service/signed_callbacks.h"
+#include "agency/service/task_fares.h"
 #include "agency/service/trace_file.h"
 #include "agency/service/turns.h"
 #include "agency/signing/verifier.h"
@@ -52,6 +53,7 @@ struct agency_cloud {
   cloud::screen_log screens;
 
   bureau::task_bureau tasks;
+  cloud::task_fares fares{*this};
   cloud::host_offices host_offices;
   host::sessions host_sessions;
 

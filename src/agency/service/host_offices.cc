@@ -48,10 +48,14 @@ bool is_terminal(account_id who) {
   return (std::to_underlying(who) & kMarked) == kMark;
 }
 
+agency::terminal_id terminal_of(account_id typist) {
+  return static_cast<agency::terminal_id>(std::to_underlying(typist) & ~kMarked);
+}
+
 std::vector<agency::office_no> host_offices::numbers_of(offices::records const& now,
                                                         account_id who) const {
   if (is_terminal(who)) {
-    return office_of(now, static_cast<agency::terminal_id>(std::to_underlying(who) & ~kMarked));
+    return office_of(now, terminal_of(who));
   }
   auto const* const member = now.members->find(who);
   return member != nullptr && may_do_all(access_, *member) ? now.offices_of(who, time_.now())

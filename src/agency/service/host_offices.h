@@ -10,6 +10,7 @@ namespace chepiao::api::cloud {
 // A terminal at the host is nobody's account: it works for its own office and no other.
 account_id typist_of(agency::terminal_id);
 bool is_terminal(account_id);
+agency::terminal_id terminal_of(account_id typist);  // requires is_terminal()
 
 // Tells the host session who may work for which office. People only if they may have every kind of
 // task done: whoever types can do all of it.

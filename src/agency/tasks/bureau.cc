@@ -56,6 +56,7 @@ struct task_bureau::impl {
   task_desk tasks;
   terminal_desk terminals;
   money_desk money;
+  fare_desk fares;
   callback_desk callbacks;
   notice_desk notices;
   schedule_desk schedules;
@@ -98,6 +99,7 @@ task_bureau::impl::impl(parts p, bureau_options const& o)
       tasks{writing, publishing, room, given.seal},
       terminals{writing, board, room, given.seal, time},
       money{writing, room},
+      fares{writing, room, given.seal},
       callbacks{writing, sender, room},
       notices{writing, room},
       schedules{writing, runner, room, given.seal, given.zones},
@@ -152,6 +154,10 @@ task_desk& task_bureau::tasks() {
 
 terminal_desk& task_bureau::terminals() {
   return impl_->terminals;
+}
+
+fare_desk& task_bureau::fares() {
+  return impl_->fares;
 }
 
 money_desk& task_bureau::money() {

@@ -4,6 +4,10 @@
 #include <utility>
 #include <variant>
 
+#include <fmt/format.h>
+#include <boost/json.hpp>
+
+#include "agency/tasks/fare_desk.h"
 #include "agency/tasks/papers.h"
 #include "agency/tasks/poll_board.h"
 #include "agency/tasks/reading_room.h"
@@ -13,6 +17,7 @@
 #include "agency/tasks/writer.h"
 #include "platform/crypto/hash.h"
 #include "platform/db/values.h"
+#include "sales/command/refusals.h"
 
 namespace chepiao::bureau {
 namespace {
@@ -56,13 +61,42 @@ bool tells_of_tickets(agency::dispatcher const& state, agency::report_task const
   return task && task->what.wish.type == agency::task_type::issue_ticket;
 }
 
+bool is_task_of_type(agency::dispatcher const& state, agency::task_id id, agency::task_type type) {
+  auto const task = state.find(id);
+  return task && task->what.wish.type == type;
+}
+
+// The result names what was credited, which may be less than the terminal reported.
+void credit_refund(writer& w, task_report& said) {
+  constexpr auto kPerYuan = 10'000;
+  auto const credited =
+      count(said.refund_at_host + credit_reported_refund(w, said.what.task, said.refund));
+  auto failed = boost::system::error_code{};
+  auto result = boost::json::parse(said.result.empty() ? "{}" : said.result, failed);
+  if (!failed && result.is_object()) {
+    result.as_object()["credited"] =
+        fmt::format("{}.{:04}", credited / kPerYuan, credited % kPerYuan);
+    said.result = boost::json::serialize(result);
+  }
+}
+
 // On the writer's thread. A task that failed though its terminal found tickets has found those of
 // another one.
 result<agency::report_standing> hear(writer& w, task_report& said) {
   auto const has_tickets = tells_of_tickets(w.state(), said.what);
-  if (has_tickets) {
+  auto const has_refund =
+      said.what.says == agency::report_task::outcome::done &&
+      is_task_of_type(w.state(), said.what.task, agency::task_type::cancel_passenger);
+  if (said.stops_at_fares &&
+      (has_refund || is_task_of_type(w.state(), said.what.task, agency::task_type::issue_ticket))) {
+    return refuse(refusal_code::payment_pending);
+  }
+  if (has_tickets || has_refund) {
     w.need_books();
-    said.what.paid_before = tickets_paid_at(w.db(), said.what.task, w.now());
+  }
+  if (has_tickets) {
+    said.what.paid_before =
+        std::max(said.what.paid_before, tickets_paid_at(w.db(), said.what.task, w.now()));
   }
   auto const standing = std::get<agency::report_standing>(TRY(w.carry_out(said.what)));
   w.state().heard_from(said.what.terminal, {}, w.now());
@@ -73,6 +107,9 @@ result<agency::report_standing> hear(writer& w, task_report& said) {
       w.state().find(said.what.task)->state == agency::task_state::failed) {
     said.result = kTicketedAlready;
     said.uploaded.reset();
+  }
+  if (has_refund && standing == agency::report_standing::counted) {
+    credit_refund(w, said);
   }
   return standing;
 }

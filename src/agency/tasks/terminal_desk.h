@@ -71,7 +71,7 @@ class terminal_desk {
   // not_allowed (not this terminal's present lease), invalid_field (bytes, sha256, offset).
   void add_part(result_part, told<std::uint64_t>);
   // Reads the disk when the result came in parts. Refusals: unknown_job, not_found, invalid_field
-  // (result, error_message; sha256 when the parts are not what the report says).
+  // (result, error_message; sha256 when the parts are not what the report says), payment_pending.
   void report(task_report, told<agency::report_standing>);
 
   // New terms, or a new terminal. Never refused.

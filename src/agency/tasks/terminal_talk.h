@@ -73,6 +73,11 @@ struct task_report {
   std::string result{};                   // JSON or text, at most kInlineMax bytes
   std::optional<long_result> uploaded{};  // instead of that
   std::string error{};                    // for people
+  // If the task is one that moves fares, refuse the report as payment_pending: the caller compares
+  // it with the sales journal first.
+  bool stops_at_fares = false;
+  agency::fine_units refund{};          // of cancel_passenger, as the terminal reports it
+  agency::fine_units refund_at_host{};  // credited for it already, from the sales journal
 };
 
 struct result_part {

@@ -119,6 +119,7 @@ class writer {
   instant now() const { return now_; }
   agency::dispatcher& state() { return given_.state; }
   sqlite::connection& db() { return given_.db; }
+  std::span<agency::record const> open_records() const { return open_; }  // decided in this turn
   // The books have all earlier turns when it returns, and this one at its end. Not within a step.
   void need_books();
 

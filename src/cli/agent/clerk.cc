@@ -191,7 +191,12 @@ std::optional<outcome> clerk::change(handed_task const& task,
   // What a change brought is told in the same way whether or not its answer arrived.
   auto fresh = command_words{task, office};
   auto seen = begin(fresh) ? look(task, how, fresh) : outcome{.is = standing::unknown};
-  return seen.is == standing::done ? std::move(seen) : done(task, how, *got);
+  if (seen.is != standing::done) return done(task, how, *got);
+  // The exception is a refund, which only the change's own screen shows.
+  if (auto const refund = field_of(*got, "/refund"); !refund.empty()) {
+    seen.result.as_object()["refund"] = refund;
+  }
+  return seen;
 }
 
 outcome clerk::perform(handed_task const& task, std::string const& office) {

@@ -43,8 +43,12 @@ result<told> decided(asking const& a,
                      bureau::task_desk::staff_word word,
                      std::string reason,
                      std::string what) {
-  TRY(told_by<void>(
-      [&](auto tell) { a.all.tasks.tasks().decide(word, std::move(reason), std::move(tell)); }));
+  if (auto const* const verdict = std::get_if<agency::settle_task>(&word)) {
+    TRY(a.all.fares.settle(*verdict, std::move(reason)));
+  } else {
+    TRY(told_by<void>(
+        [&](auto tell) { a.all.tasks.tasks().decide(word, std::move(reason), std::move(tell)); }));
+  }
   return told{.changed = "task " + a.capture() + ": " + what};
 }
 

@@ -29,8 +29,8 @@ using reason = agency::change_funds::reason;
 constexpr auto kRemarkMax = std::size_t{500};
 
 // In the order of their enums.
-constexpr auto kFundsReasons =
-    std::to_array<std::string_view>({"recharge", "deduction", "refund", "correction"});
+constexpr auto kFundsReasons = std::to_array<std::string_view>(
+    {"recharge", "deduction", "refund", "correction", "fare_refund"});
 constexpr auto kFundNames =
     std::to_array<std::string_view>({"cash", "held", "paid_in", "revenue", "fares", "adjusted"});
 static_assert(kFundNames.size() == agency::kFunds);
@@ -76,7 +76,7 @@ result<agency::change_funds> read(asking const& a, account_id user, std::string&
   auto const fields = json_fields{body, ""};
   TRY(fields.only({"kind", "amount", "remark", "task_id"}));
   auto const why = reason_named(TRY(fields.text("kind", kWordMax)));
-  if (!why) return refuse(refusal_code::invalid_field, "kind");
+  if (!why || *why == reason::fare_refund) return refuse(refusal_code::invalid_field, "kind");
   auto const amount = offices::amount_in(TRY(fields.text("amount", kWordMax)));
   if (!amount) return refuse(refusal_code::invalid_field, "amount");
   remark = TRY(fields.text("remark", kRemarkMax));

@@ -10,6 +10,7 @@
 #include "agency/service/numbers.h"
 #include "agency/service/outcome.h"
 #include "agency/service/settings_in_force.h"
+#include "sales/command/refusals.h"
 #include "server/agency/read_types.h"
 #include "server/agency/terminal_body.h"
 #include "server/agency/terminal_call.h"
@@ -88,6 +89,11 @@ std::string_view word_for(agency::report_standing standing) {
       break;
   }
   return "late";
+}
+
+void answer_report(terminal_call& call, result<agency::report_standing> const& standing) {
+  standing ? call.answer({.data = json::object{{"standing", word_for(*standing)}}})
+           : call.refuse(standing.error());
 }
 
 json::object terms_text(agency_cloud const& all, agency::terminal_id id) {
@@ -179,11 +185,17 @@ void take_report::operator()(http::request const& request, reply_to reply) const
   if (!said) {
     return call->refuse(said.error());
   }
-  terminal_call::later(call, [&all = all, call, said = *std::move(said)]() mutable {
-    all.tasks.terminals().report(std::move(said), [call](result<agency::report_standing> const& r) {
-      r ? call->answer({.data = json::object{{"standing", word_for(*r)}}})
-        : call->refuse(r.error());
-    });
+  said->stops_at_fares = true;
+  terminal_call::later(call, [&all = all, call, said = *std::move(said)] {
+    all.tasks.terminals().report(
+        said, [&all, call, said](result<agency::report_standing> const& r) {
+          if (r || r.error().code != refusal_code::payment_pending) {
+            return answer_report(*call, r);
+          }
+          terminal_call::later(call, [&all, call, said] {
+            all.fares.report(said, [call](auto const& checked) { answer_report(*call, checked); });
+          });
+        });
   });
 }
 

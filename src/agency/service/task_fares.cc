@@ -1,0 +1,222 @@
+#include "agency/service/task_fares.h"
+
+#include <algorithm>
+#include <functional>
+#include <utility>
+
+#include <fmt/format.h>
+#include <boost/json.hpp>
+
+#include "agency/directory/amount.h"
+#include "agency/host/journey_line.h"
+#include "agency/service/cloud.h"
+#include "agency/service/outcome.h"
+#include "agency/service/told_by.h"
+#include "platform/text/json_members.h"
+#include "sales/command/refusals.h"
+
+namespace chepiao::api::cloud {
+namespace {
+
+payment_id payment_of_task(account_id user, agency::task_id task) {
+  return {.high = std::to_underlying(user), .low = std::to_underlying(task)};
+}
+
+// By way of the text that the host shows, which is also where maxFare comes from.
+result<agency::fine_units> to_task_units(minor_units amount, currency money) {
+  auto const converted = offices::amount_in(host::amount_text(amount, money));
+  if (!converted) return refuse(refusal_code::invalid_field, "fare");
+  return *converted;
+}
+
+// The credit comes first: both steps can be repeated, and the payout stays due until the second.
+result<void> credit_payout(agency_cloud& all, payout_view const& payout) {
+  if (payout.method != payment_method::counter) {
+    return {};
+  }
+  auto const task = all.tasks.tasks().find(agency::task_id{payout.payment.low});
+  if (!task || payment_of_task(task->user, task->id) != payout.payment) {
+    return {};
+  }
+  auto const refund =
+      agency::change_funds{.user = task->user,
+                           .why = agency::change_funds::reason::fare_refund,
+                           .amount = TRY(to_task_units(payout.amount, payout.money)),
+                           .task = task->id};
+  auto const name = fmt::format("payout {}-{}", to_text(payout.payment), payout.number);
+  TRY(told_by<void>([&](auto tell) {
+    all.tasks.money().change(refund, name, task->pnr ? std::string{task->pnr->text()} : "",
+                             std::move(tell));
+  }));
+  return told_by<void>([&](auto tell) {
+    all.with.sales.submit_operation(
+        settle_payout{.payment = payout.payment, .number = payout.number, .reference = "agency"},
+        std::move(tell));
+  });
+}
+
+agency::fine_units refund_in_result(std::string_view text) {
+  auto const result = result_in(text);
+  auto const amount = result.is_object()
+                          ? offices::amount_in(string_at(result.get_object(), "refund"))
+                          : std::nullopt;
+  return std::max(amount.value_or(agency::fine_units{}), agency::fine_units{});
+}
+
+}  // namespace
+
+std::unique_lock<std::mutex> task_fares::lock(agency::locator pnr) {
+  return std::unique_lock{locks_.at(std::hash<std::string_view>{}(pnr.text()) % locks_.size())};
+}
+
+result<std::optional<host::task_payment>> task_fares::paying_task(host::fare_request const& asked) {
+  if (!is_terminal(asked.typist)) {
+    return std::nullopt;
+  }
+  auto held = lock(asked.pnr);
+  auto const hold = TRY(told_by<std::optional<bureau::fare_hold>>([&](auto tell) {
+    all_.tasks.fares().begin_payment(terminal_of(asked.typist), asked.pnr, asked.buyer,
+                                     std::move(tell));
+  }));
+  if (!hold) {
+    return std::nullopt;
+  }
+  if (TRY(to_task_units(asked.due, all_.with.schedule.money)) > hold->limit) {
+    return refuse(refusal_code::quote_outdated);
+  }
+  return host::task_payment{.payment = payment_of_task(hold->user, hold->task),
+                            .payer = hold->user,
+                            .lock = std::move(held)};
+}
+
+result<std::optional<task_fares::paid_fare>> task_fares::paid_by(bureau::task_row const& task) {
+  auto const buyer = all_.tasks.fares().buyer_of(task.id);
+  if (!buyer) {
+    return std::nullopt;
+  }
+  auto& sales = all_.with.sales;
+  auto const payment = told_by<payment_view>([&](auto tell) {
+    sales.find_payment(payment_of_task(task.user, task.id), *buyer, std::move(tell));
+  });
+  if (!payment) {
+    if (payment.error().code == refusal_code::unknown_payment) return std::nullopt;
+    return std::unexpected{payment.error()};
+  }
+  auto const order =
+      told_by<order_view>([&](auto tell) { sales.find_order(payment->order, std::move(tell)); });
+  return paid_fare{.amount = TRY(to_task_units(payment->amount, payment->money)),
+                   .tickets = static_cast<std::uint8_t>(order ? order->tickets.size() : 0)};
+}
+
+// Only open tasks: the task service knows of those that have ended.
+result<bool> task_fares::is_paid_by_another(bureau::task_row const& task) {
+  using enum agency::task_state;
+  auto const open = bureau::task_filter{.states = {running, uncertain, manual},
+                                        .types = {agency::task_type::issue_ticket},
+                                        .pnr = task.pnr};
+  for (auto at = bureau::page_place{};;) {
+    auto const page = all_.tasks.tasks().list(open, at);
+    for (auto const& other : page.rows) {
+      if (other.id != task.id && TRY(paid_by(other)).has_value()) return true;
+    }
+    if (page.next == 0) return false;
+    at.before = page.next;
+  }
+}
+
+result<void> task_fares::correct_ticketing(bureau::task_row const& task,
+                                           bureau::task_report& said) {
+  auto const paid = TRY(paid_by(task));
+  if (!paid) {
+    if (TRY(is_paid_by_another(task))) {
+      said.what.paid_before = instant::max();
+    }
+    return {};
+  }
+  if (said.what.says != agency::report_task::outcome::done) {
+    said.result =
+        boost::json::serialize(boost::json::object{{"pnr", task.pnr->text()},
+                                                   {"status", "TICKETED"},
+                                                   {"total", offices::to_text(paid->amount)}});
+    said.uploaded.reset();
+    said.error.clear();
+  }
+  said.what.says = agency::report_task::outcome::done;
+  said.what.pnr = task.pnr;
+  said.what.tickets = paid->tickets;
+  said.what.fare = paid->amount;
+  return {};
+}
+
+result<void> task_fares::correct_refund(bureau::task_row const& task, bureau::task_report& said) {
+  TRY(credit_refunds());
+  said.refund = refund_in_result(said.result);
+  auto const ticketed = all_.tasks.tasks().list({.states = {agency::task_state::done},
+                                                 .types = {agency::task_type::issue_ticket},
+                                                 .office = task.office,
+                                                 .pnr = task.pnr},
+                                                {.limit = 1});
+  if (ticketed.rows.empty() || !all_.tasks.fares().buyer_of(ticketed.rows.front().id)) {
+    return {};
+  }
+  auto const credited =
+      all_.tasks.fares().refunded(ticketed.rows.front().id, task.started_at.value_or(task.since));
+  // Another cancellation of the same booking may have run meanwhile.
+  said.refund_at_host =
+      said.refund > agency::fine_units{} ? std::min(said.refund, credited) : credited;
+  return {};
+}
+
+void task_fares::report(bureau::task_report said, bureau::told<agency::report_standing> tell) {
+  auto const task = all_.tasks.tasks().find(said.what.task);
+  auto held = std::unique_lock<std::mutex>{};
+  auto corrected = result<void>{};
+  if (task && task->pnr && task->type == agency::task_type::issue_ticket) {
+    held = lock(*task->pnr);
+    corrected = correct_ticketing(*task, said);
+  } else if (task && task->pnr && task->type == agency::task_type::cancel_passenger) {
+    corrected = correct_refund(*task, said);
+  }
+  if (!corrected) {
+    tell(std::unexpected{corrected.error()});
+    return;
+  }
+  said.stops_at_fares = false;
+  // Waits for the answer under the lock: the next holder must find this task in the books as ended.
+  tell(told_by<agency::report_standing>(
+      [&](auto done) { all_.tasks.terminals().report(std::move(said), std::move(done)); }));
+}
+
+result<void> task_fares::settle(agency::settle_task word, std::string reason) {
+  auto const task = all_.tasks.tasks().find(word.task);
+  auto held = std::unique_lock<std::mutex>{};
+  if (task && task->pnr && task->type == agency::task_type::issue_ticket) {
+    held = lock(*task->pnr);
+    auto const is_done = word.says == agency::settle_task::verdict::was_done;
+    if (auto const paid = TRY(paid_by(*task))) {
+      if (!is_done) return refuse(refusal_code::invalid_field, "verdict");
+      word.pnr = task->pnr;
+      word.tickets = paid->tickets;
+      word.fare = paid->amount;
+    } else if (is_done && TRY(is_paid_by_another(*task))) {
+      return refuse(refusal_code::not_payable);
+    }
+  }
+  return told_by<void>(
+      [&](auto tell) { all_.tasks.tasks().decide(word, std::move(reason), std::move(tell)); });
+}
+
+result<void> task_fares::credit_refunds() {
+  for (auto from = std::optional{payment_id{}}; from;) {
+    auto const some = TRY(told_by<money_under_way>([&](auto tell) {
+      all_.with.sales.find_money(*from, pipeline::kMoneyAtOnce, std::move(tell));
+    }));
+    for (auto const& payout : some.due) {
+      TRY(credit_payout(all_, payout));
+    }
+    from = some.next;
+  }
+  return {};
+}
+
+}  // namespace chepiao::api::cloud

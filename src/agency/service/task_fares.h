@@ -1,0 +1,60 @@
+#pragma once
+
+#include <array>
+#include <mutex>
+#include <optional>
+#include <string>
+
+#include "agency/dispatch/command.h"
+#include "agency/host/host.h"
+#include "agency/tasks/task_row.h"
+#include "agency/tasks/terminal_talk.h"
+#include "agency/tasks/told.h"
+#include "platform/base/result.h"
+
+namespace chepiao::api {
+struct agency_cloud;
+}
+
+namespace chepiao::api::cloud {
+
+// Keeps the fares of tasks equal in the two ledgers (ADR "Tasks pay their own fares"). A ticket of
+// this server's host is paid from the task's hold, under a payment id made of the user and the
+// task. The sales journal, not the terminal, then says what the task costs and what is refunded.
+//
+// Any thread that may block. Functions throw when a database cannot be read.
+class task_fares {
+ public:
+  explicit task_fares(agency_cloud& all) : all_{all} {}
+
+  // For host::parts::paying_task. Refusal: quote_outdated (the fare is more than is held).
+  result<std::optional<host::task_payment>> paying_task(host::fare_request const&);
+
+  // As terminal_desk::report, for the tasks that move fares.
+  void report(bureau::task_report, bureau::told<agency::report_standing>);
+  // As task_desk::decide. Refusal also: invalid_field (verdict; the task has bought its tickets).
+  result<void> settle(agency::settle_task, std::string reason);
+
+  // Credits all refunds that the sales engine owes to tasks' users, once each. What is left after
+  // a refusal stays due until the next call.
+  result<void> credit_refunds();
+
+ private:
+  struct paid_fare {
+    agency::fine_units amount{};
+    std::uint8_t tickets = 0;
+  };
+
+  std::unique_lock<std::mutex> lock(agency::locator);
+  result<std::optional<paid_fare>> paid_by(bureau::task_row const&);
+  result<bool> is_paid_by_another(bureau::task_row const&);
+  result<void> correct_ticketing(bureau::task_row const&, bureau::task_report&);
+  result<void> correct_refund(bureau::task_row const&, bureau::task_report&);
+
+  agency_cloud& all_;
+  // By PNR. Held from the check of a lease until the payment is durable, and from the lookup of a
+  // payment until the task's end is queued, so that no payment falls between the two.
+  std::array<std::mutex, 64> locks_;
+};
+
+}  // namespace chepiao::api::cloud

@@ -1,0 +1,57 @@
+#pragma once
+
+#include <optional>
+
+#include "agency/dispatch/ids.h"
+#include "agency/tasks/told.h"
+#include "platform/base/ids.h"
+#include "platform/base/instant.h"
+
+namespace chepiao {
+class cipher;
+}
+
+namespace chepiao::bureau {
+
+class reading_room;
+class writer;
+
+// A running issue_ticket task, whose hold can pay for a booking at this server's host.
+struct fare_hold {
+  agency::task_id task{};
+  account_id user{};
+  agency::fine_units limit{};
+};
+
+// The fares of issue_ticket tasks: which task pays for a booking, and what was refunded. Any
+// thread; functions that return a value read the disk.
+class fare_desk {
+ public:
+  fare_desk(writer& w, reading_room& room, cipher const& seal)
+      : writer_{w}, room_{room}, seal_{seal} {}
+
+  // The task under whose lease the terminal is ticketing the booking; nothing if there is none, or
+  // another task has paid. Stores `buyer` durably, so that the payment is found after a crash.
+  void begin_payment(agency::terminal_id,
+                     agency::locator,
+                     account_id buyer,
+                     told<std::optional<fare_hold>>);
+  // The buyer given to begin_payment(); nothing if the task never tried to pay at this host.
+  std::optional<account_id> buyer_of(agency::task_id) const;
+  // The sum of the task's fare refunds from `since` on.
+  agency::fine_units refunded(agency::task_id, instant since) const;
+
+ private:
+  writer& writer_;
+  reading_room& room_;
+  cipher const& seal_;
+};
+
+// Credits the refund that a terminal of another host reports for a cancel_passenger task, to the
+// user who paid for the booking at that office. Returns the amount credited, which is at most what
+// is left of the fare. On the writer's thread, with the books up to date.
+agency::fine_units credit_reported_refund(writer&,
+                                          agency::task_id cancellation,
+                                          agency::fine_units reported);
+
+}  // namespace chepiao::bureau
