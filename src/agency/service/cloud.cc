@@ -61,7 +61,8 @@ host::parts host_parts(agency_cloud& all) {
                 with.projected.wait_for(with.sales.figures().durable_seq, kCatchUp);
             return is_there ? &with.orders : nullptr;
           },
-          .run = [&all](auto work) { return all.typists.run(urgency::hold, std::move(work)); }};
+          .run = [&all](auto work) { return all.typists.run(urgency::hold, std::move(work)); },
+          .paying_task = [&all](auto const& asked) { return all.fares.paying_task(asked); }};
 }
 
 }  // namespace

@@ -185,6 +185,10 @@ void add_settings(CLI::App& command, serve_arguments& a) {
   command.add_option("--callback-network", a.callback_networks,
                      "address or range inside your network that agencies' callbacks may reach");
   command
+      .add_option("--callback-port", a.callback_ports,
+                  "port that agencies' callbacks may reach, besides 80, 443 and 8443")
+      ->check(CLI::Range(1, 65535));
+  command
       .add_option("--payments", a.payments,
                   "payment providers (TOML, docs/operations/payments.md); else only the sandbox")
       ->check(file_or_none());

@@ -69,6 +69,7 @@ struct serve_arguments {
   bool guarded = true;                         // programs are held back
   std::vector<std::string> proxies;            // addresses and ranges that say for whom they ask
   std::vector<std::string> callback_networks;  // inside, yet agencies' callbacks may go there
+  std::vector<std::uint16_t> callback_ports;   // in addition to the usual ones
   mail_settings mail;
   std::string site;               // https://HOST of the web application, for links in letters
   std::filesystem::path trusted;  // certificates for calls to providers and mail servers

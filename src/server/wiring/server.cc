@@ -50,8 +50,9 @@ server::server(server_config settings, server_overrides overrides)
       own_journal_{open_journal(env)},
       journal_{own_journal_ ? *own_journal_ : *overrides_.journal_log},
       accounts{env},
-      external_client{{.rules = {.networks = config.callback_networks},
-                       .trusted = config.trusted_certificates}},
+      external_client{
+          {.rules = {.ports = config.callback_ports, .networks = config.callback_networks},
+           .trusted = config.trusted_certificates}},
       trusted_client{{.rules = {.anywhere = true}, .trusted = config.trusted_certificates}},
       notify{env, accounts.service, trusted_client.dialer,
              override_or(overrides_.external_calls, external_client.dialer)},

@@ -96,6 +96,8 @@ server_config config_of(std::filesystem::path const& folder,
   config.changes = changes_of(schedule, a);
   config.quotas = load_quotas(folder, schedule);
   config.callback_networks = callback_networks(a);
+  config.callback_ports.insert(config.callback_ports.end(), a.callback_ports.begin(),
+                               a.callback_ports.end());
   config.sales.limits = limits_of(a);
   config.sales.limits.sale_times = sale_times_of(schedule, a);
   config.sales.queue_max = static_cast<std::size_t>(a.queue_max);
