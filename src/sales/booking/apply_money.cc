@@ -42,7 +42,32 @@ void book::apply(payment_ended const& e, instant at) {
 void book::apply(payout_settled const& e, instant at) {
   till_.apply(e, at);
   auto const& row = *till_.find(e.payment);
-  ledger_.transfer(row.money, ledger_account::payouts, source_of(row.method), e.amount);
+  auto const paid_from = e.outside_provider ? ledger_account::counter : source_of(row.method);
+  ledger_.transfer(row.money, ledger_account::payouts, paid_from, e.amount - e.covered);
+  // Even a transfer of zero would add the account to the closing balances of older journals.
+  if (e.covered > minor_units{}) {
+    ledger_.transfer(row.money, ledger_account::payouts, ledger_account::reversals,
+                     e.covered - till_.owe_uncovered(e.payment, at));
+  }
+}
+
+void book::apply(reversal_recorded const& e, instant at) {
+  auto const* const row = till_.find(e.payment);
+  CHECK(row != nullptr);
+  auto const provider = source_of(row->method);
+  auto const before = row->withdrawn();
+  till_.apply(e, at);
+  auto const transfer = [&](ledger_account from, ledger_account to, minor_units amount) {
+    if (amount > minor_units{}) {
+      ledger_.transfer(row->money, from, to, amount);
+    }
+  };
+  transfer(ledger_account::reversals, provider, row->withdrawn() - before);
+  transfer(provider, ledger_account::reversals, before - row->withdrawn());
+  transfer(ledger_account::reversals, ledger_account::payouts, till_.owe_uncovered(e.payment, at));
+  if (e.reopens) {
+    transfer(provider, ledger_account::payouts, e.what.amount);
+  }
 }
 
 void book::apply(payments_forgotten const& e, instant) {

@@ -178,6 +178,7 @@ class book {
   void apply(payment_received const&, instant at);
   void apply(payment_ended const&, instant at);
   void apply(payout_settled const&, instant at);
+  void apply(reversal_recorded const&, instant at);
   void apply(payments_forgotten const&, instant at);
   void apply(balance_changed const&, instant at);
   void apply(hall_opened const&, instant at);
@@ -197,6 +198,7 @@ class book {
   // What snapshots of the first releases do not have: payments and waiting rooms.
   void save_added(byte_writer&) const;
   void load_added(byte_reader&);
+  void load_reversals(byte_reader& in) { till_.load_reversals(in); }
   bool is_order(std::uint32_t slot) const { return slot < orders_.slots() && orders_[slot].used; }
   void seek_over();
 

@@ -18,6 +18,7 @@ result<outcome> decide(book const&, sale const&, begin_payment const&, instant n
 result<outcome> decide(book const&, sale const&, take_payment const&, instant now);
 result<outcome> decide(book const&, sale const&, end_payment const&, instant now);
 result<outcome> decide(book const&, sale const&, settle_payout const&, instant now);
+result<outcome> decide(book const&, sale const&, record_reversal const&, instant now);
 result<outcome> decide(book const&, sale const&, change_balance const&, instant now);
 result<outcome> decide(book const&, sale const&, refund_tickets const&, instant now);
 result<outcome> decide(book const&, sale const&, change_tickets const&, instant now);

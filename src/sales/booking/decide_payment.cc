@@ -112,12 +112,24 @@ result<outcome> decide(book const& b, sale const&, settle_payout const& asked, i
   if (row->payouts[asked.number - 1U].settled) {
     return outcome{};
   }
-  return outcome{.events = {payout_settled{.payment = asked.payment,
-                                           .number = asked.number,
-                                           .amount = row->payouts[asked.number - 1U].amount,
-                                           .reference = asked.reference,
-                                           .staff = asked.staff}},
-                 .answer = {}};
+  if (asked.covered < minor_units{} || asked.covered > row->payouts[asked.number - 1U].amount ||
+      (asked.covered > minor_units{} && row->reversals.empty())) {
+    return refuse(refusal_code::payment_mismatch);
+  }
+  auto const by_hand = asked.staff != account_id{};
+  // The report of a refund's failure can overtake the report of its success.
+  if (!by_hand && row->find_reversal(asked.reference) != nullptr) {
+    return refuse(refusal_code::payment_mismatch);
+  }
+  return outcome{
+      .events = {payout_settled{.payment = asked.payment,
+                                .number = asked.number,
+                                .amount = row->payouts[asked.number - 1U].amount,
+                                .reference = asked.reference,
+                                .staff = asked.staff,
+                                .covered = asked.covered,
+                                .outside_provider = by_hand && is_provider(row->method)}},
+      .answer = {}};
 }
 
 result<outcome> decide(book const& b, sale const& s, change_balance const& asked, instant) {

@@ -19,11 +19,12 @@ enum class ledger_account : std::uint8_t {
   alipay,
   wechat_pay,
   stripe,
-  counter,   // cash
-  balances,  // paid in by accounts, not yet spent: owed to them
-  payouts,   // due back to buyers, not yet there
+  counter,    // cash
+  balances,   // paid in by accounts, not yet spent: owed to them
+  payouts,    // due back to buyers, not yet there
+  reversals,  // minus what disputes and external refunds took, less the payouts that they covered
 };
-constexpr auto kLedgerAccounts = 10;
+constexpr auto kLedgerAccounts = 11;
 
 // Double entry: every transfer takes from one account what it adds to another, so that the balances
 // of a currency always sum up to nothing. Whole minor units; overflow is CHECKed. Used by the

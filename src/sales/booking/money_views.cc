@@ -62,6 +62,8 @@ money_under_way money_from(book const& b, payment_id from, std::size_t max) {
                           .begun_at = row.begun_at,
                           .payable_until = payable_until(b, row.order)});
     }
+    // One payout at a time may use the credit, or it would be deducted twice.
+    auto credit_is_taken = false;
     for (auto i = std::size_t{0}; i < row.payouts.size(); ++i) {
       if (!row.payouts[i].settled) {
         out.due.push_back({.payment = *at,
@@ -72,7 +74,11 @@ money_under_way money_from(book const& b, payment_id from, std::size_t max) {
                            .paid = row.amount,
                            .reference = row.reference,
                            .order = row.pays_for.value_or(row.order),
-                           .since = row.payouts[i].since});
+                           .since = row.payouts[i].since,
+                           .credit = credit_is_taken ? minor_units{} : row.credit(),
+                           .is_held = credit_is_taken || row.is_disputed(),
+                           .reversals = row.reversals});
+        credit_is_taken = row.credit() > minor_units{};
       }
     }
   }

@@ -5,6 +5,43 @@
 #include "platform/base/check.h"
 
 namespace chepiao {
+namespace {
+
+bool is_reversible(payment_row const& row) {
+  return row.method == payment_method::stripe && row.state == payment_state::received;
+}
+
+instant forgotten_at(payment_row const& row) {
+  return row.last_at + (is_reversible(row) ? till::kRememberedIfReversible : till::kRemembered);
+}
+
+minor_units reversed_in_state(payment_row const& row, reversal_state state) {
+  auto sum = minor_units{};
+  for (auto const& each : row.reversals) {
+    sum += each.state == state ? each.amount : minor_units{};
+  }
+  return sum;
+}
+
+}  // namespace
+
+bool payment_row::is_disputed() const {
+  return reversed_in_state(*this, reversal_state::open) > minor_units{};
+}
+
+reversal const* payment_row::find_reversal(std::string_view id) const {
+  auto const found = std::ranges::find(reversals, id, &reversal::reference);
+  return found == reversals.end() ? nullptr : &*found;
+}
+
+minor_units payment_row::withdrawn() const {
+  return reversed_in_state(*this, reversal_state::open) +
+         reversed_in_state(*this, reversal_state::completed);
+}
+
+minor_units payment_row::credit() const {
+  return reversed_in_state(*this, reversal_state::completed) - covered;
+}
 
 bool payment_row::owes() const {
   return std::ranges::any_of(payouts, [](payout_row const& one) { return !one.settled; });
@@ -13,6 +50,21 @@ bool payment_row::owes() const {
 payment_row const* till::find(payment_id id) const {
   auto const found = rows_.find(id);
   return found == rows_.end() ? nullptr : &found->second;
+}
+
+std::optional<payment_id> till::find_reversible(payment_method method,
+                                                std::string const& reference) const {
+  auto const found = reversible_.find(reference);
+  if (found == reversible_.end() || find(found->second)->method != method) {
+    return std::nullopt;
+  }
+  return found->second;
+}
+
+void till::index(payment_id id, payment_row const& row) {
+  if (is_reversible(row)) {
+    reversible_.emplace(row.reference, id);
+  }
 }
 
 payment_row& till::existing(payment_id id) {
@@ -27,13 +79,13 @@ std::size_t till::open_for(order_id order) const {
 }
 
 std::optional<instant> till::next_forgetting() const {
-  return quiet_.empty() ? std::nullopt : std::optional{quiet_.begin()->first + kRemembered};
+  return quiet_.empty() ? std::nullopt : std::optional{quiet_.begin()->first};
 }
 
 std::vector<payment_id> till::forgotten_by(instant now, std::size_t max) const {
   auto ids = std::vector<payment_id>{};
-  for (auto const& [last_at, id] : quiet_) {
-    if (last_at + kRemembered > now || ids.size() == max) {
+  for (auto const& [due, id] : quiet_) {
+    if (due > now || ids.size() == max) {
       break;
     }
     ids.push_back(id);
@@ -54,10 +106,10 @@ void till::note(payment_id id, payment_row const& row) {
   } else {
     under_way_.erase(id);
   }
-  if (waits || used_by_.contains(id)) {
-    quiet_.erase({row.last_at, id});
+  if (waits || used_by_.contains(id) || row.is_disputed()) {
+    quiet_.erase({forgotten_at(row), id});
   } else {
-    quiet_.insert({row.last_at, id});
+    quiet_.insert({forgotten_at(row), id});
   }
 }
 
@@ -91,11 +143,12 @@ void till::apply(payment_received const& e, instant at) {
   if (row.state == payment_state::open) {
     close(row);
   }
-  quiet_.erase({row.last_at, e.payment});
+  quiet_.erase({forgotten_at(row), e.payment});
   row.state = payment_state::received;
   row.reference = e.reference;
   row.pays_for = e.pays_for;
   row.last_at = at;
+  index(e.payment, row);
   if (e.pays_for) {
     funding_[*e.pays_for].push_back({e.payment, row.amount});
     ++used_by_[e.payment];
@@ -119,15 +172,49 @@ void till::apply(payout_settled const& e, instant at) {
   CHECK(e.number >= 1 && e.number <= row.payouts.size());
   auto& payout = row.payouts[e.number - 1U];
   CHECK(!payout.settled && payout.amount == e.amount);
+  CHECK(e.covered >= minor_units{} && e.covered <= e.amount);
   payout.settled = true;
+  payout.amount = e.amount - e.covered;
+  payout.outside_provider = e.outside_provider && is_reversible(row);
+  row.covered += e.covered;
   row.last_at = at;
   note(e.payment, row);
+}
+
+void till::apply(reversal_recorded const& e, instant at) {
+  auto& row = existing(e.payment);
+  CHECK(is_reversible(row) && e.what.amount > minor_units{});
+  quiet_.erase({forgotten_at(row), e.payment});
+  std::erase_if(row.reversals, [&](reversal const& r) { return r.reference == e.what.reference; });
+  row.reversals.push_back(e.what);
+  if (e.reopens) {
+    CHECK(e.what.payout >= 1 && e.what.payout <= row.payouts.size());
+    auto& payout = row.payouts[e.what.payout - 1U];
+    CHECK(payout.settled && payout.amount == e.what.amount);
+    payout.settled = false;
+  }
+  row.last_at = at;
+  note(e.payment, row);
+}
+
+minor_units till::owe_uncovered(payment_id id, instant at) {
+  auto& row = existing(id);
+  auto const missing = minor_units{} - row.credit();
+  if (missing <= minor_units{}) {
+    return {};
+  }
+  row.covered = row.covered - missing;
+  owe(id, row, missing, at);
+  return missing;
 }
 
 void till::apply(payments_forgotten const& e) {
   for (auto const id : e.payments) {
     auto const& row = existing(id);
-    CHECK(quiet_.erase({row.last_at, id}) == 1);
+    CHECK(quiet_.erase({forgotten_at(row), id}) == 1);
+    if (is_reversible(row)) {
+      reversible_.erase(row.reference);
+    }
     rows_.erase(id);
   }
 }
@@ -145,7 +232,7 @@ void till::change_balance(account_id account, currency money, minor_units by) {
 
 void till::owe(payment_id id, payment_row& row, minor_units amount, instant at) {
   CHECK(row.payouts.size() < 0xFFFF);
-  quiet_.erase({row.last_at, id});
+  quiet_.erase({forgotten_at(row), id});
   row.payouts.push_back({.amount = amount, .since = at});
   row.last_at = at;
   note(id, row);

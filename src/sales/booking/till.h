@@ -5,6 +5,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -18,10 +19,15 @@ namespace chepiao {
 
 // Part of a payment that is due back to who paid.
 struct payout_row {
-  minor_units amount{};
+  minor_units amount{};  // once settled: without the part that reversals covered
   instant since{};
   bool settled = false;
+  bool outside_provider = false;  // so a refund that fails does not reopen it
 };
+
+// Limits of one payment's reversals. Their sum cannot overflow.
+constexpr auto kReversalsMax = std::size_t{200};
+constexpr auto kReversalAmountMax = std::int64_t{1'000'000'000'000'000};
 
 enum class payment_state : std::uint8_t { open, received, ended };
 
@@ -37,8 +43,16 @@ struct payment_row {
   std::optional<order_id> pays_for{};
   std::string reference;            // the provider's, once received
   std::vector<payout_row> payouts;  // number 1 is the first
+  std::vector<reversal> reversals{};
+  minor_units covered{};  // how much of the payouts was not sent because of reversals
 
   bool owes() const;  // a payout is not settled
+  bool is_disputed() const;
+  reversal const* find_reversal(std::string_view id) const;  // null: none
+  // What reversals have taken from the merchant, including open disputes.
+  minor_units withdrawn() const;
+  // What the buyer has from reversals, beyond `covered`.
+  minor_units credit() const;
 };
 
 // Payments by other ways than the sandbox, and what is due back of them. An order may be paid for
@@ -48,8 +62,12 @@ class till {
  public:
   // Longer than any provider goes on telling of a payment (25 hours), with time for its daily bill.
   static constexpr auto kRemembered = seconds{8 * 86'400};
+  // Card payments can be disputed for about 120 days, and their refunds can fail for 30.
+  static constexpr auto kRememberedIfReversible = seconds{180 * 86'400};
 
   payment_row const* find(payment_id) const;  // null: never begun, or forgotten
+  // A received payment that can be reversed, by the provider's id of it.
+  std::optional<payment_id> find_reversible(payment_method, std::string const& reference) const;
   // Payments of the order that may still be paid.
   std::size_t open_for(order_id) const;
   // What needs somebody to ask the provider, by id: open payments and those that owe something.
@@ -67,6 +85,10 @@ class till {
   void apply(payment_received const&, instant at);
   void apply(payment_ended const&, instant at);
   void apply(payout_settled const&, instant at);
+  void apply(reversal_recorded const&, instant at);
+  // If reversals no longer amount to what they covered, makes the difference a new payout, and
+  // returns it.
+  minor_units owe_uncovered(payment_id, instant at);
   void apply(payments_forgotten const&);
   void change_balance(account_id, currency, minor_units by);
 
@@ -85,6 +107,10 @@ class till {
   // load() into a new one; throws corrupt_bytes.
   void save(byte_writer&) const;
   void load(byte_reader&);
+  // The part of the state that snapshots have from version 8 on. Loaded after load().
+  bool has_reversal_state() const;
+  void save_reversals(byte_writer&) const;
+  void load_reversals(byte_reader&);
 
  private:
   struct part {
@@ -96,6 +122,7 @@ class till {
   void close(payment_row const&);
   void owe(payment_id, payment_row&, minor_units amount, instant at);
   void note(payment_id, payment_row const&);
+  void index(payment_id, payment_row const&);
   void load_row(byte_reader&);
   void load_funding(byte_reader&);
 
@@ -106,7 +133,8 @@ class till {
   std::map<payment_id, std::uint32_t> used_by_;  // orders
   std::map<order_id, std::uint32_t> open_of_;    // payments
   std::set<payment_id> under_way_;
-  std::set<std::pair<instant, payment_id>> quiet_;  // by last_at
+  std::set<std::pair<instant, payment_id>> quiet_;  // by when they are forgotten
+  std::map<std::string, payment_id> reversible_;    // by reference
 };
 
 }  // namespace chepiao

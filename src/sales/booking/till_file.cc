@@ -1,3 +1,5 @@
+#include <algorithm>
+
 #include "platform/base/bytes.h"
 #include "sales/booking/snapshot_fields.h"
 #include "sales/booking/till.h"
@@ -37,6 +39,36 @@ minor_units get_amount(byte_reader& in) {
   auto const amount = minor_units{in.get<std::int64_t>()};
   require_intact(amount >= minor_units{}, "till: less than nothing");
   return amount;
+}
+
+bool needs_reversal_state(payment_row const& row) {
+  return !row.reversals.empty() || std::ranges::any_of(row.payouts, &payout_row::outside_provider);
+}
+
+void put(byte_writer& out, reversal const& one) {
+  out.put(one.kind);
+  out.put(one.state);
+  out.put_text(one.reference);
+  out.put(count(one.amount));
+  out.put_text(one.reason);
+  put(out, one.as_of);
+  out.put(one.payout);
+}
+
+reversal get_reversal(byte_reader& in) {
+  auto const kind = in.get<std::uint8_t>();
+  auto const state = in.get<std::uint8_t>();
+  require_intact(kind <= std::to_underlying(reversal_kind::dispute) &&
+                     state <= std::to_underlying(reversal_state::cancelled),
+                 "till: unknown kind or state of a reversal");
+  auto out = reversal{.kind = reversal_kind{kind}, .state = reversal_state{state}};
+  out.reference = in.get_text();
+  out.amount = get_amount(in);
+  out.reason = in.get_text();
+  out.as_of = get_instant(in);
+  out.payout = in.get<std::uint16_t>();
+  require_intact(count(out.amount) <= kReversalAmountMax, "till: a reversal out of range");
+  return out;
 }
 
 }  // namespace
@@ -141,7 +173,52 @@ void till::load(byte_reader& in) {
     if (row.state == payment_state::open) {
       ++open_of_[row.order];
     }
+    index(id, row);
     note(id, row);
+  }
+}
+
+bool till::has_reversal_state() const {
+  return std::ranges::any_of(rows_,
+                             [](auto const& one) { return needs_reversal_state(one.second); });
+}
+
+void till::save_reversals(byte_writer& out) const {
+  out.put(static_cast<std::uint32_t>(std::ranges::count_if(
+      rows_, [](auto const& one) { return needs_reversal_state(one.second); })));
+  for (auto const& [id, row] : rows_) {
+    if (!needs_reversal_state(row)) {
+      continue;
+    }
+    put(out, id);
+    out.put(count(row.covered));
+    for (auto const& payout : row.payouts) {
+      out.put(static_cast<std::uint8_t>(payout.outside_provider ? 1 : 0));
+    }
+    out.put(static_cast<std::uint8_t>(row.reversals.size()));
+    for (auto const& one : row.reversals) {
+      put(out, one);
+    }
+  }
+}
+
+void till::load_reversals(byte_reader& in) {
+  for (auto left = in.get<std::uint32_t>(); left > 0; --left) {
+    auto const found = rows_.find(get_id<payment_id>(in));
+    require_intact(found != rows_.end() && !needs_reversal_state(found->second),
+                   "till: reversals of no payment, or twice");
+    auto& row = found->second;
+    row.covered = get_amount(in);
+    for (auto& payout : row.payouts) {
+      auto const outside = in.get<std::uint8_t>();
+      require_intact(outside <= 1, "till: a payout neither inside nor outside its provider");
+      payout.outside_provider = outside == 1;
+    }
+    for (auto more = in.get<std::uint8_t>(); more > 0; --more) {
+      row.reversals.push_back(get_reversal(in));
+    }
+    require_intact(row.credit() >= minor_units{}, "till: more covered than reversed");
+    note(found->first, row);
   }
 }
 

@@ -137,12 +137,22 @@ struct end_payment {
   payment_id payment;
 };
 
-// What was due back is back. Refusal: unknown_payout.
+// What was due back is back. Refusals: unknown_payout; payment_mismatch for a refund that failed.
 struct settle_payout {
   payment_id payment;
   std::uint16_t number = 0;  // 1, 2 ... of the payment
   std::string reference;     // the provider's number of it, at most 64 bytes
   account_id staff{};        // who did it by hand
+  minor_units covered{};     // the part that the buyer already had from reversals
+};
+
+// A provider reports a reversal. A repeated or outdated report changes nothing. Refusals:
+// unknown_payment, unknown_payout, payment_mismatch, invalid_field.
+struct record_reversal {
+  payment_method method{};
+  std::string payment_reference;  // the provider's id of the payment
+  currency money;
+  reversal what;
 };
 
 // Staff pays something in for an account, or out. Refusal: insufficient_balance.
@@ -265,6 +275,7 @@ using command_body = std::variant<hold_seats,
                                   take_payment,
                                   end_payment,
                                   settle_payout,
+                                  record_reversal,
                                   change_balance,
                                   open_hall,
                                   close_hall,

@@ -93,6 +93,9 @@ struct payout_view {
   std::string reference;  // of the payment, the provider's
   order_id order;         // for which it was made
   instant since{};
+  minor_units credit{};  // what the buyer has from reversals and no payout has been reduced by
+  bool is_held = false;  // no refund may be sent: a dispute is open, or the credit is another's
+  std::vector<reversal> reversals{};  // of the payment
 };
 
 // A payment that somebody may still make.

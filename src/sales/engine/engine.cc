@@ -19,9 +19,10 @@
 namespace chepiao {
 namespace {
 
-constexpr auto kSnapshotVersion = std::uint32_t{7};
+constexpr auto kSnapshotVersion = std::uint32_t{8};
 constexpr auto kOldestVersion = std::uint32_t{5};  // knew no gates
 constexpr auto kFirstWithPayments = std::uint32_t{7};
+constexpr auto kFirstWithReversals = std::uint32_t{8};
 constexpr auto kForgottenPerRecordMax = std::size_t{4096};
 
 // Keys are forgotten in handfuls, not one record each: a little later than they could be.
@@ -332,10 +333,17 @@ void engine::look_at_all_who_wait() {
 }
 
 void engine::save(byte_writer& out) const {
-  out.put(kSnapshotVersion);
+  // A state that version 7 can hold is saved as version 7, because recovery accepts a snapshot only
+  // if its state saves to the same bytes.
+  auto const& payments = state_->book.payments();
+  auto const version = payments.has_reversal_state() ? kFirstWithReversals : kFirstWithPayments;
+  out.put(version);
   state_->book.save(out);
   state_->keys.save(out);
   state_->book.save_added(out);
+  if (version >= kFirstWithReversals) {
+    payments.save_reversals(out);
+  }
 }
 
 void engine::load(byte_reader& in) {
@@ -357,6 +365,9 @@ void engine::load(byte_reader& in) {
   }
   if (version >= kFirstWithPayments) {
     fresh.load_added(in);
+  }
+  if (version >= kFirstWithReversals) {
+    fresh.load_reversals(in);
   }
   fresh.seek_over();
   state_->book = std::move(fresh);

@@ -164,6 +164,9 @@ constexpr int field_of(payment_ended const&) {
 constexpr int field_of(payout_settled const&) {
   return wire::Event::kMoneyMovedFieldNumber;
 }
+constexpr int field_of(reversal_recorded const&) {
+  return wire::Event::kMoneyMovedFieldNumber;
+}
 constexpr int field_of(payments_forgotten const&) {
   return wire::Event::kMoneyMovedFieldNumber;
 }

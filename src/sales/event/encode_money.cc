@@ -41,6 +41,23 @@ void put_fields(wire_writer& out, payout_settled const& in) {
     out.int64(w::kAmountFieldNumber, count(in.amount));
     out.bytes(w::kReferenceFieldNumber, in.reference);
     out.fixed64(w::kStaffFieldNumber, std::to_underlying(in.staff));
+    out.int64(w::kCoveredFieldNumber, count(in.covered));
+    out.uint32(w::kOutsideProviderFieldNumber, in.outside_provider ? 1U : 0U);
+  });
+}
+
+void put_fields(wire_writer& out, reversal_recorded const& in) {
+  using w = wire::ReversalRecorded;
+  out.message(wire::MoneyMoved::kReversalFieldNumber, [&] {
+    put(out, w::kPaymentFieldNumber, in.payment);
+    out.uint32(w::kKindFieldNumber, to_wire(in.what.kind));
+    out.uint32(w::kStateFieldNumber, to_wire(in.what.state));
+    out.bytes(w::kReferenceFieldNumber, in.what.reference);
+    out.int64(w::kAmountFieldNumber, count(in.what.amount));
+    out.bytes(w::kReasonFieldNumber, in.what.reason);
+    out.int64(w::kAsOfMsFieldNumber, in.what.as_of.time_since_epoch().count());
+    out.uint32(w::kPayoutFieldNumber, in.what.payout);
+    out.uint32(w::kReopensFieldNumber, in.reopens ? 1U : 0U);
   });
 }
 

@@ -43,6 +43,7 @@ void put_fields(wire_writer&, payment_begun const&);
 void put_fields(wire_writer&, payment_received const&);
 void put_fields(wire_writer&, payment_ended const&);
 void put_fields(wire_writer&, payout_settled const&);
+void put_fields(wire_writer&, reversal_recorded const&);
 void put_fields(wire_writer&, payments_forgotten const&);
 void put_fields(wire_writer&, balance_changed const&);
 void put_fields(wire_writer&, day_closed const&);

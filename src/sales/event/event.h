@@ -10,6 +10,7 @@
 #include "platform/base/instant.h"
 #include "platform/base/money.h"
 #include "platform/base/passenger_type.h"
+#include "sales/event/reversal.h"
 
 // What has happened. An event is a complete fact: the fold looks nothing up and decides nothing.
 // The meaning of a released event is frozen; new meaning is a new event. Wire form:
@@ -368,7 +369,17 @@ struct payout_settled {
   minor_units amount{};
   std::string reference;  // the provider's number of it, at most 64 bytes
   account_id staff{};     // who paid it out by hand; 0: nobody
+  minor_units covered{};  // the part that the buyer already had from reversals, and was not sent
+  bool outside_provider = false;  // paid from the counter's account, not the provider's
   friend bool operator==(payout_settled const&, payout_settled const&) = default;
+};
+
+// A new reversal of a payment, or a new state of a known one.
+struct reversal_recorded {
+  payment_id payment;
+  reversal what;
+  bool reopens = false;  // the failed refund had settled its payout, which is due again
+  friend bool operator==(reversal_recorded const&, reversal_recorded const&) = default;
 };
 
 // Nothing was heard of these payments for long, and nothing is open.
@@ -444,6 +455,7 @@ using event = std::variant<departure_opened,
                            balance_changed,
                            hall_opened,
                            hall_closed,
-                           day_closed>;
+                           day_closed,
+                           reversal_recorded>;
 
 }  // namespace chepiao

@@ -45,7 +45,23 @@ payout_settled decode_payout_settled(std::string_view bytes) {
   read_message(bytes, payment<w::kPaymentFieldNumber>(out.payment),
                varint<w::kNumberFieldNumber>(out.number), varint<w::kAmountFieldNumber>(out.amount),
                text<w::kReferenceFieldNumber>(out.reference),
-               fixed64<w::kStaffFieldNumber>(out.staff));
+               fixed64<w::kStaffFieldNumber>(out.staff),
+               varint<w::kCoveredFieldNumber>(out.covered),
+               varint<w::kOutsideProviderFieldNumber>(out.outside_provider));
+  return out;
+}
+
+reversal_recorded decode_reversal_recorded(std::string_view bytes) {
+  using w = wire::ReversalRecorded;
+  auto out = reversal_recorded{};
+  auto& what = out.what;
+  read_message(
+      bytes, payment<w::kPaymentFieldNumber>(out.payment),
+      required_enum<w::kKindFieldNumber>(what.kind, reversal_kind::dispute),
+      required_enum<w::kStateFieldNumber>(what.state, reversal_state::cancelled),
+      text<w::kReferenceFieldNumber>(what.reference), varint<w::kAmountFieldNumber>(what.amount),
+      text<w::kReasonFieldNumber>(what.reason), varint<w::kAsOfMsFieldNumber>(what.as_of),
+      varint<w::kPayoutFieldNumber>(what.payout), varint<w::kReopensFieldNumber>(out.reopens));
   return out;
 }
 
@@ -92,7 +108,8 @@ void decode_money_moved(std::string_view bytes, std::vector<event>& out) {
                  repeated<w::kPaidOutFieldNumber, decode_payout_settled>(out),
                  repeated<w::kForgottenFieldNumber, decode_payments_forgotten>(out),
                  repeated<w::kBalanceFieldNumber, decode_balance_changed>(out),
-                 repeated<w::kDayClosedFieldNumber, decode_day_closed>(out));
+                 repeated<w::kDayClosedFieldNumber, decode_day_closed>(out),
+                 repeated<w::kReversalFieldNumber, decode_reversal_recorded>(out));
 }
 
 }  // namespace chepiao::field

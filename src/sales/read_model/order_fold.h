@@ -65,6 +65,7 @@ class order_fold {
   void on(instant at, payment_received const& e) { provider_.on(at, e); }
   void on(instant, payment_ended const&) {}
   void on(instant at, payout_settled const& e) { provider_.on(at, e); }
+  void on(instant at, reversal_recorded const& e) { provider_.on(at, e); }
   void on(instant, payments_forgotten const&) {}
   void on(instant, balance_changed const&) {}
   void on(instant, hall_opened const&) {}

@@ -98,7 +98,10 @@ order_reader::order_reader(std::filesystem::path const& database)
       closed_days_{
           db_.prepare("SELECT books FROM closed_days WHERE day < ? ORDER BY day DESC LIMIT ?")},
       moved_by_{db_.prepare("SELECT payment, payout, at, amount, currency FROM provider_moves"
-                            " WHERE method = ? AND at >= ? AND at < ? ORDER BY at")} {}
+                            " WHERE method = ? AND at >= ? AND at < ? ORDER BY at")},
+      reversals_{db_.prepare("SELECT reversal_no, payment, order_id, method, currency, kind, state,"
+                             " reference, amount, reason, at, payout FROM reversals"
+                             " WHERE reversal_no < ? ORDER BY reversal_no DESC LIMIT ?")} {}
 
 std::optional<stored_order> order_reader::find(order_id order) {
   auto const key = key_of(order);
@@ -218,6 +221,29 @@ bool order_reader::is_test(order_id order) {
     }
     order = stored_exchange(funding_.blob(1)).order;
   }
+}
+
+std::vector<stored_reversal> order_reader::reversals(std::int64_t before, std::size_t limit) {
+  auto const reset = reset_after{reversals_};
+  auto& row = reversals_.bind(1, before).bind(2, static_cast<std::int64_t>(limit));
+  auto out = std::vector<stored_reversal>{};
+  while (row.step()) {
+    auto& one = out.emplace_back();
+    auto const payment = order_of(row.blob(1));
+    one.number = row.integer(0);
+    one.payment = {payment.high, payment.low};
+    one.order = order_of(row.blob(2));
+    one.method = static_cast<payment_method>(row.integer(3));
+    std::ranges::copy(row.text(4).substr(0, one.money.code.size()), one.money.code.begin());
+    one.what = {.kind = static_cast<reversal_kind>(row.integer(5)),
+                .state = static_cast<reversal_state>(row.integer(6)),
+                .reference = std::string{row.text(7)},
+                .amount = minor_units{row.integer(8)},
+                .reason = std::string{row.text(9)},
+                .as_of = value_at<instant>(row, 10),
+                .payout = static_cast<std::uint16_t>(row.integer(11))};
+  }
+  return out;
 }
 
 std::vector<provider_move> order_reader::moved_by(payment_method by, instant from, instant before) {

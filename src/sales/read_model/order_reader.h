@@ -29,6 +29,7 @@ class order_reader {
   std::vector<money_line> statement(account_id, instant from, instant before, std::size_t limit);
   std::vector<day_closed> closed_days(service_day before, std::size_t limit);
   std::vector<provider_move> moved_by(payment_method, instant from, instant before);
+  std::vector<stored_reversal> reversals(std::int64_t before, std::size_t limit);
 
  private:
   std::vector<held_ticket> tickets_of(std::int64_t order_no);
@@ -44,6 +45,7 @@ class order_reader {
   sqlite::statement statement_;
   sqlite::statement closed_days_;
   sqlite::statement moved_by_;
+  sqlite::statement reversals_;
 };
 
 }  // namespace chepiao

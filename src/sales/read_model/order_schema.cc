@@ -92,11 +92,29 @@ CREATE TABLE applied (
 INSERT INTO applied VALUES (1, 0);
 )sql";
 
+constexpr auto kReversalsTable = R"sql(
+CREATE TABLE reversals (
+  reversal_no   INTEGER PRIMARY KEY AUTOINCREMENT,
+  payment       BLOB    NOT NULL,
+  reference     TEXT    NOT NULL,
+  at            INTEGER NOT NULL,
+  kind          INTEGER NOT NULL,
+  state         INTEGER NOT NULL,
+  amount        INTEGER NOT NULL,
+  reason        TEXT    NOT NULL,
+  payout        INTEGER NOT NULL,
+  method        INTEGER NOT NULL,
+  currency      TEXT    NOT NULL,
+  order_id      BLOB    NOT NULL,
+  UNIQUE (payment, reference)
+) STRICT;
+)sql";
+
 }  // namespace
 
 // A file of an earlier version is refused, and the server rebuilds it from the journal.
 std::vector<migration> order_migrations() {
-  return {{4, kTables}};
+  return {{4, kTables}, {5, kReversalsTable}};
 }
 
 std::vector<std::byte> stored_form(event const& happened) {

@@ -25,6 +25,7 @@ day_closed stored_day(std::span<std::byte const>);
 //   money    what was paid for an order, went back and was kept: lines of a statement
 //   closed_days  the books as they stood when a day ended
 //   provider_moves  money that payment providers moved for us; at: none while nothing was paid
+//   reversals  failed refunds, external refunds and disputes, each in its latest state
 //   applied  one row: the seq of the last batch folded
 std::vector<migration> order_migrations();
 

@@ -137,6 +137,10 @@ std::vector<provider_move> order_store::moved_by(payment_method by, instant from
   return impl_->readers.with([&](order_reader& r) { return r.moved_by(by, from, before); });
 }
 
+std::vector<stored_reversal> order_store::reversals(std::int64_t before, std::size_t limit) {
+  return impl_->readers.with([&](order_reader& r) { return r.reversals(before, limit); });
+}
+
 std::optional<stored_order> order_store::find(order_id order) {
   return impl_->readers.with([&](order_reader& r) {
     auto found = r.find(order);

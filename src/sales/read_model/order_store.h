@@ -80,6 +80,8 @@ class order_store {
   std::vector<day_closed> closed_days(service_day before, std::size_t limit);
   // What this provider moved for us, by when we learned of it: from one moment to before the other.
   std::vector<provider_move> moved_by(payment_method, instant from, instant before);
+  // At most `limit` reversals numbered below `before`, latest change first.
+  std::vector<stored_reversal> reversals(std::int64_t before, std::size_t limit);
   // Those numbered below `before`, newest first; `limit` likewise.
   std::vector<notice> notices_of(account_id, std::int64_t before, std::size_t limit);
 

@@ -15,11 +15,14 @@ class provider_fold {
   void on(payment_begun const&);
   void on(instant, payment_received const&);
   void on(instant, payout_settled const&);
+  void on(instant, reversal_recorded const&);
 
  private:
   sqlite::statement begin_;
   sqlite::statement receive_;
   sqlite::statement settle_;
+  sqlite::statement reopen_;
+  sqlite::statement reverse_;
 };
 
 }  // namespace chepiao

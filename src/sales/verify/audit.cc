@@ -60,6 +60,7 @@ class auditor {
   }
   void fold(payment_ended const& e, instant) { money_.ended(e, found_); }
   void fold(payout_settled const& e, instant) { money_.paid_out(e, found_); }
+  void fold(reversal_recorded const& e, instant) { money_.reversed(e, found_); }
   void fold(payments_forgotten const& e, instant) { money_.forgotten(e, found_); }
   void fold(balance_changed const&, instant) {}
   void fold(day_closed const& e, instant) { money_.closed(e, found_); }

@@ -60,16 +60,50 @@ void money_check::paid_out(payout_settled const& e, findings& out) {
   }
   auto const name = to_text(e.payment) + " number " + std::to_string(e.number);
   out.demand(p->is == state::received && count(e.amount) > 0, "payout_of_nothing", name);
-  out.demand(p->payouts.insert(e.number).second, "paid_out_twice", name);
-  p->paid_out += count(e.amount);
+  auto const covered = count(e.covered);
+  if (covered < 0 || covered > count(e.amount) || (covered > 0 && p->reversals.empty())) {
+    return out.add("covered_by_nothing", name);
+  }
+  auto const sent = count(e.amount) - covered;
+  out.demand(p->payouts.emplace(e.number, e.outside_provider ? 0 : sent).second, "paid_out_twice",
+             name);
+  p->paid_out += sent;
   out.demand(p->paid_out <= p->amount, "more_paid_out_than_received", name);
-  out.demand(!p->goes_back || count(e.amount) == p->amount, "only_a_part_went_back", name);
+  out.demand(!p->goes_back || p->was_covered || count(e.amount) == p->amount,
+             "only_a_part_went_back", name);
+  p->was_covered = p->was_covered || covered > 0;
+}
+
+void money_check::reversed(reversal_recorded const& e, findings& out) {
+  auto* const p = find(e.payment, out);
+  if (p == nullptr) {
+    return;
+  }
+  auto const name = to_text(e.payment) + " " + e.what.reference;
+  auto const amount = count(e.what.amount);
+  out.demand(p->is == state::received && amount > 0, "reversal_of_nothing", name);
+  auto const with_buyer = e.what.state == reversal_state::completed ? amount : 0;
+  auto const is_new = p->reversals.insert_or_assign(e.what.reference, with_buyer).second;
+  if (!e.reopens) {
+    return;
+  }
+  auto const payout = p->payouts.find(e.what.payout);
+  if (!is_new || e.what.kind != reversal_kind::failed_refund || payout == p->payouts.end() ||
+      payout->second != amount) {
+    return out.add("reopened_without_refund", name);
+  }
+  p->paid_out -= amount;
+  p->payouts.erase(payout);
 }
 
 void money_check::forgotten(payments_forgotten const& e, findings& out) {
   for (auto const id : e.payments) {
     if (auto* const p = find(id, out)) {
-      auto const is_back = !p->goes_back || p->paid_out == p->amount;
+      auto missing = p->amount - p->paid_out;
+      for (auto const& [reference, with_buyer] : p->reversals) {
+        missing -= std::min(missing, with_buyer);
+      }
+      auto const is_back = !p->goes_back || missing == 0;
       out.demand(p->is != state::open && is_back, "payment_forgotten_too_early", to_text(id));
       p->is = state::forgotten;
     }

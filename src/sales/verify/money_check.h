@@ -3,7 +3,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
-#include <set>
+#include <string>
 
 #include "sales/event/record.h"
 #include "sales/verify/findings.h"
@@ -19,6 +19,7 @@ class money_check {
   void captured(payment_captured const&, findings&);
   void ended(payment_ended const&, findings&);
   void paid_out(payout_settled const&, findings&);
+  void reversed(reversal_recorded const&, findings&);
   void forgotten(payments_forgotten const&, findings&);
   // The books add up, and nobody is owed less than nothing.
   void closed(day_closed const&, findings&);
@@ -30,7 +31,11 @@ class money_check {
     payment_method method{};
     std::int64_t amount = 0;
     std::int64_t paid_out = 0;
-    std::set<std::uint16_t> payouts;
+    // Settled payouts, with what the provider sent of each.
+    std::map<std::uint16_t, std::int64_t> payouts;
+    // Reversals by reference, with what the buyer has of each.
+    std::map<std::string, std::int64_t> reversals{};
+    bool was_covered = false;  // a payout was reduced because of reversals
     state is = state::open;
     bool goes_back = false;
   };

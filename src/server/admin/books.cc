@@ -17,9 +17,9 @@ namespace chepiao::api::admin {
 namespace {
 
 // By number of LedgerAccount in proto/event.proto.
-constexpr auto kAccountNames =
-    std::to_array<std::string_view>({"sandbox", "customer_funds", "revenue", "fees", "alipay",
-                                     "wechat_pay", "stripe", "counter", "balances", "payouts"});
+constexpr auto kAccountNames = std::to_array<std::string_view>(
+    {"sandbox", "customer_funds", "revenue", "fees", "alipay", "wechat_pay", "stripe", "counter",
+     "balances", "payouts", "reversals"});
 constexpr auto kLastDay = service_day{std::numeric_limits<std::int32_t>::max() / 2};
 
 struct page_wish {

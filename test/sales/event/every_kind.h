@@ -284,4 +284,28 @@ inline std::vector<record> money_and_halls() {
   };
 }
 
+// A failed refund, and a payout that is settled in both of the later ways.
+inline std::vector<record> reversal_events() {
+  auto const payment = payment_id{7, 9};
+  return {record{.at = instant{milliseconds{2}},
+                 .identity = {},
+                 .result = {},
+                 .events = {reversal_recorded{.payment = payment,
+                                              .what = {.kind = reversal_kind::failed_refund,
+                                                       .state = reversal_state::cancelled,
+                                                       .reference = "re_1",
+                                                       .amount = minor_units{300},
+                                                       .reason = "declined",
+                                                       .as_of = instant{milliseconds{1}},
+                                                       .payout = 2},
+                                              .reopens = true},
+                            payout_settled{.payment = payment,
+                                           .number = 2,
+                                           .amount = minor_units{300},
+                                           .reference = "receipt",
+                                           .staff = account_id{9},
+                                           .covered = minor_units{100},
+                                           .outside_provider = true}}}};
+}
+
 }  // namespace chepiao::test

@@ -46,5 +46,10 @@ TEST(golden_journal, money_and_waiting_rooms_decode_for_ever) {
   EXPECT_EQ(encode(test::money_and_halls()), golden("journal-v1-money"));
 }
 
+TEST(golden_journal, reversals_decode_for_ever) {
+  EXPECT_EQ(decode(golden("journal-v1-reversals")), test::reversal_events());
+  EXPECT_EQ(encode(test::reversal_events()), golden("journal-v1-reversals"));
+}
+
 }  // namespace
 }  // namespace chepiao

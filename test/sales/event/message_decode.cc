@@ -382,7 +382,21 @@ event take(wire::MoneyMoved const& in) {
                             .number = narrow<std::uint16_t>(one.number()),
                             .amount = minor_units{one.amount()},
                             .reference = one.reference(),
-                            .staff = account_id{one.staff()}};
+                            .staff = account_id{one.staff()},
+                            .covered = minor_units{one.covered()},
+                            .outside_provider = narrow<bool>(one.outside_provider())};
+    }
+    case wire::MoneyMoved::kReversal: {
+      auto const& one = known(in.reversal());
+      return reversal_recorded{.payment = take_payment(one.has_payment(), one.payment()),
+                               .what = {.kind = from_wire(one.kind(), reversal_kind::dispute),
+                                        .state = from_wire(one.state(), reversal_state::cancelled),
+                                        .reference = one.reference(),
+                                        .amount = minor_units{one.amount()},
+                                        .reason = one.reason(),
+                                        .as_of = instant{milliseconds{one.as_of_ms()}},
+                                        .payout = narrow<std::uint16_t>(one.payout())},
+                               .reopens = narrow<bool>(one.reopens())};
     }
     case wire::MoneyMoved::kForgotten: {
       auto out = payments_forgotten{};

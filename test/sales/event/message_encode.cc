@@ -301,6 +301,20 @@ struct put_event {
     to->set_amount(count(in.amount));
     to->set_reference(in.reference);
     to->set_staff(std::to_underlying(in.staff));
+    to->set_covered(count(in.covered));
+    to->set_outside_provider(in.outside_provider ? 1U : 0U);
+  }
+  void operator()(reversal_recorded const& in) const {
+    auto* const to = out->mutable_money_moved()->mutable_reversal();
+    put(to->mutable_payment(), in.payment);
+    to->set_kind(static_cast<wire::ReversalKind>(to_wire(in.what.kind)));
+    to->set_state(static_cast<wire::ReversalState>(to_wire(in.what.state)));
+    to->set_reference(in.what.reference);
+    to->set_amount(count(in.what.amount));
+    to->set_reason(in.what.reason);
+    to->set_as_of_ms(in.what.as_of.time_since_epoch().count());
+    to->set_payout(in.what.payout);
+    to->set_reopens(in.reopens ? 1U : 0U);
   }
   void operator()(payments_forgotten const& in) const {
     auto* const to = out->mutable_money_moved()->mutable_forgotten();

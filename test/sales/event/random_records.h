@@ -251,8 +251,19 @@ class random_events {
       case 21:
         return payment_ended{payment()};
       case 22:
-        return payout_settled{payment(), static_cast<std::uint16_t>(number()), amount(), text(),
-                              account_id{number()}};
+        return payout_settled{payment(),
+                              static_cast<std::uint16_t>(number()),
+                              amount(),
+                              text(),
+                              account_id{number()},
+                              amount(),
+                              chance_.below(2) == 1};
+      case 29:
+        return reversal_recorded{payment(),
+                                 {static_cast<reversal_kind>(chance_.below(3)),
+                                  static_cast<reversal_state>(chance_.below(4)), text(), amount(),
+                                  text(), moment(), static_cast<std::uint16_t>(number())},
+                                 chance_.below(2) == 1};
       case 23:
         return payments_forgotten{std::vector<payment_id>(chance_.below(4), payment())};
       case 24:
