@@ -4,6 +4,8 @@
 #include <array>
 #include <chrono>
 #include <cstdlib>
+#include <limits>
+#include <ranges>
 
 #include <fmt/format.h>
 
@@ -36,6 +38,12 @@ std::string at_or_empty(std::map<std::string, std::string> const& from, std::str
   return found == from.end() ? "" : found->second;
 }
 
+// https://docs.stripe.com/currencies: every amount is a multiple of this.
+std::int64_t amount_step(currency money) {
+  if (money.text() == "ISK" || money.text() == "UGX") return 100;
+  return std::string_view{"BHD JOD KWD OMR TND"}.contains(money.text()) ? 10 : 1;
+}
+
 std::span<std::byte const> octets(std::string_view text) {
   return std::as_bytes(std::span{text.data(), text.size()});
 }
@@ -65,14 +73,18 @@ outbound::answer stripe_emulator::handle(outbound::call const& call) {
   auto const key = header_of(call, "idempotency-key");
   if (auto const at = keys_.find(key); !key.empty() && at != keys_.end()) {
     if (now() < at->second.at + kKeysLive) {
-      return at->second.request == path + call.body ? at->second.said
-                                                    : mistake(400, "", "idempotency_error");
+      if (at->second.request != path + call.body) return mistake(400, "", "idempotency_error");
+      auto replay = at->second.said;
+      replay.headers.emplace_back("idempotent-replayed", "true");
+      return replay;
     }
     keys_.erase(at);
   }
-  auto out = post(path, fields_of(call.body));
-  // What is refused before anything was done is not kept.
-  if (!key.empty() && out.status != 400) {
+  auto const is_broken = server_errors > 0;
+  server_errors -= is_broken ? 1 : 0;
+  auto out = is_broken ? mistake(500, "", "api_error") : post(path, fields_of(call.body));
+  // https://docs.stripe.com/error-low-level: failures are stored too, unless validation failed.
+  if (!key.empty() && !out.body.contains("parameter_invalid")) {
     keys_[key] = {.request = path + call.body, .said = out, .at = now()};
   }
   return out;
@@ -83,14 +95,18 @@ outbound::answer stripe_emulator::post(std::string const& path, fields const& wh
   if (path == "/v1/refunds") return make_refund(what);
   auto* const found = session(path);
   if (found == nullptr || !path.ends_with("/expire")) return mistake(404, "resource_missing");
-  if (found->is != trade::state::open) return mistake(400, "checkout_session_not_open");
+  if (found->is != trade::state::open || debits_.contains(found->number)) {
+    return mistake(400, "checkout_session_not_open");
+  }
   found->is = trade::state::closed;
   return said(200, session_text(*found));
 }
 
 outbound::answer stripe_emulator::get(std::string const& path, fields const& what) {
   if (path == "/v1/payment_intents/search") return search(at_or_empty(what, "query"));
-  if (path == "/v1/charges" || path == "/v1/refunds") return list(path.substr(4), what);
+  if (path == "/v1/charges" || path == "/v1/refunds" || path == "/v1/disputes") {
+    return list(path.substr(4), what);
+  }
   auto* const found = session(path);
   return found == nullptr ? mistake(404, "resource_missing") : said(200, session_text(*found));
 }
@@ -111,6 +127,11 @@ outbound::answer stripe_emulator::make_session(fields const& what) {
                      .notices = account_.webhook};
   for (auto i = std::size_t{0}; i < 3; ++i) {
     fresh.money.code[i] = static_cast<char>(money.at(i) - 32);
+  }
+  if (count(fresh.amount) % amount_step(fresh.money) != 0) return mistake(400, "parameter_invalid");
+  // Without a list, Checkout offers every method that is enabled in the dashboard.
+  if (!what.contains("payment_method_types[0]")) {
+    offers_debits_.insert(fresh.number);
   }
   by_intent_[fresh.reference] = fresh.number;
   return said(200, session_text(add(std::move(fresh))));
@@ -137,9 +158,9 @@ json::object stripe_emulator::session_text(trade const& of) const {
           {"client_reference_id", of.number},
           {"payment_intent", is_paid ? json::value(of.reference) : json::value(nullptr)},
           {"payment_status", is_paid ? "paid" : "unpaid"},
-          {"status", is_paid                       ? "complete"
-                     : of.is == trade::state::open ? "open"
-                                                   : "expired"},
+          {"status", is_paid || debits_.contains(of.number) ? "complete"
+                     : of.is == trade::state::open          ? "open"
+                                                            : "expired"},
           {"url", account_.pages + of.number}};
 }
 
@@ -161,78 +182,193 @@ outbound::answer stripe_emulator::search(std::string const& query) {
   auto data = json::array{};
   if (found != nullptr && found->is == trade::state::paid) {
     data.push_back(intent_text(*found));
+  } else if (found != nullptr && debits_.contains(found->number)) {
+    auto unpaid = intent_text(*found);
+    unpaid["status"] = debits_.at(found->number);
+    unpaid["amount_received"] = 0;
+    data.push_back(std::move(unpaid));
   }
   return said(200, {{"object", "search_result"}, {"data", data}, {"has_more", false}});
 }
 
-json::object stripe_emulator::refund_text(trade const& of,
-                                          std::string const& name,
-                                          refund const& back) const {
-  return {{"id", back.reference},
-          {"object", "refund"},
-          {"amount", count(back.amount)},
-          {"currency", session_text(of).at("currency")},
-          {"metadata", json::object{{"payout", name}}},
-          {"payment_intent", of.reference},
-          {"status", back.done_at <= now() ? "succeeded" : "pending"}};
+json::object stripe_emulator::withdrawal_text(withdrawal const& one) const {
+  auto const& of = trades().at(one.number);
+  auto const is_dispute = one.id.starts_with("dp_");
+  auto out = json::object{{"id", one.id},
+                          {"object", is_dispute ? "dispute" : "refund"},
+                          {"amount", count(one.amount)},
+                          {"created", unix_seconds(one.created)},
+                          {"currency", session_text(of).at("currency")},
+                          {"metadata", json::object{}},
+                          {"payment_intent", of.reference},
+                          {"status", one.status}};
+  if (!one.payout.empty()) {
+    out["metadata"] = json::object{{"payout", one.payout}};
+  }
+  if (is_dispute) {
+    out["reason"] = "fraudulent";
+  } else if (one.status == "failed") {
+    out["failure_reason"] = "expired_or_canceled_card";
+  } else {
+    out["status"] = of.refunds.at(one.id).done_at <= now() ? "succeeded" : "pending";
+  }
+  return out;
+}
+
+// Stripe knows no number of ours: whoever asks again without the key is paid again.
+stripe_emulator::withdrawal* stripe_emulator::add_refund(trade& of,
+                                                         minor_units amount,
+                                                         std::string payout) {
+  auto const id = new_number("re_", 24);
+  auto const* const dispute = dispute_of(of.number);
+  if ((dispute != nullptr && dispute->status != "won") ||
+      give_back(of, id, amount, id) == nullptr) {
+    return nullptr;
+  }
+  refunds_.push_back({.id = id,
+                      .number = of.number,
+                      .amount = amount,
+                      .created = now(),
+                      .payout = std::move(payout)});
+  return withdrawals_of_[of.number].emplace_back(&refunds_.back());
+}
+
+stripe_emulator::withdrawal* stripe_emulator::dispute_of(std::string const& number) {
+  auto const& all = withdrawals_of_[number];
+  auto const found =
+      std::ranges::find_if(all, [](auto* one) { return one->id.starts_with("dp_"); });
+  return found == all.end() ? nullptr : *found;
 }
 
 outbound::answer stripe_emulator::make_refund(fields const& what) {
   auto* const found = intent(at_or_empty(what, "payment_intent"));
-  auto const name = at_or_empty(what, "metadata[payout]");
   if (found == nullptr) return mistake(404, "resource_missing");
-  // Stripe knows no number of ours: whoever asks again without the key is paid again.
-  auto const stored = found->refunds.contains(name) ? name + "+" + new_number("", 1) : name;
-  auto const* const made =
-      give_back(*found, stored, minor_units{std::atoll(at_or_empty(what, "amount").c_str())},
-                new_number("re_", 24));
-  return made == nullptr ? mistake(400, "balance_insufficient")
-                         : said(200, refund_text(*found, name, *made));
+  auto const amount = minor_units{std::atoll(at_or_empty(what, "amount").c_str())};
+  if (count(amount) % amount_step(found->money) != 0) return mistake(400, "parameter_invalid");
+  if (auto const* const made = add_refund(*found, amount, at_or_empty(what, "metadata[payout]"))) {
+    return said(200, withdrawal_text(*made));
+  }
+  return mistake(400,
+                 dispute_of(found->number) == nullptr ? "balance_insufficient" : "charge_disputed");
 }
 
-outbound::answer stripe_emulator::list(std::string const& what, fields const& filter) {
-  auto rows = std::vector<std::pair<instant, json::object>>{};
-  auto const add = [&](trade const& each) {
-    if (what == "charges" && each.is == trade::state::paid) {
-      auto charge = intent_text(each);
-      charge["id"] = "ch_" + each.reference.substr(3);
-      charge["payment_intent"] = each.reference;
-      rows.emplace_back(each.paid_at, std::move(charge));
+bool stripe_emulator::start_debit(std::string const& number) {
+  return offers_debits_.contains(number) && debits_.emplace(number, "processing").second;
+}
+
+bool stripe_emulator::refund_in_dashboard(std::string const& number, minor_units amount) {
+  auto* const of = find(number);
+  auto const* const made = of == nullptr ? nullptr : add_refund(*of, amount, "");
+  if (made != nullptr) {
+    announce("refund.created", *made);
+  }
+  return made != nullptr;
+}
+
+bool stripe_emulator::fail_refund(std::string const& number) {
+  for (auto* const one : withdrawals_of_[number] | std::views::reverse) {
+    if (one->status.empty()) {
+      one->status = "failed";
+      find(number)->refunds.erase(one->id);
+      announce("refund.failed", *one);
+      return true;
     }
-    for (auto const& [name, back] : each.refunds) {
-      if (what == "refunds") {
-        rows.emplace_back(back.done_at, refund_text(each, name.substr(0, name.find('+')), back));
+  }
+  return false;
+}
+
+bool stripe_emulator::open_dispute(std::string const& number) {
+  auto const amount = kept(number);
+  if (amount <= minor_units{} || dispute_of(number) != nullptr) {
+    return false;
+  }
+  auto const id = new_number("dp_", 24);
+  disputes_.push_back(
+      {.id = id, .number = number, .amount = amount, .created = now(), .status = "needs_response"});
+  withdrawals_of_[number].push_back(&disputes_.back());
+  find(number)->refunds[id] = {.amount = amount, .reference = id, .done_at = now()};
+  announce("charge.dispute.created", disputes_.back());
+  return true;
+}
+
+bool stripe_emulator::close_dispute(std::string const& number, bool is_won) {
+  auto* const dispute = dispute_of(number);
+  if (dispute == nullptr || dispute->status != "needs_response") {
+    return false;
+  }
+  dispute->status = is_won ? "won" : "lost";
+  if (is_won) {
+    find(number)->refunds.erase(dispute->id);
+  }
+  announce("charge.dispute.closed", *dispute);
+  return true;
+}
+
+// Sent once: one that the merchant does not take stands for a webhook that is lost for good.
+void stripe_emulator::announce(char const* type, withdrawal const& about) {
+  auto const body =
+      json::serialize(json::object{{"id", new_number("evt_", 24)},
+                                   {"object", "event"},
+                                   {"created", unix_seconds(now())},
+                                   {"type", type},
+                                   {"data", json::object{{"object", withdrawal_text(about)}}}});
+  last_webhook = event(body, account_.webhook_secret, now());
+  if (happens(webhooks_lost)) {
+    return;
+  }
+  auto const wait = happens(spoil.notices_late)
+                        ? milliseconds{draw(static_cast<std::uint64_t>(spoil.late_max.count()))}
+                        : milliseconds{200};
+  around_.time.after(wait, [this, body] {
+    ++notices_sent;
+    around_.merchant.send(event(body, account_.webhook_secret, now()), [](auto const&) {});
+  });
+}
+
+// Newest first. Ids grow with time, so a page continues below the last id of the one before.
+outbound::answer stripe_emulator::list(std::string const& what, fields const& filter) {
+  auto const number_at = [&](std::string const& key, std::int64_t otherwise) {
+    return filter.contains(key) ? std::stoll(filter.at(key)) : otherwise;
+  };
+  auto const from = number_at("created[gte]", 0);
+  auto const to = number_at("created[lt]", std::numeric_limits<std::int64_t>::max());
+  auto const limit = static_cast<std::size_t>(number_at("limit", 10));
+  auto const after = at_or_empty(filter, "starting_after");
+  auto data = json::array{};
+  auto const wants = [&](std::string const& id, instant created) {
+    return data.size() <= limit && unix_seconds(created) >= from && unix_seconds(created) < to &&
+           (after.empty() || std::string_view{id}.substr(3) < std::string_view{after}.substr(3));
+  };
+  auto const offer = [&](withdrawal const& one) {
+    if (one.id.starts_with("dp_") != (what == "disputes") || !wants(one.id, one.created)) return;
+    auto row = withdrawal_text(one);
+    if (at_or_empty(filter, "expand[]") == "data.payment_intent") {
+      row["payment_intent"] = intent_text(trades().at(one.number));
+    }
+    data.push_back(std::move(row));
+  };
+  if (what == "charges") {
+    for (auto const& [id, number] : by_intent_ | std::views::reverse) {
+      auto const& each = trades().at(number);
+      if (each.reference == id && each.is == trade::state::paid && wants(id, each.paid_at)) {
+        auto charge = intent_text(each);
+        charge["id"] = "ch_" + id.substr(3);
+        charge["payment_intent"] = id;
+        data.push_back(std::move(charge));
       }
     }
-  };
-  if (auto const one = at_or_empty(filter, "payment_intent"); one.empty()) {
-    for (auto const& [number, each] : trades()) {
-      add(each);
+  } else if (!filter.contains("payment_intent")) {
+    for (auto const& one : (what == "disputes" ? disputes_ : refunds_) | std::views::reverse) {
+      if (data.size() > limit || unix_seconds(one.created) < from) break;
+      offer(one);
     }
-  } else if (auto const* const found = intent(one); found != nullptr) {
-    add(*found);
-  }
-  auto const from = at_or_empty(filter, "created[gte]");
-  auto const to = at_or_empty(filter, "created[lt]");
-  auto const after = at_or_empty(filter, "starting_after");
-  auto const limit = static_cast<std::size_t>(std::atoi(at_or_empty(filter, "limit").c_str()));
-  auto data = json::array{};
-  auto is_reached = after.empty();
-  auto has_more = false;
-  for (auto& [at, row] : rows) {
-    if (!from.empty() && (unix_seconds(at) < std::atoll(from.c_str()) ||
-                          unix_seconds(at) >= std::atoll(to.c_str()))) {
-      continue;
-    }
-    if (!is_reached) {
-      is_reached = row.at("id").as_string() == after;
-    } else if (data.size() == limit) {
-      has_more = true;
-      break;
-    } else {
-      data.push_back(std::move(row));
+  } else if (auto const* const found = intent(filter.at("payment_intent"))) {
+    for (auto const* const one : withdrawals_of_[found->number] | std::views::reverse) {
+      offer(*one);
     }
   }
+  auto const has_more = data.size() > limit;
+  data.resize(std::min(data.size(), limit));
   return said(200, {{"object", "list"}, {"data", data}, {"has_more", has_more}});
 }
 

@@ -12,6 +12,7 @@
 
 #include "retail/payment/compare.h"
 #include "retail/payment/payment_counter.h"
+#include "retail/payment/reversal_check.h"
 
 namespace chepiao::app {
 namespace {
@@ -113,9 +114,11 @@ std::string bill_check::run() const {
     auto const by = static_cast<payment::brand>(i);
     auto const day = yesterday(by, time.now());
     auto const found = compare(*this, by, day);
-    is_good = is_good && found.is_good;
-    text +=
-        fmt::format("{}{} {}: {}", text.empty() ? "" : "; ", name_of(by), to_text(day), found.text);
+    auto const reversals =
+        payment::check_reversals(*providers[i], api::method_of(by), books, start_of(by, day));
+    is_good = is_good && found.is_good && reversals.agrees;
+    text += fmt::format("{}{} {}: {}{}", text.empty() ? "" : "; ", name_of(by), to_text(day),
+                        found.text, reversals.text);
   }
   if (!is_good) {
     throw std::runtime_error{text};

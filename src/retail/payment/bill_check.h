@@ -15,8 +15,8 @@ struct bill_check {
   clock const& time;
 
   // Yesterday's bill of each provider against our books: "alipay 2026-12-17: 812 lines, all agree".
-  // Waits for the providers. Throws std::runtime_error with the same text when something differs or
-  // a bill is not to be had.
+  // Disputes, external refunds and failed refunds follow. Waits for the providers. Throws
+  // std::runtime_error with the same text when something differs or a bill is not to be had.
   std::string run() const;
 };
 

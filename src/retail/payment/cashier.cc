@@ -18,6 +18,10 @@ bool is_over(open_payment const& p, instant now) {
   return now >= p.what.until;
 }
 
+bool terms_differ(payout const& a, payout const& b) {
+  return a.credit != b.credit || a.is_held != b.is_held || a.reversals != b.reversals;
+}
+
 // The engine had no room or no time for it, or was about to end the order.
 bool is_passing(refusal_id code) {
   using namespace refusal_code;
@@ -27,7 +31,11 @@ bool is_passing(refusal_id code) {
 }  // namespace
 
 cashier::cashier(till& engine, providers const& all, clock const& time, cashier_options options)
-    : till_{engine}, providers_{all}, time_{time}, options_{options} {}
+    : till_{engine}, providers_{all}, time_{time}, options_{options} {
+  for (auto lane = std::size_t{0}; lane < kBrands; ++lane) {
+    scans_.emplace_back(static_cast<brand>(lane), [box = box_] { box->ring(); });
+  }
+}
 
 cashier::~cashier() {
   on_news({});
@@ -52,6 +60,9 @@ void cashier::work() {
   do {
     look();
     for (auto lane = std::size_t{0}; lane < kBrands; ++lane) {
+      if (providers_[lane]) {
+        scans_[lane].work(*providers_[lane], till_, time_.now());
+      }
       while (start_next(lane)) {
       }
     }
@@ -68,6 +79,9 @@ instant cashier::next() const {
   }
   auto out = std::min(next_look_, next_keys_);
   for (auto lane = std::size_t{0}; lane < kBrands; ++lane) {
+    if (providers_[lane]) {
+      out = std::min(out, scans_[lane].next());
+    }
     if (!queues_[lane].empty() && under_way_[lane] < options_.calls_max) {
       out = std::min(out, queues_[lane].begin()->first);
     }
@@ -121,9 +135,12 @@ void cashier::found(key k, matter what) {
   auto const is_urgent = payment == nullptr || is_over(*payment, now);
   if (at != tasks_.end()) {
     auto& t = at->second;
+    auto const is_due_now = payment != nullptr ? is_urgent && !t.is_closing
+                                               : terms_differ(std::get<due_payout>(t.what).what,
+                                                              std::get<due_payout>(what).what);
     t.look = look_;
     t.what = std::move(what);
-    if (payment != nullptr && is_urgent && !t.is_closing && !t.is_under_way) {
+    if (is_due_now && !t.is_under_way) {
       plan(k, t, now);
     }
   } else if (tasks_.size() < options_.tasks_max) {
@@ -184,7 +201,10 @@ void cashier::ask(key k, task& t, due_payout const& p) {
   if (!till_.is_due(p.what.payment, p.what.number)) {
     return drop(k, t);
   }
-  providers_[std::to_underlying(p.by)]->refund(p.what,
+  auto attempt = p.what;
+  attempt.is_staff_retry = t.is_staff_retry;
+  attempt.refusals = t.refusals;
+  providers_[std::to_underlying(p.by)]->refund(attempt,
                                                answer<std::expected<payout_standing, trouble>>(k));
 }
 
@@ -196,6 +216,13 @@ void cashier::letter_box::put(key k, news what) {
     return;
   }
   mail.emplace_back(k, std::move(what));
+  if (wake) {
+    wake();
+  }
+}
+
+void cashier::letter_box::ring() {
+  auto const lock = std::lock_guard{mutex};
   if (wake) {
     wake();
   }
@@ -223,6 +250,7 @@ bool cashier::read_mail() {
 }
 
 void cashier::on(key k, task& t, hurried) {
+  t.is_staff_retry = k.second != 0;
   auto const soon = std::max(t.tried + kHurryEvery, time_.now());
   if (!t.is_under_way && soon < t.due) {
     plan(k, t, soon);
@@ -246,15 +274,24 @@ void cashier::on(key k, task& t, std::expected<standing, trouble> got) {
 }
 
 void cashier::on(key k, task& t, std::expected<payout_standing, trouble> got) {
+  auto const is_refused = !got && got.error().is == trouble::kind::refusal;
+  t.refusals += is_refused ? 1U : 0U;
+  if (got || is_refused) {
+    t.is_staff_retry = false;
+  }
   if (!got) {
     worry_about(k, t, std::move(got.error().said));
     return rest(k, t);
+  }
+  // This ends the task. The next look finds the payout again, with its new terms.
+  if (got->unrecorded) {
+    return till_.report(brand_of(t), *got->unrecorded, answer<result<void>>(k));
   }
   if (!got->is_done) {
     calm(k, t);
     return rest(k, t);
   }
-  till_.settle(k.first, k.second, std::move(got->reference), answer<result<void>>(k));
+  till_.settle(k.first, k.second, *got, answer<result<void>>(k));
 }
 
 void cashier::on(key k, task& t, result<void> done) {

@@ -17,6 +17,7 @@
 #include "platform/base/clock.h"
 #include "platform/base/result.h"
 #include "retail/payment/provider.h"
+#include "retail/payment/reversal_scan.h"
 #include "retail/payment/till.h"
 
 namespace chepiao::payment {
@@ -46,8 +47,8 @@ struct worry {
 
 // Sees to it that every payment ends and that all money that is due back is given back: asks
 // providers about payments that are silent, closes those whose order is over, sends payouts until
-// they are confirmed. Keeps nothing that would be missed: it begins anew from the till. Has no
-// thread and no time of its own.
+// they are confirmed, and polls for reversals. Keeps nothing that would be missed: it begins anew
+// from the till. Has no thread and no time of its own.
 class cashier {
  public:
   // All outlive the cashier. What answers later than that is not heard.
@@ -85,6 +86,8 @@ class cashier {
     std::size_t tries = 0;
     bool is_under_way = false;
     bool is_closing = false;
+    bool is_staff_retry = false;  // until the provider has answered it
+    std::uint32_t refusals = 0;
     std::string said = {};
   };
   struct hurried {};
@@ -100,6 +103,7 @@ class cashier {
     std::vector<std::pair<key, news>> mail;
     std::function<void()> wake;
     void put(key, news);
+    void ring();
   };
 
   static brand brand_of(task const&);
@@ -132,6 +136,7 @@ class cashier {
   std::shared_ptr<letter_box> const box_ = std::make_shared<letter_box>();
 
   std::map<key, task> tasks_;
+  std::vector<reversal_scan> scans_;                 // by brand
   std::array<std::set<timed_key>, kBrands> queues_;  // what is not under way, by when it is due
   std::array<std::size_t, kBrands> under_way_{};
   std::set<timed_key> worried_;

@@ -17,6 +17,35 @@ payment::charge charge_of(open_payment_view const& p) {
           .until = p.payable_until};
 }
 
+payment::payout payout_of(payout_view p) {
+  return {.payment = p.payment,
+          .number = p.number,
+          .amount = p.amount,
+          .money = p.money,
+          .paid = p.paid,
+          .reference = std::move(p.reference),
+          .reversals = std::move(p.reversals),
+          .credit = p.credit,
+          .is_held = p.is_held};
+}
+
+settle_payout settlement_of(payment_id payment,
+                            std::uint32_t number,
+                            payment::payout_standing const& outcome) {
+  return {.payment = payment,
+          .number = static_cast<std::uint16_t>(number),
+          .reference = outcome.reference,
+          .staff = {},
+          .covered = outcome.covered};
+}
+
+record_reversal command_of(payment::brand by, payment::reversal_report const& report) {
+  return {.method = method_of(by),
+          .payment_reference = report.payment_reference,
+          .money = report.money,
+          .what = report.what};
+}
+
 result<money_under_way> pipeline_till::ask(payment_id from, std::size_t max) {
   auto answer = std::promise<result<money_under_way>>{};
   sales_.find_money(from, max,
@@ -34,13 +63,7 @@ result<payment::till::page> pipeline_till::read(payment_id from) {
   }
   for (auto& each : found.due) {
     if (auto const by = brand_of(each.method)) {
-      out.due.push_back({.what = {.payment = each.payment,
-                                  .number = each.number,
-                                  .amount = each.amount,
-                                  .money = each.money,
-                                  .paid = each.paid,
-                                  .reference = std::move(each.reference)},
-                         .by = *by});
+      out.due.push_back({.what = payout_of(std::move(each)), .by = *by});
     }
   }
   return out;
@@ -67,13 +90,13 @@ void pipeline_till::end(payment_id payment, done tell) {
 
 void pipeline_till::settle(payment_id payment,
                            std::uint32_t number,
-                           std::string reference,
+                           payment::payout_standing const& outcome,
                            done tell) {
-  sales_.submit_operation(settle_payout{.payment = payment,
-                                        .number = static_cast<std::uint16_t>(number),
-                                        .reference = std::move(reference),
-                                        .staff = {}},
-                          std::move(tell));
+  sales_.submit_operation(settlement_of(payment, number, outcome), std::move(tell));
+}
+
+void pipeline_till::report(payment::brand by, payment::reversal_report const& report, done tell) {
+  sales_.submit_operation(command_of(by, report), std::move(tell));
 }
 
 }  // namespace chepiao::api

@@ -1,7 +1,6 @@
 #pragma once
 
 #include <cstddef>
-#include <string>
 
 #include "retail/payment/till.h"
 #include "sales/command/reply.h"
@@ -18,7 +17,8 @@ class pipeline_till final : public payment::till {
   bool is_due(payment_id, std::uint32_t number) override;
   void take(payment_id, payment::money_seen const&, done) override;
   void end(payment_id, done) override;
-  void settle(payment_id, std::uint32_t number, std::string reference, done) override;
+  void settle(payment_id, std::uint32_t number, payment::payout_standing const&, done) override;
+  void report(payment::brand, payment::reversal_report const&, done) override;
 
  private:
   result<money_under_way> ask(payment_id from, std::size_t max);
@@ -27,5 +27,8 @@ class pipeline_till final : public payment::till {
 };
 
 payment::charge charge_of(open_payment_view const&);
+payment::payout payout_of(payout_view);
+settle_payout settlement_of(payment_id, std::uint32_t number, payment::payout_standing const&);
+record_reversal command_of(payment::brand, payment::reversal_report const&);
 
 }  // namespace chepiao::api

@@ -14,6 +14,7 @@
 #include "platform/base/money.h"
 #include "platform/base/result.h"
 #include "platform/base/service_day.h"
+#include "sales/event/reversal.h"
 
 // Who takes the buyer's money for us: Alipay, WeChat Pay, Stripe. Each knows a payment by our
 // payment_id, so that whatever is asked twice happens once.
@@ -37,6 +38,8 @@ struct charge {
 };
 // No provider takes money for a payment that is older. Whoever wants to pay later begins another.
 inline constexpr auto kTimeToPay = seconds{30 * 60};
+// A refund can fail for 30 days after it was posted, which takes some days too.
+inline constexpr auto kRefundsCanFailFor = seconds{45 * 86'400};
 
 struct buyer {
   enum class device : std::uint8_t { computer, phone };
@@ -79,13 +82,31 @@ struct payout {
   currency money;
   minor_units paid{};     // all of the payment
   std::string reference;  // of the payment, as it was seen
+  // The rest matters only to providers that report reversals.
+  std::vector<reversal> reversals{};  // of the payment, as far as they are recorded
+  minor_units credit{};               // what the buyer has from them: not to be sent again
+  bool is_held = false;               // no new refund may be sent for now
+  bool is_staff_retry = false;        // staff want a new refund although one has failed
+  std::uint32_t refusals = 0;         // of this payout, since the server started
 };
 // "<payment>-<number>", how providers know it.
 std::string name_of(payout const&);
 
+// A reversal as its provider reports it.
+struct reversal_report {
+  std::string payment_reference;        // the provider's id of the payment
+  std::optional<payment_id> payment{};  // where the report names it
+  currency money;
+  reversal what;
+  instant created_at{};
+};
+
 struct payout_standing {
   bool is_done = false;   // else it is under way: ask again with the same payout
   std::string reference;  // the provider's number of it, where it has one
+  minor_units covered{};  // the part that was not sent, because of the payout's credit
+  // Nothing was sent: this must be recorded first.
+  std::optional<reversal_report> unrecorded{};
 };
 
 // Why there is no outcome.
@@ -160,6 +181,14 @@ class provider {
   // What it did on that day of its own calendar; only our payments. A day is ready by the next
   // noon.
   virtual void bill(service_day, told<std::vector<bill_line>>) = 0;
+
+  // The reversal that a genuine notice reports, if any.
+  virtual std::optional<reversal_report> read_reversal(incoming const&) { return std::nullopt; }
+  // The current state of the failed and external refunds created since then, and of all recent
+  // disputes. May include those of payments that are not ours.
+  virtual void list_reversals(instant /*since*/, told<std::vector<reversal_report>> tell) {
+    tell(std::vector<reversal_report>{});
+  }
 };
 
 }  // namespace chepiao::payment

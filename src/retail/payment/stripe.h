@@ -1,9 +1,14 @@
 #pragma once
 
+#include <cstdint>
+#include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
+
+#include <boost/json/fwd.hpp>
 
 #include "platform/base/clock.h"
 #include "platform/http_client/caller.h"
@@ -16,7 +21,14 @@ struct stripe_settings {
   std::string secret_key;                    // "sk_live_..."
   std::vector<std::string> webhook_secrets;  // "whsec_...": several while one replaces another
   std::string address = "https://api.stripe.com";
+  std::vector<std::string> payment_methods{};  // for Checkout; none: cards only
 };
+
+// Whether a Checkout Session may offer this type of payment method: its result is known at once.
+// Bank debits, transfers and vouchers take days, and a hold lasts minutes.
+bool stripe_method_is_immediate(std::string_view type);
+
+struct stripe_reply;
 
 // Stripe (https://docs.stripe.com/api): the buyer pays on a page of Stripe's (a Checkout Session),
 // which makes a PaymentIntent that carries our number. The session is found again by repeating its
@@ -34,19 +46,37 @@ class stripe final : public provider {
   result<std::optional<receipt>> read(incoming const&) override;
   notice_answer answer(bool is_taken) const override;
   void bill(service_day, told<std::vector<bill_line>>) override;
+  std::optional<reversal_report> read_reversal(incoming const&) override;
+  void list_reversals(instant since, told<std::vector<reversal_report>>) override;
 
  private:
   using fields = std::vector<std::pair<std::string, std::string>>;
-  struct reply;
-  struct day_lists;
+  using on_object = std::move_only_function<void(boost::json::object const&)>;
+  struct session;
+  struct list_request;
+  struct refund_attempt;
 
-  void get(std::string target, told<reply>);
-  void post(std::string target, fields const&, std::string key, told<reply>);
-  void send(outbound::call, told<reply>);
-  void open_session(charge const&, told<reply>);
-  void search_intent(charge const&, told<standing>);
-  void make_refund(payout const&, told<payout_standing>);
-  void read_list(std::string list, std::string after, day_lists, told<std::vector<bill_line>>);
+  // stripe.cc: requests and webhooks
+  void get(std::string const& target, told<stripe_reply>);
+  void post(std::string const& target, fields const&, std::string key, told<stripe_reply>);
+  void send(outbound::call, told<stripe_reply>);
+  void search_intents(payment_id, told<boost::json::array>);
+  std::optional<boost::json::object> verified_event(incoming const&) const;
+
+  // stripe_checkout.cc
+  fields session_fields(charge const&, std::int64_t amount) const;
+  void find_session(charge const&, int attempt, told<session>);
+  void find_older_session(charge const&, told<session>);
+  void read_session(charge const&, session const&, told<standing>);
+  void expire_session(charge const&, session, told<standing>);
+  void find_outcome(charge const&, bool was_submitted, told<standing>);
+
+  // stripe_refunds.cc
+  void continue_refund(refund_attempt, told<payout_standing>);
+  void make_refund(refund_attempt, told<payout_standing>);
+
+  // stripe_lists.cc
+  void read_list(list_request, told<void>);
 
   stripe_settings settings_;
   shop_front front_;

@@ -46,7 +46,9 @@ class till {
   virtual void take(payment_id, money_seen const&, done) = 0;
   // Nothing was paid, and nothing will be.
   virtual void end(payment_id, done) = 0;
-  virtual void settle(payment_id, std::uint32_t number, std::string reference, done) = 0;
+  virtual void settle(payment_id, std::uint32_t number, payout_standing const&, done) = 0;
+  // Refusal: unknown_payment, also for a payment of someone else's on the same provider account.
+  virtual void report(brand, reversal_report const&, done) = 0;
 };
 
 }  // namespace chepiao::payment

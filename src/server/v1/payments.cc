@@ -1,6 +1,7 @@
 #include <utility>
 
 #include "platform/text/json_text.h"
+#include "retail/payment/pipeline_till.h"
 #include "server/common/answers.h"
 #include "server/common/caller.h"
 #include "server/common/payment_text.h"
@@ -68,8 +69,18 @@ void take_notice::operator()(http::request const& request, reply_to reply) const
                     .headers = {},
                     .body = std::move(text.body)});
   };
-  if (!*said) {  // genuine, and of something else
-    return answer({});
+  if (!*said) {
+    auto const report = provider->read_reversal({request.headers, request.body});
+    if (!report) {  // genuine, and of something else
+      return answer({});
+    }
+    // The account may take payments for others too. If the payment is ours and merely not recorded
+    // yet, polling finds the reversal.
+    return sales.submit_operation(
+        command_of(*by, *report), [answer = std::move(answer)](result<void> done) mutable {
+          auto const is_foreign = !done && done.error().code == refusal_code::unknown_payment;
+          answer(is_foreign ? result<void>{} : std::move(done));
+        });
   }
   auto& seen = (*said)->seen;
   take(sales,

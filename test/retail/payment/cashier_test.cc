@@ -120,7 +120,7 @@ TEST_F(a_cashier, leaves_alone_what_was_given_back_by_hand) {
   ASSERT_EQ(world_.cashier->worries().size(), 1U);
   EXPECT_EQ(world_.cashier->worries()[0].payout, 1U);
   EXPECT_EQ(world_.cashier->worries()[0].amount, kFare);
-  world_.till.settle(what.id, 1, "by hand", [](auto) {});
+  world_.till.settle(what.id, 1, {.is_done = true, .reference = "by hand"}, [](auto) {});
   world_.wechat.spoil.refunds_refused = 0;
   world_.run_for(3h);
   EXPECT_EQ(world_.wechat.kept(to_text(what.id)), kFare) << "the buyer has it already";
@@ -133,10 +133,11 @@ TEST_F(a_cashier, asks_ever_less_often) {
   world_.run_for(1s);
   world_.wechat.spoil.refunds_refused = 1000;
   world_.till.owe(what.id, kFare);
-  auto const before = world_.line.calls;
+  auto const& calls = world_.line.calls_to[std::to_underlying(brand::wechat_pay)];
+  auto const before = calls;
   world_.run_for(24h);
-  EXPECT_LE(world_.line.calls - before, 40);
-  EXPECT_GE(world_.line.calls - before, 20);
+  EXPECT_LE(calls - before, 40);
+  EXPECT_GE(calls - before, 20);
 }
 
 TEST_F(a_cashier, has_a_provider_that_is_slow_hold_up_no_other) {

@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "platform/base/clock.h"
-#include "retail/payment/till.h"
+#include "retail/payment/pipeline_till.h"
 #include "sales/engine/engine.h"
 #include "test/support/small_world.h"
 
@@ -98,13 +98,7 @@ class engine_till final : public payment::till {
                           .by = brand_of(each.method)});
     }
     for (auto const& each : found.due) {
-      out.due.push_back({.what = {.payment = each.payment,
-                                  .number = each.number,
-                                  .amount = each.amount,
-                                  .money = each.money,
-                                  .paid = each.paid,
-                                  .reference = each.reference},
-                         .by = brand_of(each.method)});
+      out.due.push_back({.what = api::payout_of(each), .by = brand_of(each.method)});
     }
     return out;
   }
@@ -125,11 +119,14 @@ class engine_till final : public payment::till {
   void end(payment_id payment, done tell) override {
     submit(end_payment{payment}, std::move(tell));
   }
-  void settle(payment_id payment, std::uint32_t number, std::string reference, done tell) override {
-    submit(settle_payout{.payment = payment,
-                         .number = static_cast<std::uint16_t>(number),
-                         .reference = std::move(reference)},
-           std::move(tell));
+  void settle(payment_id payment,
+              std::uint32_t number,
+              payment::payout_standing const& outcome,
+              done tell) override {
+    submit(api::settlement_of(payment, number, outcome), std::move(tell));
+  }
+  void report(payment::brand by, payment::reversal_report const& report, done tell) override {
+    submit(api::command_of(by, report), std::move(tell));
   }
 
   static payment::brand brand_of(payment_method method) {

@@ -4,6 +4,7 @@
 #include <array>
 #include <cstdint>
 #include <functional>
+#include <iterator>
 #include <string>
 #include <vector>
 
@@ -12,9 +13,21 @@
 
 namespace chepiao::test {
 
+struct played_currency {
+  currency money;
+  std::int64_t stripe_units = 1;  // of Stripe's API in a minor unit
+};
+// Two, zero and three decimals, and one whose decimals are others at Stripe.
+inline constexpr auto kPlayedCurrencies =
+    std::to_array<played_currency>({{{{'C', 'N', 'Y'}}, 1},
+                                    {{{'J', 'P', 'Y'}}, 1},
+                                    {{{'K', 'W', 'D'}}, 1},
+                                    {{{'I', 'S', 'K'}}, 100}});
+
 struct money_wish {
   std::uint64_t payments = 0;
   std::uint64_t seed = 1;
+  played_currency in = {};
   std::function<void(std::uint64_t done)> progress = {};
 };
 
@@ -30,18 +43,22 @@ struct money_report {
   std::uint64_t notices = 0;
   std::uint64_t forgeries = 0;
   std::uint64_t forgeries_taken = 0;
+  std::uint64_t refunds_failed = 0;
+  std::uint64_t dashboard_refunds = 0;
+  std::uint64_t disputes = 0;
   std::vector<std::string> unsettled;  // payments that did not end as they must
 };
 
 // Buyers who pay in time, late, twice or never, cancel and give back; providers that lose, repeat,
-// delay, refuse and are impersonated; a server that dies now and then. In the end everything is
-// looked at.
+// delay, refuse and are impersonated; refunds that fail weeks later, disputes and refunds in
+// Stripe's dashboard; a server that dies now and then. In the end everything is looked at.
 class money_play {
  public:
   explicit money_play(money_wish wish)
       : wish_{std::move(wish)},
         chance_{wish_.seed},
-        shop_{railway_for(wish_.payments), pay_world_of<engine_till>::quick_keys(), wish_.seed} {}
+        shop_{railway_for(wish_.payments, wish_.in.money), pay_world_of<engine_till>::quick_keys(),
+              wish_.seed} {}
 
   money_report run() {
     shop_.world.till.on_waiting = [this] { flush_or_die(); };
@@ -54,6 +71,8 @@ class money_play {
                                            .refunds_refused = 100,
                                            .refunds_slow = 100};
     }
+    shop_.stripe_units = wish_.in.stripe_units;
+    shop_.world.card.webhooks_lost = 300;
     while (out_.begun < wish_.payments) {
       sell_one();
       shop_.world.run_for(milliseconds{chance_.below(pause_max_)});
@@ -65,6 +84,14 @@ class money_play {
       shop_.world.provider_of(by).spoil = {};
     }
     shop_.world.run_for(std::chrono::hours{96});
+    shop_.world.till.on_waiting = {};
+    shop_.world.till.flush();
+    for (auto day = 0; day < 32; ++day) {  // until the last refund has failed, and is sent again
+      for (auto const& each : shop_.world.cashier->worries()) {
+        shop_.world.cashier->hurry(each.payment, each.payout);  // staff press "retry"
+      }
+      shop_.world.run_for(std::chrono::hours{24});
+    }
     count();
     return out_;
   }
@@ -75,8 +102,9 @@ class money_play {
   static constexpr auto kDays = std::uint64_t{10};
 
   // Few enough seats that some are gone when late money comes.
-  static small_world railway_for(std::uint64_t payments) {
+  static small_world railway_for(std::uint64_t payments, currency money) {
     auto railway = small_world{};
+    railway.schedule.money = money;
     auto const trains = payments / 15'000 + 1;
     auto const seats = static_cast<std::uint16_t>(payments < 15'000 ? payments / 18 + 1 : 1'000);
     for (auto i = std::uint64_t{0}; i < trains; ++i) {
@@ -138,15 +166,46 @@ class money_play {
 
   void begin(order_id order) {
     ++out_.begun;
-    auto bought = shop_.begin(order, kAll[chance_.below(kAll.size())]);
+    auto by = kAll[chance_.below(kAll.size())];
+    by = shop_.world[by].takes(wish_.in.money) ? by : payment::brand::stripe;
+    auto bought = shop_.begin(order, by);
+    if (by == payment::brand::stripe) {
+      plan_reversals(bought);
+    }
     if (chance_.below(10) != 0) {
       later(660'000,
             [this, bought = std::move(bought)] { out_.paid += shop_.pay(bought) ? 1 : 0; });
     }
   }
 
+  // Some come before the buyer's own refund and some after it.
+  void plan_reversals(ticket_shop::purchase const& bought) {
+    constexpr auto kDayMs = std::uint64_t{86'400'000};
+    auto& card = shop_.world.card;
+    auto const number = bought.number;
+    if (chance_.below(reversal_odds_ / 4) == 0) {
+      later(30 * kDayMs,
+            [this, &card, number] { out_.refunds_failed += card.fail_refund(number) ? 1 : 0; });
+    }
+    if (chance_.below(reversal_odds_) == 0) {
+      auto const half = minor_units{chepiao::count(bought.what.amount) / 2};
+      later(20'000'000,
+            [this, &card, number, amount = shop_.in_units_of(payment_method::stripe, half)] {
+              out_.dashboard_refunds += card.refund_in_dashboard(number, amount) ? 1 : 0;
+            });
+    }
+    if (chance_.below(reversal_odds_) == 0) {
+      later(20'000'000, [this, &card, number] {
+        out_.disputes += card.open_dispute(number) ? 1 : 0;
+        later(20 * kDayMs,
+              [this, &card, number] { card.close_dispute(number, chance_.below(2) == 0); });
+      });
+    }
+  }
+
   void count() {
     out_.unsettled = shop_.unsettled();
+    std::ranges::move(shop_.ledger_differences(), std::back_inserter(out_.unsettled));
     out_.tickets = shop_.trail.tickets();
     for (auto const& [id, p] : shop_.trail.payments()) {
       out_.returned += p.is_received && !p.pays_for ? 1 : 0;
@@ -164,7 +223,9 @@ class money_play {
   money_wish wish_;
   // Hours of selling, however few payments there are; about a batch each.
   std::uint64_t pause_max_ = std::max<std::uint64_t>(400, 60'000'000 / wish_.payments);  // ms
-  std::uint64_t batches_per_crash_ = wish_.payments / (20 + wish_.payments / 5'000);
+  std::uint64_t batches_per_crash_ =
+      std::max<std::uint64_t>(5, wish_.payments / (20 + wish_.payments / 5'000));
+  std::uint64_t reversal_odds_ = std::max<std::uint64_t>(12, wish_.payments / 300);
   seeded_rng chance_;
   ticket_shop shop_;
   money_report out_;

@@ -88,11 +88,18 @@ class paper_till final : public payment::till {
     e.is_ended = true;
     tell({});
   }
-  void settle(payment_id id, std::uint32_t number, std::string reference, done tell) override {
+  void settle(payment_id id,
+              std::uint32_t number,
+              payment::payout_standing const& outcome,
+              done tell) override {
     auto& e = entries_.at(id);
     if (e.due.erase(number) == 0) return tell(refuse(refusal_code::unknown_payout));
-    e.settled.emplace(number, std::move(reference));
+    e.settled.emplace(number, outcome.reference);
     tell({});
+  }
+  // Tests of reversals use the real engine.
+  void report(payment::brand, payment::reversal_report const&, done tell) override {
+    tell(refuse(refusal_code::unknown_payment));
   }
 
   entry const& at(payment_id id) const { return entries_.at(id); }

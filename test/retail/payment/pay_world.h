@@ -126,7 +126,10 @@ class pay_world_of {
         auto const said = provider.answer(done.has_value());
         tell(outbound::answer{.status = said.status, .headers = {}, .body = said.body});
       };
-      if (!*read) return answer({});
+      if (!*read) {
+        auto const report = provider.read_reversal({call.headers, call.body});
+        return report ? world.till.report(by, *report, std::move(answer)) : answer({});
+      }
       world.till.take((*read)->payment, (*read)->seen, std::move(answer));
     }
     pay_world_of& world;
@@ -143,6 +146,7 @@ class pay_world_of {
       auto const by = is_for("alipay.com") ? payment::brand::alipay
                       : is_for("weixin")   ? payment::brand::wechat_pay
                                            : payment::brand::stripe;
+      ++calls_to[std::to_underlying(by)];
       auto& other = world.provider_of(by);
       if (!tamper) return other.send(std::move(call), std::move(tell));
       other.send(std::move(call), [this, tell = std::move(tell)](auto got) mutable {
@@ -152,6 +156,7 @@ class pay_world_of {
     }
     pay_world_of& world;
     int calls = 0;
+    std::array<int, payment::kBrands> calls_to{};
     std::function<void(outbound::answer&)> tamper;
   };
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -7,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "sales/booking/money_source.h"
 #include "test/retail/payment/engine_till.h"
 #include "test/retail/payment/pay_world.h"
 #include "test/sales/engine/desk.h"
@@ -24,6 +26,7 @@ class money_trail {
     bool is_ended = false;
     std::optional<order_id> pays_for{};
     minor_units given_back{};
+    std::map<std::string, reversal> reversals{};
   };
 
   void follow(record const& r) {
@@ -39,7 +42,13 @@ class money_trail {
       } else if (auto const* const ended = std::get_if<payment_ended>(&one)) {
         payments_.at(ended->payment).is_ended = true;
       } else if (auto const* const back = std::get_if<payout_settled>(&one)) {
-        payments_.at(back->payment).given_back += back->amount;
+        payments_.at(back->payment).given_back += back->amount - back->covered;
+      } else if (auto const* const reversed = std::get_if<reversal_recorded>(&one)) {
+        auto& p = payments_.at(reversed->payment);
+        p.reversals[reversed->what.reference] = reversed->what;
+        p.given_back = p.given_back - (reversed->reopens ? reversed->what.amount : minor_units{});
+      } else if (auto const* const closed = std::get_if<day_closed>(&one)) {
+        closed_ = *closed;
       } else if (auto const* const ticketed = std::get_if<order_ticketed>(&one)) {
         twice_ += ++ticketed_[ticketed->order] == 1 ? 0 : 1;
       } else if (auto const* const refunded = std::get_if<tickets_refunded>(&one)) {
@@ -52,13 +61,29 @@ class money_trail {
   std::uint64_t twice() const { return twice_; }  // what must happen once, and happened again
   std::uint64_t tickets() const { return ticketed_.size(); }
 
+  // The balance of a ledger account at the end of the last closed day.
+  minor_units balance(ledger_account account) const {
+    auto const line = std::ranges::find(closed_.balances, std::to_underlying(account),
+                                        &day_closed::line::account);
+    return line == closed_.balances.end() ? minor_units{} : line->balance;
+  }
+
+  // What the buyer has from disputes and external refunds.
+  static minor_units reversed(payment const& p) {
+    auto sum = minor_units{};
+    for (auto const& [reference, each] : p.reversals) {
+      sum += each.state == reversal_state::completed ? each.amount : minor_units{};
+    }
+    return sum;
+  }
+
   // What the operator is to keep of it when all is over.
   minor_units earned(payment const& p) const {
     if (!p.is_received || !p.pays_for || !ticketed_.contains(*p.pays_for)) {
       return {};
     }
     auto const owed = owed_.find(*p.pays_for);
-    return p.amount - (owed == owed_.end() ? minor_units{} : owed->second);
+    return p.amount - std::max(reversed(p), owed == owed_.end() ? minor_units{} : owed->second);
   }
 
  private:
@@ -66,6 +91,7 @@ class money_trail {
   std::map<order_id, int> ticketed_;
   std::map<order_id, minor_units> owed_;
   std::uint64_t twice_ = 0;
+  day_closed closed_;
 };
 
 // Sells tickets with the real engine to buyers who pay with emulated providers, in virtual time.
@@ -130,8 +156,10 @@ class ticket_shop {
     }
     for (auto const& [id, p] : trail.payments()) {
       auto const has = world.provider_of(engine_till::brand_of(p.method)).kept(to_text(id));
-      auto const left = p.is_received ? p.amount - p.given_back : minor_units{};
-      if ((!p.is_received && !p.is_ended) || has != trail.earned(p) || has != left) {
+      auto const left =
+          p.is_received ? p.amount - p.given_back - money_trail::reversed(p) : minor_units{};
+      if ((!p.is_received && !p.is_ended) || has != in_units_of(p.method, trail.earned(p)) ||
+          has != in_units_of(p.method, left)) {
         out.push_back(to_text(id) +
                       (p.is_received ? " received"
                        : p.is_ended  ? " ended"
@@ -144,6 +172,34 @@ class ticket_shop {
     return out;
   }
 
+  // After the last day with a payment was closed: the providers whose ledger account differs from
+  // what they hold, and whether anything is still owed to buyers.
+  std::vector<std::string> ledger_differences() {
+    world.till.flush();
+    auto out = std::vector<std::string>{};
+    for (auto const method :
+         {payment_method::alipay, payment_method::wechat_pay, payment_method::stripe}) {
+      auto const by = engine_till::brand_of(method);
+      auto difference = in_units_of(method, trail.balance(source_of(method)));
+      for (auto const& [number, trade] : world.provider_of(by).trades()) {
+        difference += world.provider_of(by).kept(number);
+      }
+      if (difference != minor_units{}) {
+        out.push_back(std::string{name_of(by)} + " differs from the ledger by " +
+                      std::to_string(count(difference)));
+      }
+    }
+    if (auto const owed = trail.balance(ledger_account::payouts); owed != minor_units{}) {
+      out.push_back(std::to_string(count(owed)) + " is still owed to buyers");
+    }
+    return out;
+  }
+
+  minor_units in_units_of(payment_method method, minor_units amount) const {
+    return minor_units{count(amount) * (method == payment_method::stripe ? stripe_units : 1)};
+  }
+
+  std::int64_t stripe_units = 1;  // of Stripe's API in a minor unit of the railway's currency
   small_world railway;
   money_trail trail;
   pay_world_of<engine_till> world;

@@ -211,5 +211,15 @@ TEST(money_of_thousands, ends_in_tickets_or_with_its_buyers) {
   EXPECT_EQ(played.forgeries_taken, 0U);
 }
 
+TEST(money_of_any_currency, agrees_with_the_providers_after_failed_refunds_and_disputes) {
+  for (auto const& in : test::kPlayedCurrencies) {
+    auto const played = test::play_money({.payments = 600, .seed = 3, .in = in});
+    EXPECT_THAT(played.unsettled, ::testing::IsEmpty()) << in.money.text();
+    EXPECT_GT(played.refunds_failed, 0U);
+    EXPECT_GT(played.dashboard_refunds, 0U);
+    EXPECT_GT(played.disputes, 0U);
+  }
+}
+
 }  // namespace
 }  // namespace chepiao::payment

@@ -27,8 +27,14 @@ class shop_till final : public payment::till {
     till_->take(id, seen, std::move(tell));
   }
   void end(payment_id id, done tell) override { till_->end(id, std::move(tell)); }
-  void settle(payment_id id, std::uint32_t number, std::string reference, done tell) override {
-    till_->settle(id, number, std::move(reference), std::move(tell));
+  void settle(payment_id id,
+              std::uint32_t number,
+              payment::payout_standing const& outcome,
+              done tell) override {
+    till_->settle(id, number, outcome, std::move(tell));
+  }
+  void report(brand by, payment::reversal_report const& what, done tell) override {
+    till_->report(by, what, std::move(tell));
   }
 
  private:
@@ -171,6 +177,33 @@ TEST(payouts, are_sent_until_the_provider_has_them_and_shown_to_staff_meanwhile)
   EXPECT_EQ(text_at(s.client.get("/api/v1/admin/payouts", as(staff)), "/payouts"), "[]");
   EXPECT_EQ(s.town.card.kept(payment), minor_units{0});
   EXPECT_EQ(s.client.request("POST", one + "/retry", "", as(staff)).status, 404);
+}
+
+TEST(payouts, are_due_again_when_their_refund_fails_and_staff_see_why) {
+  auto s = paying_shop{};
+  auto const order = s.hold();
+  auto const payment = text_at(s.begin(order, "stripe"), "/payment_id");
+  ASSERT_TRUE(s.town.card.pay(payment));
+  ASSERT_EQ(s.tell(s.notice_of(brand::stripe, payment)).status, 200);
+  ASSERT_EQ(s.client.post("/api/v1/orders/" + order + "/refunds", "{}", as(s.wei, "r")).status,
+            200);
+  s.let_cashier_work();
+  auto const staff = s.world.hire("finance", {.username = {}, .role = "finance"});
+  auto const listed = [&](std::string const& query) {
+    return s.client.get("/api/v1/admin/payouts" + query, as(staff));
+  };
+  ASSERT_EQ(text_at(listed(""), "/payouts"), "[]");
+
+  ASSERT_TRUE(s.town.card.fail_refund(payment));
+  ASSERT_EQ(s.tell(s.town.card.last_webhook).status, 200);
+  auto const due = listed("");
+  EXPECT_EQ(text_at(due, "/payouts/0/payout_id"), payment + "-1") << due.body;
+  EXPECT_EQ(text_at(due, "/reversals/0/kind"), "failed_refund");
+  EXPECT_EQ(text_at(due, "/reversals/0/reason"), "expired_or_canceled_card");
+  EXPECT_EQ(text_at(due, "/reversals/0/order_id"), order);
+  EXPECT_EQ(difference_from("Payouts", due), "");
+  EXPECT_EQ(text_at(listed("?reversals_cursor=1"), "/reversals"), "[]");
+  EXPECT_EQ(text_at(listed("?reversals_cursor=x"), "/code"), "invalid_field");
 }
 
 TEST(balances, are_changed_by_staff_who_saw_them_and_pay_for_tickets) {
