@@ -20,7 +20,7 @@ route_table finance_routes(finance_dependencies const& deps) {
       {"GET",
        "/api/v1/admin/payouts",
        {.access = needs("listPayouts"), .priority = urgency::money},
-       list_payouts{deps.schedule, deps.sales, deps.payments}},
+       list_payouts{deps.schedule, deps.sales, deps.payments, deps.history}},
       {"POST",
        "/api/v1/admin/payouts/{id}/retry",
        {.access = needs("retryPayout"),

@@ -14,11 +14,12 @@
 
 namespace chepiao::api::admin {
 
-// Money that is due back to buyers, and what stands in its way.
+// Money that is due back to buyers, and what stands in its way; and the latest reversals.
 struct list_payouts {
   timetable const& schedule;
   pipeline& sales;
   payment_counter const& counter;
+  v1::past_orders history;
   void operator()(http::request const&, reply_to) const;
 };
 

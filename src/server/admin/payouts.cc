@@ -5,6 +5,7 @@
 
 #include "platform/text/json_text.h"
 #include "server/admin/finance_routes.h"
+#include "server/admin/reversal_page.h"
 #include "server/common/answers.h"
 #include "server/common/caller.h"
 #include "server/common/json_body.h"
@@ -76,16 +77,19 @@ void append_payout(std::string& out,
   out += '}';
 }
 
-std::string payouts_text(timetable const& schedule,
+std::string payouts_text(list_payouts const& with,
                          money_under_way const& found,
-                         std::vector<payment::worry> const& worries) {
+                         std::int64_t reversals_cursor) {
+  auto const worries = with.counter.worries();
   auto out = std::string{"{\"payouts\":["};
   for (auto const& each : found.due) {
     out += out.back() == '[' ? "" : ",";
-    append_payout(out, schedule, each, worries);
+    append_payout(out, with.schedule, each, worries);
   }
   out += "],\"next_cursor\":";
   out += found.next ? "\"" + to_text(*found.next) + "\"" : "null";
+  out += ',';
+  append_reversal_page(out, with.schedule, with.history.kept, reversals_cursor);
   out += '}';
   return out;
 }
@@ -118,15 +122,24 @@ void list_payouts::operator()(http::request const& request, reply_to reply) cons
   if (!from) {
     return reply->respond(refused({refusal_code::invalid_field, "cursor"}));
   }
-  sales.find_money(
-      *from, kPage, [with = *this, reply = std::move(reply)](result<money_under_way> found) {
-        if (!found) {
-          return reply->respond(refused(found.error()));
-        }
-        reply->respond(or_overloaded([&] {
-          return private_json(200, payouts_text(with.schedule, *found, with.counter.worries()));
-        }));
-      });
+  auto const reversals_cursor = read_reversals_cursor(request);
+  if (!reversals_cursor) {
+    return reply->respond(refused(reversals_cursor.error()));
+  }
+  sales.find_money(*from, kPage,
+                   [with = *this, reversals_cursor = *reversals_cursor,
+                    reply = std::move(reply)](result<money_under_way> found) mutable {
+                     if (!found) {
+                       return reply->respond(refused(found.error()));
+                     }
+                     respond_from(with.history.readers, urgency::money, std::move(reply),
+                                  [with, reversals_cursor, found = *std::move(found)] {
+                                    // A read model that lags must not hide the payouts.
+                                    (void)with.history.catch_up();
+                                    return private_json(
+                                        200, payouts_text(with, found, reversals_cursor));
+                                  });
+                   });
 }
 
 void retry_payout::operator()(http::request const& request, reply_to reply) const {

@@ -37,6 +37,7 @@ export const staffApi = {
   takeCash: (id: string, key: string) => post<Order>(`/admin/orders/${segment(id)}/payments`, { method: 'counter' }, key),
   serviceFailures: () => get<{ failures: ServiceFailure[] }>('/admin/service-failures'),
   payouts: (cursor?: string) => get<Payouts>('/admin/payouts', { cursor }),
+  reversals: (cursor?: string) => get<Payouts>('/admin/payouts', { reversals_cursor: cursor }),
   retryPayout: (id: string) => post<void>(`/admin/payouts/${segment(id)}/retry`, undefined),
   settlePayout: (id: string, reference: string) => post<void>(`/admin/payouts/${segment(id)}/settle`, { reference }),
 

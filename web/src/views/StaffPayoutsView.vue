@@ -4,6 +4,7 @@ import { staffApi } from '@/api/staff'
 import type { Payouts } from '@/api/types'
 import { useLoad } from '@/composables/useLoad'
 import PayoutCard from '@/features/staff/PayoutCard.vue'
+import ReversalList from '@/features/staff/ReversalList.vue'
 import UiButton from '@/ui/UiButton.vue'
 import UiEmpty from '@/ui/UiEmpty.vue'
 import UiLoading from '@/ui/UiLoading.vue'
@@ -34,5 +35,6 @@ function settled(id: string) {
       </li>
     </ul>
     <UiButton v-if="page?.next_cursor" :pending="pending" @click="load()">{{ $t('order.more') }}</UiButton>
+    <ReversalList v-if="page?.reversals.length" :first="page" />
   </div>
 </template>
