@@ -1,0 +1,137 @@
+// Checks the real program against Stripe's own tools: stripe-mock validates every request against the OpenAPI
+// specification, and the stripe library signs the webhooks. See docs/internals/testing.md for how to run it.
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { readFileSync, writeFileSync } from 'node:fs'
+import http from 'node:http'
+import { setTimeout as pause } from 'node:timers/promises'
+import Stripe from 'stripe'
+import { Client, day, departureOn, order } from '../drill/client.mjs'
+import { newFolder, removeFolder, run, Server, writeLine } from '../drill/server.mjs'
+
+const secret = 'whsec_drill'
+const results = []
+function check(what, holds, detail = '') {
+  results.push(holds)
+  console.log(holds ? `ok     ${what}` : `FAILED ${what}: ${detail}`)
+}
+
+// The payment reconciler looks for work every 20 seconds.
+async function eventually(look) {
+  const deadline = Date.now() + 30_000
+  while (!(await look()) && Date.now() < deadline) await pause(100)
+}
+
+async function startMock() {
+  const child = spawn(process.env.STRIPE_MOCK ?? 'stripe-mock', ['-http-addr', '127.0.0.1:0'], { stdio: ['ignore', 'pipe', 'inherit'] })
+  process.on('exit', () => child.kill())
+  const port = await new Promise((resolve, reject) => {
+    child.on('error', reject)
+    child.on('exit', () => reject(new Error('stripe-mock ended')))
+    child.stdout.on('data', (chunk) => {
+      const found = String(chunk).match(/HTTP at address: 127\.0\.0\.1:(\d+)/)
+      if (found) resolve(found[1])
+    })
+  })
+  return `http://127.0.0.1:${port}`
+}
+
+// stripe-mock has no state and lists fixtures, so the proxy replaces the content of lists.
+async function startProxy(mock, intents) {
+  const calls = []
+  const proxy = http.createServer(async (request, response) => {
+    let form = ''
+    for await (const part of request) form += part
+    const { authorization, 'content-type': type } = request.headers
+    const reply = await fetch(mock + request.url, {
+      method: request.method, headers: { authorization, ...(type && { 'content-type': type }) }, body: request.method === 'POST' ? form : undefined,
+    })
+    const body = await reply.json()
+    const route = `${request.method} ${request.url.split('?')[0].replace(/cs_\w+/, '{id}')}`
+    if (body.data) body.data = body.object === 'search_result' ? intents : []
+    calls.push({ route, form: new URLSearchParams(form), status: reply.status, body })
+    response.writeHead(reply.status, { 'content-type': 'application/json' }).end(JSON.stringify(body))
+  })
+  await once(proxy.listen(0, '127.0.0.1'), 'listening')
+  return { address: `http://127.0.0.1:${proxy.address().port}`, calls }
+}
+
+function setUp(folder, address) {
+  writeLine(`${folder}/feed`, { seats: 100 })
+  const network = `${folder}/feed/network.toml`
+  writeFileSync(network, readFileSync(network, 'utf8').replace('CNY', 'ISK'))
+  const imported = run('import', 'native', `${folder}/feed`, '--data', `${folder}/data`)
+  if (imported.code !== 0) throw new Error(imported.out + imported.err)
+  writeFileSync(`${folder}/key`, 'sk_test_drill')
+  writeFileSync(`${folder}/webhook`, secret)
+  writeFileSync(`${folder}/payments.toml`, [
+    'name = "Drill"', 'address = "https://tickets.example.org"',
+    '[stripe]', 'secret_key = "key"', 'webhook_secrets = "webhook"', `address = "${address}"`,
+  ].join('\n'))
+}
+
+const folder = newFolder('stripe')
+const intents = []
+const { address, calls } = await startProxy(await startMock(), intents)
+const callTo = (route) => calls.find((one) => one.route === route)
+setUp(folder, address)
+const server = new Server(`${folder}/data`, '--payments', `${folder}/payments.toml`)
+await server.start()
+process.on('exit', () => server.process.kill())
+const client = new Client(server.port)
+const token = await client.signIn('buyer')
+const staff = await client.signIn('finance')
+run('staff', 'appoint', 'finance', '--data', `${folder}/data`)
+const payouts = async () => (await client.call('GET', '/api/v1/admin/payouts', { token: staff })).body
+
+function notify(type, object, signing = {}) {
+  const payload = JSON.stringify({ id: 'evt_1', object: 'event', created: Math.floor(Date.now() / 1000), type, data: { object } }, null, 2)
+  const signature = Stripe.webhooks.generateTestHeaderString({ payload, secret, ...signing })
+  return client.call('POST', '/api/v1/payment-notices/stripe', { body: payload, headers: { 'stripe-signature': signature } })
+}
+
+async function begin(n) {
+  const departure = await departureOn(client, 'S0', 'S4', day(9))
+  const held = (await client.hold(token, order(departure.id, 'S0', 'S4', n))).body
+  const begun = await client.call('POST', `/api/v1/orders/${held.order_id}/payments`, { body: { method: 'stripe' }, token, key: `pay-${n}` })
+  return { id: held.order_id, total: held.total.amount, payment: begun.body.payment_id }
+}
+
+const bought = await begin(1)
+const session = callTo('POST /v1/checkout/sessions').form
+const amount = Number(session.get('line_items[0][price_data][unit_amount]'))
+check('ISK is sent with two decimals', amount === bought.total * 100, amount)
+check('only cards are offered', session.get('payment_method_types[0]') === 'card', session)
+
+intents.push({ id: 'pi_1', object: 'payment_intent', status: 'succeeded', currency: 'isk', amount, amount_received: amount, metadata: { payment: bought.payment } })
+const paid = (signing) => notify('payment_intent.succeeded', intents[0], signing)
+check('a webhook with another secret is refused', (await paid({ secret: 'whsec_other' })).status === 401)
+check('an old webhook is refused', (await paid({ timestamp: Math.floor(Date.now() / 1000) - 400 })).status === 401)
+check('a webhook signed by the library is accepted', (await paid()).status === 200)
+
+await client.call('POST', `/api/v1/orders/${bought.id}/refunds`, { body: {}, token, key: 'refund' })
+const abandoned = await begin(2)
+await client.call('POST', `/api/v1/orders/${abandoned.id}/cancel`, { body: {}, token, key: 'cancel' })
+await client.call('POST', '/api/v1/admin/jobs/payments/run', { token: staff })
+await eventually(async () => callTo('POST /v1/checkout/sessions/{id}/expire') && (await payouts()).payouts.length === 0)
+check('the refund is settled', (await payouts()).payouts.length === 0, JSON.stringify(await payouts()))
+
+const refund = { ...callTo('POST /v1/refunds').body, currency: 'isk', payment_intent: 'pi_1', metadata: { payout: `${bought.payment}-1` } }
+await notify('refund.failed', { ...refund, status: 'failed', failure_reason: 'declined' })
+await notify('charge.dispute.created', { id: 'dp_1', object: 'dispute', amount, currency: 'isk', payment_intent: 'pi_1', status: 'needs_response' })
+const after = await payouts()
+check('refund.failed reopens the payout', after.payouts.length === 1, JSON.stringify(after))
+check('staff see the dispute', after.reversals?.[0]?.reference === 'dp_1' && after.reversals[0].total.amount === bought.total, JSON.stringify(after))
+
+for (const route of ['POST /v1/checkout/sessions', 'POST /v1/checkout/sessions/{id}/expire', 'POST /v1/refunds', 'GET /v1/refunds',
+  'GET /v1/disputes', 'GET /v1/charges', 'GET /v1/payment_intents/search']) {
+  const rejected = calls.find((one) => one.route === route && one.status !== 200)
+  check(`stripe-mock accepts ${route}`, Boolean(callTo(route)) && !rejected, rejected?.body.error.message ?? 'not sent')
+}
+client.close()
+await server.stop()
+check('the journal verifies', server.verify().clean)
+removeFolder(folder)
+const failed = results.filter((holds) => !holds).length
+console.log(`${results.length - failed} passed, ${failed} failed`)
+process.exit(failed === 0 ? 0 : 1)
