@@ -183,8 +183,9 @@ std::vector<http::route> routes(town& t, std::string const& self) {
                            "/wechat/v3/pay/transactions/out-trade-no/{id}/close"}) {
     all.push_back({"POST", path, api(t.wechat, "/wechat", self + "/wechat"), kBodyMax});
   }
-  for (auto const* path : {"/stripe/v1/payment_intents/search", "/stripe/v1/charges",
-                           "/stripe/v1/refunds", "/stripe/v1/checkout/sessions/{id}"}) {
+  for (auto const* path :
+       {"/stripe/v1/payment_intents/search", "/stripe/v1/charges", "/stripe/v1/refunds",
+        "/stripe/v1/disputes", "/stripe/v1/checkout/sessions/{id}"}) {
     all.push_back({"GET", path, api(t.card, "/stripe", self + "/stripe")});
   }
   for (auto const* path : {"/stripe/v1/refunds", "/stripe/v1/checkout/sessions",

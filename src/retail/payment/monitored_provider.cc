@@ -34,6 +34,12 @@ class monitored_provider final : public provider {
   void bill(service_day day, told<std::vector<bill_line>> done) override {
     inner_->bill(day, recording("bill", std::move(done)));
   }
+  void list_reversals(instant since, told<std::vector<reversal_report>> done) override {
+    inner_->list_reversals(since, recording("reversals", std::move(done)));
+  }
+  std::optional<reversal_report> read_reversal(incoming const& notice) override {
+    return inner_->read_reversal(notice);
+  }
   result<std::optional<receipt>> read(incoming const& notice) override {
     auto out = inner_->read(notice);
     if (!out) {

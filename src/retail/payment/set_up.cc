@@ -147,13 +147,19 @@ wechat_settings read_wechat(toml_reader const& e, io& files) {
 }
 
 stripe_settings read_stripe(toml_reader const& e, io& files) {
-  e.allow_keys({"secret_key", "webhook_secrets", "address"});
+  e.allow_keys({"secret_key", "webhook_secrets", "address", "payment_methods"});
   auto made =
       stripe_settings{.secret_key = read_named_file(e, "secret_key", files),
                       .webhook_secrets = lines_of(read_named_file(e, "webhook_secrets", files)),
                       .address = non_empty_or(e, "address", "https://api.stripe.com")};
   if (made.secret_key.empty() || made.webhook_secrets.empty()) {
     e.fail("a secret is empty");
+  }
+  made.payment_methods = e.texts("payment_methods");
+  for (auto const& type : made.payment_methods) {
+    if (!stripe_method_is_immediate(type)) {
+      e.fail("payment_methods: " + type + " is unknown, or can settle after a hold has ended");
+    }
   }
   return made;
 }

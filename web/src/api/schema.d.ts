@@ -4571,7 +4571,7 @@ export interface components {
             days: {
                 books: {
                     /** @enum {string} */
-                    account: "sandbox" | "customer_funds" | "revenue" | "fees" | "alipay" | "wechat_pay" | "stripe" | "counter" | "balances" | "payouts";
+                    account: "sandbox" | "customer_funds" | "revenue" | "fees" | "alipay" | "wechat_pay" | "stripe" | "counter" | "balances" | "payouts" | "reversals";
                     balance: components["schemas"]["Money"];
                     change: components["schemas"]["Money"];
                 }[];
@@ -5513,7 +5513,10 @@ export interface components {
         };
         Payouts: {
             next_cursor: string | null;
+            next_reversals_cursor: string | null;
             payouts: components["schemas"]["Payout"][];
+            /** @description Latest change first. */
+            reversals: components["schemas"]["Reversal"][];
         };
         Permission: {
             /** @description The `operationId`. */
@@ -5654,6 +5657,26 @@ export interface components {
             formation: string;
             /** @description Departures that may take passengers, best first; who finds no seat there gets all of the price back. */
             move_to?: string[];
+        };
+        /** @description A failed refund, a refund made in the provider's dashboard, or a dispute. */
+        Reversal: {
+            /** @enum {string} */
+            kind: "failed_refund" | "external_refund" | "dispute";
+            method: components["schemas"]["PaymentMethod"];
+            order_id: string;
+            payment_id: string;
+            /** @description The provider's code; may be empty. */
+            reason: string;
+            /** @description The provider's id of the refund or dispute. */
+            reference: string;
+            /**
+             * @description `inquiry`: no money has moved. `open`: the provider holds it. `completed`: the buyer has it. `cancelled`: the merchant has it.
+             * @enum {string}
+             */
+            status: "inquiry" | "open" | "completed" | "cancelled";
+            total: components["schemas"]["Money"];
+            /** Format: date-time */
+            updated_at: string;
         };
         Role: {
             name: string;
@@ -9222,6 +9245,8 @@ export interface operations {
             query?: {
                 /** @description `next_cursor` of the page before. */
                 cursor?: string;
+                /** @description `next_reversals_cursor` of the page before. */
+                reversals_cursor?: string;
             };
             header?: never;
             path?: never;

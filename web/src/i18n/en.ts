@@ -459,6 +459,7 @@ export const en: typeof zh = {
         fees: 'Fees',
         payouts: 'Due back to buyers',
         revenue: 'Tickets',
+        reversals: 'Disputes and dashboard refunds',
         sandbox: 'Sandbox',
         stripe: 'Cards (Stripe)',
         wechat_pay: 'WeChat Pay',
@@ -644,6 +645,16 @@ export const en: typeof zh = {
       since: 'Due since {time}.',
       text: 'Refunds are sent by themselves. What a provider refuses, and cash, waits here.',
       trouble: 'Tried {tries} times, next at {time}.',
+    },
+    reversal: {
+      heading: 'Disputes, failed refunds and dashboard refunds',
+      kinds: { dispute: 'Dispute', external_refund: 'Refund made in the dashboard', failed_refund: 'Failed refund' },
+      statuses: {
+        cancelled: 'The money is back in your account.',
+        completed: 'The buyer has the money.',
+        inquiry: 'The bank has questions. Respond in the provider’s dashboard.',
+        open: 'The provider holds the money. Respond in its dashboard.',
+      },
     },
     programs: {
       add: 'New program',

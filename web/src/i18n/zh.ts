@@ -457,6 +457,7 @@ export const zh = {
         fees: '手续费',
         payouts: '待退款',
         revenue: '票款',
+        reversals: '拒付及后台退款',
         sandbox: '沙盒',
         stripe: '银行卡（Stripe）',
         wechat_pay: '微信支付',
@@ -642,6 +643,16 @@ export const zh = {
       since: '自 {time} 起待退。',
       text: '退款会自动发起；被支付机构拒绝的以及现金退款在这里等待处理。',
       trouble: '已尝试 {tries} 次，下次 {time}。',
+    },
+    reversal: {
+      heading: '拒付、退款失败及后台退款',
+      kinds: { dispute: '拒付', external_refund: '在支付机构后台发起的退款', failed_refund: '退款失败' },
+      statuses: {
+        cancelled: '款项已回到商户账户。',
+        completed: '款项已退给购票人。',
+        inquiry: '发卡行发起查询，请在支付机构后台回复。',
+        open: '款项已被支付机构暂扣，请在其后台回复。',
+      },
     },
     programs: {
       add: '新建程序',
