@@ -8,10 +8,10 @@
 #include <boost/json.hpp>
 
 #include "agency/directory/amount.h"
-#include "agency/host/journey_line.h"
 #include "agency/service/cloud.h"
 #include "agency/service/outcome.h"
 #include "agency/service/told_by.h"
+#include "platform/text/amount_text.h"
 #include "platform/text/json_members.h"
 #include "sales/command/refusals.h"
 
@@ -24,7 +24,7 @@ payment_id payment_of_task(account_id user, agency::task_id task) {
 
 // By way of the text that the host shows, which is also where maxFare comes from.
 result<agency::fine_units> to_task_units(minor_units amount, currency money) {
-  auto const converted = offices::amount_in(host::amount_text(amount, money));
+  auto const converted = offices::amount_in(amount_text(amount, money));
   if (!converted) return refuse(refusal_code::invalid_field, "fare");
   return *converted;
 }

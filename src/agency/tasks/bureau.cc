@@ -56,7 +56,7 @@ struct task_bureau::impl {
   task_desk tasks;
   terminal_desk terminals;
   money_desk money;
-  fare_desk fares;
+  fare_records fares;
   callback_desk callbacks;
   notice_desk notices;
   schedule_desk schedules;
@@ -156,7 +156,7 @@ terminal_desk& task_bureau::terminals() {
   return impl_->terminals;
 }
 
-fare_desk& task_bureau::fares() {
+fare_records& task_bureau::fares() {
   return impl_->fares;
 }
 

@@ -11,7 +11,7 @@
 #include "agency/dispatch/dispatcher.h"
 #include "agency/tasks/callback_desk.h"
 #include "agency/tasks/caretakers.h"
-#include "agency/tasks/fare_desk.h"
+#include "agency/tasks/fare_records.h"
 #include "agency/tasks/money_desk.h"
 #include "agency/tasks/news.h"
 #include "agency/tasks/notice_desk.h"
@@ -111,7 +111,7 @@ class task_bureau {
   task_desk& tasks();
   terminal_desk& terminals();
   money_desk& money();
-  fare_desk& fares();
+  fare_records& fares();
   callback_desk& callbacks();
   notice_desk& notices();
   schedule_desk& schedules();

@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 #include <boost/json.hpp>
 
-#include "agency/tasks/fare_desk.h"
+#include "agency/tasks/fare_records.h"
 #include "agency/tasks/papers.h"
 #include "agency/tasks/poll_board.h"
 #include "agency/tasks/reading_room.h"

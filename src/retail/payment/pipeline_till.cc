@@ -39,7 +39,7 @@ settle_payout settlement_of(payment_id payment,
           .covered = outcome.covered};
 }
 
-record_reversal command_of(payment::brand by, payment::reversal_report const& report) {
+record_reversal reversal_command(payment::brand by, payment::reversal_report const& report) {
   return {.method = method_of(by),
           .payment_reference = report.payment_reference,
           .money = report.money,
@@ -96,7 +96,7 @@ void pipeline_till::settle(payment_id payment,
 }
 
 void pipeline_till::report(payment::brand by, payment::reversal_report const& report, done tell) {
-  sales_.submit_operation(command_of(by, report), std::move(tell));
+  sales_.submit_operation(reversal_command(by, report), std::move(tell));
 }
 
 }  // namespace chepiao::api

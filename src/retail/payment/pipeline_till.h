@@ -29,6 +29,6 @@ class pipeline_till final : public payment::till {
 payment::charge charge_of(open_payment_view const&);
 payment::payout payout_of(payout_view);
 settle_payout settlement_of(payment_id, std::uint32_t number, payment::payout_standing const&);
-record_reversal command_of(payment::brand, payment::reversal_report const&);
+record_reversal reversal_command(payment::brand, payment::reversal_report const&);
 
 }  // namespace chepiao::api

@@ -77,7 +77,7 @@ void take_notice::operator()(http::request const& request, reply_to reply) const
     // The account may take payments for others too. If the payment is ours and merely not recorded
     // yet, polling finds the reversal.
     return sales.submit_operation(
-        command_of(*by, *report), [answer = std::move(answer)](result<void> done) mutable {
+        reversal_command(*by, *report), [answer = std::move(answer)](result<void> done) mutable {
           auto const is_foreign = !done && done.error().code == refusal_code::unknown_payment;
           answer(is_foreign ? result<void>{} : std::move(done));
         });

@@ -126,7 +126,7 @@ class engine_till final : public payment::till {
     submit(api::settlement_of(payment, number, outcome), std::move(tell));
   }
   void report(payment::brand by, payment::reversal_report const& report, done tell) override {
-    submit(api::command_of(by, report), std::move(tell));
+    submit(api::reversal_command(by, report), std::move(tell));
   }
 
   static payment::brand brand_of(payment_method method) {

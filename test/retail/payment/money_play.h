@@ -73,6 +73,7 @@ class money_play {
     }
     shop_.stripe_units = wish_.in.stripe_units;
     shop_.world.card.webhooks_lost = 300;
+    shop_.world.wechat.refunds_failing = 100;
     while (out_.begun < wish_.payments) {
       sell_one();
       shop_.world.run_for(milliseconds{chance_.below(pause_max_)});
@@ -83,6 +84,7 @@ class money_play {
     for (auto const by : kAll) {
       shop_.world.provider_of(by).spoil = {};
     }
+    shop_.world.wechat.refunds_failing = 0;
     shop_.world.run_for(std::chrono::hours{96});
     shop_.world.till.on_waiting = {};
     shop_.world.till.flush();

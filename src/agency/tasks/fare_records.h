@@ -25,9 +25,9 @@ struct fare_hold {
 
 // The fares of issue_ticket tasks: which task pays for a booking, and what was refunded. Any
 // thread; functions that return a value read the disk.
-class fare_desk {
+class fare_records {
  public:
-  fare_desk(writer& w, reading_room& room, cipher const& seal)
+  fare_records(writer& w, reading_room& room, cipher const& seal)
       : writer_{w}, room_{room}, seal_{seal} {}
 
   // The task under whose lease the terminal is ticketing the booking; nothing if there is none, or

@@ -1,4 +1,4 @@
-#include "agency/tasks/fare_desk.h"
+#include "agency/tasks/fare_records.h"
 
 #include <algorithm>
 #include <string>
@@ -55,10 +55,10 @@ agency::fine_units refunded_in_this_turn(writer const& w, agency::task_id task) 
 
 }  // namespace
 
-void fare_desk::begin_payment(agency::terminal_id terminal,
-                              agency::locator pnr,
-                              account_id buyer,
-                              told<std::optional<fare_hold>> tell) {
+void fare_records::begin_payment(agency::terminal_id terminal,
+                                 agency::locator pnr,
+                                 account_id buyer,
+                                 told<std::optional<fare_hold>> tell) {
   writer_.ask(std::move(tell), [this, terminal, pnr, buyer]() -> result<std::optional<fare_hold>> {
     auto const hold = find_fare_hold(writer_, terminal, pnr);
     if (hold) {
@@ -71,14 +71,14 @@ void fare_desk::begin_payment(agency::terminal_id terminal,
   });
 }
 
-std::optional<account_id> fare_desk::buyer_of(agency::task_id task) const {
+std::optional<account_id> fare_records::buyer_of(agency::task_id task) const {
   auto const text = room_.with([&](auto& db) {
     return papers{db, seal_}.read({task, paper_kind::host_payment}, 0, kInlineMax);
   });
   return text.empty() ? std::nullopt : std::optional{account_id{std::stoull(text)}};
 }
 
-agency::fine_units fare_desk::refunded(agency::task_id task, instant since) const {
+agency::fine_units fare_records::refunded(agency::task_id task, instant since) const {
   return room_.with([&](auto& db) { return sum_of_fare_refunds(db, task, since); });
 }
 
