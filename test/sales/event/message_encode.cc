@@ -307,8 +307,8 @@ struct put_event {
   void operator()(reversal_recorded const& in) const {
     auto* const to = out->mutable_money_moved()->mutable_reversal();
     put(to->mutable_payment(), in.payment);
-    to->set_kind(static_cast<wire::ReversalKind>(to_wire(in.what.kind)));
-    to->set_state(static_cast<wire::ReversalState>(to_wire(in.what.state)));
+    to->set_kind(to_wire<wire::ReversalKind>(in.what.kind));
+    to->set_state(to_wire<wire::ReversalState>(in.what.state));
     to->set_reference(in.what.reference);
     to->set_amount(count(in.what.amount));
     to->set_reason(in.what.reason);
