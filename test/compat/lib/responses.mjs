@@ -1,5 +1,6 @@
 // Replay of the recorded API requests, and the rules for what may differ in their responses.
 import { differences } from './compare.mjs'
+import { correctedBody } from './corrections.mjs'
 
 // [request path, field]: fields whose value is not compared.
 const varying = [
@@ -31,7 +32,7 @@ export async function replay(server, manifest, recorded) {
   for (const entry of recorded) {
     const { status, body } = await send(server, manifest, entry)
     const rules = { varies: matches(varying, entry.path), grows: matches(growing, entry.path) }
-    const lines = status === entry.status ? differences(entry.body, body, rules) : [`status was ${entry.status} and is ${status}`]
+    const lines = status === entry.status ? differences(correctedBody(entry, recorded), body, rules) : [`status was ${entry.status} and is ${status}`]
     found.push(...lines.map((line) => `${entry.path} as ${entry.user}: ${line}`))
   }
   return found

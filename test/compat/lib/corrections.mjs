@@ -1,0 +1,19 @@
+// Recorded responses that were wrong. Each is replaced by the right value, which is then compared like any other.
+
+// Release 003bb6a listed every order with nothing due. The right amount is in its response for the order itself.
+function withAmountsDue(body, recorded) {
+  const dueOf = (order) => recorded.find((entry) => entry.path === `orders/${order.order_id}`)?.body.due
+  return { ...body, orders: body.orders.map((order) => (order.due ? { ...order, due: dueOf(order) ?? order.due } : order)) }
+}
+
+// It also showed what a terminal had sent as the task's result, although no report had counted.
+function withoutUncountedResult(body) {
+  const isUncounted = body.tries?.length > 0 && body.tries.every(({ reason }) => reason === 'lease_ended')
+  return isUncounted ? { ...body, result: null, result_bytes: 0 } : body
+}
+
+export function correctedBody({ path, body }, recorded) {
+  if (/^orders\?/.test(path)) return withAmountsDue(body, recorded)
+  if (/agency\/tasks\/T\d+$/.test(path)) return withoutUncountedResult(body)
+  return body
+}
