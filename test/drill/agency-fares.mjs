@@ -1,4 +1,6 @@
 // An agency that follows the manual and nothing more: who pays and is refunded, and what callers are told.
+import { once } from 'node:events'
+import http from 'node:http'
 import { Caller, newId, signedHeaders } from './agency-caller.mjs'
 import { Agency, agencySettings, fees, office, seatPrice, stationCodes, Terminal } from './agency-office.mjs'
 import { Callbacks } from './callbacks.mjs'
@@ -117,7 +119,7 @@ async function throughOwnTerminal(check, { caller, balance }, terminal, unpaid) 
   check('refunds of another host are credited once, up to the fare', credited.join() === '80.0000,20.0000' && (await balance()) - before === 100 - 2 * fees.other, show(credited))
 }
 
-async function atReceipt(check, { agency, caller, balance }) {
+async function atReceipt(check, { agency, caller, balance }, extraPort) {
   const { port } = agency.server
   const query = { from: journey.from, to: journey.to, date: journey.date }
   const ask = async (username, callbackUrl, parameters) => {
@@ -130,6 +132,7 @@ async function atReceipt(check, { agency, caller, balance }) {
   const refused = []
   for (const url of ['http://127.0.0.1:9/cb', 'http://[::1]/cb', 'http://127.0.0.1/a b']) refused.push(await ask('publisher', url, query))
   check('a callback URL that cannot be called is refused, at no cost', refused.join() === '40001,40001,40001' && (await balance()) === before, show(refused))
+  check('--callback-port allows another port', (await ask('publisher', `http://127.0.0.1:${extraPort}/cb`, query)) === 0)
   check('a user name may have capitals', (await ask('Publisher', '', query)) === 0)
   check('parameters may be packed in biz_content', (await ask('publisher', '', { biz_content: JSON.stringify(query) })) === 0)
   check('but not given twice', (await ask('publisher', '', { biz_content: JSON.stringify(query), to: query.to })) === 40001)
@@ -140,7 +143,10 @@ async function atReceipt(check, { agency, caller, balance }) {
 export async function drill(check) {
   const folder = newFolder('agency-fares')
   importLine(folder, { seats: 100, code: stationCodes })
-  const server = new Server(`${folder}/data`, ...agencySettings)
+  const receiver = http.createServer((request, response) => response.end()).unref()
+  await once(receiver.listen(0, '127.0.0.1'), 'listening')
+  const extraPort = receiver.address().port
+  const server = new Server(`${folder}/data`, ...agencySettings, '--callback-port', String(extraPort))
   await server.start()
   const agency = new Agency(server)
   const callbacks = new Callbacks()
@@ -161,7 +167,7 @@ export async function drill(check) {
     const terminal = new OwnTerminal(agency.client)
     await terminal.enrol(await agency.newTerminal('B1'))
     await throughOwnTerminal(check, world, terminal, unpaid).catch((error) => check('the own terminal ran to its end', false, error.message))
-    await atReceipt(check, world)
+    await atReceipt(check, world, extraPort)
   } finally {
     await agent?.stop('SIGKILL')
     if (callbacks.server) callbacks.close()

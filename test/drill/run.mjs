@@ -3,6 +3,7 @@ import * as agency from './agency.mjs'
 import * as agencyDeaths from './agency-deaths.mjs'
 import * as agencyFares from './agency-fares.mjs'
 import * as agencyPolls from './agency-polls.mjs'
+import * as agencyRefunds from './agency-refunds.mjs'
 import * as assistant from './assistant.mjs'
 import * as badInput from './bad-input.mjs'
 import * as canary from './canary.mjs'
@@ -31,7 +32,7 @@ import * as wireForms from './wire-forms.mjs'
 import * as wire12306 from './wire12306.mjs'
 import * as wire12306Waiting from './wire12306-waiting.mjs'
 
-const drills = { newcomer, sandbox, services, crowd, keeping, stores, kill, disk, expiry, 'bad-input': badInput, 'long-run': longRun, startup, tickets, currencies, invoices, canary, history, orders, overload, 'sale-start': saleStart, 'sign-ins': signIns, 'watch-jobs': watchJobs, wire12306, assistant, 'wire12306-waiting': wire12306Waiting, 'wire-forms': wireForms, channels, agency, 'agency-deaths': agencyDeaths, 'agency-fares': agencyFares, 'agency-polls': agencyPolls }
+const drills = { newcomer, sandbox, services, crowd, keeping, stores, kill, disk, expiry, 'bad-input': badInput, 'long-run': longRun, startup, tickets, currencies, invoices, canary, history, orders, overload, 'sale-start': saleStart, 'sign-ins': signIns, 'watch-jobs': watchJobs, wire12306, assistant, 'wire12306-waiting': wire12306Waiting, 'wire-forms': wireForms, channels, agency, 'agency-deaths': agencyDeaths, 'agency-fares': agencyFares, 'agency-polls': agencyPolls, 'agency-refunds': agencyRefunds }
 const names = process.argv.slice(2).filter((a) => !a.startsWith('--'))
 const short = process.argv.includes('--short')
 

@@ -3780,6 +3780,12 @@ export interface components {
             tier: "md5" | "hmac" | "raw";
             /** Format: date-time */
             used_at: string | null;
+            /** @description Why the key cannot be used as configured: md5_not_allowed. */
+            warnings?: {
+                name: string;
+                text_en: string;
+                text_zh: string;
+            }[];
         };
         AgencyKeys: {
             keys: components["schemas"]["AgencyKey"][];
@@ -4435,6 +4441,26 @@ export interface components {
             /** @description It asks from where this request comes from. */
             same_address: boolean;
         };
+        AuthorizePnrRequest: {
+            api_key?: string;
+            /** @description The operation's parameters as a JSON object in a string, instead of at the top level. */
+            biz_content?: string;
+            /** @description An http or https URL on a port and address that the operator allows. */
+            callbackUrl?: string;
+            /** @description The office that may read the booking from now on. */
+            office?: string;
+            pnr?: string;
+            /** @description From 1 (most urgent) to 5. */
+            priority?: number | string;
+            requestId?: string;
+            sign?: string;
+            /** @enum {string} */
+            sign_type?: "MD5" | "HMAC-SHA256";
+            /** @description Seconds since 1970, or China Standard Time as 2026-11-21 00:00:00. */
+            timestamp?: number | string;
+            /** @description In any case. */
+            username?: string;
+        } | unknown | unknown;
         /** @description The data of an `availability` event; its id is the journal position it was read at. */
         AvailabilityEvent: {
             classes: {
@@ -4499,6 +4525,77 @@ export interface components {
             ticket_id: string;
             to?: components["schemas"]["StationRef"];
         };
+        BookPnrRequest: {
+            api_key?: string;
+            /** @description The operation's parameters as a JSON object in a string, instead of at the top level. */
+            biz_content?: string;
+            /** @description An http or https URL on a port and address that the operator allows. */
+            callbackUrl?: string;
+            /** @description A class letter (docs/agencies/host-commands.md). */
+            class?: string;
+            contact?: string;
+            /** Format: date */
+            date?: string;
+            /** @description A station code. */
+            from?: string;
+            /** @description The office that does the work. */
+            office?: string;
+            passengers?: components["schemas"]["SignedPassenger"][];
+            /** @description From 1 (most urgent) to 5. */
+            priority?: number | string;
+            requestId?: string;
+            sign?: string;
+            /** @enum {string} */
+            sign_type?: "MD5" | "HMAC-SHA256";
+            /** @description Seconds since 1970, or China Standard Time as 2026-11-21 00:00:00. */
+            timestamp?: number | string;
+            /** @description A station code. */
+            to?: string;
+            train?: string;
+            /** @description In any case. */
+            username?: string;
+        } | unknown | unknown;
+        CancelPassengerRequest: {
+            api_key?: string;
+            /** @description The operation's parameters as a JSON object in a string, instead of at the top level. */
+            biz_content?: string;
+            /** @description An http or https URL on a port and address that the operator allows. */
+            callbackUrl?: string;
+            /** @description The office that does the work. */
+            office?: string;
+            passengers?: components["schemas"]["SignedPassenger"][];
+            pnr?: string;
+            /** @description From 1 (most urgent) to 5. */
+            priority?: number | string;
+            requestId?: string;
+            sign?: string;
+            /** @enum {string} */
+            sign_type?: "MD5" | "HMAC-SHA256";
+            /** @description Seconds since 1970, or China Standard Time as 2026-11-21 00:00:00. */
+            timestamp?: number | string;
+            /** @description In any case. */
+            username?: string;
+        } | unknown | unknown;
+        CancelPnrRequest: {
+            api_key?: string;
+            /** @description The operation's parameters as a JSON object in a string, instead of at the top level. */
+            biz_content?: string;
+            /** @description An http or https URL on a port and address that the operator allows. */
+            callbackUrl?: string;
+            /** @description The office that does the work. */
+            office?: string;
+            pnr?: string;
+            /** @description From 1 (most urgent) to 5. */
+            priority?: number | string;
+            requestId?: string;
+            sign?: string;
+            /** @enum {string} */
+            sign_type?: "MD5" | "HMAC-SHA256";
+            /** @description Seconds since 1970, or China Standard Time as 2026-11-21 00:00:00. */
+            timestamp?: number | string;
+            /** @description In any case. */
+            username?: string;
+        } | unknown | unknown;
         CancelRun: {
             /** @description Departures that may take passengers, best first; who finds no seat there gets all of the price back. */
             move_to?: string[];
@@ -4709,6 +4806,46 @@ export interface components {
             /** @description about; null: nobody knows */
             wait_seconds: number | null;
         };
+        ExtractPnrRequest: {
+            api_key?: string;
+            /** @description The operation's parameters as a JSON object in a string, instead of at the top level. */
+            biz_content?: string;
+            /** @description An http or https URL on a port and address that the operator allows. */
+            callbackUrl?: string;
+            /** @description The office that does the work. */
+            office?: string;
+            pnr?: string;
+            /** @description From 1 (most urgent) to 5. */
+            priority?: number | string;
+            requestId?: string;
+            sign?: string;
+            /** @enum {string} */
+            sign_type?: "MD5" | "HMAC-SHA256";
+            /** @description Seconds since 1970, or China Standard Time as 2026-11-21 00:00:00. */
+            timestamp?: number | string;
+            /** @description In any case. */
+            username?: string;
+        } | unknown | unknown;
+        ExtractTicketNoRequest: {
+            api_key?: string;
+            /** @description The operation's parameters as a JSON object in a string, instead of at the top level. */
+            biz_content?: string;
+            /** @description An http or https URL on a port and address that the operator allows. */
+            callbackUrl?: string;
+            /** @description The office that does the work. */
+            office?: string;
+            pnr?: string;
+            /** @description From 1 (most urgent) to 5. */
+            priority?: number | string;
+            requestId?: string;
+            sign?: string;
+            /** @enum {string} */
+            sign_type?: "MD5" | "HMAC-SHA256";
+            /** @description Seconds since 1970, or China Standard Time as 2026-11-21 00:00:00. */
+            timestamp?: number | string;
+            /** @description In any case. */
+            username?: string;
+        } | unknown | unknown;
         FactorEnrolment: {
             /** @description What the authenticator shows now. */
             code: string;
@@ -4743,6 +4880,13 @@ export interface components {
                 name: string;
                 seats: number;
             }[];
+        };
+        GetTaskRequest: {
+            leases?: string[];
+            max?: number;
+            /** @description Must match X-CP-Key. */
+            terminal_id?: string;
+            wait?: number;
         };
         Grant: {
             grant_id: number;
@@ -4815,6 +4959,28 @@ export interface components {
                 total: components["schemas"]["Money"];
             }[];
         };
+        IssueTicketRequest: {
+            api_key?: string;
+            /** @description The operation's parameters as a JSON object in a string, instead of at the top level. */
+            biz_content?: string;
+            /** @description An http or https URL on a port and address that the operator allows. */
+            callbackUrl?: string;
+            /** @description In CNY. The default is the fare that was reported for the booking. */
+            maxFare?: string | number;
+            /** @description The office that does the work. */
+            office?: string;
+            pnr?: string;
+            /** @description From 1 (most urgent) to 5. */
+            priority?: number | string;
+            requestId?: string;
+            sign?: string;
+            /** @enum {string} */
+            sign_type?: "MD5" | "HMAC-SHA256";
+            /** @description Seconds since 1970, or China Standard Time as 2026-11-21 00:00:00. */
+            timestamp?: number | string;
+            /** @description In any case. */
+            username?: string;
+        } | unknown | unknown;
         Job: {
             /** @description In the operator's zone. */
             daily_at: string;
@@ -5057,6 +5223,12 @@ export interface components {
             tier: "md5" | "hmac" | "raw";
             /** Format: date-time */
             used_at: string | null;
+            /** @description Why the key cannot be used as configured: md5_not_allowed. */
+            warnings?: {
+                name: string;
+                text_en: string;
+                text_zh: string;
+            }[];
             /** @description Told once. */
             webhook_secret: string;
         };
@@ -5612,6 +5784,34 @@ export interface components {
              */
             url: string;
         };
+        QueryAvRequest: {
+            api_key?: string;
+            /** @description The operation's parameters as a JSON object in a string, instead of at the top level. */
+            biz_content?: string;
+            /** @description An http or https URL on a port and address that the operator allows. */
+            callbackUrl?: string;
+            /** @description A class letter (docs/agencies/host-commands.md). */
+            class?: string;
+            /** Format: date */
+            date?: string;
+            /** @description A station code. */
+            from?: string;
+            /** @description The office that does the work. */
+            office?: string;
+            /** @description From 1 (most urgent) to 5. */
+            priority?: number | string;
+            requestId?: string;
+            sign?: string;
+            /** @enum {string} */
+            sign_type?: "MD5" | "HMAC-SHA256";
+            /** @description Seconds since 1970, or China Standard Time as 2026-11-21 00:00:00. */
+            timestamp?: number | string;
+            /** @description A station code. */
+            to?: string;
+            train?: string;
+            /** @description In any case. */
+            username?: string;
+        } | unknown | unknown;
         /** @description What a refund or a change would cost if it were done now. Nothing is held or promised but the cost. */
         Quote: {
             fee: components["schemas"]["Money"];
@@ -5651,6 +5851,26 @@ export interface components {
         };
         Refresh: {
             refresh_token: string;
+        };
+        ReportResultRequest: {
+            error_message?: string | null;
+            /** @description A decimal amount in CNY. */
+            fare?: string | null;
+            /** @description Without it the report is late. */
+            leaseId?: string | null;
+            pnr?: string | null;
+            /** @description Any JSON up to 256 KiB. The server reads its code, pnr, fare and refund. */
+            result?: unknown;
+            /** @enum {string} */
+            status: "DONE" | "已完成" | "FAILED" | "失败" | "TRY_LATER" | "NOT_DONE" | "UNKNOWN";
+            task_id: string;
+            /** @description Must match X-CP-Key. */
+            terminal_id?: string | null;
+            tickets?: number | null;
+            upload?: {
+                bytes: number;
+                sha256: string;
+            } | null;
         };
         RestockRun: {
             /** @description The name of other coaches, one of `formations`. */
@@ -5908,9 +6128,12 @@ export interface components {
             };
             taskId?: string;
         };
-        /** @description The parameters of the operation (docs/agencies/api-and-signing.md) and, unless headers sign it, those that sign it (docs/agencies/api-and-signing.md). */
-        SignedParameters: {
-            [key: string]: unknown;
+        SignedPassenger: {
+            /** @description Required by book_pnr. */
+            idNo?: string;
+            /** @description NI (the default), PP or ID. */
+            idType?: string;
+            name: string;
         };
         SignedRequest: {
             body?: string;
@@ -5990,6 +6213,22 @@ export interface components {
             /** @description Station name. */
             name: string;
         };
+        TaskStatusRequest: {
+            api_key?: string;
+            /** @description The operation's parameters as a JSON object in a string, instead of at the top level. */
+            biz_content?: string;
+            /** @description Returns this part of a long result instead. */
+            offset?: number | string;
+            requestId?: string;
+            sign?: string;
+            /** @enum {string} */
+            sign_type?: "MD5" | "HMAC-SHA256";
+            task_id?: string;
+            /** @description Seconds since 1970, or China Standard Time as 2026-11-21 00:00:00. */
+            timestamp?: number | string;
+            /** @description In any case. */
+            username?: string;
+        } | unknown | unknown;
         /** @description docs/agencies/terminals.md */
         TerminalRequest: {
             [key: string]: unknown;
@@ -6380,7 +6619,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["SignedParameters"];
+                "application/json": components["schemas"]["AuthorizePnrRequest"];
             };
         };
         responses: {
@@ -6413,7 +6652,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["SignedParameters"];
+                "application/json": components["schemas"]["BookPnrRequest"];
             };
         };
         responses: {
@@ -6446,7 +6685,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["SignedParameters"];
+                "application/json": components["schemas"]["CancelPassengerRequest"];
             };
         };
         responses: {
@@ -6479,7 +6718,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["SignedParameters"];
+                "application/json": components["schemas"]["CancelPnrRequest"];
             };
         };
         responses: {
@@ -6512,7 +6751,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["SignedParameters"];
+                "application/json": components["schemas"]["ExtractPnrRequest"];
             };
         };
         responses: {
@@ -6545,7 +6784,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["SignedParameters"];
+                "application/json": components["schemas"]["ExtractTicketNoRequest"];
             };
         };
         responses: {
@@ -6578,7 +6817,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["TerminalRequest"];
+                "application/json": components["schemas"]["GetTaskRequest"];
             };
         };
         responses: {
@@ -6611,7 +6850,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["SignedParameters"];
+                "application/json": components["schemas"]["IssueTicketRequest"];
             };
         };
         responses: {
@@ -6644,7 +6883,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["SignedParameters"];
+                "application/json": components["schemas"]["QueryAvRequest"];
             };
         };
         responses: {
@@ -6677,7 +6916,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["TerminalRequest"];
+                "application/json": components["schemas"]["ReportResultRequest"];
             };
         };
         responses: {
@@ -6764,7 +7003,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["SignedParameters"];
+                "application/json": components["schemas"]["TaskStatusRequest"];
             };
         };
         responses: {
