@@ -24,3 +24,5 @@ target_link_libraries(zint INTERFACE "${zint_library}")
 # Debian's libzip CMake files want the zip tools installed as well; its pkg-config file does not.
 pkg_check_modules(libzip REQUIRED IMPORTED_TARGET libzip)
 pkg_check_modules(jemalloc REQUIRED IMPORTED_TARGET jemalloc)
+pkg_check_modules(icu REQUIRED IMPORTED_TARGET icu-uc icu-i18n)
+pkg_check_modules(expat REQUIRED IMPORTED_TARGET expat)
