@@ -22,9 +22,9 @@ browser and over HTTP. One program with its storage; it never sells a seat
 twice and keeps every order that it confirmed.
 
 \"chepiao demo\" shows it with a sample network.")
-# Libraries are found from the program; these it opens by name. Tickets are printed with Chinese names on them.
+# Libraries are found from the program; these it opens by name. Tickets carry names in any script.
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
-set(CPACK_DEBIAN_PACKAGE_DEPENDS "adduser, ca-certificates, tzdata, fonts-noto-cjk | fonts-wqy-microhei")
+set(CPACK_DEBIAN_PACKAGE_DEPENDS "adduser, ca-certificates, tzdata, fonts-noto-core, fonts-noto-cjk | fonts-wqy-microhei")
 set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)
 foreach(script postinst prerm postrm)
   list(APPEND CPACK_DEBIAN_PACKAGE_CONTROL_EXTRA "${PROJECT_SOURCE_DIR}/deploy/${script}")

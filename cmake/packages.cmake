@@ -26,3 +26,12 @@ pkg_check_modules(libzip REQUIRED IMPORTED_TARGET libzip)
 pkg_check_modules(jemalloc REQUIRED IMPORTED_TARGET jemalloc)
 pkg_check_modules(icu REQUIRED IMPORTED_TARGET icu-uc icu-i18n)
 pkg_check_modules(expat REQUIRED IMPORTED_TARGET expat)
+
+# ./dev unpacks libphonenumber's headers, because their package cannot be installed beside Boost 1.81.
+# Debian builds it on POSIX threads, which the headers assume when no I18N_PHONENUMBERS_* is defined.
+find_path(phonenumber_include phonenumbers/phonenumberutil.h REQUIRED
+          HINTS "${PROJECT_SOURCE_DIR}/build/unpacked/libphonenumber-dev/usr/include")
+find_library(phonenumber_library NAMES phonenumber libphonenumber.so.8 REQUIRED)
+add_library(phonenumber INTERFACE)
+target_include_directories(phonenumber SYSTEM INTERFACE "${phonenumber_include}")
+target_link_libraries(phonenumber INTERFACE "${phonenumber_library}" protobuf::libprotobuf)

@@ -1,16 +1,8 @@
 # shellcheck shell=bash
 # Installs the Debian packages of packages.txt that are missing. Sourced by ./dev.
 
-packages_of() { # SECTION
-  local first second
-  awk -v section="[$1]" '/^\[/ { on = ($0 == section); next } /^#|^$/ { next } on' packages.txt |
-    while read -r first second; do
-      if [[ $first == *'?' ]]; then
-        command -v "${first%'?'}" >/dev/null || echo "$second"
-      else
-        echo "$first"
-      fi
-    done
+lines_of() { # SECTION
+  awk -v section="[$1]" '/^\[/ { on = ($0 == section); next } /^#|^$/ { next } on' packages.txt
 }
 
 as_root() {
@@ -44,19 +36,42 @@ install_without_services() { # PACKAGE...
   return "$status"
 }
 
-install_packages() { # SECTION...
-  local missing=() section name
-  for section in "$@"; do
-    while read -r name; do
-      [[ $(dpkg-query -W -f='${db:Status-Status}' "$name" 2>/dev/null) == installed ]] || missing+=("$name")
-    done < <(packages_of "$section")
-  done
-  ((${#missing[@]})) || return 0
+install_missing() { # PACKAGE...
   if [[ $(id -u) != 0 ]] && ! command -v sudo >/dev/null; then
-    echo "need root or sudo to install: ${missing[*]}" >&2
+    echo "need root or sudo to install: $*" >&2
     exit 1
   fi
-  echo "Installing ${#missing[@]} packages: ${missing[*]}" >&2
+  echo "Installing $# packages: $*" >&2
   as_root apt-get update -qq
-  install_without_services "${missing[@]}"
+  install_without_services "$@"
+}
+
+# The folder gets its name last, so an interrupted run leaves nothing that looks complete.
+unpack_package() { # PACKAGE
+  local partial=build/unpacked/$1.partial
+  local download=(env -C "$partial" apt-get download -qq -o APT::Sandbox::User=root "$1")
+  echo "Unpacking $1 into build/unpacked" >&2
+  rm -rf "$partial"
+  mkdir -p "$partial"
+  # The package lists may be absent or out of date, and only updating them needs root.
+  "${download[@]}" 2>/dev/null || { as_root apt-get update -qq && "${download[@]}"; }
+  dpkg-deb --extract "$partial"/*.deb "$partial/files"
+  mv -T "$partial/files" "build/unpacked/$1"
+  rm -r "$partial"
+}
+
+install_packages() { # SECTION...
+  local missing=() to_unpack=() section first second name
+  for section in "$@"; do
+    while read -r first second; do
+      name=${second:-$first}
+      if [[ $first == unpack: ]]; then
+        [[ -d build/unpacked/$name ]] || to_unpack+=("$name")
+      elif [[ $first != *'?' ]] || ! command -v "${first%'?'}" >/dev/null; then
+        [[ $(dpkg-query -W -f='${db:Status-Status}' "$name" 2>/dev/null) == installed ]] || missing+=("$name")
+      fi
+    done < <(lines_of "$section")
+  done
+  if ((${#missing[@]})); then install_missing "${missing[@]}"; fi
+  for name in "${to_unpack[@]}"; do unpack_package "$name"; done
 }
