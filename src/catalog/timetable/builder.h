@@ -39,6 +39,7 @@ struct run_draft {
   std::vector<call> calls;
   bool number_assumed = false;
   bool distance_usable = true;
+  std::string route{};  // as service::route; merged drafts take that of the first
 };
 
 // Makes a timetable for all importers. Keeps the ids of the previous one: a station or class with
@@ -76,6 +77,9 @@ class timetable_builder {
   // counts rows sets it afterwards), stop_times, departures and formations_assumed of the report.
   // Throws unusable_feed "nothing_usable" when no draft was taken. Call once.
   timetable finish(import_report&, service_day today, int presale_days);
+  // The service that the draft with this key became part of; nothing when no such draft was taken.
+  // Requires that finish() was called.
+  std::optional<service_id> service_of(std::string_view draft_key) const;
 
  private:
   struct merged_run {
@@ -102,6 +106,7 @@ class timetable_builder {
   std::vector<bool> station_added_;
   std::map<std::string, place_class_id, std::less<>> class_ids_;
   std::map<std::string, std::uint32_t, std::less<>> draft_keys_;
+  std::vector<service_id> draft_services_;  // by draft, once finished
   std::map<std::string, service_id, std::less<>> service_ids_;
   std::map<std::string, std::uint32_t> formation_indices_;
   std::map<std::string, std::uint32_t> calendar_indices_;

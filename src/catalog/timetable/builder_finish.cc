@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "catalog/timetable/calendar_math.h"
+#include "catalog/timetable/nothing_usable.h"
 #include "catalog/timetable/position.h"
 
 namespace chepiao {
@@ -180,6 +181,7 @@ service timetable_builder::service_from(merged_run const& run) {
   out.key = key_of(run);
   out.id = id_for(out.key);
   out.kind = first.kind;
+  out.route = first.route;
   out.formation = formation_index(formation_name(first), first.formation.empty());
   out.days = calendar_index(run.days);
   out.zone = first.zone;
@@ -208,7 +210,7 @@ service timetable_builder::service_from(merged_run const& run) {
 
 timetable timetable_builder::finish(import_report& report, service_day today, int presale_days) {
   if (drafts_.empty()) {
-    throw unusable_feed{"nothing_usable", "the feed holds no run that can be used"};
+    throw nothing_usable(report);
   }
   auto const runs = merge();
   add_classes_in_use(runs);
@@ -216,8 +218,12 @@ timetable timetable_builder::finish(import_report& report, service_day today, in
   report.departures = 0;
   report.stop_times = 0;
   report.formations_assumed = false;
+  draft_services_.resize(drafts_.size());
   for (auto const& run : runs) {
     auto made = service_from(run);
+    for (auto const draft : run.drafts) {
+      draft_services_[draft] = made.id;
+    }
     auto const days = days_running(made_.calendars[made.days], today, presale_days);
     report.departures += static_cast<std::uint64_t>(days);
     report.formations_assumed |= made_.formations[made.formation].assumed;
@@ -231,6 +237,11 @@ timetable timetable_builder::finish(import_report& report, service_day today, in
   report.stops = static_cast<std::uint64_t>(std::ranges::count(station_added_, true));
   made_.build_index();
   return std::move(made_);
+}
+
+std::optional<service_id> timetable_builder::service_of(std::string_view draft_key) const {
+  auto const at = draft_keys_.find(draft_key);
+  return at == draft_keys_.end() ? std::nullopt : std::optional{draft_services_.at(at->second)};
 }
 
 }  // namespace chepiao

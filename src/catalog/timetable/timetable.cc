@@ -146,6 +146,14 @@ instant timetable::day_start(service_day day) const {
   return calendar_day_start(*lookup->operator_zone, day);
 }
 
+service_day timetable::local_date(station_id id, instant at) const {
+  return calendar_day_of(*lookup->station_zones[position(id)], at);
+}
+
+service_day timetable::local_date(service const& s, service_day day, stop_index from) const {
+  return local_date(s.calls[position(from)].at, departs_at(s, day, from));
+}
+
 std::uint64_t timetable::layout_hash(service const& s, std::uint32_t coaches) const {
   auto out = fingerprint{lookup->formation_hashes[coaches]};
   for (auto const& c : s.calls) {

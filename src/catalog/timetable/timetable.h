@@ -25,6 +25,9 @@ struct station {
   std::string city;           // "北京"; empty when unknown
   std::string zone;           // IANA name for display; empty: the operator's
   bool code_assumed = false;  // the code was made by the importer
+
+  std::string name_en{};                   // "Beijing South"; empty when the feed has none
+  std::vector<std::string> other_names{};  // translations and aliases, for searching only
 };
 
 // A seat or berth within a coach type. Its place in the list is its seat_index within the class.
@@ -108,9 +111,13 @@ struct service {
   std::vector<call> calls;
   bool number_assumed = false;  // the feed has no train numbers
   bool distance_usable = true;  // kilometres rise along the run
+  // The route_id of a GTFS feed, which its fares refer to; empty in other formats and older data.
+  std::string route{};
 
   std::uint16_t segments() const { return static_cast<std::uint16_t>(calls.size() - 1); }
 };
+
+struct transfer_table;  // transfer_table.h
 
 // Everything by value and index. Ids index the vectors; a service whose `calls` is empty was
 // withdrawn by a later import and keeps only its id and key.
@@ -124,6 +131,7 @@ struct timetable {
   std::vector<calendar> calendars;
   std::vector<station> stations;
   std::vector<service> services;
+  std::shared_ptr<transfer_table const> transfers{};  // null when the feed has none
 
   service const* find(service_id) const;  // null when there is none or it was withdrawn
   station const* find(station_id) const;
@@ -153,6 +161,10 @@ struct timetable {
   service_day today(instant now) const;
   // When the day begins there.
   instant day_start(service_day) const;
+  // The calendar date at this station, which is what the date of a search means.
+  service_day local_date(station_id, instant) const;
+  // The calendar date at the stop when the departure leaves it.
+  service_day local_date(service const&, service_day, stop_index from) const;
 
   // Fingerprint of what a sold seat depends on: the stations called at, in order, and the seats of
   // the formation. Other minutes, distances or days leave it as it is.

@@ -2,12 +2,15 @@
 
 #include <algorithm>
 #include <limits>
+#include <memory>
 #include <utility>
 
 #include <google/protobuf/arena.h>
 
 #include "proto/timetable.pb.h"
 
+#include "catalog/timetable/position.h"
+#include "catalog/timetable/transfer_table.h"
 #include "platform/base/bytes.h"
 
 namespace chepiao {
@@ -74,8 +77,15 @@ calendar calendar_from(schedule::v1::Calendar const& from) {
 }
 
 station station_from(schedule::v1::Station const& from) {
-  return {from.code(), from.name(), from.pinyin(),      from.initials(),
-          from.city(), from.zone(), from.code_assumed()};
+  return {.code = from.code(),
+          .name = from.name(),
+          .pinyin = from.pinyin(),
+          .initials = from.initials(),
+          .city = from.city(),
+          .zone = from.zone(),
+          .code_assumed = from.code_assumed(),
+          .name_en = from.name_en(),
+          .other_names = {from.other_names().begin(), from.other_names().end()}};
 }
 
 std::vector<call> calls_from(schedule::v1::Service const& from, std::size_t stations) {
@@ -101,6 +111,7 @@ service service_from(schedule::v1::Service const& from, timetable const& t) {
   out.key = from.key();
   out.numbers.assign(from.numbers().begin(), from.numbers().end());
   out.kind = from.kind();
+  out.route = from.route();
   out.formation = from.formation();
   out.days = from.days();
   out.zone = from.zone();
@@ -110,6 +121,69 @@ service service_from(schedule::v1::Service const& from, timetable const& t) {
   demand(out.calls.empty() ||
          (out.formation < t.formations.size() && out.days < t.calendars.size() &&
           out.zone < t.zones.size() && !out.numbers.empty()));
+  return out;
+}
+
+transfer_trip trip_from(schedule::v1::TransferTrip const& from,
+                        transfer_table const& table,
+                        timetable const& t) {
+  auto out = transfer_trip{.service = service_id{from.service()},
+                           .days = from.days(),
+                           .trip = from.trip(),
+                           .route = from.route(),
+                           .platforms = {from.platforms().begin(), from.platforms().end()}};
+  auto const* const run = t.find(out.service);
+  demand(run != nullptr && out.days < table.calendars.size());
+  demand(out.platforms.empty() || out.platforms.size() == run->calls.size());
+  demand(table.trips.empty() || table.trips.back().service <= out.service);
+  return out;
+}
+
+transfer_rule rule_from(schedule::v1::TransferRule const& from, timetable const& t) {
+  auto const end_from = [&](schedule::v1::TransferEnd const& end) {
+    demand(end.station() < t.stations.size());
+    return transfer_end{station_id{end.station()}, end.platform(), end.route(), end.trip()};
+  };
+  auto const minimum_s = from.minimum_s();
+  demand(minimum_s == transfer_rule::kForbidden ||
+         (minimum_s >= transfer_rule::kDefaultTime && minimum_s <= transfer_rule::kMinimumMaxS));
+  return {end_from(from.from()), end_from(from.to()), minimum_s};
+}
+
+through_link link_from(schedule::v1::ThroughLink const& from,
+                       transfer_table const& table,
+                       timetable const& t) {
+  auto const stop_from = [&](std::uint32_t trip, std::uint32_t stop) {
+    demand(trip < table.trips.size() &&
+           stop < t.services[position(table.trips[trip].service)].calls.size());
+    return stop_index{static_cast<std::uint16_t>(stop)};
+  };
+  for (auto const days : from.unless()) {
+    demand(days < table.calendars.size());
+  }
+  return {.from = from.from(),
+          .to = from.to(),
+          .from_stop = stop_from(from.from(), from.from_stop()),
+          .to_stop = stop_from(from.to(), from.to_stop()),
+          .next_day = from.next_day(),
+          .unless = {from.unless().begin(), from.unless().end()}};
+}
+
+transfer_table transfers_from(schedule::v1::Transfers const& from, timetable const& t) {
+  auto out = transfer_table{};
+  for (auto const& c : from.calendars()) {
+    out.calendars.push_back(calendar_from(c));
+  }
+  for (auto const& trip : from.trips()) {
+    out.trips.push_back(trip_from(trip, out, t));
+  }
+  for (auto const& rule : from.rules()) {
+    out.rules.push_back(rule_from(rule, t));
+  }
+  for (auto const& link : from.links()) {
+    out.links.push_back(link_from(link, out, t));
+  }
+  out.sort();
   return out;
 }
 
@@ -143,6 +217,10 @@ timetable decode_timetable(std::span<std::byte const> bytes) {
   out.services.reserve(static_cast<std::size_t>(message.services_size()));
   for (auto const& s : message.services()) {
     out.services.push_back(service_from(s, out));
+  }
+  if (message.has_transfers()) {
+    out.transfers =
+        std::make_shared<transfer_table const>(transfers_from(message.transfers(), out));
   }
   return out;
 }

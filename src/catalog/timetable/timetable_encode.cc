@@ -5,6 +5,7 @@
 
 #include "proto/timetable.pb.h"
 
+#include "catalog/timetable/transfer_table.h"
 #include "platform/base/check.h"
 
 namespace chepiao {
@@ -51,6 +52,10 @@ void put(station const& s, schedule::v1::Station& out) {
   out.set_city(s.city);
   out.set_zone(s.zone);
   out.set_code_assumed(s.code_assumed);
+  out.set_name_en(s.name_en);
+  for (auto const& name : s.other_names) {
+    out.add_other_names(name);
+  }
 }
 
 void put(service const& s, schedule::v1::Service& out) {
@@ -59,6 +64,7 @@ void put(service const& s, schedule::v1::Service& out) {
     out.add_numbers(number);
   }
   out.set_kind(s.kind);
+  out.set_route(s.route);
   out.set_formation(s.formation);
   out.set_days(s.days);
   out.set_zone(s.zone);
@@ -70,6 +76,42 @@ void put(service const& s, schedule::v1::Service& out) {
     out.add_departs_s(c.departs_s);
     out.add_distance_m(c.distance_m);
     out.mutable_doors()->push_back(static_cast<char>((c.boards ? 1 : 0) | (c.alights ? 2 : 0)));
+  }
+}
+
+void put(transfer_end const& end, schedule::v1::TransferEnd& out) {
+  out.set_station(std::to_underlying(end.station));
+  out.set_platform(end.platform);
+  out.set_route(end.route);
+  out.set_trip(end.trip);
+}
+
+void put(transfer_table const& table, schedule::v1::Transfers& out) {
+  for (auto const& c : table.calendars) {
+    put(c, *out.add_calendars());
+  }
+  for (auto const& trip : table.trips) {
+    auto& to = *out.add_trips();
+    to.set_service(std::to_underlying(trip.service));
+    to.set_days(trip.days);
+    to.set_trip(trip.trip);
+    to.set_route(trip.route);
+    to.mutable_platforms()->Add(trip.platforms.begin(), trip.platforms.end());
+  }
+  for (auto const& rule : table.rules) {
+    auto& to = *out.add_rules();
+    put(rule.from, *to.mutable_from());
+    put(rule.to, *to.mutable_to());
+    to.set_minimum_s(rule.minimum_s);
+  }
+  for (auto const& link : table.links) {
+    auto& to = *out.add_links();
+    to.set_from(link.from);
+    to.set_to(link.to);
+    to.set_from_stop(std::to_underlying(link.from_stop));
+    to.set_to_stop(std::to_underlying(link.to_stop));
+    to.set_next_day(link.next_day);
+    to.mutable_unless()->Add(link.unless.begin(), link.unless.end());
   }
 }
 
@@ -101,6 +143,9 @@ std::vector<std::byte> encode_timetable(timetable const& t, std::size_t in_front
   }
   for (auto const& s : t.services) {
     put(s, *message.add_services());
+  }
+  if (t.transfers) {
+    put(*t.transfers, *message.mutable_transfers());
   }
   auto const size = message.ByteSizeLong();
   auto out = std::vector<std::byte>(in_front + size);
