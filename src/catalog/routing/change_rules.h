@@ -24,8 +24,15 @@ struct change_rules {
   seconds duration_max{120 * 3600};   // of a whole journey
   std::vector<row> rows;              // of two for the same pair the last counts
 
-  // The least time to change; none when it cannot be done: no row, and not one city.
+  // The minimum time between two stations: the operator's row, else the feed's rule for the whole
+  // stations, else the default. None when it is forbidden, or nothing links the stations. The feed
+  // may have other times for single trips, routes and platforms.
   std::optional<seconds> least(timetable const&, station_id from, station_id to) const;
+
+  row const* row_for(station_id from, station_id to) const;  // null when there is none
+  seconds default_for(station_id from, station_id to) const {
+    return from == to ? at_station : between_stations;
+  }
 };
 
 }  // namespace chepiao

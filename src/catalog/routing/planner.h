@@ -20,7 +20,7 @@ struct planner_network;
 struct journey_question {
   std::vector<station_id> from;
   std::vector<station_id> to;
-  service_day date;      // of the first departure: the calendar day in the operator's zone
+  service_day date;      // of the first departure: the calendar day at its station
   instant not_before{};  // nothing that leaves earlier
   std::size_t changes_max = 2;
 };
@@ -52,7 +52,8 @@ class planner {
   //
   // A journey leaves any of `from` on the day and ends at any of `to`. Each change keeps the least
   // and the longest time, the whole keeps the longest duration. Later legs do not call at any of
-  // `from`: nobody is sent round in a circle. Requires changes_max <= kChangesMax.
+  // `from`: nobody is sent round in a circle. Staying on board as a train becomes another counts as
+  // a change that needs no time. Requires changes_max <= kChangesMax.
   std::vector<planned_journey> operator()(journey_question const&, leg_filter const&) const;
 
   change_rules const& rules() const { return rules_; }

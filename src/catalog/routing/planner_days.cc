@@ -9,18 +9,19 @@ namespace chepiao {
 
 planner_days::planner_days(timetable const& schedule,
                            planner_network const& network,
+                           std::span<station_id const> origins,
                            service_day date,
                            instant not_before,
                            std::int32_t duration_max_s)
     : schedule_{schedule},
       date_{date},
+      local_day_{schedule, origins, date},
       begin_{calendar_day_start(*schedule.lookup->operator_zone, date)} {
   auto const since_begin = [this](instant at) {
     return static_cast<std::int32_t>(std::chrono::ceil<seconds>(at - begin_).count());
   };
-  auto const end = calendar_day_start(*schedule.lookup->operator_zone, date + 1);
-  until_s_ = since_begin(end);
-  from_s_ = since_begin(std::clamp(not_before, begin_, end));
+  until_s_ = since_begin(local_day_.end());
+  from_s_ = since_begin(std::clamp(not_before, local_day_.begin(), local_day_.end()));
   first_ = -(network.days_max + kSlackDays);
   count_ = (until_s_ + duration_max_s) / kDaySeconds + 2 * kSlackDays - first_;
   starts_.reserve(schedule.zones.size() * static_cast<std::size_t>(count_));

@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <span>
 #include <vector>
 
 #include "catalog/routing/planner_network.h"
+#include "catalog/timetable/local_dates.h"
 #include "catalog/timetable/timetable.h"
 #include "platform/base/instant.h"
 #include "platform/base/service_day.h"
@@ -16,10 +18,11 @@ namespace chepiao {
 // A day is named by its distance from the question's. For one thread.
 class planner_days {
  public:
-  // Of first departures on `date` and not before `not_before`, and of legs that leave up to
-  // `duration_max_s` after them.
+  // Of first departures from `origins` on their local `date` and not before `not_before`, and of
+  // legs that leave up to `duration_max_s` after them.
   planner_days(timetable const&,
                planner_network const&,
+               std::span<station_id const> origins,
                service_day date,
                instant not_before,
                std::int32_t duration_max_s);
@@ -27,6 +30,10 @@ class planner_days {
   // First departures are in [from, until).
   std::int32_t from_s() const { return from_s_; }
   std::int32_t until_s() const { return until_s_; }
+  // Whether a journey may begin at this origin then. Origins may lie in different zones.
+  bool may_begin(std::uint32_t station, std::int32_t second) const {
+    return second >= from_s_ && local_day_.holds(station_id{station}, at(second));
+  }
 
   instant at(std::int32_t second) const { return begin_ + seconds{second}; }
   service_day date_of(std::int32_t day) const { return date_ + day; }
@@ -67,6 +74,7 @@ class planner_days {
 
   timetable const& schedule_;
   service_day date_;
+  local_day local_day_;
   instant begin_{};
   std::int32_t from_s_ = 0;
   std::int32_t until_s_ = 0;

@@ -7,8 +7,11 @@ namespace chepiao {
 planner_arrivals::planner_arrivals(planner_network const& network,
                                    std::vector<planner_label> const& labels,
                                    std::vector<std::uint8_t> const& wanted,
-                                   std::vector<std::int32_t> const& departures)
+                                   std::vector<std::int32_t> const& departures,
+                                   service_day date)
     : network_{network},
+      labels_{labels},
+      date_{date},
       begins_(network.onward.groups() + 1, 0),
       soonest_s_(network.onward.groups(), planner_network::kNever) {
   for (auto i = std::size_t{0}; i < labels.size(); ++i) {
@@ -43,7 +46,19 @@ planner_arrivals::planner_arrivals(planner_network const& network,
   }
 }
 
-std::optional<planner_arrivals::found> planner_arrivals::best_for(std::uint32_t station,
+bool planner_arrivals::connects(planner_network::way const& way,
+                                entry const& arrival,
+                                train_stop departure,
+                                std::int32_t departs_s) const {
+  auto const& label = labels_[arrival.label];
+  auto const arrives =
+      train_stop{.departure = {network_.runs[label.run].service, date_ + label.day},
+                 .stop = stop_index{label.to}};
+  return departs_s - arrival.arrives_s >= network_.least_s(way, arrives, departure);
+}
+
+std::optional<planner_arrivals::found> planner_arrivals::best_for(train_stop departure,
+                                                                  std::uint32_t station,
                                                                   std::int32_t departs_s,
                                                                   std::int32_t wait_max_s) const {
   auto best = std::optional<found>{};
@@ -55,7 +70,8 @@ std::optional<planner_arrivals::found> planner_arrivals::best_for(std::uint32_t 
       if (i->arrives_s < departs_s - wait_max_s || (best && i->highest <= best->rank)) {
         break;
       }
-      if (!best || i->rank > best->rank) {
+      if ((!best || i->rank > best->rank) &&
+          (!way.depends_on_trains() || connects(way, *i, departure, departs_s))) {
         best = {.rank = i->rank, .label = i->label, .wait_s = departs_s - i->arrives_s};
       }
     }

@@ -29,11 +29,12 @@ struct planner_label {
 class planner_arrivals {
  public:
   // Only the labels for which `wanted` is not 0. `labels` keeps its order. `departures` as the
-  // ranks say.
+  // ranks say. `labels` must not change while this is in use; their days count from `date`.
   planner_arrivals(planner_network const&,
                    std::vector<planner_label> const& labels,
                    std::vector<std::uint8_t> const& wanted,
-                   std::vector<std::int32_t> const& departures);
+                   std::vector<std::int32_t> const& departures,
+                   service_day date);
 
   struct found {
     std::uint32_t rank = 0;
@@ -42,7 +43,8 @@ class planner_arrivals {
   };
   // Who changes to a departure of that time at that station: the label of highest rank among those
   // that come early enough and do not wait for longer than `wait_max_s`.
-  std::optional<found> best_for(std::uint32_t station,
+  std::optional<found> best_for(train_stop departure,
+                                std::uint32_t station,
                                 std::int32_t departs_s,
                                 std::int32_t wait_max_s) const;
 
@@ -66,7 +68,14 @@ class planner_arrivals {
     return {all_.data() + begins_[station], all_.data() + begins_[station + 1]};
   }
 
+  bool connects(planner_network::way const&,
+                entry const& arrival,
+                train_stop departure,
+                std::int32_t departs_s) const;
+
   planner_network const& network_;
+  std::span<planner_label const> labels_;
+  service_day date_;
   std::vector<entry> all_;
   std::vector<std::uint32_t> begins_;  // by station
   std::vector<std::int32_t> soonest_s_;

@@ -51,9 +51,30 @@ void sort_unique(station_pairs& list) {
   list.erase(doubles.begin(), doubles.end());
 }
 
-// Every pair of stations between which the rules allow a change.
-station_pairs pairs_of(timetable const& t, change_rules const& rules) {
+// The pairs of stations where a train continues as another, sorted.
+station_pairs linked_pairs(timetable const& t) {
   auto out = station_pairs{};
+  if (!t.transfers) {
+    return out;
+  }
+  auto const station = [&](std::uint32_t trip, stop_index stop) {
+    return position(t.find(t.transfers->trips[trip].service)->calls[position(stop)].at);
+  };
+  for (auto const& link : t.transfers->links) {
+    out.emplace_back(station(link.from, link.from_stop), station(link.to, link.to_stop));
+  }
+  sort_unique(out);
+  return out;
+}
+
+// Every pair of stations between which a change may be possible.
+station_pairs pairs_of(timetable const& t, change_rules const& rules, station_pairs const& linked) {
+  auto out = linked;
+  if (t.transfers) {
+    for (auto const& rule : t.transfers->rules) {
+      out.emplace_back(position(rule.from.station), position(rule.to.station));
+    }
+  }
   auto cities = std::map<std::string_view, std::vector<std::uint32_t>>{};
   for (auto i = std::uint32_t{0}; i < t.stations.size(); ++i) {
     out.emplace_back(i, i);
@@ -77,9 +98,33 @@ station_pairs pairs_of(timetable const& t, change_rules const& rules) {
   return out;
 }
 
+std::int32_t whole_seconds(seconds time) {
+  return static_cast<std::int32_t>(time.count());
+}
+
+// Leaves `station` to the caller.
+planner_network::way way_between(
+    timetable const& t, change_rules const& rules, station_id from, station_id to, bool has_links) {
+  auto const general = rules.least(t, from, to);
+  auto out = planner_network::way{.has_links = has_links};
+  out.general_s = general ? whole_seconds(*general) : planner_network::kNever;
+  out.least_s = has_links ? 0 : out.general_s;
+  if (!t.transfers || rules.row_for(from, to) != nullptr) {
+    return out;
+  }
+  for (auto const& rule : t.transfers->rules_between(from, to)) {
+    out.has_train_rules = out.has_train_rules || !rule.is_general();
+    out.least_s = std::min(out.least_s, rule.time_s(whole_seconds(rules.default_for(from, to))));
+  }
+  return out;
+}
+
 }  // namespace
 
-planner_network::planner_network(timetable const& t, change_rules const& rules) {
+static_assert(planner_network::kNever == transfer_rule::kForbidden);
+
+planner_network::planner_network(timetable const& t, change_rules const& given)
+    : schedule{t}, rules{given} {
   auto boards = station_pairs{};
   auto alights = station_pairs{};
   for (auto const& s : t.services) {
@@ -94,16 +139,35 @@ planner_network::planner_network(timetable const& t, change_rules const& rules) 
   alighting = {t.stations.size(), alights};
   auto out = std::vector<std::pair<std::uint32_t, way>>{};
   auto in = std::vector<std::pair<std::uint32_t, way>>{};
-  for (auto const& [from, to] : pairs_of(t, rules)) {
-    auto const least = rules.least(t, station_id{from}, station_id{to});
-    if (least) {
-      auto const least_s = static_cast<std::int32_t>(least->count());
-      out.emplace_back(from, way{to, least_s});
-      in.emplace_back(to, way{from, least_s});
+  auto const linked = linked_pairs(t);
+  for (auto const& [from, to] : pairs_of(t, rules, linked)) {
+    auto made = way_between(t, rules, station_id{from}, station_id{to},
+                            std::ranges::binary_search(linked, std::pair{from, to}));
+    if (made.least_s != kNever) {
+      made.station = to;
+      out.emplace_back(from, made);
+      made.station = from;
+      in.emplace_back(to, made);
     }
   }
   onward = {t.stations.size(), out};
   inward = {t.stations.size(), in};
+}
+
+std::int32_t planner_network::least_s(way const& along,
+                                      train_stop arrival,
+                                      train_stop departure) const {
+  if (along.has_links && stays_on_board(schedule, arrival, departure)) {
+    return 0;
+  }
+  if (!along.has_train_rules) {
+    return along.general_s;
+  }
+  auto const& table = *schedule.transfers;
+  auto const from = table.end_at(schedule, arrival);
+  auto const to = table.end_at(schedule, departure);
+  return table.minimum_s(from, to, whole_seconds(rules.default_for(from.station, to.station)))
+      .value_or(along.general_s);
 }
 
 std::size_t planner_network::bytes() const {

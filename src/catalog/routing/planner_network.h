@@ -9,6 +9,7 @@
 #include "catalog/routing/change_rules.h"
 #include "catalog/timetable/grouped.h"
 #include "catalog/timetable/timetable.h"
+#include "catalog/timetable/transfer_table.h"
 #include "platform/base/ids.h"
 
 namespace chepiao {
@@ -35,16 +36,27 @@ struct planner_network {
   // A change between a station and another one, or the same.
   struct way {
     std::uint32_t station = 0;
-    std::int32_t least_s = 0;
+    std::int32_t least_s = 0;      // for the best pair of trains, so a lower bound for all
+    std::int32_t general_s = 0;    // where no rule or link singles out the trains; may be kNever
+    bool has_train_rules = false;  // the feed's rules for trips, routes or platforms apply
+    bool has_links = false;        // some trains continue as others
+
+    bool depends_on_trains() const { return has_train_rules || has_links; }
   };
 
+  // Both must outlive it.
   planner_network(timetable const&, change_rules const&);
+
+  // The minimum time for this very arrival and departure along the way; kNever: not possible.
+  std::int32_t least_s(way const&, train_stop arrival, train_stop departure) const;
 
   std::span<stop const> stops_of(run const& r) const {
     return {stops.data() + r.first, stops.data() + r.end};
   }
   std::size_t bytes() const;
 
+  timetable const& schedule;
+  change_rules const& rules;
   std::vector<run> runs;  // in order of service
   std::vector<stop> stops;
   grouped<way> onward;              // by station of arrival: where one may board

@@ -18,7 +18,8 @@ planner_search::planner_search(timetable const& schedule,
       filter_{filter},
       wait_max_s_{static_cast<std::int32_t>(rules.wait_max.count())},
       duration_max_s_{static_cast<std::int32_t>(rules.duration_max.count())},
-      days_{schedule, network, question.date, question.not_before, duration_max_s_} {}
+      days_{schedule, network, question.from, question.date, question.not_before, duration_max_s_} {
+}
 
 std::vector<planned_journey> planner_search::run() {
   set_ends();
@@ -62,8 +63,7 @@ void planner_search::set_departures() {
     auto const add = [&](std::int32_t, std::int32_t start) {
       for (auto const& stop : stops) {
         auto const at = start + stop.departs_s;
-        if (stop.boards && ends_.origin[stop.station] != 0 && days_.from_s() <= at &&
-            at < days_.until_s()) {
+        if (stop.boards && ends_.origin[stop.station] != 0 && days_.may_begin(stop.station, at)) {
           departures_.push_back(at);
         }
       }
@@ -103,7 +103,7 @@ void planner_search::gather(std::size_t leg) {
     auto const& l = before[i];
     wanted[i] = useless(l.rank, l.arrives_s + after[l.station]) ? 0 : 1;
   }
-  arrivals_.emplace(network_, before, wanted, departures_);
+  arrivals_.emplace(network_, before, wanted, departures_, question_.date);
 }
 
 void planner_search::extend(std::size_t leg, goal g) {
@@ -230,13 +230,16 @@ void planner_search::board(ride const& r, std::uint16_t stop, std::size_t leg) {
   auto const at = r.start_s + here.departs_s;
   auto made = boarding{.stop = stop};
   if (leg == 1) {
-    if (at < days_.from_s() || at >= days_.until_s()) {
+    if (!days_.may_begin(here.station, at)) {
       return;
     }
     made.rank =
         static_cast<std::uint32_t>(std::ranges::lower_bound(departures_, at) - departures_.begin());
   } else {
-    auto const found = arrivals_->best_for(here.station, at, wait_max_s_);
+    auto const departure =
+        train_stop{.departure = {network_.runs[r.run].service, days_.date_of(r.day)},
+                   .stop = stop_index{stop}};
+    auto const found = arrivals_->best_for(departure, here.station, at, wait_max_s_);
     if (!found || useless(found->rank, r.start_s + run_after_s_[stop])) {
       return;
     }

@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "catalog/timetable/local_dates.h"
 #include "catalog/timetable/position.h"
 #include "catalog/timetable/timetable_index.h"
 #include "catalog/timetable/zone_time.h"
@@ -42,14 +43,11 @@ class day_window {
   // Zones lie up to 26 h apart, clock changes add one.
   static constexpr std::int32_t kSlackDays = 2;
 
-  day_window(timetable const& t, service_day date)
-      : schedule_{t},
-        date_{date},
-        begin_{calendar_day_start(*t.lookup->operator_zone, date)},
-        end_{calendar_day_start(*t.lookup->operator_zone, date + 1)} {}
+  day_window(timetable const& t, std::vector<station_id> const& from, service_day date)
+      : schedule_{t}, date_{date}, local_day_{t, from, date} {}
 
   service_day date() const { return date_; }
-  bool holds(instant at) const { return begin_ <= at && at < end_; }
+  bool holds(station_id station, instant at) const { return local_day_.holds(station, at); }
 
   instant start_of(std::uint32_t zone, service_day day) {
     for (auto const& known : starts_) {
@@ -70,8 +68,7 @@ class day_window {
 
   timetable const& schedule_;
   service_day date_;
-  instant begin_;
-  instant end_;
+  local_day local_day_;
   std::vector<day_start> starts_;
 };
 
@@ -106,7 +103,7 @@ std::optional<direct_journey> journey_on(candidate const& c, service_day day, da
   auto alighting = c.alightings.begin();
   for (auto const& boarding : c.boardings) {
     auto const leaves = start + seconds{departure_second(*c.what, boarding.stop)};
-    if (!window.holds(leaves)) {
+    if (!window.holds(c.what->calls[position(boarding.stop)].at, leaves)) {
       continue;
     }
     if (found && boarding.stop >= found->to) {
@@ -154,7 +151,7 @@ std::vector<direct_journey> direct_journeys(timetable const& t,
                                             std::size_t limit) {
   auto const boardings = gathered(t.lookup->boardings, from);
   auto const alightings = gathered(t.lookup->alightings, to);
-  auto window = day_window{t, date};
+  auto window = day_window{t, from, date};
   auto found = std::vector<direct_journey>{};
   auto a = alightings.begin();
   for (auto b = boardings.begin(); b != boardings.end();) {
