@@ -33,4 +33,8 @@ std::optional<city_pair> pair_in(timetable const& schedule, std::string_view tex
   return std::nullopt;
 }
 
+service_day today_at_origin(timetable const& schedule, city_pair const& way, instant now) {
+  return schedule.local_date(stations_of_city(schedule, way.from).at(0), now);
+}
+
 }  // namespace chepiao::host

@@ -124,9 +124,10 @@ answer sell_train(turn const& t, std::string_view argument) {
   }
   auto const words = pieces(typed, '/');
   if (words.size() < 4 || words[1].size() != 1) return no(why_not::format);
-  auto const day = date_in(words[2], t.today());
-  if (!day) return no(why_not::date);
   auto const way = pair_in(t.with.schedule, words[3]);
+  auto const day =
+      date_in(words[2], way ? today_at_origin(t.with.schedule, *way, t.now) : t.today());
+  if (!day) return no(why_not::date);
   if (!way) return no(why_not::city_pair);
   auto const seats = words.size() > 4 ? number_in(words[4]) : std::optional{1};
   if (!seats || *seats < 1) return no(why_not::format);

@@ -16,12 +16,14 @@ class sale_start {
  public:
   sale_start(timetable const&, sale_limits const&, instant now);
 
-  // When who gets on there may buy; nothing where that time has come, or the day is not the last.
+  // When who gets on there may buy; nothing where that time has come. The last date of a search
+  // can reach beyond the last day, at a station west of the operator's zone.
   std::optional<instant> operator()(service const&, departure_id, stop_index from) const;
   // The last day on which people may get on with what is on sale.
   service_day last_day() const { return last_day_; }
 
  private:
+  timetable const* schedule_;
   sale_limits const* limits_;
   instant now_;
   instant midnight_;

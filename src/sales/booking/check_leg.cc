@@ -42,7 +42,10 @@ result<leg_place> check_leg(book const& b,
   }
   if (!carries(*train, stops)) return refuse(refusal_code::not_served, field("from"));
   auto const days_ahead = boarding_day(*train, id, stops.from) - schedule.today(now);
-  if (days_ahead < 0) return refuse(refusal_code::past_date, field("departure_id"));
+  // A service timed in a zone west of the operator's may still be to come on an earlier date.
+  if (days_ahead < 0 && now >= schedule.departs_at(*train, id.day, stops.from)) {
+    return refuse(refusal_code::past_date, field("departure_id"));
+  }
   if (days_ahead >= s.rules.limits.presale_days) {
     return refuse(refusal_code::not_on_sale, field("departure_id"));
   }

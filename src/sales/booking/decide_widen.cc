@@ -39,11 +39,12 @@ std::vector<wanted_journey> journeys_of(timetable const& schedule, waiting_row c
     if (train == nullptr || std::to_underlying(wish.to) >= train->calls.size()) {
       continue;
     }
-    auto const one = wanted_journey{.from = train->calls[std::to_underlying(wish.from)].at,
-                                    .to = train->calls[std::to_underlying(wish.to)].at,
-                                    .boards_on = boarding_day(*train, wish.departure, wish.from),
-                                    .place_class = wish.place_class,
-                                    .standing = wish.standing};
+    auto const one =
+        wanted_journey{.from = train->calls[std::to_underlying(wish.from)].at,
+                       .to = train->calls[std::to_underlying(wish.to)].at,
+                       .boards_on = schedule.local_date(*train, wish.departure.day, wish.from),
+                       .place_class = wish.place_class,
+                       .standing = wish.standing};
     if (seen.insert(one).second) {
       out.push_back(one);
     }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "catalog/timetable/local_offsets.h"
+#include "catalog/timetable/transfer_table.h"
 #include "platform/text/json_text.h"
 #include "server/common/leg_text.h"
 
@@ -61,6 +62,9 @@ struct writer {
       out += with.names.station(station(j, i, after.from));
       out += ",\"wait_minutes\":";
       append_number(out, minutes_between(before.arrives, after.departs));
+      out += ",\"stay_on_board\":";
+      out += json_bool(stays_on_board(with.schedule, {before.departure, before.to},
+                                      {after.departure, after.from}));
       out += '}';
     }
     out += ']';

@@ -6,6 +6,7 @@
 
 #include <boost/json.hpp>
 
+#include "catalog/timetable/local_dates.h"
 #include "platform/text/json_text.h"
 #include "server/common/dated_answer.h"
 #include "server/compat12306/endpoints.h"
@@ -40,11 +41,10 @@ std::expected<ticket_question, std::string> read_question(dependencies const& c,
   if (out.from.empty() || out.to.empty()) {
     return std::unexpected{std::string{kUnknownStation}};
   }
-  auto const ahead = *day - c.schedule.today(now);
-  if (ahead < 0) {
+  if (*day < first_search_date(c.schedule, now)) {
     return std::unexpected{message_of(refusal_code::past_date)};
   }
-  if (ahead >= c.limits.presale_days) {
+  if (*day - c.schedule.today(now) >= c.limits.presale_days) {
     return std::unexpected{message_of(refusal_code::not_on_sale)};
   }
   return out;

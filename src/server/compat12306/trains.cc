@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 #include <boost/json.hpp>
 
+#include "catalog/timetable/local_dates.h"
 #include "sales/availability/coaches_run.h"
 #include "sales/availability/live_fare.h"
 #include "server/compat12306/endpoints.h"
@@ -84,8 +85,10 @@ void prices_of_train(desk const& d, asked const& a, reply_to reply) {
   if (run == nullptr || !day || from < 1 || from >= to || std::cmp_greater(to, run->calls.size())) {
     return reply->respond(failed("车次或区间不正确"));
   }
-  auto const way = direct_journey{.departure = {run->id, *day},
-                                  .from = stop_index{static_cast<std::uint16_t>(from - 1)},
+  auto const boards = stop_index{static_cast<std::uint16_t>(from - 1)};
+  auto const run_day = service_day_leaving_on(schedule, *run, boards, *day);
+  auto const way = direct_journey{.departure = {run->id, run_day},
+                                  .from = boards,
                                   .to = stop_index{static_cast<std::uint16_t>(to - 1)},
                                   .departs = {},
                                   .arrives = {}};

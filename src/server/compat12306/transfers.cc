@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 #include <boost/json.hpp>
 
+#include "catalog/timetable/transfer_table.h"
 #include "sales/availability/sale_start.h"
 #include "server/common/leg_text.h"
 #include "server/common/stretch.h"
@@ -122,6 +123,9 @@ class transfer_writer {
     auto const takes = minutes_between(t.first.departs, t.second.arrives);
     auto const waits = minutes_between(t.first.arrives, t.second.departs);
     auto const is_same = &middle == &next;
+    auto const is_same_train = t.first.departure == t.second.departure ||
+                               stays_on_board(c_.schedule, {t.first.departure, t.first.to},
+                                              {t.second.departure, t.second.from});
     auto const trains = std::vector{train_of(t.first), train_of(t.second)};
     auto const is_sold =
         std::ranges::all_of(trains, [](auto const& each) { return each.fields[11] == "Y"; });
@@ -145,7 +149,7 @@ class transfer_writer {
             {"second_train_no", legs[1].at("train_no")},
             {"train_count", 2},
             {"same_station", is_same ? "0" : "1"},
-            {"same_train", t.first.departure == t.second.departure ? "Y" : "N"},
+            {"same_train", is_same_train ? "Y" : "N"},
             {"lishi_flag", "0"},
             {"isHeatTrain", "N"},
             {"isOutStation", "0"},

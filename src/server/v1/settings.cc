@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "catalog/timetable/local_dates.h"
 #include "platform/base/currency_digits.h"
 #include "platform/text/json_text.h"
 #include "server/common/answers.h"
@@ -84,7 +85,8 @@ void append_provider(std::string& out, public_facts const& facts) {
 }  // namespace
 
 outcome get_settings::operator()(http::request const&) const {
-  auto const today = schedule.today(time.now());
+  auto const now = time.now();
+  auto const today = schedule.today(now);
   auto out = std::string{"{"};
   append_text(out, "operator_name", facts.operator_name);
   append_text(out, "timetable_name", schedule.name);
@@ -93,7 +95,7 @@ outcome get_settings::operator()(http::request const&) const {
   append_count(out, "currency_exponent", minor_digits(schedule.money));
   append_text(out, "zone", schedule.operator_zone);
   append_text(out, "today", to_text(today));
-  append_text(out, "first_date", to_text(today));
+  append_text(out, "first_date", to_text(first_search_date(schedule, now)));
   append_text(out, "last_date", to_text(today + (limits.presale_days - 1)));
   append_count(out, "presale_days", limits.presale_days);
   append_count(out, "hold_seconds", limits.hold_time.count());
