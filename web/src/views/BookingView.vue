@@ -86,7 +86,7 @@ async function leave(order: Order) {
           <p class="mb-3 text-muted">{{ dayText(dayOf(departsAt(journey)), 'long') }}</p>
           <JourneyTimes :journey="journey" class="max-w-xl" />
           <template v-for="(leg, index) in journey.legs" :key="leg.departure_id">
-            <LegHeading v-if="journey.legs.length > 1" :legs="journey.legs" :index="index" />
+            <LegHeading v-if="journey.legs.length > 1" :journey="journey" :index="index" />
             <div
               role="group"
               :aria-label="journey.legs.length > 1 ? `${$t('booking.class')} ${leg.service}` : $t('booking.class')"

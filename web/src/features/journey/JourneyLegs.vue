@@ -5,6 +5,7 @@ import { clockTime, dayShift, money } from '@/i18n/format'
 import ChangeNote from './ChangeNote.vue'
 import { departsAt } from './journeyFilter'
 import { legOffers } from './legOffers'
+import { staysOnBoard } from './throughService'
 
 // The legs of a journey with changes, one under the other, with the cheapest class of each.
 const { journey } = defineProps<{ journey: Journey }>()
@@ -20,7 +21,7 @@ const before = (index: number) => journey.legs[index - 1] as Leg
   <ol>
     <li v-for="(leg, index) in journey.legs" :key="leg.departure_id">
       <p v-if="index > 0" class="my-1.5 border-s-2 border-dashed border-warn py-1 ps-3 text-sm text-warn">
-        <ChangeNote :before="before(index)" :after="leg" />
+        <ChangeNote :before="before(index)" :after="leg" :stay-on-board="staysOnBoard(journey, index)" />
       </p>
       <div class="flex flex-wrap items-baseline justify-between gap-x-4 border-s-2 border-rail ps-3">
         <p>

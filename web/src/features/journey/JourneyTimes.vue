@@ -3,6 +3,7 @@ import { computed } from 'vue'
 import type { Journey } from '@/api/types'
 import { clockTime, dayShift, duration } from '@/i18n/format'
 import { arrivesAt, departsAt } from './journeyFilter'
+import { trainChanges } from './throughService'
 
 const { journey } = defineProps<{ journey: Journey }>()
 
@@ -10,6 +11,7 @@ const from = computed(() => journey.legs[0]?.from.name)
 const to = computed(() => journey.legs.at(-1)?.to.name)
 const days = computed(() => dayShift(departsAt(journey), arrivesAt(journey)))
 const changes = computed(() => journey.legs.slice(1).map((leg) => leg.departure_id))
+const count = computed(() => trainChanges(journey))
 </script>
 
 <template>
@@ -30,7 +32,7 @@ const changes = computed(() => journey.legs.slice(1).map((leg) => leg.departure_
         <span class="size-2 shrink-0 rounded-full bg-current" />
       </div>
       <p>{{ duration(journey.duration_minutes) }}</p>
-      <p v-if="changes.length">{{ $t('journey.changes', { count: changes.length }, changes.length) }}</p>
+      <p v-if="changes.length">{{ count ? $t('journey.changes', { count }, count) : $t('journey.throughService') }}</p>
     </div>
     <div class="text-end">
       <p class="board-time">

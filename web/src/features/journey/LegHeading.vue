@@ -1,18 +1,19 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { Leg } from '@/api/types'
+import type { Journey, Leg } from '@/api/types'
 import { clockTime, dayOf, dayText } from '@/i18n/format'
 import ChangeNote from './ChangeNote.vue'
+import { staysOnBoard } from './throughService'
 
 // Above the classes of one leg: how one comes to it, and where it goes.
-const { legs, index } = defineProps<{ legs: readonly Leg[]; index: number }>()
+const { journey, index } = defineProps<{ journey: Journey; index: number }>()
 
-const leg = computed(() => legs[index] as Leg)
-const before = computed(() => legs[index - 1])
+const leg = computed(() => journey.legs[index] as Leg)
+const before = computed(() => journey.legs[index - 1])
 </script>
 
 <template>
-  <p v-if="before" class="mt-4 text-sm text-warn"><ChangeNote :before="before" :after="leg" /></p>
+  <p v-if="before" class="mt-4 text-sm text-warn"><ChangeNote :before="before" :after="leg" :stay-on-board="staysOnBoard(journey, index)" /></p>
   <h2 class="mt-4">
     <span class="me-2 font-semibold">{{ leg.service }}</span>
     {{ leg.from.name }} {{ clockTime(leg.departs_at) }} – {{ clockTime(leg.arrives_at) }} {{ leg.to.name }}
