@@ -15,13 +15,13 @@ planner_days::planner_days(timetable const& schedule,
                            std::int32_t duration_max_s)
     : schedule_{schedule},
       date_{date},
-      local_day_{schedule, origins, date},
+      station_day_{schedule, origins, date},
       begin_{calendar_day_start(*schedule.lookup->operator_zone, date)} {
   auto const since_begin = [this](instant at) {
     return static_cast<std::int32_t>(std::chrono::ceil<seconds>(at - begin_).count());
   };
-  until_s_ = since_begin(local_day_.end());
-  from_s_ = since_begin(std::clamp(not_before, local_day_.begin(), local_day_.end()));
+  until_s_ = since_begin(station_day_.end());
+  from_s_ = since_begin(std::clamp(not_before, station_day_.begin(), station_day_.end()));
   first_ = -(network.days_max + kSlackDays);
   count_ = (until_s_ + duration_max_s) / kDaySeconds + 2 * kSlackDays - first_;
   starts_.reserve(schedule.zones.size() * static_cast<std::size_t>(count_));

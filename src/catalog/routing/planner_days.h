@@ -32,7 +32,7 @@ class planner_days {
   std::int32_t until_s() const { return until_s_; }
   // Whether a journey may begin at this origin then. Origins may lie in different zones.
   bool may_begin(std::uint32_t station, std::int32_t second) const {
-    return second >= from_s_ && local_day_.holds(station_id{station}, at(second));
+    return second >= from_s_ && station_day_.holds(station_id{station}, at(second));
   }
 
   instant at(std::int32_t second) const { return begin_ + seconds{second}; }
@@ -74,7 +74,7 @@ class planner_days {
 
   timetable const& schedule_;
   service_day date_;
-  local_day local_day_;
+  station_day station_day_;
   instant begin_{};
   std::int32_t from_s_ = 0;
   std::int32_t until_s_ = 0;

@@ -9,9 +9,9 @@
 
 namespace chepiao {
 
-local_day::local_day(timetable const& schedule,
-                     std::span<station_id const> stations,
-                     service_day date)
+station_day::station_day(timetable const& schedule,
+                         std::span<station_id const> stations,
+                         service_day date)
     : station_zones_{schedule.lookup->station_zones} {
   for (auto const id : stations) {
     if (position(id) >= station_zones_.size()) {
@@ -30,7 +30,7 @@ local_day::local_day(timetable const& schedule,
   }
 }
 
-bool local_day::holds(station_id station, instant at) const {
+bool station_day::holds(station_id station, instant at) const {
   auto const day = std::ranges::find(days_, station_zones_[position(station)], &zone_day::zone);
   return day != days_.end() && day->begin <= at && at < day->end;
 }

@@ -13,10 +13,10 @@
 namespace chepiao {
 
 // One calendar date as it passes at some stations, each in its own time zone.
-class local_day {
+class station_day {
  public:
   // Ignores stations that do not exist. The timetable must outlive it.
-  local_day(timetable const&, std::span<station_id const>, service_day date);
+  station_day(timetable const&, std::span<station_id const>, service_day date);
 
   // Whether it is that date at the station. Requires one of the stations given.
   bool holds(station_id, instant) const;

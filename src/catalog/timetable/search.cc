@@ -44,10 +44,10 @@ class day_window {
   static constexpr std::int32_t kSlackDays = 2;
 
   day_window(timetable const& t, std::vector<station_id> const& from, service_day date)
-      : schedule_{t}, date_{date}, local_day_{t, from, date} {}
+      : schedule_{t}, date_{date}, station_day_{t, from, date} {}
 
   service_day date() const { return date_; }
-  bool holds(station_id station, instant at) const { return local_day_.holds(station, at); }
+  bool holds(station_id station, instant at) const { return station_day_.holds(station, at); }
 
   instant start_of(std::uint32_t zone, service_day day) {
     for (auto const& known : starts_) {
@@ -68,7 +68,7 @@ class day_window {
 
   timetable const& schedule_;
   service_day date_;
-  local_day local_day_;
+  station_day station_day_;
   std::vector<day_start> starts_;
 };
 
