@@ -2395,7 +2395,7 @@ export interface paths {
         };
         /**
          * Journeys between two places on a day, with prices and live counts
-         * @description Without `changes` all departures that go there directly. With it, the journeys with at most so many changes from which no other leaves later or at the same time, arrives earlier or at the same time and changes no more often; at the most 50, those that come first in the order asked for. Each change keeps the operator's least time at the station or between two stations of a city. With `only_available` what is sold out is passed over while searching, so that a slower way that can be booked is found. The legs of a journey can be ordered as they are, with one class each, in one order. The counts are those of the moment in which it is answered, also when the answer is 304. `past_date` for a day gone by, `not_on_sale` outside the presale window, `unknown_station` for a place nobody knows.
+         * @description Without `changes` all departures that go there directly. With it, the journeys with at most so many changes from which no other leaves later or at the same time, arrives earlier or at the same time and changes no more often; at the most 50, those that come first in the order asked for. Each change keeps the operator's least time at the station or between two stations of a city. With `only_available` what is sold out is passed over while searching, so that a slower way that can be booked is found. The legs of a journey can be ordered as they are, with one class each, in one order. The counts are those of the moment in which it is answered, also when the answer is 304. `past_date` for a day gone by, `not_on_sale` outside the presale window, `unknown_station` for an unknown place and `ambiguous_station` for a name of several, both with `suggestions`.
          */
         get: operations["findJourneys"];
         put?: never;
@@ -3309,7 +3309,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Stations by name, pinyin, initials, code or city */
+        /** Stations by name, English name, pinyin, initials, code or city */
         get: operations["findStations"];
         put?: never;
         post?: never;
@@ -4610,6 +4610,8 @@ export interface components {
         };
         Change: {
             from: components["schemas"]["StationRef"];
+            /** @description The train continues as the next leg, so passengers need not leave it. Each leg has its own ticket, and the seat may differ. */
+            stay_on_board: boolean;
             to: components["schemas"]["StationRef"];
             /** @description From the arrival at `from` to the departure at `to`, which may be another station of the city. */
             wait_minutes: number;
@@ -4939,7 +4941,7 @@ export interface components {
             country?: string;
             /** @description As it stands on the invoice. */
             name: string;
-            /** @description Capital letters, digits, hyphens, dots. */
+            /** @description Letters, digits, hyphens and dots. Spaces, full-width forms and case do not matter. */
             tax_number?: string;
         };
         Invoices: {
@@ -5082,7 +5084,7 @@ export interface components {
              */
             ended_at?: string;
             /** @enum {string} */
-            kind: "confirm_email" | "recover_password" | "password_changed" | "new_sign_in" | "order_ticketed" | "order_refunded" | "order_moved" | "seats_found" | "train_cancelled" | "money_returned" | "waitlist_ended" | "seats_held" | "seats_seen" | "waitlist_joined";
+            kind: "confirm_email" | "recover_password" | "password_changed" | "new_sign_in" | "order_ticketed" | "order_refunded" | "order_moved" | "seats_found" | "train_cancelled" | "money_returned" | "waitlist_ended" | "seats_held" | "seats_seen" | "waitlist_joined" | "watch_stopped";
             letter_id: string;
             /**
              * Format: date-time
@@ -5190,7 +5192,7 @@ export interface components {
             exponent?: number;
         };
         NewAccount: {
-            /** @description E-mail address. */
+            /** @description Email address. Full-width forms are converted, and an international domain is stored as Punycode. An impossible address is refused with the reason. */
             email: string;
             /**
              * @description Of letters to the account.
@@ -5198,7 +5200,7 @@ export interface components {
              * @enum {string}
              */
             language?: "zh" | "en";
-            /** @description 8 to 128 bytes. */
+            /** @description 8 to 128 characters. */
             password: string;
             /** @description Letters, digits and . _ -; compared without case. */
             username: string;
@@ -5294,7 +5296,7 @@ export interface components {
         };
         NewNotificationChannel: {
             /** @description Only these; none: all of them. */
-            events?: ("ordered" | "waiting" | "seats_seen")[];
+            events?: ("ordered" | "waiting" | "seats_seen" | "over")[];
             /** @description One of `kinds`. */
             kind: string;
             /** @enum {string} */
@@ -5315,10 +5317,10 @@ export interface components {
             quote?: string;
         };
         NewPassenger: {
-            /** @description As on the document. */
+            /** @description As on the document. Spaces, dashes, full-width forms and case do not matter. */
             document_number: string;
             document_type: components["schemas"]["DocumentType"];
-            /** @description As on the document. */
+            /** @description As on the document. Zero-width spaces are removed; a name with nothing visible is refused. */
             name: string;
             /**
              * @description A child under 6 without a place of its own: free, one for each adult of the order. Further ones get seats and pay the child's fare.
@@ -5338,7 +5340,7 @@ export interface components {
             method: components["schemas"]["PaymentMethod"];
         };
         NewPhone: {
-            /** @description With the country's number; blanks, hyphens and brackets do not matter. */
+            /** @description With the country code, unless it is a mobile number of mainland China. Separators and full-width digits do not matter. */
             phone: string;
         };
         NewRefund: {
@@ -5422,7 +5424,7 @@ export interface components {
             begins_at?: string;
             /** @description A journey with one change of train will do, after all that go all the way; as the timetable is when the job is made. `services` and `classes` are for both trains. */
             changes?: boolean;
-            /** @description Codes, best liked first. */
+            /** @description Codes or Chinese names, best first. */
             classes: string[];
             /** @description On which to get on; any of them. */
             dates: string[];
@@ -5436,10 +5438,11 @@ export interface components {
             group?: string;
             /** @description By the clock where one gets on. */
             leaves_from?: string;
+            /** @description If earlier than `leaves_from`, the window ends on the morning after each date. */
             leaves_until?: string;
             /** @description A ticket for up to three stops more of the same train will do where quotas keep the shorter one for others; after all trains that go just as wished. `price_max` is for what is paid. */
             longer?: boolean;
-            /** @description None of these train numbers. */
+            /** @description None of these trains, matched like `services`. */
             not_services?: string[];
             /** @description Say that there are seats, and order nothing. */
             only_tell?: boolean;
@@ -5451,7 +5454,7 @@ export interface components {
             relay?: boolean;
             /** @description Which seats or berths are liked best, in the words of `wish` of an order's leg: `window`, `lower=2`, `1A 1B strictly`. */
             seats?: string;
-            /** @description Only these train numbers, best liked first; they count before classes. None: any. */
+            /** @description Only these trains, best first; they rank before classes. Case, width and spaces are ignored, any number of a run matches, and `*` stands for any text: `G*`. Left out: any train. */
             services?: string[];
             /** @description A place to stand will do for whom there is no seat. */
             standing?: boolean;
@@ -5622,13 +5625,13 @@ export interface components {
         PasswordChange: {
             /** @description The present one. */
             old_password: string;
-            /** @description At least 8 bytes. */
+            /** @description At least 8 characters. */
             password: string;
         };
         PasswordReset: {
             /** @description and the code of the letter. */
             code?: string;
-            /** @description At least 8 bytes. */
+            /** @description At least 8 characters. */
             password: string;
             /** @description Without a token: what the asking device was given, */
             receipt?: string;
@@ -5735,13 +5738,22 @@ export interface components {
             /** @description Name in English. */
             name_en: string;
         };
+        /** @description A station, or all stations of a city. */
+        PlaceMatch: {
+            /** @description What to send as `from` or `to` for this place: a station's code, or else the name. */
+            code: string;
+            /** @enum {string} */
+            kind: "station" | "city";
+            name: string;
+            name_en: string;
+        };
         /** @description RFC 9457 problem details. */
         Problem: {
             /**
              * @description Stable code to program against.
              * @enum {string}
              */
-            code: "malformed_json" | "invalid_field" | "missing_idempotency_key" | "invalid_idempotency_key" | "idempotency_key_reused" | "unsupported_media_type" | "body_too_large" | "headers_too_large" | "bad_framing" | "request_timeout" | "method_not_allowed" | "not_found" | "unauthenticated" | "wrong_credentials" | "username_taken" | "unknown_account" | "weak_password" | "too_many_attempts" | "rate_limited" | "challenge_required" | "challenge_failed" | "automated_request" | "waiting_room" | "admission_invalid" | "unknown_sale" | "not_allowed" | "own_order" | "second_factor_required" | "code_invalid" | "session_reused" | "unknown_session" | "unknown_sign_in" | "email_not_verified" | "identity_provider_failed" | "unknown_role" | "unknown_client" | "journeys_ahead" | "unknown_station" | "unknown_departure" | "unknown_class" | "unknown_seat" | "not_served" | "past_date" | "departed" | "departure_cancelled" | "not_on_sale" | "not_on_sale_yet" | "no_fare" | "sold_out" | "seat_taken" | "seats_available" | "waitlist_closed" | "too_many_wishes" | "duplicate_wish" | "too_many_waiting" | "wish_not_met" | "not_admitted" | "overlapping_legs" | "too_many_passengers" | "duplicate_passenger" | "unpaid_order_exists" | "too_many_orders" | "too_many_cancellations" | "ticket_exists" | "journey_conflict" | "child_alone" | "age_does_not_fit" | "student_trips_used_up" | "unknown_order" | "unknown_ticket" | "hold_expired" | "not_payable" | "not_cancellable" | "already_cancelled" | "unknown_formation" | "same_formation" | "not_refundable" | "already_refunded" | "not_changeable" | "already_changed" | "change_too_late" | "destination_change_too_late" | "station_change_not_allowed" | "too_many_lap_children" | "change_pending" | "quote_outdated" | "quote_expired" | "quote_invalid" | "unsupported_payment_method" | "unknown_payment" | "payment_pending" | "payment_mismatch" | "notice_invalid" | "payment_provider_failed" | "insufficient_balance" | "unknown_payout" | "ticket_invalid" | "already_checked_in" | "other_departure" | "conflicting_headers" | "check_in_closed" | "unknown_job" | "job_running" | "unknown_message" | "address_not_allowed" | "overloaded" | "stopping" | "storage_full" | "too_many_streams" | "internal";
+            code: "malformed_json" | "invalid_field" | "missing_idempotency_key" | "invalid_idempotency_key" | "idempotency_key_reused" | "unsupported_media_type" | "body_too_large" | "headers_too_large" | "bad_framing" | "request_timeout" | "method_not_allowed" | "not_found" | "unauthenticated" | "wrong_credentials" | "username_taken" | "unknown_account" | "weak_password" | "too_many_attempts" | "rate_limited" | "challenge_required" | "challenge_failed" | "automated_request" | "waiting_room" | "admission_invalid" | "unknown_sale" | "not_allowed" | "own_order" | "second_factor_required" | "code_invalid" | "session_reused" | "unknown_session" | "unknown_sign_in" | "email_not_verified" | "identity_provider_failed" | "unknown_role" | "unknown_client" | "journeys_ahead" | "unknown_station" | "ambiguous_station" | "unknown_departure" | "unknown_class" | "unknown_seat" | "not_served" | "past_date" | "departed" | "departure_cancelled" | "not_on_sale" | "not_on_sale_yet" | "no_fare" | "sold_out" | "seat_taken" | "seats_available" | "waitlist_closed" | "too_many_wishes" | "duplicate_wish" | "too_many_waiting" | "wish_not_met" | "not_admitted" | "overlapping_legs" | "too_many_passengers" | "duplicate_passenger" | "unpaid_order_exists" | "too_many_orders" | "too_many_cancellations" | "ticket_exists" | "journey_conflict" | "child_alone" | "age_does_not_fit" | "student_trips_used_up" | "unknown_order" | "unknown_ticket" | "hold_expired" | "not_payable" | "not_cancellable" | "already_cancelled" | "unknown_formation" | "same_formation" | "not_refundable" | "already_refunded" | "not_changeable" | "already_changed" | "change_too_late" | "destination_change_too_late" | "station_change_not_allowed" | "too_many_lap_children" | "change_pending" | "quote_outdated" | "quote_expired" | "quote_invalid" | "unsupported_payment_method" | "unknown_payment" | "payment_pending" | "payment_mismatch" | "notice_invalid" | "payment_provider_failed" | "insufficient_balance" | "unknown_payout" | "ticket_invalid" | "already_checked_in" | "other_departure" | "conflicting_headers" | "check_in_closed" | "unknown_job" | "job_running" | "unknown_message" | "address_not_allowed" | "overloaded" | "stopping" | "storage_full" | "too_many_streams" | "internal";
             /** @description Text for people, in English. */
             detail: string;
             /** @description The same in Chinese. */
@@ -5752,6 +5764,8 @@ export interface components {
             reason?: string;
             /** @description HTTP status. */
             status: number;
+            /** @description With `unknown_station` and `ambiguous_station` from a journey search or a new watch job: what may have been meant, the likeliest first. */
+            suggestions?: components["schemas"]["PlaceMatch"][];
             /** @description Short text. */
             title: string;
             /** @description URI reference of the kind of problem. */
@@ -6036,7 +6050,7 @@ export interface components {
             fares_assumed: boolean;
             /**
              * Format: date
-             * @description First day on sale.
+             * @description First date that a search accepts: today, or yesterday while that is still the date at some station.
              */
             first_date: string;
             /** @description Time to pay. */
@@ -6129,7 +6143,7 @@ export interface components {
             taskId?: string;
         };
         SignedPassenger: {
-            /** @description Required by book_pnr. */
+            /** @description Required by book_pnr. Spaces, dashes, full-width forms and case do not matter. */
             idNo?: string;
             /** @description NI (the default), PP or ID. */
             idType?: string;
@@ -6168,6 +6182,8 @@ export interface components {
         Station: {
             /** @description City; empty when unknown. */
             city: string;
+            /** @description The city in English; empty when unknown. */
+            city_en: string;
             /** @description Unique station code. */
             code: string;
             /** @description The feed named no code: this one was made by the importer. */
@@ -6176,6 +6192,8 @@ export interface components {
             initials: string;
             /** @description Name as printed. */
             name: string;
+            /** @description English name. Where the timetable has none, one derived from the pinyin, or else `name`. */
+            name_en: string;
             /** @description Pinyin, or the lower-case name. */
             pinyin: string;
         };
@@ -6184,12 +6202,20 @@ export interface components {
             code: string;
             /** @description Name as printed. */
             name: string;
+            /** @description English name. Where the timetable has none, one derived from the pinyin, or else `name`. */
+            name_en: string;
         };
         Stations: {
+            /** @description `q` is the whole name of several places, which `suggestions` lists. */
+            ambiguous: boolean;
+            /** @description What `q` means as the `from` or `to` of a search; null when it is unknown, incomplete or ambiguous. */
+            match: components["schemas"]["PlaceMatch"] | null;
             /** @description More stations match than `limit`. */
-            more?: boolean;
+            more: boolean;
             /** @description Best match first. */
             stations: components["schemas"]["Station"][];
+            /** @description The places that an ambiguous `q` names, or near matches when nothing was found. Otherwise empty. */
+            suggestions: components["schemas"]["PlaceMatch"][];
         };
         Stop: {
             /** @description Passengers may get off. */
@@ -6212,6 +6238,8 @@ export interface components {
             distance_km: number | null;
             /** @description Station name. */
             name: string;
+            /** @description English name. Where the timetable has none, one derived from the pinyin, or else `name`. */
+            name_en: string;
         };
         TaskStatusRequest: {
             api_key?: string;
@@ -6381,7 +6409,7 @@ export interface components {
                  * @enum {string}
                  */
                 what: "begun" | "refused" | "ordered" | "told" | "stopped" | "over" | "superseded" | "joined" | "waited" | "left_waiting" | "tried";
-                /** @description Of a refusal. */
+                /** @description Why an order was refused, or why the server stopped the job. */
                 why: {
                     code: string;
                     en: string;
@@ -6394,6 +6422,8 @@ export interface components {
              * @enum {string}
              */
             status: "WATCHING" | "ORDERED" | "TOLD" | "STOPPED" | "OVER";
+            /** @description The entries of `services` that matched no train when the job was created. */
+            unmatched_services: string[];
             /** @description What it has on the waitlist: to be paid, or in the queue. */
             waitlist_order_id: string | null;
             watch_id: string;
@@ -6437,8 +6467,11 @@ export interface components {
                     from: string;
                     /** @description For people. */
                     from_name: string;
+                    /** @description The same in English. */
+                    from_name_en: string;
                     to: string;
                     to_name: string;
+                    to_name_en: string;
                 }[];
             };
         };
@@ -6493,7 +6526,7 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
-        /** @description unknown_station, unknown_departure, unknown_class, unknown_seat, unknown_order, unknown_ticket, unknown_message */
+        /** @description unknown_station, ambiguous_station, unknown_departure, unknown_class, unknown_seat, unknown_order, unknown_ticket, unknown_message */
         NotFound: {
             headers: {
                 [name: string]: unknown;
@@ -11304,9 +11337,9 @@ export interface operations {
                  * @example 2
                  */
                 changes?: number;
-                /** @description Day of departure at `from`, in the operator's zone. */
+                /** @description Local date of departure at `from`. */
                 date: string;
-                /** @description Station code, station name or city. */
+                /** @description Station code, or the whole name of a station or city, in any spelling that `/stations` takes. */
                 from: string;
                 /**
                  * @description Only journeys on which every leg has a class with a fare and seats for all `passengers`.
@@ -11323,7 +11356,7 @@ export interface operations {
                  * @example arrival
                  */
                 sort?: "departure" | "arrival" | "duration" | "price" | "changes";
-                /** @description Station code, station name or city. */
+                /** @description Station code, or the whole name of a station or city, in any spelling that `/stations` takes. */
                 to: string;
             };
             header?: never;
@@ -13030,7 +13063,7 @@ export interface operations {
             query?: {
                 /** @description At most so many. */
                 limit?: number;
-                /** @description What was typed; empty: the busiest stations. */
+                /** @description What was typed; empty: the busiest stations. Case, width, accents, punctuation, traditional characters and endings such as 站 make no difference. */
                 q?: string;
             };
             header?: never;
