@@ -6,7 +6,7 @@ import { residentId } from './people.mjs'
 import { texts } from './texts.mjs'
 
 const from = { typed: process.env.E2E_FROM_TYPED ?? 'bjn', name: process.env.E2E_FROM ?? '北京南' }
-const to = { name: process.env.E2E_TO ?? '上海虹桥' }
+const to = { name: process.env.E2E_TO ?? '上海虹桥', nameEn: process.env.E2E_TO_EN ?? process.env.E2E_TO ?? 'Shanghai Hongqiao' }
 const far = process.env.E2E_FAR ?? '西安北' // with changes only, from `changeFrom`
 const changeFrom = process.env.E2E_CHANGE_FROM ?? '曲阜东'
 
@@ -72,7 +72,7 @@ async function buy({ name, language, device, people }) {
   await checks.step('sees stops and live counts of a departure', async () => {
     const first = page.getByRole('article').first()
     await button(t.stops, first).click()
-    await visible(first.getByRole('listitem').filter({ hasText: to.name }))
+    await visible(first.getByRole('listitem').filter({ hasText: language === 'en' ? to.nameEn : to.name }))
     await visible(first.getByText(t.live))
     await picture('journeys', { fullPage: false })
   })

@@ -1,8 +1,8 @@
 import type { BoardingTicket, DepartureRun, Job, Leg, Letter, LogbookEntry, Me, Notice, Order, SaleEntry, Ticket, WatchJob } from '@/api/types'
 
 // What specs start from; each names only what it is about.
-const from = { code: 'VNP', name: '北京南' }
-const to = { code: 'AOH', name: '上海虹桥' }
+const from = { code: 'VNP', name: '北京南', name_en: 'Beijing South' }
+const to = { code: 'AOH', name: '上海虹桥', name_en: 'Shanghai Hongqiao' }
 export const yuan = (amount: number) => ({ amount: amount * 100, currency: 'CNY' })
 
 export const sampleLeg = (changes: Partial<Leg> = {}): Leg => ({
@@ -65,8 +65,10 @@ export const sampleMe = (changes: Partial<Me> = {}): Me => ({
 
 export const sampleWatchJob = (changes: Partial<WatchJob> = {}): WatchJob => ({
   watch_id: '00c0ffee00c0ffee', status: 'WATCHING', created_at: '2026-12-17T03:00:00+08:00', order_id: null, waitlist_order_id: null,
+  unmatched_services: [],
   wish: {
-    dates: ['2026-12-24', '2026-12-25'], ways: [{ from: 'VNP', to: 'AOH', from_name: '北京南', to_name: '上海虹桥' }], classes: ['second'],
+    dates: ['2026-12-24', '2026-12-25'], classes: ['second'],
+    ways: [{ from: 'VNP', to: 'AOH', from_name: from.name, to_name: to.name, from_name_en: from.name_en, to_name_en: to.name_en }],
     services: [], not_services: [], standing: false, only_tell: false, relay: false, longer: false, changes: false, waitlist: false, group: '', leaves_from: '08:00', leaves_until: '24:00',
     duration_max_minutes: 0, price_max: 0, begins_at: null, dry: false, seats: '', passengers: 1, fewest: 0,
   },

@@ -2,7 +2,7 @@ import { get, getBlob, getText, patch, post, postAnonymously, put, remove, url }
 import type {
   AskingDevice, Challenge, ChannelReceipt, Departure, DeviceSignIn, EmailWish, FactorEnrolment, FactorSecret, Farewell, InvoiceBuyer, Invoices, Journey,
   KnownTraveller, LetterProof, Me, NewAccount, NewChange, NewNotificationChannel, NewOrder, NewPassenger, NewSession, NewWaiting, NewWatchJob, Notices, NotificationChannel, NotificationChannels, OpenSession, Order, OrderQuote, Payment, PaymentMethod, Permissions, Phone,
-  ProviderReturn, ProviderSession, ProviderSignIn, Quote, Receipt, Sale, SaleEntry, SeatMap, Session, Settings, Statement, Station, WatchJob,
+  ProviderReturn, ProviderSession, ProviderSignIn, Quote, Receipt, Sale, SaleEntry, SeatMap, Session, Settings, Statement, Stations, WatchJob,
 } from './types'
 
 interface Stretch {
@@ -15,7 +15,7 @@ export type OrderFile = 'tickets.pdf' | 'journey.ics' | 'invoice.pdf' | 'invoice
 export const api = {
   settings: () => get<Settings>('/settings'),
   stations: (q: string, signal?: AbortSignal) =>
-    get<{ stations: Station[]; more: boolean }>('/stations', { q, limit: 8 }, signal),
+    get<Stations>('/stations', { q, limit: 8 }, signal),
   journeys: (query: Stretch & { date: string }, signal?: AbortSignal) =>
     get<{ journeys: Journey[] }>('/journeys', { ...query }, signal).then(({ journeys }) => journeys),
   // With changes, only what can be booked.

@@ -1,9 +1,13 @@
+import type { PlaceMatch } from './types'
+
 // RFC 9457 problem details as the API sends them, and the failures that never reached it.
 export interface Problem {
   code: string
   status: number
   text: { zh: string; en: string } | undefined
   field: string | undefined
+  // For a station that is unknown or ambiguous.
+  suggestions?: PlaceMatch[]
 }
 
 export class ApiError extends Error {
@@ -32,5 +36,6 @@ export async function problemOf(response: Response): Promise<Problem> {
     status: response.status,
     text: zh && en ? { zh, en } : undefined,
     field: text(body['field']),
+    ...(Array.isArray(body['suggestions']) && { suggestions: body['suggestions'] as PlaceMatch[] }),
   }
 }

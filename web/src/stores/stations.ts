@@ -1,12 +1,13 @@
 import { reactive } from 'vue'
 import { defineStore } from 'pinia'
 import { api } from '@/api/endpoints'
-import type { Station } from '@/api/types'
+import type { Station, Stations } from '@/api/types'
+import { asPlace } from '@/features/station/wholeCity'
 
 // Every station seen so far, by code, so that a page opened by its address can name its stations.
 export const useStationStore = defineStore('stations', () => {
   const known = reactive(new Map<string, Station>())
-  const answers = new Map<string, { stations: Station[]; more: boolean }>()
+  const answers = new Map<string, Stations>()
 
   async function find(query: string, signal?: AbortSignal) {
     const asked = query.trim()
@@ -18,10 +19,12 @@ export const useStationStore = defineStore('stations', () => {
     return found
   }
 
-  // A city, or a code that the search does not offer, stands for itself.
+  // A text that names no place stands for itself.
   async function byCode(code: string): Promise<Station> {
-    if (!known.has(code)) await find(code)
-    return known.get(code) ?? { code, name: code, pinyin: code, initials: '', city: '', code_assumed: false }
+    const seen = known.get(code)
+    if (seen) return seen
+    const { match } = await find(code)
+    return asPlace(match ?? { code, name: code, name_en: code, kind: 'station' })
   }
 
   return { known, find, byCode }

@@ -9,6 +9,7 @@ import ChangeDialog from '@/features/order/ChangeDialog.vue'
 import DateStrip from '@/features/search/DateStrip.vue'
 import { isUnused } from '@/features/ticket/isUnused'
 import { clockTime, dayOf, dayText } from '@/i18n/format'
+import { placeName } from '@/i18n/placeName'
 import { useOrderStore } from '@/stores/orders'
 import { useSettingsStore } from '@/stores/settings'
 import UiEmpty from '@/ui/UiEmpty.vue'
@@ -81,7 +82,7 @@ function changed(to: Order) {
       <fieldset class="card p-5">
         <legend class="sr-only">{{ $t('change.who') }}</legend>
         <p class="mb-2 font-semibold">
-          {{ first.service }} {{ first.from.name }} → {{ first.to.name }}
+          {{ first.service }} {{ placeName(first.from) }} → {{ placeName(first.to) }}
           <span v-if="first.departs_at" class="font-normal text-muted">
             {{ dayText(dayOf(first.departs_at), 'long') }} {{ clockTime(first.departs_at) }}
           </span>

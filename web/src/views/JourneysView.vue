@@ -7,6 +7,7 @@ import { useLoad } from '@/composables/useLoad'
 import JourneyList from '@/features/journey/JourneyList.vue'
 import DateStrip from '@/features/search/DateStrip.vue'
 import SearchSummary from '@/features/search/SearchSummary.vue'
+import PlaceSuggestions from '@/features/station/PlaceSuggestions.vue'
 import { useDraftStore } from '@/stores/draft'
 import { useSettingsStore } from '@/stores/settings'
 import { useStationStore } from '@/stores/stations'
@@ -76,7 +77,14 @@ function choose(journey: Journey, classes: string[]) {
       @update:model-value="search({ date: $event })"
     />
     <UiChip :pressed="changes" @click="search({ changes: !changes })">{{ $t('search.withChanges') }}</UiChip>
-    <UiProblem v-if="problem" :problem="problem" :retry="load" />
+    <template v-if="problem">
+      <UiProblem :problem="problem" :retry="problem.suggestions ? undefined : load" />
+      <PlaceSuggestions
+        v-if="problem.suggestions?.length"
+        :places="problem.suggestions"
+        @choose="search(problem.field === 'to' ? { to: $event.code } : { from: $event.code })"
+      />
+    </template>
     <UiLoading v-else-if="pending" :label="$t('common.loading')" />
     <UiEmpty v-else-if="journeys && !journeys.length" :heading="$t('journey.empty')" :text="$t('journey.emptyText')">
       <UiButton v-if="!changes" variant="quiet" @click="search({ changes: true })">{{ $t('journey.tryChanges') }}</UiButton>

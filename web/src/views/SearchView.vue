@@ -3,6 +3,7 @@ import { useRouter } from 'vue-router'
 import GreenTrain from '@/features/search/GreenTrain.vue'
 import SearchForm, { type Search } from '@/features/search/SearchForm.vue'
 import { recentSearches, rememberSearch, type RecentSearch } from '@/features/search/recent'
+import { placeName } from '@/i18n/placeName'
 import { useSettingsStore } from '@/stores/settings'
 
 const router = useRouter()
@@ -30,9 +31,9 @@ const again = ({ from, to }: RecentSearch) => search({ from, to, date: store.cla
       <ul class="flex flex-wrap gap-3">
         <li v-for="item in recent" :key="`${item.from.code}-${item.to.code}`">
           <button type="button" class="card flex min-h-12 items-center gap-3 px-4 font-medium hover:border-rail" @click="again(item)">
-            {{ item.from.name }}
+            {{ placeName(item.from) }}
             <span aria-hidden="true" class="h-px w-8 bg-line-strong" />
-            {{ item.to.name }}
+            {{ placeName(item.to) }}
           </button>
         </li>
       </ul>

@@ -29,7 +29,7 @@ it('says where the passenger sits and is ready for the next one', async () => {
   const { view, field, scan } = opened()
   await scan(' CP1abc ')
   expect(checkIn).toHaveBeenCalledExactlyOnceWith('CP1abc', expect.any(String), undefined)
-  for (const text of ['May board', 'Coach 02, 1A', 'Second class', '北京南 → 上海虹桥', 'Adult']) {
+  for (const text of ['May board', 'Coach 02, 1A', 'Second class', 'Beijing South → Shanghai Hongqiao', 'Adult']) {
     expect(view.find('[role="status"]').text()).toContain(text)
   }
   expect(field.element.value).toBe('')
@@ -38,13 +38,14 @@ it('says where the passenger sits and is ready for the next one', async () => {
 
 it('says which departure it serves and takes no tickets for others', async () => {
   const stops = [
-    { code: 'VNP', name: '北京南', departs_at: '2026-12-31T08:00:00+08:00' }, { code: 'AOH', name: '上海虹桥', departs_at: null },
+    { code: 'VNP', name: '北京南', name_en: 'Beijing South', departs_at: '2026-12-31T08:00:00+08:00' },
+    { code: 'AOH', name: '上海虹桥', name_en: 'Shanghai Hongqiao', departs_at: null },
   ]
   vi.spyOn(api, 'departure').mockResolvedValue({ service: 'G101', date: '2026-12-31', stops } as unknown as Departure)
   const checkIn = vi.spyOn(staffApi, 'checkIn').mockResolvedValue(sampleBoarding(1))
   const { view, scan } = opened('24-20261231')
   await scan('CP1abc')
-  expect(view.text()).toContain('G101 31 Dec 08:00 · 北京南 → 上海虹桥')
+  expect(view.text()).toContain('G101 31 Dec 08:00 · Beijing South → Shanghai Hongqiao')
   expect(checkIn).toHaveBeenCalledExactlyOnceWith('CP1abc', expect.any(String), '24-20261231')
 })
 

@@ -6,6 +6,7 @@ import GateAnswer from '@/features/staff/GateAnswer.vue'
 import ScanList from '@/features/staff/ScanList.vue'
 import { useGate } from '@/features/staff/useGate'
 import { clockTime, dayText } from '@/i18n/format'
+import { placeName } from '@/i18n/placeName'
 import UiField from '@/ui/UiField.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 
@@ -35,7 +36,7 @@ onMounted(() => field.value?.focus())
       <p class="text-lg">
         <strong>{{ run.service }}</strong>
         {{ dayText(run.date) }} {{ clockTime(run.stops[0]?.departs_at ?? '') }}
-        · {{ run.stops[0]?.name }} → {{ run.stops.at(-1)?.name }}
+        · {{ placeName(run.stops[0]) }} → {{ placeName(run.stops.at(-1)) }}
       </p>
       <RouterLink :to="{ name: 'staff-gate' }" class="flex min-h-11 items-center text-rail underline underline-offset-4">
         {{ $t('staff.gate.all') }}

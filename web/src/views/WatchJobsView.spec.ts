@@ -15,7 +15,7 @@ it('shows the order as soon as a job has it', async () => {
   vi.spyOn(api, 'watchJobs').mockResolvedValue([sampleWatchJob()])
   const view = mount(WatchJobsView, { global: { stubs: { RouterLink: RouterLinkStub } } })
   await flushPromises()
-  expect(view.text()).toContain('北京南 → 上海虹桥')
+  expect(view.text()).toContain('Beijing South → Shanghai Hongqiao')
   expect(view.text()).toContain('Watching')
   expect(view.text()).toContain('You have another order to pay')
   vi.mocked(api.watchJobs).mockResolvedValue([sampleWatchJob({ status: 'ORDERED', order_id: 'abc' })])

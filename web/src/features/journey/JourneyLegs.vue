@@ -2,6 +2,7 @@
 import type { Journey, Leg } from '@/api/types'
 import { useClassName } from '@/composables/useClassName'
 import { clockTime, dayShift, money } from '@/i18n/format'
+import { placeName } from '@/i18n/placeName'
 import ChangeNote from './ChangeNote.vue'
 import { departsAt } from './journeyFilter'
 import { legOffers } from './legOffers'
@@ -26,9 +27,9 @@ const before = (index: number) => journey.legs[index - 1] as Leg
       <div class="flex flex-wrap items-baseline justify-between gap-x-4 border-s-2 border-rail ps-3">
         <p>
           <span class="me-2 font-semibold">{{ leg.service }}</span>
-          {{ leg.from.name }} {{ clockTime(leg.departs_at) }} – {{ clockTime(leg.arrives_at)
+          {{ placeName(leg.from) }} {{ clockTime(leg.departs_at) }} – {{ clockTime(leg.arrives_at)
           }}<sup v-if="shift(leg.arrives_at)" class="ms-0.5 text-warn">{{ $t('journey.nextDay', { days: shift(leg.arrives_at) }, shift(leg.arrives_at)) }}</sup>
-          {{ leg.to.name }}
+          {{ placeName(leg.to) }}
         </p>
         <p v-for="offer in [cheapest(index)].filter((known) => known !== undefined)" :key="offer.class" class="text-sm text-muted">
           {{ className(offer) }}<template v-if="offer.price"> {{ money(offer.price) }}</template> · {{ $t('journey.left', { count: offer.available }) }}

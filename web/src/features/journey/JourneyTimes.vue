@@ -2,13 +2,14 @@
 import { computed } from 'vue'
 import type { Journey } from '@/api/types'
 import { clockTime, dayShift, duration } from '@/i18n/format'
+import { placeName } from '@/i18n/placeName'
 import { arrivesAt, departsAt } from './journeyFilter'
 import { trainChanges } from './throughService'
 
 const { journey } = defineProps<{ journey: Journey }>()
 
-const from = computed(() => journey.legs[0]?.from.name)
-const to = computed(() => journey.legs.at(-1)?.to.name)
+const from = computed(() => placeName(journey.legs[0]?.from))
+const to = computed(() => placeName(journey.legs.at(-1)?.to))
 const days = computed(() => dayShift(departsAt(journey), arrivesAt(journey)))
 const changes = computed(() => journey.legs.slice(1).map((leg) => leg.departure_id))
 const count = computed(() => trainChanges(journey))

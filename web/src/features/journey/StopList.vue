@@ -4,6 +4,7 @@ import { api } from '@/api/endpoints'
 import type { Departure, Leg } from '@/api/types'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import { clockTime } from '@/i18n/format'
+import { placeName } from '@/i18n/placeName'
 import UiProblem from '@/ui/UiProblem.vue'
 import UiSpinner from '@/ui/UiSpinner.vue'
 
@@ -44,7 +45,7 @@ const stops = computed(() => {
             :class="[stop.ridden ? 'border-rail' : 'border-line-strong', { '!bg-rail': stop.ends }]"
           />
         </span>
-        <span :class="{ 'font-semibold': stop.ends }">{{ stop.name }}</span>
+        <span :class="{ 'font-semibold': stop.ends }">{{ placeName(stop) }}</span>
       </li>
     </ol>
   </div>

@@ -4,7 +4,7 @@ import { filtered, noFilter, sorted } from './journeyFilter'
 
 interface Sketch { at: string; minutes: number; kind: string; price: number | null; left: number }
 
-const place = { code: 'A', name: 'A' }
+const place = { code: 'A', name: 'A', name_en: 'A' }
 const journey = ({ at, minutes, kind, price, left }: Sketch): Journey => ({
   legs: [{
     departure_id: at, service: kind + at, numbers: [], kind, from: place, to: place, distance_km: null, duration_minutes: minutes,

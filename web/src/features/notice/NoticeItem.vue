@@ -4,6 +4,7 @@ import { useI18n } from 'vue-i18n'
 import type { Notice } from '@/api/types'
 import { orderLegs } from '@/features/order/orderLegs'
 import { instantText, money } from '@/i18n/format'
+import { placeName } from '@/i18n/placeName'
 import { useOrderStore } from '@/stores/orders'
 import { useSettingsStore } from '@/stores/settings'
 
@@ -17,7 +18,7 @@ const store = useSettingsStore()
 const order = computed(() => {
   const known = orders.byId.get(notice.order_id)
   const legs = known ? orderLegs(known) : []
-  return legs.map(({ service, from, to }) => `${service} ${from.name} → ${to.name}`).join(' · ') || t('notice.order')
+  return legs.map(({ service, from, to }) => `${service} ${placeName(from)} → ${placeName(to)}`).join(' · ') || t('notice.order')
 })
 const link = 'inline-flex min-h-11 items-center text-rail underline underline-offset-4'
 </script>

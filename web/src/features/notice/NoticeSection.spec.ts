@@ -27,7 +27,7 @@ it('says what happened, what came back, and leads to both orders', async () => {
   const view = await shown([sampleNotice(1, { kind: 'moved', new_order_id: 'def', returned: yuan(20) })])
   expect(view.text()).toContain('your tickets are now for another one')
   expect(view.text()).toContain('¥20 goes back to you')
-  expect(view.text()).toContain('G101 北京南 → 上海虹桥')
+  expect(view.text()).toContain('G101 Beijing South → Shanghai Hongqiao')
   expect(orders(view)).toEqual(['abc', 'def'])
 })
 

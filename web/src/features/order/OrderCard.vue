@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import type { Order } from '@/api/types'
 import { clockTime, dayOf, dayText, money } from '@/i18n/format'
+import { placeName } from '@/i18n/placeName'
 import { orderLegs } from './orderLegs'
 import StatusBadge from './StatusBadge.vue'
 
@@ -19,9 +20,9 @@ const people = computed(() => [...new Set(order.tickets.map(({ passenger }) => p
     <div class="flex items-start justify-between gap-3">
       <div class="min-w-0 space-y-1">
         <p v-for="leg in legs" :key="leg.leg" class="text-lg">
-          <span class="font-semibold">{{ leg.from.name }}</span>
+          <span class="font-semibold">{{ placeName(leg.from) }}</span>
           <span aria-hidden="true" class="mx-2 text-rail">→</span>
-          <span class="font-semibold">{{ leg.to.name }}</span>
+          <span class="font-semibold">{{ placeName(leg.to) }}</span>
           <span class="ms-3 text-base text-muted">
             {{ leg.service }}
             <template v-if="leg.departs_at"> · {{ dayText(dayOf(leg.departs_at)) }} {{ clockTime(leg.departs_at) }}</template>

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { useI18n } from 'vue-i18n'
 import type { Station } from '@/api/types'
 import { dayText } from '@/i18n/format'
+import { placeName } from '@/i18n/placeName'
 import { useSettingsStore } from '@/stores/settings'
 import UiButton from '@/ui/UiButton.vue'
 import { rememberSearch } from './recent'
@@ -11,7 +11,6 @@ import SearchForm, { type Search } from './SearchForm.vue'
 defineProps<{ from: Station | undefined; to: Station | undefined; date: string; changes: boolean }>()
 const emit = defineEmits<{ search: [{ from: string; to: string; date: string; changes: boolean }] }>()
 
-const { locale } = useI18n()
 const store = useSettingsStore()
 const editing = ref(false)
 
@@ -27,11 +26,11 @@ function search({ from, to, date, changes }: Search) {
     <div class="flex flex-wrap items-end justify-between gap-x-4 gap-y-2">
       <div>
         <h1 class="text-2xl font-semibold tracking-tight sm:text-3xl">
-          <template v-if="from && to">{{ $t('journey.heading', { from: from.name, to: to.name }) }}</template>
+          <template v-if="from && to">{{ $t('journey.heading', { from: placeName(from), to: placeName(to) }) }}</template>
           <span v-else>&nbsp;</span>
         </h1>
         <p class="text-muted">
-          <template v-if="locale === 'en' && from && to && from.pinyin !== from.name && to.pinyin !== to.name">{{ from.pinyin }} – {{ to.pinyin }} · </template>
+          <template v-if="from && to && (placeName(from) !== from.name || placeName(to) !== to.name)">{{ from.name }} – {{ to.name }} · </template>
           {{ date && dayText(date, 'long') }}
         </p>
       </div>

@@ -2,6 +2,7 @@
 import type { BoardingTicket } from '@/api/types'
 import { useClassName } from '@/composables/useClassName'
 import { usePlaceText } from '@/features/ticket/placeText'
+import { placeName } from '@/i18n/placeName'
 
 defineProps<{ tickets: readonly BoardingTicket[] }>()
 
@@ -27,7 +28,7 @@ const placeText = usePlaceText()
             <span v-if="ticket.test" class="block text-sm font-medium text-warn">{{ $t('ticket.test') }}</span>
           </td>
           <td class="break-keep">
-            <template v-if="ticket.from && ticket.to">{{ ticket.from.name }} → {{ ticket.to.name }}</template>
+            <template v-if="ticket.from && ticket.to">{{ placeName(ticket.from) }} → {{ placeName(ticket.to) }}</template>
           </td>
           <td :class="ticket.checked_in ? 'text-rail' : 'text-muted'">
             {{ ticket.checked_in ? $t('ticket.checkedIn') : '–' }}

@@ -3,6 +3,7 @@ import { useClassName } from '@/composables/useClassName'
 import { useProblemText } from '@/composables/useProblemText'
 import { usePlaceText } from '@/features/ticket/placeText'
 import { clockTime, dayOf, dayText } from '@/i18n/format'
+import { placeName } from '@/i18n/placeName'
 import UiSpinner from '@/ui/UiSpinner.vue'
 import type { Scan } from './useGate'
 
@@ -26,7 +27,7 @@ const problemText = useProblemText()
       </p>
       <p class="text-2xl">{{ className(scan.ticket) }}</p>
       <p v-if="scan.ticket.from && scan.ticket.to" class="text-2xl">
-        {{ scan.ticket.from.name }} → {{ scan.ticket.to.name }}
+        {{ placeName(scan.ticket.from) }} → {{ placeName(scan.ticket.to) }}
       </p>
       <p v-if="scan.ticket.passenger_type === 'adult'" class="text-2xl">{{ $t('passenger.types.adult') }}</p>
     </div>

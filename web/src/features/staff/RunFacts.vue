@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import type { DepartureRun } from '@/api/types'
+import { placeName } from '@/i18n/placeName'
 import UiSpinner from '@/ui/UiSpinner.vue'
 
 defineProps<{ run: DepartureRun }>()
@@ -16,7 +17,7 @@ defineProps<{ run: DepartureRun }>()
       </div>
       <div v-if="run.status !== 'cancelled'">
         <dt class="text-sm text-muted">{{ $t('staff.run.between') }}</dt>
-        <dd class="text-lg break-keep">{{ run.runs_from.name }} → {{ run.runs_to.name }}</dd>
+        <dd class="text-lg break-keep">{{ placeName(run.runs_from) }} → {{ placeName(run.runs_to) }}</dd>
       </div>
       <div>
         <dt class="text-sm text-muted">{{ $t('staff.run.formation') }}</dt>

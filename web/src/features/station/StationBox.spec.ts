@@ -1,20 +1,34 @@
 import { flushPromises, mount } from '@vue/test-utils'
 import { createPinia, setActivePinia } from 'pinia'
-import { beforeEach, expect, it, vi } from 'vitest'
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { api } from '@/api/endpoints'
-import type { Station } from '@/api/types'
+import type { PlaceMatch, Station, Stations } from '@/api/types'
+import { setLocale } from '@/i18n'
 import StationBox from './StationBox.vue'
 
-const station = (code: string, name: string, pinyin: string): Station => ({
-  code, name, pinyin, initials: '', city: '', code_assumed: false,
+const station = (code: string, name: string, name_en: string): Station => ({
+  code, name, name_en, pinyin: '', initials: '', city: '', city_en: '', code_assumed: false,
 })
-const south = station('VNP', '北京南', 'beijingnan')
-const west = station('BXP', '北京西', 'beijingxi')
+const south = station('VNP', '北京南', 'Beijing South')
+const west = station('BXP', '北京西', 'Beijing West')
+const suzhous = [station('SZH', '苏州', 'Suzhou'), station('OXH', '宿州', 'Suzhou')]
+const suggested = (stations: Station[]) => stations.map(({ code, name, name_en }): PlaceMatch => ({ code, name, name_en, kind: 'station' }))
+
+const answers: Record<string, Partial<Stations>> = {
+  b: { more: true },
+  bejing: { stations: [], suggestions: suggested([south]) },
+  suzhou: { stations: suzhous, ambiguous: true, suggestions: suggested(suzhous) },
+  west: { stations: [west] },
+  zzz: { stations: [] },
+}
 
 beforeEach(() => {
   setActivePinia(createPinia())
-  vi.spyOn(api, 'stations').mockImplementation(async (q) => ({ stations: q === 'zzz' ? [] : [south, west], more: q === 'b' }))
+  vi.spyOn(api, 'stations').mockImplementation(async (q) => ({
+    stations: [south, west], more: false, match: null, ambiguous: false, suggestions: [], ...answers[q],
+  }))
 })
+afterEach(() => setLocale('en'))
 
 async function opened() {
   const box = mount(StationBox, { props: { label: 'From', modelValue: undefined }, attachTo: document.body })
@@ -40,7 +54,7 @@ it('is a labelled combobox that offers busy stations at once', async () => {
   const input = box.find('[role="combobox"]')
   expect(box.find('label').attributes('for')).toBe(input.attributes('id'))
   expect(input.attributes('aria-expanded')).toBe('true')
-  expect(box.findAll('[role="option"]').map((option) => option.text())).toEqual(['北京南beijingnan', '北京西beijingxi'])
+  expect(box.findAll('[role="option"]').map((option) => option.text())).toEqual(['Beijing South北京南', 'Beijing West北京西'])
 })
 
 it('asks for what was typed and takes the option chosen by keys', async () => {
@@ -58,7 +72,7 @@ it('takes the option that was clicked', async () => {
   const box = await opened()
   await box.findAll('[role="option"]')[0]?.trigger('click')
   expect(chosen(box)).toEqual([south])
-  expect(box.find('input').element.value).toBe('北京南')
+  expect(box.find('input').element.value).toBe('Beijing South')
 })
 
 it('takes the best match when the field is left', async () => {
@@ -66,6 +80,39 @@ it('takes the best match when the field is left', async () => {
   await box.find('input').trigger('blur')
   await flushPromises()
   expect(chosen(box)).toEqual([south])
+})
+
+it.each([
+  ['suzhou', 'Several places have this name', suzhous[0]?.code],
+  ['bejing', 'Did you mean', south.code],
+])('leaves the choice to the user for %s', async (text, hint, code) => {
+  const box = await typed(text)
+  expect(box.text()).toContain(hint)
+  await box.find('input').trigger('blur')
+  await flushPromises()
+  expect(chosen(box)).toEqual([])
+  expect(box.find('input').element.value).toBe(text)
+  expect(box.text()).toContain('Please choose a station')
+  await box.find('input').trigger('focus')
+  await flushPromises()
+  await box.find('input').trigger('keydown', { key: 'Enter' })
+  expect(chosen(box)).toMatchObject([{ code }])
+})
+
+it('does not take an option of the earlier text when Enter comes before the answer', async () => {
+  const box = await opened()
+  await box.find('input').setValue('west')
+  await box.find('input').trigger('keydown', { key: 'Enter' })
+  await flushPromises()
+  expect(chosen(box)).toEqual([west])
+})
+
+it('names the chosen station in the language of the page', async () => {
+  const box = mount(StationBox, { props: { label: 'From', modelValue: south } })
+  expect(box.find('input').element.value).toBe('Beijing South')
+  setLocale('zh')
+  await flushPromises()
+  expect(box.find('input').element.value).toBe('北京南')
 })
 
 it('says when nothing is found, and leaves no false choice', async () => {

@@ -1,6 +1,8 @@
 <script setup lang="ts">
 import { computed, ref, useId, watch } from 'vue'
 import type { Station } from '@/api/types'
+import { locale } from '@/i18n'
+import { placeName } from '@/i18n/placeName'
 import UiField from '@/ui/UiField.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 import { useStationSearch } from './useStationSearch'
@@ -9,18 +11,22 @@ defineProps<{ label: string; error?: string }>()
 const station = defineModel<Station | undefined>({ required: true })
 
 const listId = useId()
-const text = ref(station.value?.name ?? '')
+const text = ref(placeName(station.value))
 const open = ref(false)
 const typed = ref(false)
 const active = ref(0)
-const { options, more, answered, problem, find, findNow } = useStationSearch()
+const { options, more, doubt, answered, problem, find, findNow } = useStationSearch()
 
 const activeId = computed(() => (open.value && options.value[active.value] ? `${listId}-${active.value}` : undefined))
 
 const nothing = computed(() => typed.value && answered.value === text.value && !options.value.length && !problem.value)
+const unconfirmed = computed(() => typed.value && !open.value && doubt.value !== undefined)
 
-watch(station, (next) => {
-  text.value = next?.name ?? ''
+const otherName = (place: Station) => (placeName(place) !== place.name ? place.name : place.name_en !== place.name && place.name_en)
+
+watch([station, locale], ([next]) => {
+  if (!next && typed.value) return
+  text.value = placeName(next)
   typed.value = false
 })
 watch(options, () => (active.value = 0))
@@ -28,7 +34,7 @@ watch(options, () => (active.value = 0))
 function show(event: FocusEvent) {
   ;(event.target as HTMLInputElement).select()
   open.value = true
-  void findNow('')
+  void findNow(typed.value ? text.value : '')
 }
 
 function type() {
@@ -39,7 +45,7 @@ function type() {
 
 function pick(next: Station) {
   station.value = next
-  text.value = next.name
+  text.value = placeName(next)
   typed.value = false
   open.value = false
 }
@@ -51,27 +57,36 @@ function move(step: number) {
 }
 
 function enter(event: KeyboardEvent) {
+  if (!open.value || event.isComposing) return
+  // The options are still those of an earlier text.
+  const outdated = typed.value && answered.value !== text.value
   const option = options.value[active.value]
-  if (!open.value || !option || event.isComposing) return
-  event.preventDefault()
-  pick(option)
+  if (outdated || option) event.preventDefault()
+  if (outdated) void settle()
+  else if (option) pick(option)
 }
 
-// What was typed counts as its best match, so that leaving the field by Tab is enough.
-async function leave() {
-  open.value = false
-  if (!typed.value) return
+// What was typed counts as its best match, so that leaving the field by Tab is enough. An ambiguous
+// or misspelled text chooses nothing, and stays in the field to be corrected.
+async function settle() {
   const wanted = text.value.trim()
-  const [best] = wanted ? (answered.value === text.value ? options.value : await findNow(wanted)) : []
-  station.value = best
-  text.value = best?.name ?? ''
+  const [best] = wanted ? (answered.value === text.value ? options.value : await findNow(text.value)) : []
+  if (best && !doubt.value) return pick(best)
+  station.value = undefined
+  if (best) return
+  text.value = ''
   typed.value = false
+}
+
+function leave() {
+  open.value = false
+  if (typed.value) void settle()
 }
 </script>
 
 <template>
   <div class="relative min-w-0">
-    <UiField v-slot="{ id, describedBy, invalid }" :label="label" :error="error">
+    <UiField v-slot="{ id, describedBy, invalid }" :label="label" :error="unconfirmed ? $t('search.missing') : error">
       <input
         :id="id"
         v-model="text"
@@ -101,6 +116,7 @@ async function leave() {
       class="absolute inset-x-0 top-full z-10 mt-1 min-w-60 overflow-hidden rounded-xl border border-line bg-card shadow-lg"
     >
       <p v-if="!typed && options.length" class="px-4 pt-3 text-sm text-muted">{{ $t('search.popular') }}</p>
+      <p v-if="typed && doubt" class="px-4 pt-3 text-sm text-muted">{{ $t(`search.${doubt}`) }}</p>
       <UiProblem :problem="problem" />
       <ul :id="listId" role="listbox" :aria-label="label" class="max-h-80 overflow-auto py-1">
         <li
@@ -115,8 +131,8 @@ async function leave() {
           @pointermove="active = index"
           @click="pick(option)"
         >
-          <span class="font-medium">{{ option.name }}</span>
-          <span class="truncate text-sm text-muted">{{ option.whole ? $t('search.wholeCity') : option.pinyin }}</span>
+          <span class="font-medium">{{ placeName(option) }}</span>
+          <span class="truncate text-sm text-muted">{{ [otherName(option), option.whole && $t('search.wholeCity')].filter(Boolean).join(' · ') }}</span>
         </li>
       </ul>
       <p v-if="typed && more" class="px-4 pb-3 text-sm text-muted">{{ $t('search.moreStations') }}</p>

@@ -1,7 +1,7 @@
 import { onScopeDispose, ref, shallowRef } from 'vue'
 import { useStationStore } from '@/stores/stations'
 import { asProblem, type Problem } from '@/api/problem'
-import { withWholeCity, type Place } from './wholeCity'
+import { optionsFor, type Place } from './wholeCity'
 
 const typingPauseMs = 120
 
@@ -10,6 +10,8 @@ export function useStationSearch() {
   const stations = useStationStore()
   const options = shallowRef<Place[]>([])
   const more = ref(false)
+  // Why the first option is only a guess, which the user has to confirm.
+  const doubt = ref<'ambiguous' | 'didYouMean'>()
   const answered = ref('')
   const problem = shallowRef<Problem>()
   let controller: AbortController | undefined
@@ -24,12 +26,13 @@ export function useStationSearch() {
     stop()
     const mine = (controller = new AbortController())
     try {
-      const { stations: stationsFound, more: cut } = await stations.find(query, mine.signal)
+      const answer = await stations.find(query, mine.signal)
       if (mine.signal.aborted) return []
-      const found = query ? withWholeCity(stationsFound) : stationsFound
+      const found = query ? optionsFor(answer) : answer.stations
       problem.value = undefined
       options.value = found
-      more.value = cut
+      more.value = answer.more
+      doubt.value = answer.ambiguous ? 'ambiguous' : answer.suggestions.length ? 'didYouMean' : undefined
       answered.value = query
       return found
     } catch (error) {
@@ -44,5 +47,5 @@ export function useStationSearch() {
   }
 
   onScopeDispose(stop)
-  return { options, more, answered, problem, find, findNow }
+  return { options, more, doubt, answered, problem, find, findNow }
 }

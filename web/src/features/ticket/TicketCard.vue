@@ -3,6 +3,7 @@ import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { Ticket } from '@/api/types'
 import { clockTime, dayOf, dayShift, dayText, money } from '@/i18n/format'
+import { placeName } from '@/i18n/placeName'
 import { usePlaceText } from './placeText'
 import TicketCode from './TicketCode.vue'
 
@@ -39,7 +40,7 @@ const days = computed(() =>
       <p v-if="ticket.test" class="bg-warn-soft px-5 py-1 text-sm font-semibold text-warn">{{ $t('ticket.test') }}</p>
       <div class="grid grid-cols-[1fr_auto_1fr] items-center gap-3 px-5 pt-4">
         <div class="min-w-0">
-          <p class="text-xl font-semibold sm:text-2xl">{{ ticket.from.name }}</p>
+          <p class="text-xl font-semibold sm:text-2xl">{{ placeName(ticket.from) }}</p>
           <p v-if="ticket.departs_at" class="text-lg">{{ clockTime(ticket.departs_at) }}</p>
         </div>
         <div class="text-center">
@@ -49,7 +50,7 @@ const days = computed(() =>
           </svg>
         </div>
         <div class="min-w-0 text-end">
-          <p class="text-xl font-semibold sm:text-2xl">{{ ticket.to.name }}</p>
+          <p class="text-xl font-semibold sm:text-2xl">{{ placeName(ticket.to) }}</p>
           <p v-if="ticket.arrives_at" class="text-lg">
             {{ clockTime(ticket.arrives_at) }}<sup v-if="days" class="ms-1 text-xs">{{ $t('journey.nextDay', { days }, days) }}</sup>
           </p>

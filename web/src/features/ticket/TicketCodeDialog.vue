@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import type { Ticket } from '@/api/types'
 import { clockTime, dayOf, dayText } from '@/i18n/format'
+import { placeName } from '@/i18n/placeName'
 import UiDialog from '@/ui/UiDialog.vue'
 import CodePicture from './CodePicture.vue'
 import { usePlaceText } from './placeText'
@@ -22,7 +23,7 @@ const placeText = usePlaceText()
     <div class="mt-5 text-center text-lg">
       <p class="text-2xl font-semibold">{{ ticket.service }} · {{ placeText(ticket) }}</p>
       <p>{{ ticket.passenger.name }}</p>
-      <p class="text-muted">{{ ticket.from.name }} → {{ ticket.to.name }}</p>
+      <p class="text-muted">{{ placeName(ticket.from) }} → {{ placeName(ticket.to) }}</p>
       <p v-if="ticket.departs_at" class="text-muted">{{ dayText(dayOf(ticket.departs_at), 'long') }} {{ clockTime(ticket.departs_at) }}</p>
     </div>
   </UiDialog>

@@ -6,6 +6,7 @@ import type { WatchJob } from '@/api/types'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import { useClassName } from '@/composables/useClassName'
 import { dayText, instantText } from '@/i18n/format'
+import { placeName } from '@/i18n/placeName'
 import { useSettingsStore } from '@/stores/settings'
 import UiButton from '@/ui/UiButton.vue'
 import UiProblem from '@/ui/UiProblem.vue'
@@ -47,7 +48,9 @@ const { run: stop, pending, problem } = useAsyncAction(async () => {
   <article class="card p-4 sm:p-5">
     <div class="flex items-start justify-between gap-3">
       <div class="min-w-0">
-        <h2 v-for="way in job.wish.ways" :key="way.from + way.to" class="text-lg font-semibold">{{ way.from_name }} → {{ way.to_name }}</h2>
+        <h2 v-for="way in job.wish.ways" :key="way.from + way.to" class="text-lg font-semibold">
+          {{ placeName({ name: way.from_name, name_en: way.from_name_en }) }} → {{ placeName({ name: way.to_name, name_en: way.to_name_en }) }}
+        </h2>
         <p class="text-muted">
           {{ days }} · {{ job.wish.leaves_from }}–{{ job.wish.leaves_until }} · {{ job.wish.classes.map(classText).join(' / ') }}
           <template v-if="job.wish.services.length"> · {{ job.wish.services.join(' ') }}</template>

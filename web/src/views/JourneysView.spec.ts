@@ -1,0 +1,29 @@
+import { flushPromises, mount } from '@vue/test-utils'
+import { createPinia } from 'pinia'
+import { expect, it, vi } from 'vitest'
+import { createMemoryHistory, createRouter } from 'vue-router'
+import { api } from '@/api/endpoints'
+import { ApiError, problemOf } from '@/api/problem'
+import type { PlaceMatch } from '@/api/types'
+import JourneysView from './JourneysView.vue'
+
+const beijing: PlaceMatch = { code: '北京', name: '北京', name_en: 'Beijing', kind: 'city' }
+const suggestions = ['苏州', '宿州'].map((name): PlaceMatch => ({ code: name, name, name_en: 'Suzhou', kind: 'city' }))
+
+it('lets the user choose between the places that an ambiguous name may mean', async () => {
+  const body = { code: 'ambiguous_station', detail: 'Several match', detail_zh: '有多个', field: 'to', suggestions }
+  vi.spyOn(api, 'journeys').mockRejectedValue(new ApiError(await problemOf(new Response(JSON.stringify(body), { status: 404 }))))
+  vi.spyOn(api, 'stations').mockImplementation(async (q) => ({
+    stations: [], more: false, match: q === '北京' ? beijing : null, ambiguous: false, suggestions: [],
+  }))
+  const router = createRouter({ history: createMemoryHistory(), routes: [{ name: 'journeys', path: '/', component: JourneysView }] })
+  await router.push({ name: 'journeys', query: { from: '北京', to: 'suzhou', date: '2026-12-31' } })
+  const view = mount(JourneysView, { global: { plugins: [router, createPinia()] } })
+  await flushPromises()
+  expect(view.find('h1').text()).toContain('Beijing')
+  const buttons = view.findAll('[aria-label="Did you mean"] button')
+  expect(buttons.map((button) => button.text())).toEqual(['Suzhou 苏州', 'Suzhou 宿州'])
+  await buttons[1]?.trigger('click')
+  await flushPromises()
+  expect(router.currentRoute.value.query).toEqual({ from: '北京', to: '宿州', date: '2026-12-31' })
+})
