@@ -209,6 +209,9 @@ service timetable_builder::service_from(merged_run const& run) {
 }
 
 timetable timetable_builder::finish(import_report& report, service_day today, int presale_days) {
+  for (auto const& note : catalog_.notes()) {
+    report.note(note);
+  }
   if (drafts_.empty()) {
     throw nothing_usable(report);
   }
