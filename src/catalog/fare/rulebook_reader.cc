@@ -12,6 +12,7 @@
 #include "catalog/fare/toml_values.h"
 #include "catalog/feed/catalog_toml.h"
 #include "catalog/feed/import_report.h"
+#include "platform/text/settings_text.h"
 
 namespace chepiao {
 namespace {
@@ -55,7 +56,8 @@ void rulebook_reader::add(std::string_view text) {
     }
     at->sold.until = *until;
   }
-  made_.sources.emplace_back(text);
+  // Stored as UTF-8, so that opening the catalog never depends on detecting an encoding.
+  made_.sources.push_back(settings_text(text, name_));
 }
 
 void rulebook_reader::finish() const {

@@ -5,6 +5,8 @@
 
 #include <fmt/format.h>
 
+#include "platform/text/settings_text.h"
+
 namespace chepiao {
 namespace {
 
@@ -26,7 +28,9 @@ namespace {
 
 toml::table toml_file::parse(std::string_view text) const {
   try {
-    return toml::parse(text);
+    return toml::parse(settings_text(text, name));
+  } catch (unreadable_settings const& error) {
+    throw_file_error(*this, error.what());
   } catch (toml::parse_error const& error) {
     throw_syntax_error(*this, error);
   }
@@ -34,9 +38,9 @@ toml::table toml_file::parse(std::string_view text) const {
 
 toml::table toml_file::load(std::filesystem::path const& path) const {
   try {
-    return toml::parse_file(path.string());
-  } catch (toml::parse_error const& error) {
-    throw_syntax_error(*this, error);
+    return parse(read_settings_text(path));
+  } catch (unreadable_settings const& error) {
+    throw_file_error(*this, error.what());
   }
 }
 

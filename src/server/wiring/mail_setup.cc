@@ -4,6 +4,7 @@
 #include <stdexcept>
 
 #include "platform/text/byte_view.h"
+#include "platform/text/encoding.h"
 
 namespace chepiao::app {
 namespace {
@@ -20,6 +21,9 @@ std::string password_in(std::filesystem::path const& file, io& files) {
     throw std::invalid_argument{file.string() + " is not there: the mail server's password"};
   }
   auto text = std::string{chars_of(*bytes)};
+  if (auto const encoding = marked_encoding(text)) {
+    text = to_utf8(text, *encoding);
+  }
   return text.substr(0, text.find_first_of("\r\n"));
 }
 

@@ -72,6 +72,32 @@ TEST_F(settings_file, is_refused_for_what_no_setting_is_or_may_be) {
   }
 }
 
+TEST_F(settings_file, is_read_as_editors_save_it) {
+  auto const data = new_folder("北京 #1");
+  auto const start = data.substr(0, data.find("北京"));
+  for (auto const& text :
+       {"\xEF\xBB\xBF" + ("data = \"" + data + "\" # here\r\n"),
+        "proxy = [ # two\r  '10.0.0.1', # one\r  '10.0.0.2'\r]\rdata = '" + data + "'",
+        "data = '" + start + "\xB1\xB1\xBE\xA9 #1'\n"}) {
+    auto const answer = tell({"serve", "--config", with(text)});
+    EXPECT_NE(answer.err.find("nothing to sell in " + data), std::string::npos) << answer.err;
+  }
+}
+
+TEST_F(settings_file, names_the_line_of_a_repeated_or_misspelt_setting) {
+  auto const error_of = [&](std::string const& text) {
+    return tell({"serve", "--data", new_folder("empty"), "--config", with(text)}).err;
+  };
+  EXPECT_TRUE(error_of("presale-days = 20\nhold-seconds = 900\npresale-days = 30\n")
+                  .contains("serve.toml: line 3: presale-days is already set on line 1"));
+  EXPECT_TRUE(error_of("proxy = '10.0.0.1'\nhold-seconds = 900\nproxy = '10.0.0.2'\n")
+                  .contains("line 3: proxy is already set"));
+  EXPECT_TRUE(error_of("proxy = '10.0.0.1'\nproxy = '10.0.0.2'\n").contains("nothing to sell"));
+  EXPECT_TRUE(
+      error_of("\nhold_seconds = 60\n")
+          .contains("line 2: hold_seconds is not a setting; did you mean \"hold-seconds\"?"));
+}
+
 TEST_F(settings_file, can_be_the_one_that_is_printed) {
   auto text = tell({"settings"}).out;
   auto const setting = text.find("#hold-seconds=600\n");

@@ -59,6 +59,15 @@ TEST(toml_reader, follows_the_list_rules_of_the_dialect) {
   EXPECT_NE(toml_error({.allows_empty_items = false}, "l = ['']", read), "");
 }
 
+TEST(toml_reader, decodes_the_file_and_refuses_a_repeated_key) {
+  auto const file = toml_file{.name = "a.toml"};
+  EXPECT_EQ(file.parse("n = 1\rname = '\xB1\xB1\xBE\xA9'\r")["name"].value_or(std::string{}),
+            "北京");
+  EXPECT_EQ(file.parse(std::string_view{"\xFF\xFEn\0=\0001\0", 8})["n"].value_or(0), 1);
+  auto const read = [](toml_reader const&) {};
+  EXPECT_TRUE(toml_error({}, "n = 1\r\nn = 2\r\n", read).starts_with("a.toml: line 2: "));
+}
+
 TEST(toml_reader, throws_the_error_type_of_the_file) {
   auto const file = toml_file{.name = "a.toml", .make_error = [](std::string const& message) {
                                 return std::make_exception_ptr(std::invalid_argument{message});
