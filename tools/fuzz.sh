@@ -16,11 +16,12 @@ mkdir -p "$findings"
 declare -A runs=(
   [api_request]=2000 [cn_import]=800 [csv]=4000 [gtfs_tables]=600 [gtfs_zip]=6000 [header_gate]=120000
   [host_command]=3000 [http_session]=25000 [journal_record]=60000 [journal_rows]=15000 [json_body]=150000 [native_import]=1500
-  [signed_call]=80000 [small_texts]=120000 [snapshot]=50000 [target]=150000 [timetable_file]=90000 [wire_answers]=20000)
+  [signed_call]=80000 [small_texts]=120000 [snapshot]=50000 [target]=150000 [timetable_file]=90000 [wire_answers]=20000
+  [xlsx]=2000)
 # Longest inputs: where a table or a request has room to go wrong, and no longer.
 declare -A longest=(
   [api_request]=2048 [gtfs_zip]=4096 [header_gate]=1024 [host_command]=512 [http_session]=2048 [snapshot]=4096 [small_texts]=128
-  [journal_rows]=128 [target]=512)
+  [journal_rows]=128 [target]=512 [xlsx]=4096)
 declare -A words=([header_gate]=http [http_session]=http [api_request]=json [json_body]=json [signed_call]=json)
 
 short= minutes=1 targets=()

@@ -40,6 +40,8 @@ chepiao_fuzz(snapshot sales)
 chepiao_fuzz(target platform)
 chepiao_fuzz(timetable_file catalog)
 chepiao_fuzz(wire_answers cli)
+chepiao_fuzz(xlsx catalog ../catalog/timetable/zip_maker.cc)
+target_link_libraries(fuzz_xlsx PRIVATE z)
 
 # Writes the corpus' seeds that are not text.
 chepiao_program(make_seeds SOURCES make_seeds.cc ../catalog/timetable/zip_maker.cc LINKS domain_sales z)

@@ -12,6 +12,14 @@ bool feed_source::has(std::string_view name) const {
                                     [](auto const& f) { return std::string_view{f.name}; });
 }
 
+std::vector<std::string> feed_source::names() const {
+  auto out = std::vector<std::string>{};
+  for (auto const& each : files()) {
+    out.push_back(each.name);
+  }
+  return out;
+}
+
 std::unique_ptr<feed_source> open_feed(std::filesystem::path const& path,
                                        zip_limits const& limits) {
   auto failure = std::error_code{};

@@ -12,8 +12,8 @@
 
 namespace chepiao {
 
-// The tables (*.txt) of a feed that may be hostile, read as streams; a folder and a zip archive
-// look alike. Used by one thread.
+// The tables (is_table_name) of a feed that may be hostile, read as streams; a folder and a zip
+// archive look alike. Used by one thread.
 class feed_source {
  public:
   struct file {
@@ -30,6 +30,7 @@ class feed_source {
   virtual std::unique_ptr<byte_source> open(std::string_view name) = 0;
 
   bool has(std::string_view name) const;
+  std::vector<std::string> names() const;  // of `files`, for find_table
 };
 
 // Opens a folder or a zip archive (judged by its content, whatever it is called). The tables lie at

@@ -6,6 +6,7 @@
 
 #include "catalog/feed/feed_source.h"
 #include "catalog/feed/import_report.h"
+#include "catalog/feed/table_files.h"
 
 namespace chepiao {
 namespace {
@@ -33,19 +34,27 @@ class measured_source final : public byte_source {
 
 class folder_feed final : public feed_source {
  public:
-  folder_feed(fs::path const& folder, zip_limits const& limits) : folder_{fs::canonical(folder)} {
+  folder_feed(fs::path const& folder, zip_limits const& limits)
+      : folder_{fs::canonical(folder)}, limits_{limits} {
     auto total = std::uint64_t{0};
+    auto text_files = std::uint64_t{0};
     for (auto const& found : fs::directory_iterator{folder_}) {
-      if (found.path().extension() != ".txt") {
+      if (!is_table_name(found.path().filename().string())) {
         continue;
       }
-      judge_place(found.path());
+      // Other tables may lie beside a feed without belonging to it; `open` checks them.
+      auto const is_text = found.path().extension() == ".txt";
+      if (is_text) {
+        judge_place(found.path());
+      }
       if (!found.is_regular_file()) {
         continue;
       }
       files_.push_back({found.path().filename().string(), found.file_size()});
-      total += files_.back().bytes;
-      judge_size(files_.back(), total, limits);
+      if (is_text) {
+        total += files_.back().bytes;
+        judge_size(files_.back(), total, ++text_files);
+      }
     }
     std::ranges::sort(files_, {}, &file::name);
   }
@@ -55,6 +64,7 @@ class folder_feed final : public feed_source {
   std::unique_ptr<byte_source> open(std::string_view name) override {
     auto const found = std::ranges::lower_bound(files_, name, {}, &file::name);
     judge_place(folder_ / name);
+    judge_size(*found, found->bytes, 1);
     return std::make_unique<measured_source>(folder_ / name, found->bytes);
   }
 
@@ -68,23 +78,24 @@ class folder_feed final : public feed_source {
     }
   }
 
-  void judge_size(file const& f, std::uint64_t total, zip_limits const& limits) const {
-    if (files_.size() > limits.entries) {
+  void judge_size(file const& f, std::uint64_t total, std::uint64_t count) const {
+    if (count > limits_.entries) {
       throw unusable_feed{"folder_too_many_files",
-                          fmt::format("the folder has more than {} tables", limits.entries)};
+                          fmt::format("the folder has more than {} tables", limits_.entries)};
     }
-    if (f.bytes > limits.file_bytes) {
+    if (f.bytes > limits_.file_bytes) {
       throw unusable_feed{"folder_file_too_large",
-                          fmt::format("{} is larger than {} bytes", f.name, limits.file_bytes)};
+                          fmt::format("{} is larger than {} bytes", f.name, limits_.file_bytes)};
     }
-    if (total > limits.total_bytes) {
+    if (total > limits_.total_bytes) {
       throw unusable_feed{
           "folder_total_too_large",
-          fmt::format("the tables together are larger than {} bytes", limits.total_bytes)};
+          fmt::format("the tables together are larger than {} bytes", limits_.total_bytes)};
     }
   }
 
   fs::path folder_;
+  zip_limits limits_;
   std::vector<file> files_;
 };
 

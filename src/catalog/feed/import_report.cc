@@ -20,11 +20,10 @@ void shorten(std::string& text) {
   }
 }
 
-void note(import_report& report, import_report::finding&& f) {
-  ++report.reasons[f.reason];
-  if (report.findings.size() < import_report::kListedMax) {
+void list_finding(std::vector<import_report::finding>& list, import_report::finding&& f) {
+  if (list.size() < import_report::kListedMax) {
     shorten(f.detail);
-    report.findings.push_back(std::move(f));
+    list.push_back(std::move(f));
   }
 }
 
@@ -32,12 +31,24 @@ void note(import_report& report, import_report::finding&& f) {
 
 void import_report::reject(finding f) {
   ++rejected;
-  note(*this, std::move(f));
+  ++reasons[f.reason];
+  list_finding(findings, std::move(f));
 }
 
 void import_report::repair(finding f) {
   ++repaired;
-  note(*this, std::move(f));
+  ++reasons[f.reason];
+  list_finding(findings, std::move(f));
+}
+
+void import_report::ignore(finding f) {
+  ++ignored;
+  ++ignored_reasons[f.reason];
+  list_finding(ignored_rows, std::move(f));
+}
+
+void import_report::note(finding f) {
+  list_finding(notes, std::move(f));
 }
 
 }  // namespace chepiao

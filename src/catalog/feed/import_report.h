@@ -35,8 +35,16 @@ struct import_report {
   bool formations_assumed = false;
   bool fares_assumed = false;
 
+  std::uint64_t ignored = 0;  // harmless rows: leaving them out changes nothing
+  std::map<std::string, std::uint64_t> ignored_reasons;
+  std::vector<finding> ignored_rows;             // the first `kListedMax`
+  std::vector<finding> notes;                    // about files and columns; the first `kListedMax`
+  std::map<std::string, std::string> encodings;  // by file: "UTF-8", "GB18030", "xlsx" ...
+
   void reject(finding);
   void repair(finding);
+  void ignore(finding);
+  void note(finding);
 };
 
 // Called now and then with 0..100 and what is being done; may be empty.

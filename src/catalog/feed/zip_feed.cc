@@ -5,11 +5,12 @@
 #include <algorithm>
 #include <cerrno>
 #include <map>
-#include <set>
 #include <system_error>
 
 #include "catalog/feed/feed_source.h"
 #include "catalog/feed/import_report.h"
+#include "catalog/feed/table_files.h"
+#include "platform/text/ascii.h"
 
 namespace chepiao {
 namespace {
@@ -61,7 +62,7 @@ void must_read_the_same(zip_t* opened, std::vector<zip_entry> const& entries) {
   for (auto i = std::size_t{0}; same && i < entries.size(); ++i) {
     auto about = zip_stat_t{};
     auto const* name = zip_get_name(opened, i, ZIP_FL_ENC_RAW);
-    same = name != nullptr && name == entries[i].name &&
+    same = name != nullptr && name == entries[i].stored_name &&
            zip_stat_index(opened, i, 0, &about) == 0 && (about.valid & wanted) == wanted &&
            about.size == entries[i].bytes && about.comp_size == entries[i].compressed_bytes &&
            about.crc == entries[i].crc;
@@ -69,6 +70,10 @@ void must_read_the_same(zip_t* opened, std::vector<zip_entry> const& entries) {
   if (!same) {
     throw unusable_feed{"zip_ambiguous", "the archive can be read in two ways that differ"};
   }
+}
+
+bool is_text_name(std::string_view name) {
+  return lower_case(name).ends_with(".txt");
 }
 
 // Inflates one file and holds it to its promises.
@@ -86,7 +91,8 @@ class inflating_source final : public byte_source {
     if (got < 0) {
       refuse_damage();
     }
-    if (done_ == 0 && got >= 4 && std::string_view{buffer.data(), 4} == "PK\x03\x04") {
+    if (done_ == 0 && got >= 4 && std::string_view{buffer.data(), 4} == "PK\x03\x04" &&
+        is_text_name(promised_.name)) {
       throw unusable_feed{"zip_nested", promised_.name + " is an archive within the archive"};
     }
     done_ += static_cast<std::uint64_t>(got);
@@ -116,24 +122,39 @@ class inflating_source final : public byte_source {
   std::uint64_t done_ = 0;
 };
 
+std::map<std::string, int> tables_by_folder(std::vector<zip_entry> const& entries, bool text_only) {
+  auto counts = std::map<std::string, int>{};
+  for (auto const& entry : entries) {
+    auto const begin = entry.name.rfind('/') + 1;
+    if (!entry.name.starts_with("__MACOSX/") && is_table_name(entry.name.substr(begin)) &&
+        (!text_only || is_text_name(entry.name))) {
+      ++counts[entry.name.substr(0, begin)];
+    }
+  }
+  return counts;
+}
+
 // The folder that holds the tables: the top, or the only folder there that has any.
 std::string folder_of_tables(std::vector<zip_entry> const& entries) {
-  auto folders = std::set<std::string>{};
-  for (auto const& entry : entries) {
-    if (entry.name.ends_with(".txt") && !entry.name.starts_with("__MACOSX/")) {
-      auto const slash = entry.name.rfind('/');
-      folders.insert(slash == std::string::npos ? "" : entry.name.substr(0, slash + 1));
-    }
+  // No feed has fewer tables; such files are a readme or a licence beside it.
+  auto const is_too_small = [](auto const& folder) { return folder.second < 3; };
+  // Spreadsheets in another folder do not compete with a feed of *.txt.
+  auto folders = tables_by_folder(entries, true);
+  if (std::ranges::all_of(folders, is_too_small)) {
+    folders = tables_by_folder(entries, false);
+  }
+  if (!std::ranges::all_of(folders, is_too_small)) {
+    std::erase_if(folders, is_too_small);
   }
   if (folders.contains("")) {
     return "";
   }
-  if (folders.size() != 1 || std::ranges::count(*folders.begin(), '/') != 1) {
+  if (folders.size() != 1 || std::ranges::count(folders.begin()->first, '/') != 1) {
     throw unusable_feed{"feed_layout", folders.empty()
-                                           ? "the archive holds no tables (*.txt)"
+                                           ? "the archive holds no tables (*.txt, *.csv, *.xlsx)"
                                            : "the tables lie in several folders of the archive"};
   }
-  return *folders.begin();
+  return folders.begin()->first;
 }
 
 class zip_feed final : public feed_source {
@@ -146,7 +167,7 @@ class zip_feed final : public feed_source {
     auto const folder = folder_of_tables(entries_);
     for (auto i = std::size_t{0}; i < entries_.size(); ++i) {
       auto const name = std::string_view{entries_[i].name};
-      if (!name.starts_with(folder) || !name.ends_with(".txt") ||
+      if (!name.starts_with(folder) || !is_table_name(name.substr(folder.size())) ||
           name.find('/', folder.size()) != std::string_view::npos) {
         continue;
       }

@@ -11,6 +11,7 @@
 #include "catalog/feed/import_report.h"
 #include "catalog/feed/zip_format.h"
 #include "platform/text/ascii.h"
+#include "platform/text/encoding.h"
 #include "platform/text/utf8.h"
 
 namespace chepiao {
@@ -146,6 +147,32 @@ void judge_layout(zip_bytes const& zip,
   }
 }
 
+// Names without the UTF-8 flag are in the code page of the system that packed them: GBK on Chinese
+// Windows, and IBM 437 by the specification.
+std::vector<zip_record> with_decoded_names(std::vector<zip_record> records) {
+  constexpr auto kNameIsUtf8 = 0x0800U;
+  auto const is_legacy = [](zip_record const& record) {
+    // 0xFF is no letter in either.
+    return (record.flags & kNameIsUtf8) == 0 && !is_utf8(record.name) &&
+           !record.name.contains('\xFF');
+  };
+  auto sample = std::string{};
+  for (auto const& record : records) {
+    sample += is_legacy(record) ? ' ' + record.name : "";
+  }
+  // The accented letters of IBM 437 stand alone, where Chinese characters come in runs.
+  auto const has_run = std::ranges::adjacent_find(sample, [](unsigned char a, unsigned char b) {
+                         return a >= 0x80 && b >= 0x80;
+                       }) != sample.end();
+  auto const encoding = has_run && detect_encoding(sample).name == kGb18030 ? kGb18030 : "IBM437";
+  for (auto& record : records) {
+    if (is_legacy(record)) {
+      record.name = to_utf8(record.name, encoding);
+    }
+  }
+  return records;
+}
+
 }  // namespace
 
 bool is_safe_entry_name(std::string_view name) {
@@ -183,16 +210,18 @@ std::vector<zip_entry> pass_zip_gate(int file, zip_limits const& limits) {
   if (directory.entries == 0 && directory.bytes == 0) {
     throw unusable_feed{"zip_empty", "the archive is empty"};
   }
-  auto const records = read_zip_directory(zip, directory);
+  auto const stored = read_zip_directory(zip, directory);
+  auto const records = with_decoded_names(stored);
   auto entries = std::vector<zip_entry>{};
   for (auto const& record : records) {
     judge_name(record);
     judge_kind(record);
     judge_size(record, limits);
-    entries.push_back({record.name, record.compressed_bytes, record.bytes, record.crc});
+    entries.push_back({record.name, record.compressed_bytes, record.bytes, record.crc,
+                       stored[entries.size()].name});
   }
   judge_together(records, limits);
-  judge_layout(zip, records, directory.offset);
+  judge_layout(zip, stored, directory.offset);
   return entries;
 }
 

@@ -23,6 +23,7 @@ struct zip_entry {
   std::uint64_t compressed_bytes = 0;
   std::uint64_t bytes = 0;
   std::uint32_t crc = 0;
+  std::string stored_name;  // the bytes of `name` in the archive, which need not be UTF-8
 };
 
 // Judges an archive before a byte of it is inflated, by comparing its directory with its local

@@ -106,6 +106,31 @@ TEST_F(zip_gate, one_folder_at_the_top_is_looked_into) {
   EXPECT_EQ(judge({{.name = "readme.md", .content = kStops}}), "feed_layout");
 }
 
+TEST_F(zip_gate, names_in_a_legacy_code_page_are_decoded) {
+  auto const names_in = [&](std::vector<zip_part> const& parts) {
+    return open_feed(write(make_zip(parts)))->names();
+  };
+  using names = std::vector<std::string>;
+  // The second byte of 運 is a backslash.
+  EXPECT_EQ(names_in({{.name = "\xCA\xB1\xBF\xCC\xDF\x5C/STOPS.TXT", .content = kStops},
+                      {.name = "\xCA\xB1\xBF\xCC\xDF\x5C/\xCB\xB5\xC3\xF7.txt"}}),
+            (names{"STOPS.TXT", "说明.txt"}));
+  EXPECT_EQ(names_in({{.name = "Z\x81rich.txt"}}), names{"Zürich.txt"});
+  EXPECT_EQ(judge({{.name = "\xCA\xB1\xBF\xCC/../stops.txt"}}), "zip_unsafe_name");
+  EXPECT_EQ(judge({{.name = "\xB1\xB1.txt", .flags = 0x0800}}), "zip_unsafe_name");
+}
+
+TEST_F(zip_gate, a_readme_beside_the_feed_and_a_workbook_in_it_are_taken) {
+  auto const workbook = make_zip({{.name = "[Content_Types].xml"}});
+  auto const feed = open_feed(write(make_zip({{.name = "readme.txt"},
+                                              {.name = "f/agency.txt"},
+                                              {.name = "f/._agency.txt"},
+                                              {.name = "f/stops.csv"},
+                                              {.name = "f/trips.xlsx", .content = workbook}})));
+  EXPECT_EQ(feed->names(), (std::vector<std::string>{"agency.txt", "stops.csv", "trips.xlsx"}));
+  EXPECT_EQ(read_all(*feed), workbook.size());
+}
+
 TEST_F(zip_gate, what_is_not_a_zip_is_named_so) {
   EXPECT_EQ(judge(""), "not_a_zip");
   EXPECT_EQ(judge("stop_id,stop_name\nA,B\nthis is a table and not an archive\n"), "not_a_zip");
