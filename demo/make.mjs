@@ -39,6 +39,17 @@ const initials = (name) => {
   return initialsOf[base] + (name === base ? '' : suffixes[name.slice(base.length)])
 }
 
+// English names are the pinyin and a compass point, apart from these.
+const irregularNames = {
+  北京朝阳: 'Beijing Chaoyang', 上海虹桥: 'Shanghai Hongqiao', 西安: "Xi'an", 西安北: "Xi'an North", 哈尔滨: 'Harbin', 哈尔滨西: 'Harbin West',
+  杭州客运中心: 'Hangzhou Coach Centre', 苏州汽车北站: 'Suzhou North Coach Station', 无锡客运站: 'Wuxi Coach Station',
+}
+const compassPoints = { 南: ['nan', ' South'], 西: ['xi', ' West'], 东: ['dong', ' East'], 北: ['bei', ' North'] }
+const englishName = (name, pinyin, city) => {
+  const [sound, point] = compassPoints[name.slice(city.length)] ?? ['', '']
+  return irregularNames[name] ?? pinyin[0].toUpperCase() + pinyin.slice(1, pinyin.length - sound.length) + point
+}
+
 // [station, km] along the line; distances are rounded public figures.
 const jinghu = [['VNP', 0], ['TIP', 122], ['JGK', 406], ['QAK', 535], ['UUH', 692], ['BMH', 848], ['NKH', 1023], ['ESH', 1153], ['WGH', 1210], ['OHH', 1237], ['AOH', 1318]]
 const jingguang = [['BXP', 0], ['SJP', 281], ['ZAF', 693], ['WHN', 1229], ['CWQ', 1591], ['IZQ', 2298], ['IOQ', 2400]]
@@ -149,7 +160,8 @@ const pairs = [
 const fares = pairs.flatMap(([kind, from, to, cls, amount]) => [[kind, from, to, cls, amount], [kind, to, from, cls, amount]])
 
 const csv = (name, header, rows) => writeFileSync(here(name), [header.join(','), ...rows.map((r) => r.join(','))].join('\n') + '\n')
-csv('stations.csv', ['code', 'name', 'pinyin', 'initials', 'city'], stations.map(([code, name, pinyin, city]) => [code, name, pinyin, initials(name), city]))
+csv('stations.csv', ['code', 'name', 'pinyin', 'initials', 'city', 'name_en'],
+  stations.map(([code, name, pinyin, city]) => [code, name, pinyin, initials(name), city, englishName(name, pinyin, city)]))
 csv('services.csv', ['key', 'numbers', 'kind', 'formation', 'days'], services)
 csv('stops.csv', ['key', 'sequence', 'station', 'arrive', 'depart', 'km'], stops)
 csv('rates.csv', ['kind', 'class', 'minor_per_1000_km', 'minimum'], rates)

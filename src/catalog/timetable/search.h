@@ -19,8 +19,8 @@ struct direct_journey {
   instant arrives{};  // as timetable::arrives_at(to)
 };
 
-// All departures that leave any of `from` on the calendar day `date` (at that station, in the
-// operator's zone) and reach any of `to`, boarding and alighting allowed, in order of departure
+// All departures that leave any of `from` on the calendar day `date` (the local date at that
+// station) and reach any of `to`, boarding and alighting allowed, in order of departure
 // time, then of service id. At most one pair of stops per departure: the last boarding before the
 // first alighting. At most `limit`.
 std::vector<direct_journey> direct_journeys(timetable const&,
@@ -29,8 +29,7 @@ std::vector<direct_journey> direct_journeys(timetable const&,
                                             service_day date,
                                             std::size_t limit = 500);
 
-// Stations whose code, name, pinyin, initials or city begins with or contains the text; best match
-// first: exact, prefix, part; busier stations first among equals.
+// place_index::search() on the timetable's stations.
 std::vector<station_id> find_stations(timetable const&,
                                       std::string_view text,
                                       std::size_t limit = 20);
@@ -38,8 +37,8 @@ std::vector<station_id> find_stations(timetable const&,
 // The stations where most services call, the busiest first; none where nothing calls.
 std::vector<station_id> busiest_stations(timetable const&, std::size_t limit = 20);
 
-// What a traveller means by a station: a code means that station; a name that is a city's means all
-// stations of the city; any other name means the station so called. Empty: unknown.
+// The stations of place_index::resolve(): a code means that station, a city's name all stations of
+// the city, and any other name the station so called. Empty: unknown or ambiguous.
 std::vector<station_id> resolve_place(timetable const&, std::string_view code_or_name);
 
 }  // namespace chepiao

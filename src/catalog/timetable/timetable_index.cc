@@ -9,7 +9,6 @@
 #include "catalog/timetable/zone_time.h"
 #include "platform/base/check.h"
 #include "platform/crypto/hash.h"
-#include "platform/text/text_fold.h"
 
 namespace chepiao {
 namespace {
@@ -80,7 +79,6 @@ void index_stations(timetable const& t, timetable::index& out) {
     auto const& s = t.stations[i];
     out.by_code.push_back(static_cast<station_id>(static_cast<std::uint32_t>(i)));
     out.station_zones.push_back(s.zone.empty() ? out.operator_zone : zone_of(s.zone));
-    out.texts.push_back({folded(s.code), folded(s.name), folded(s.city)});
   }
   std::ranges::sort(out.by_code, {}, [&](station_id id) -> std::string_view {
     return t.stations[position(id)].code;
