@@ -11,6 +11,8 @@
 #include "agency/host/seats_left.h"
 #include "agency/host/words.h"
 #include "catalog/fare/refusals.h"
+#include "catalog/timetable/english_name.h"
+#include "catalog/timetable/local_dates.h"
 #include "platform/text/ascii.h"
 #include "platform/text/utf8.h"
 #include "sales/availability/live_fare.h"
@@ -62,14 +64,16 @@ std::vector<direct_journey> find_train(turn const& t, std::string_view number, s
   auto const& schedule = t.with.schedule;
   auto out = std::vector<direct_journey>{};
   for (auto const& run : schedule.services) {
-    auto const id = departure_id{.service = run.id, .day = day};
-    if (run.calls.size() > 1 && is_numbered(run, number) && schedule.runs(id)) {
+    if (run.calls.size() < 2 || !is_numbered(run, number)) continue;
+    auto const id = departure_id{.service = run.id,
+                                 .day = service_day_leaving_on(schedule, run, stop_index{0}, day)};
+    if (schedule.runs(id)) {
       auto const to = stop_index{run.segments()};
       out.push_back({.departure = id,
                      .from = stop_index{0},
                      .to = to,
-                     .departs = schedule.departs_at(run, day, stop_index{0}),
-                     .arrives = schedule.arrives_at(run, day, to)});
+                     .departs = schedule.departs_at(run, id.day, stop_index{0}),
+                     .arrives = schedule.arrives_at(run, id.day, to)});
     }
   }
   return out;
@@ -141,7 +145,7 @@ std::string heading(availability_question const& q) {
 
 answer show_question(turn const& t, availability_question const& q) {
   auto const last = sale_start{t.with.schedule, t.with.limits, t.now}.last_day();
-  if (q.day < t.today()) return no(why_not::date);
+  if (q.day < first_search_date(t.with.schedule, t.now)) return no(why_not::date);
   if (q.day > last) return no(refusal{refusal_code::not_on_sale});
   auto found = find_journeys(t, q);
   if (found.empty()) return no(why_not::no_routing);
@@ -183,9 +187,11 @@ answer show_one_train(turn const& t, std::string_view number, service_day day) {
 asked<void> read_options(turn const& t,
                          std::vector<std::string_view> const& words,
                          availability_question& q) {
+  auto const today = today_at_origin(t.with.schedule, {q.from, q.to}, t.now);
+  q.day = today;
   for (auto const word : words) {
     if (word.empty() || word == "D" || word == "N") continue;
-    if (auto const day = date_in(word, t.today())) {
+    if (auto const day = date_in(word, today)) {
       q.day = *day;
     } else if (auto const after = time_in(word)) {
       q.after = *after;
@@ -200,7 +206,7 @@ asked<void> read_options(turn const& t,
 
 asked<availability_question> read_question(turn const& t, std::string_view argument) {
   auto words = pieces(argument, '/');
-  auto q = availability_question{.from = {}, .to = {}, .day = t.today()};
+  auto q = availability_question{.from = {}, .to = {}, .day = {}};
   if (words.front().size() == 1 && std::string_view{"PAEH"}.contains(words.front().front())) {
     q.order = words.front().front() == 'H' ? 'P' : words.front().front();
     words.erase(words.begin());
@@ -225,7 +231,8 @@ asked<availability_question> follow_up(turn const& t, std::string_view argument)
   }
   std::swap(q.from, q.to);
   auto const words = pieces(argument, '/');
-  auto const day = words.size() > 1 ? date_in(words[1], t.today()) : std::optional{q.day};
+  auto const today = today_at_origin(t.with.schedule, {q.from, q.to}, t.now);
+  auto const day = words.size() > 1 ? date_in(words[1], today) : std::optional{q.day};
   if (!day) return no(why_not::date);
   q.day = *day;
   return q;
@@ -320,6 +327,7 @@ answer show_stops(turn const& t, std::string_view argument) {
         fmt::format("{:<6} {}  {}  {}", station.code, arrives, departs, station.name));
     stops.push_back(boost::json::object{{"code", station.code},
                                         {"name", station.name},
+                                        {"name_en", english_name(station)},
                                         {"arrives", call.arrives_s == kNoTime ? "" : arrives},
                                         {"departs", call.departs_s == kNoTime ? "" : departs}});
   }
@@ -391,8 +399,10 @@ answer show_stations(turn const& t, std::string_view argument) {
   for (auto const id : found) {
     auto const& each = *t.with.schedule.find(id);
     out.lines.push_back(fmt::format("{:<6} {}  {}", each.code, each.name, each.city));
-    stations.push_back(
-        boost::json::object{{"code", each.code}, {"name", each.name}, {"city", each.city}});
+    stations.push_back(boost::json::object{{"code", each.code},
+                                           {"name", each.name},
+                                           {"name_en", english_name(each)},
+                                           {"city", each.city}});
   }
   out.data = {{"stations", std::move(stations)}};
   return out;

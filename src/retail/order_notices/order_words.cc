@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "catalog/timetable/english_name.h"
 #include "platform/text/amount_text.h"
 
 namespace chepiao {
@@ -49,7 +50,8 @@ std::vector<travelled_way> ways_of(stored_order const& order, std::uint64_t tick
 std::string journey_of(timetable const& schedule,
                        departure_id departure,
                        stop_index from,
-                       stop_index to) {
+                       stop_index to,
+                       outbound::language language) {
   auto const* const run = run_of(schedule, {departure, from, to});
   if (run == nullptr) {
     return to_text(departure.day);
@@ -57,8 +59,11 @@ std::string journey_of(timetable const& schedule,
   auto const begins = run->calls[std::to_underlying(from)].at;
   auto const ends = run->calls[std::to_underlying(to)].at;
   auto const departs = schedule.departs_at(*run, departure.day, from);
-  return fmt::format("{} {} – {}, {}", run->numbers.front(), schedule.find(begins)->name,
-                     schedule.find(ends)->name,
+  auto const name_of = [&](station_id id) {
+    auto const& at = *schedule.find(id);
+    return language == outbound::language::en ? english_name(at) : at.name;
+  };
+  return fmt::format("{} {} – {}, {}", run->numbers.front(), name_of(begins), name_of(ends),
                      clock_of(departs, schedule.utc_offset(begins, departs)));
 }
 
@@ -68,10 +73,11 @@ std::string words_of(minor_units amount, currency const& money) {
 
 std::string journey_of(timetable const& schedule,
                        stored_order const& order,
-                       std::uint64_t tickets) {
+                       std::uint64_t tickets,
+                       outbound::language language) {
   auto legs = std::vector<std::string>{};
   for (auto const& way : ways_of(order, tickets)) {
-    auto leg = journey_of(schedule, way.departure, way.from, way.to);
+    auto leg = journey_of(schedule, way.departure, way.from, way.to, language);
     if (std::ranges::find(legs, leg) == legs.end()) {  // one for all passengers
       legs.push_back(std::move(leg));
     }

@@ -4,6 +4,7 @@
 #include <string>
 
 #include "catalog/timetable/timetable.h"
+#include "notify/outbox/letter.h"
 #include "platform/base/money.h"
 #include "sales/read_model/order_store.h"
 
@@ -13,12 +14,16 @@ namespace chepiao {
 std::string words_of(minor_units, currency const&);
 
 // "G1 北京南 – 上海虹桥, 2026-11-23 07:00"; only the day for what the timetable does not know any
-// more.
-std::string journey_of(timetable const&, departure_id, stop_index from, stop_index to);
+// more. Stations are named in the language given.
+std::string journey_of(
+    timetable const&, departure_id, stop_index from, stop_index to, outbound::language);
 
 // Where and when these tickets lead, a leg after the other; without any yet, what the order waits
 // for most.
-std::string journey_of(timetable const&, stored_order const&, std::uint64_t tickets);
+std::string journey_of(timetable const&,
+                       stored_order const&,
+                       std::uint64_t tickets,
+                       outbound::language);
 
 // Until when an order is to be paid: "2026-11-22 12:00", by the clock where the journey begins.
 std::string deadline_of(timetable const&, stored_order const&);

@@ -7,6 +7,8 @@ namespace chepiao::refusal_code {
 
 inline constexpr auto kApi = std::to_array<refusal_row>({
     {"unknown_station", 404, "没有这个车站", "There is no such station"},
+    {"ambiguous_station", 404, "有多个车站或城市符合这个名称，请从中选择一个",
+     "Several stations or cities match this name; choose one of them"},
     {"quote_invalid", 422, "报价无效", "This quote is not valid here"},
     {"ticket_invalid", 422, "车票条码无效", "This barcode is not a valid ticket"},
     {"other_departure", 409, "这不是本次列车的车票", "This ticket is for another departure"},
@@ -15,6 +17,7 @@ inline constexpr auto kApi = std::to_array<refusal_row>({
 });
 
 inline constexpr auto unknown_station = refusal_id{kApi, "unknown_station"};
+inline constexpr auto ambiguous_station = refusal_id{kApi, "ambiguous_station"};
 inline constexpr auto quote_invalid = refusal_id{kApi, "quote_invalid"};
 inline constexpr auto ticket_invalid = refusal_id{kApi, "ticket_invalid"};
 inline constexpr auto other_departure = refusal_id{kApi, "other_departure"};

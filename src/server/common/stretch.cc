@@ -3,27 +3,11 @@
 #include <algorithm>
 #include <vector>
 
-#include "catalog/timetable/search.h"
 #include "sales/command/refusals.h"
-#include "server/common/refusals.h"
+#include "server/common/place_lookup.h"
 
 namespace chepiao::api {
 namespace {
-
-constexpr std::size_t kPlaceBytesMax = 256;
-
-result<std::vector<station_id>> stations_named(timetable const& schedule,
-                                               std::string_view text,
-                                               std::string field) {
-  auto found = std::vector<station_id>{};
-  if (!text.empty() && text.size() <= kPlaceBytesMax) {
-    found = resolve_place(schedule, text);
-  }
-  if (found.empty()) {
-    return refuse(refusal_code::unknown_station, std::move(field));
-  }
-  return found;
-}
 
 // Does the stop lie at one of the stations? Nobody named: at the service's end.
 bool is_meant(std::optional<std::vector<station_id>> const& stations,

@@ -25,7 +25,7 @@ struct stretch_of_stops {
 };
 // Stations by code, name or city; none: the first or last stop. Where a service calls twice, the
 // same choice as a search makes: the last boarding before the first alighting that can be reached.
-// Refusals: unknown_station naming "<prefix>from" or "<prefix>to", not_served.
+// Refusals: unknown_station or ambiguous_station naming "<prefix>from" or "<prefix>to", not_served.
 result<stretch_of_stops> stretch_between(timetable const&,
                                          service const&,
                                          std::optional<std::string_view> from,

@@ -2,12 +2,13 @@
 
 #include <utility>
 
+#include "catalog/timetable/english_name.h"
 #include "platform/text/json_text.h"
 
 namespace chepiao::api {
 namespace {
 
-constexpr auto kNowhere = std::string_view{R"({"code":"","name":""})"};
+constexpr auto kNowhere = std::string_view{R"({"code":"","name":"","name_en":""})"};
 
 std::string joined(std::vector<std::string> const& numbers) {
   auto text = std::string{};
@@ -48,7 +49,8 @@ std::string_view at(std::vector<std::string> const& pieces,
 wire_names::wire_names(timetable const& schedule) {
   stations_.reserve(schedule.stations.size());
   for (auto const& s : schedule.stations) {
-    stations_.push_back("{\"code\":" + in_quotes(s.code) + ",\"name\":" + in_quotes(s.name) + "}");
+    stations_.push_back("{\"code\":" + in_quotes(s.code) + ",\"name\":" + in_quotes(s.name) +
+                        ",\"name_en\":" + in_quotes(english_name(s)) + "}");
   }
   for (auto const& c : schedule.place_classes) {
     classes_.push_back("\"class\":" + in_quotes(c.code) + ",\"name\":" + in_quotes(c.name_zh) +

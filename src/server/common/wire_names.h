@@ -15,7 +15,7 @@ class wire_names {
  public:
   explicit wire_names(timetable const&);
 
-  // {"code":"BJP","name":"北京"}
+  // {"code":"BJP","name":"北京","name_en":"Beijing"}
   std::string_view station(station_id) const;
   // "class":"second","name":"二等座","name_en":"Second class"
   std::string_view place_class(place_class_id) const;

@@ -1,3 +1,4 @@
+#include "catalog/timetable/english_name.h"
 #include "platform/text/json_text.h"
 #include "sales/availability/coaches_run.h"
 #include "sales/availability/sale_start.h"
@@ -24,6 +25,8 @@ void append_stops(std::string& out, timetable const& schedule, known_departure c
     append_quoted(out, at.code);
     out += ",\"name\":";
     append_quoted(out, at.name);
+    out += ",\"name_en\":";
+    append_quoted(out, english_name(at));
     out += ",\"arrives_at\":";
     append_when(i == 0 ? kNoTime : calls[i].arrives_s,
                 schedule.arrives_at(*departure.run, departure.id.day, stop));

@@ -5,15 +5,13 @@
 #include <string>
 #include <string_view>
 
-#include "catalog/timetable/search.h"
+#include "catalog/timetable/local_dates.h"
 #include "sales/command/refusals.h"
+#include "server/common/place_lookup.h"
 #include "server/common/query.h"
-#include "server/common/refusals.h"
 
 namespace chepiao::api::v1 {
 namespace {
-
-constexpr std::size_t kSearchedBytesMax = 256;
 
 constexpr auto kOrders = std::to_array<std::pair<std::string_view, journey_order>>({
     {"departure", journey_order::departure},
@@ -29,15 +27,7 @@ constexpr auto kYesNo =
 result<std::vector<station_id>> stations_at(timetable const& schedule,
                                             http::request const& request,
                                             std::string_view name) {
-  auto const text = TRY(query_text(request, name));
-  auto found = std::vector<station_id>{};
-  if (text.size() <= kSearchedBytesMax) {
-    found = resolve_place(schedule, text);
-  }
-  if (found.empty()) {
-    return refuse(refusal_code::unknown_station, std::string{name});
-  }
-  return found;
+  return stations_named(schedule, TRY(query_text(request, name)), std::string{name});
 }
 
 template <typename Words, typename Value>
@@ -66,11 +56,10 @@ result<journey_places> read_places(timetable const& schedule,
   auto from = TRY(stations_at(schedule, request, "from"));
   auto to = TRY(stations_at(schedule, request, "to"));
   auto const day = TRY(query_day(request, "date"));
-  auto const today = schedule.today(now);
-  if (day < today) {
+  if (day < first_search_date(schedule, now)) {
     return refuse(refusal_code::past_date, "date");
   }
-  if (day - today >= limits.presale_days) {
+  if (day - schedule.today(now) >= limits.presale_days) {
     return refuse(refusal_code::not_on_sale, "date");
   }
   return journey_places{.from = std::move(from), .to = std::move(to), .day = day};
@@ -90,6 +79,12 @@ result<journey_wish> read_wish(timetable const& schedule,
       TRY(query_number(request, "passengers", {.least = 1, .most = most, .otherwise = 1})));
   out.places = TRY(read_places(schedule, limits, request, now));
   return out;
+}
+
+http::response refused_search(timetable const& schedule,
+                              http::request const& request,
+                              refusal const& why) {
+  return refused_with_suggestions(schedule, why, request.query_value(why.field).value_or(""));
 }
 
 bool wishes_more(http::request const& request) {

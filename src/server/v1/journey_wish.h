@@ -35,7 +35,7 @@ struct journey_wish {
 // Most that anybody may ask for.
 constexpr std::size_t kJourneyChangesMax = 2;
 
-// Refusals: invalid_field, unknown_station, past_date, not_on_sale.
+// Refusals: invalid_field, unknown_station, ambiguous_station, past_date, not_on_sale.
 result<journey_places> read_places(timetable const&,
                                    sale_limits const&,
                                    http::request const&,
@@ -44,6 +44,9 @@ result<journey_wish> read_wish(timetable const&,
                                sale_limits const&,
                                http::request const&,
                                instant now);
+
+// The response to a refused search, with suggestions for a place that did not resolve.
+http::response refused_search(timetable const&, http::request const&, refusal const&);
 
 // Does it ask for more than what leaves from one place for another on a day?
 bool wishes_more(http::request const&);

@@ -95,7 +95,7 @@ http::response answer(plan_journeys const& with, journey_wish const& wish) {
 void plan_journeys::operator()(http::request const& request, reply_to reply) const {
   auto wish = read_wish(schedule, limits, request, time.now());
   if (!wish) {
-    return reply->respond(refused(wish.error()));
+    return reply->respond(refused_search(schedule, request, wish.error()));
   }
   respond_from(planners, urgency::browse, std::move(reply),
                [with = *this, wish = std::move(*wish)] { return answer(with, wish); });
@@ -105,7 +105,9 @@ void search_journeys::operator()(http::request request, reply_to reply) const {
   if (wishes_more(request)) {
     return with_wishes(request, std::move(reply));
   }
-  reply->respond(answer_of(plain(request)));
+  auto found = plain(request);
+  reply->respond(found ? std::move(*found)
+                       : refused_search(plain.schedule, request, found.error()));
 }
 
 }  // namespace chepiao::api::v1
