@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "platform/text/nearest_name.h"
 #include "platform/text/settings_text.h"
 
 namespace chepiao {
@@ -65,7 +66,8 @@ void toml_reader::reject(toml::node const& node,
 void toml_reader::allow_keys(std::initializer_list<std::string_view> keys) const {
   for (auto const& [key, value] : table_) {
     if (std::ranges::find(keys, key.str()) == keys.end()) {
-      reject(value, key.str(), file_.dialect.unknown_key);
+      reject(value, key.str(),
+             std::string{file_.dialect.unknown_key} + did_you_mean(key.str(), keys));
     }
   }
 }

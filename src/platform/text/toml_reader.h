@@ -13,6 +13,8 @@
 
 #include <toml++/toml.h>
 
+#include "platform/text/nearest_name.h"
+
 namespace chepiao {
 
 // The error texts and list rules of one file format. The texts are fmt patterns.
@@ -88,12 +90,14 @@ class toml_reader {
   Enum one_of(std::string_view key,
               std::initializer_list<std::pair<std::string_view, Enum>> choices) const {
     auto const wanted = text(key, choices.begin()->first);
+    auto names = std::vector<std::string_view>{};
     for (auto const& [name, value] : choices) {
       if (name == wanted) {
         return value;
       }
+      names.push_back(name);
     }
-    fail(std::string{key} + " = \"" + wanted + "\" is not known");
+    fail(std::string{key} + " = \"" + wanted + "\" is not known" + did_you_mean(wanted, names));
   }
 
   std::vector<toml::node const*> list(std::string_view key) const;  // empty without the key

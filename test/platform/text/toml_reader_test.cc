@@ -68,6 +68,15 @@ TEST(toml_reader, decodes_the_file_and_refuses_a_repeated_key) {
   EXPECT_TRUE(toml_error({}, "n = 1\r\nn = 2\r\n", read).starts_with("a.toml: line 2: "));
 }
 
+TEST(toml_reader, suggests_the_nearest_key_and_choice) {
+  auto const read = [](toml_reader const& top) {
+    top.allow_keys({"rounding"});
+    top.one_of<int>("rounding", {{"nearest", 1}, {"down", 2}});
+  };
+  EXPECT_TRUE(toml_error({}, "roundnig = 'down'", read).ends_with("did you mean \"rounding\"?"));
+  EXPECT_TRUE(toml_error({}, "rounding = 'Down'", read).ends_with("did you mean \"down\"?"));
+}
+
 TEST(toml_reader, throws_the_error_type_of_the_file) {
   auto const file = toml_file{.name = "a.toml", .make_error = [](std::string const& message) {
                                 return std::make_exception_ptr(std::invalid_argument{message});
