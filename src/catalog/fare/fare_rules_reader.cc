@@ -10,6 +10,7 @@
 #include "catalog/fare/toml_values.h"
 #include "catalog/fare/whole_text.h"
 #include "catalog/feed/catalog_toml.h"
+#include "catalog/timetable/known_names.h"
 
 namespace chepiao {
 namespace {
@@ -68,7 +69,7 @@ class reader {
  private:
   void left_out(toml_reader const& e, std::string const& code) {
     report_.reject(
-        {.file = file_.name, .line = e.line(), .reason = "unknown_class", .detail = code});
+        {file_.name, e.line(), "unknown_class", unknown_class_text(schedule_.place_classes, code)});
   }
 
   // Nothing: none of the classes named is in the timetable.
@@ -206,10 +207,7 @@ void read_fare_rules(std::filesystem::path const& file,
                      timetable const& schedule,
                      import_report& report,
                      tariff& made) {
-  if (std::filesystem::exists(file)) {
-    auto const name = file.filename().string();
-    reader{name, schedule, report, made}.read(whole_text(file, "bad_fares"));
-  }
+  reader{file.filename().string(), schedule, report, made}.read(whole_text(file, "bad_fares"));
 }
 
 }  // namespace chepiao

@@ -2,266 +2,270 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
-#include <string>
+#include <map>
+#include <ranges>
+#include <set>
 #include <string_view>
+#include <tuple>
+#include <utility>
+
+#include <fmt/format.h>
 
 #include "catalog/fare/fare_names.h"
 #include "catalog/fare/fare_rules_reader.h"
-#include "catalog/feed/csv.h"
+#include "catalog/fare/fare_table_row.h"
+#include "catalog/timetable/known_names.h"
+#include "platform/text/ascii.h"
+#include "platform/text/nearest_name.h"
 
 namespace chepiao {
 namespace {
 
-constexpr auto kAmountMax = std::int64_t{1'000'000'000};
+constexpr auto kBandPartColumns =
+    std::array<std::string_view, kFareParts>{"seat", "fast", "air_conditioning", "sleeper", "fees"};
 
-struct table_reader {
-  timetable const& schedule;
-  import_report& report;
-
-  void reject(csv_reader const& csv, std::string reason, std::string detail) {
-    report.reject({.file = csv.name(),
-                   .line = csv.line(),
-                   .reason = std::move(reason),
-                   .detail = std::move(detail)});
-  }
-
-  std::optional<std::int64_t> amount(csv_reader const& csv, std::string_view column) {
-    auto const text = csv[csv.column(column)];
-    auto value = std::int64_t{0};
-    auto const [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-    if (error != std::errc{} || end != text.data() + text.size() || value < 0 ||
-        value > kAmountMax) {
-      reject(csv, "bad_amount", std::string{text});
-      return std::nullopt;
+// The rows taken from a table so far. Only the first row for a key ever applies.
+template <typename Key, typename Value>
+class first_fare_rows {
+ public:
+  // True when the row is usable and the first for its key; a later one is reported.
+  bool admit(fare_table_row& row, Key key, Value value) {
+    if (!row.usable()) {
+      return false;
     }
-    return value;
+    auto const [first, is_new] = rows_.try_emplace(std::move(key), value, row.line());
+    auto const& [first_value, first_line] = first->second;
+    if (!is_new && first_value == value) {
+      row.ignore("duplicate_row", fmt::format("the same as line {}", first_line));
+    } else if (!is_new) {
+      row.reject("duplicate_fare", fmt::format("line {} has another price for this", first_line));
+    }
+    return is_new;
   }
 
-  // A price: nothing, "-" and 0 are none.
-  std::optional<std::int64_t> price(csv_reader const& csv, std::string_view column) {
-    auto const text = csv[csv.column(column)];
-    if (text.empty() || text == "-" || text == "0") {
-      reject(csv, "no_price", std::string{column});
-      return std::nullopt;
-    }
-    return amount(csv, column);
-  }
-
-  std::optional<place_class_id> place_class(csv_reader const& csv) {
-    auto const code = csv[csv.column("class")];
-    auto const id = schedule.class_by_code(code);
-    if (!id) {
-      reject(csv, "unknown_class", std::string{code});
-    }
-    return id;
-  }
-
-  std::optional<station_id> station(csv_reader const& csv, std::string_view column) {
-    auto const code = csv[csv.column(column)];
-    auto const id = schedule.station_by_code(code);
-    if (!id) {
-      reject(csv, "unknown_station", std::string{code});
-    }
-    return id;
-  }
+ private:
+  std::map<Key, std::pair<Value, std::uint64_t>> rows_;
 };
 
-// Calls `row` for each row that is a row; does nothing when the file is absent.
-template <typename Row>
-void each_row(std::filesystem::path const& folder,
-              std::string const& name,
-              table_reader& reader,
-              Row const& row) {
-  if (!std::filesystem::exists(folder / name)) {
-    return;
-  }
-  auto source = file_source{folder / name};
-  auto csv = csv_reader{source, name};
-  for (auto state = csv.next(); state != csv_row::end; state = csv.next()) {
-    if (state == csv_row::malformed) {
-      reader.reject(csv, "malformed_row", csv.problem());
-    } else {
-      row(csv);
+class native_fare_reader {
+ public:
+  native_fare_reader(fare_table_folder const& tables, tariff& made) : tables_{tables}, made_{made} {
+    for (auto const& run : tables.schedule.services) {
+      kinds_.insert(run.kind);
     }
   }
-  reader.report.rows_read[name] = csv.rows();
-}
 
-void read_rates(std::filesystem::path const& folder, table_reader& reader, tariff& t) {
-  each_row(folder, "rates.csv", reader, [&](csv_reader const& csv) {
-    auto const place_class = reader.place_class(csv);
-    auto const rate = reader.amount(csv, "minor_per_1000_km");
-    auto const minimum = reader.amount(csv, "minimum");
-    if (place_class && rate && minimum) {
-      t.rates.push_back({.kind = std::string{csv[csv.column("kind")]},
-                         .place_class = *place_class,
-                         .minor_per_1000_km = *rate,
-                         .minimum = minor_units{*minimum}});
-    }
-  });
-}
-
-void read_pairs(std::filesystem::path const& folder, table_reader& reader, tariff& t) {
-  each_row(folder, "fares.csv", reader, [&](csv_reader const& csv) {
-    auto const from = reader.station(csv, "from");
-    auto const to = reader.station(csv, "to");
-    auto const place_class = reader.place_class(csv);
-    auto const amount = reader.price(csv, "amount");
-    if (from && to && place_class && amount) {
-      t.pairs.push_back({.kind = std::string{csv[csv.column("kind")]},
-                         .from = *from,
-                         .to = *to,
-                         .place_class = *place_class,
-                         .amount = minor_units{*amount}});
-    }
-  });
-}
-
-// The price in one column, or its parts in theirs.
-std::optional<fare_parts> parts_of(csv_reader const& csv, table_reader& reader) {
-  auto parts = fare_parts{};
-  if (csv.column("amount")) {
-    auto const whole = reader.price(csv, "amount");
-    parts[fare_part::seat] = minor_units{whole.value_or(0)};
-    return whole ? std::optional{parts} : std::nullopt;
-  }
-  constexpr auto kColumns = std::array<std::string_view, kFareParts>{
-      "seat", "fast", "air_conditioning", "sleeper", "fees"};
-  for (auto i = std::size_t{0}; i < kFareParts; ++i) {
-    auto const text = csv[csv.column(kColumns[i])];
-    if (!text.empty() && text != "-") {
-      auto const part = reader.amount(csv, kColumns[i]);
-      if (!part) {
-        return std::nullopt;
+  void read_rates() {
+    auto seen = first_fare_rows<std::pair<std::string, place_class_id>,
+                                std::pair<minor_units, minor_units>>{};
+    auto const columns = table_columns{{"class", "minor_per_1000_km", "minimum"}, {"kind"}};
+    tables_.read("rates.csv", columns, [&](fare_table_row& row) {
+      auto const kind = kind_of(row);
+      auto const place_class = row.place_class();
+      auto const rate = row.amount("minor_per_1000_km");
+      auto const minimum = row.amount("minimum");
+      if (seen.admit(row, {kind, place_class}, {rate, minimum})) {
+        made_.rates.push_back({kind, place_class, count(rate), minimum});
       }
-      parts.amounts[i] = minor_units{*part};
+    });
+  }
+
+  void read_pairs() {
+    auto seen = first_fare_rows<std::tuple<station_id, station_id, place_class_id, std::string>,
+                                minor_units>{};
+    auto const columns = table_columns{{"from", "to", "class", "amount"}, {"kind"}};
+    tables_.read("fares.csv", columns, [&](fare_table_row& row) {
+      auto const amount = price_of(row);
+      auto fare = pair_fare{kind_of(row), row.station("from"), row.station("to"), row.place_class(),
+                            amount};
+      if (seen.admit(row, pair_key(fare), amount)) {
+        made_.pairs.push_back(std::move(fare));
+      }
+    });
+  }
+
+  void read_bands() {
+    auto columns = table_columns{{"class", "km_from", "km_to"}, {"kind", "berth", "amount"}};
+    columns.optional.insert(columns.optional.end(), kBandPartColumns.begin(),
+                            kBandPartColumns.end());
+    tables_.read("bands.csv", columns, [&](fare_table_row& row) { add_band(row); });
+  }
+
+  void read_areas() {
+    tables_.read("areas.csv", {{"station", "area"}}, [&](fare_table_row& row) {
+      auto const name = plain_code(row["area"]);
+      if (name.empty()) {
+        row.reject("field_missing", "area is empty");
+      }
+      auto const station = row.station("station");
+      if (row.usable()) {
+        auto& areas = made_.areas.areas;
+        auto const [at, is_new] = area_indices_.emplace(name, areas.size());
+        if (is_new) {
+          areas.push_back({.name = name, .stations = {}});
+        }
+        areas[at->second].stations.push_back(station);
+      }
+    });
+  }
+
+  // An empty end is any area, an empty class any class, an empty type any passenger.
+  void read_area_fares() {
+    auto const columns = table_columns{{"amount"}, {"from", "to", "class", "type"}};
+    tables_.read("area_fares.csv", columns, [&](fare_table_row& row) {
+      auto fare = area_fare{};
+      fare.amount = price_of(row);
+      fare.from = area_of(row, "from");
+      fare.to = area_of(row, "to");
+      if (!row["class"].empty()) {
+        fare.place_class = row.place_class();
+      }
+      if (!row["type"].empty()) {
+        fare.passenger = row.passenger();
+      }
+      if (row.usable()) {
+        made_.areas.fares.push_back(fare);
+      }
+    });
+  }
+
+  void read_passengers() {
+    auto seen = first_fare_rows<passenger_type, std::int64_t>{};
+    tables_.read("passengers.csv", {{"type", "percent"}}, [&](fare_table_row& row) {
+      auto const type = row.passenger();
+      auto const percent = row.number("percent", "%");
+      if (percent > 100) {
+        row.reject("bad_percent", value_problem("percent", row["percent"], "is more than 100"));
+      }
+      if (seen.admit(row, type, percent)) {
+        made_.passengers.push_back({.type = type, .percent = static_cast<std::int32_t>(percent)});
+      }
+    });
+  }
+
+ private:
+  static minor_units price_of(fare_table_row& row) {
+    auto const amount = row.optional_amount("amount");
+    if (amount == minor_units{}) {
+      row.ignore("no_price", "amount is empty, - or 0");
     }
+    return amount;
   }
-  if (parts.total() == minor_units{}) {
-    reader.reject(csv, "no_price", "all parts are empty");
-    return std::nullopt;
+
+  // A kind without services is harmless, unless it is another spelling of one that has some.
+  std::string kind_of(fare_table_row& row) const {
+    auto kind = plain_code(row["kind"]);
+    if (!kinds_.contains(kind)) {
+      auto const meant = std::ranges::find_if(
+          kinds_, [&](std::string const& known) { return equals_ignoring_case(known, kind); });
+      if (meant != kinds_.end()) {
+        row.reject("unknown_kind",
+                   fmt::format("no service has the kind {}; did you mean \"{}\"?", kind, *meant));
+      }
+    }
+    return kind;
   }
-  return parts;
-}
 
-band_table& table_of(tariff& t, band_table const& wanted) {
-  auto const found = std::ranges::find_if(t.bands, [&](band_table const& b) {
-    return b.kind == wanted.kind && b.place_class == wanted.place_class && b.berth == wanted.berth;
-  });
-  return found != t.bands.end() ? *found : t.bands.emplace_back(wanted);
-}
+  std::int32_t area_of(fare_table_row& row, std::string_view column) const {
+    auto const name = plain_code(row[column]);
+    if (auto const found = area_indices_.find(name); found != area_indices_.end()) {
+      return static_cast<std::int32_t>(found->second);
+    }
+    if (!name.empty()) {
+      auto const suggest = worth_suggesting(tables_.report);
+      row.reject("unknown_area",
+                 fmt::format("areas.csv has no station in the area {}{}", name,
+                             suggest ? did_you_mean(name, std::views::keys(area_indices_)) : ""));
+    }
+    return kAnyArea;
+  }
 
-void read_bands(std::filesystem::path const& folder, table_reader& reader, tariff& t) {
-  each_row(folder, "bands.csv", reader, [&](csv_reader const& csv) {
-    auto const place_class = reader.place_class(csv);
-    auto const from = reader.amount(csv, "km_from");
-    auto const to = reader.amount(csv, "km_to");
-    auto const parts = parts_of(csv, reader);
-    auto const berth_name = csv[csv.column("berth")];
-    auto const berth = berth_by_name(berth_name);
+  // The price in one column, or else its parts in theirs.
+  static fare_parts parts_of(fare_table_row& row) {
+    auto parts = fare_parts{};
+    parts[fare_part::seat] = row.optional_amount("amount");
+    if (parts.total() == minor_units{}) {
+      for (auto i = std::size_t{0}; i < kFareParts; ++i) {
+        parts.amounts[i] = row.optional_amount(kBandPartColumns[i]);
+      }
+    }
+    auto const is_there = [&](std::string_view column) { return row.has_column(column); };
+    if (!is_there("amount") && std::ranges::none_of(kBandPartColumns, is_there)) {
+      row.reject("field_missing", "there is no column amount, and none for its parts");
+    } else if (parts.total() == minor_units{}) {
+      row.ignore("no_price", "amount and its parts are empty, - or 0");
+    }
+    return parts;
+  }
+
+  std::vector<fare_band>& bands_of(band_table const& wanted) {
+    auto const found = std::ranges::find_if(made_.bands, [&](band_table const& b) {
+      return b.kind == wanted.kind && b.place_class == wanted.place_class &&
+             b.berth == wanted.berth;
+    });
+    return (found != made_.bands.end() ? *found : made_.bands.emplace_back(wanted)).rows;
+  }
+
+  void add_band(fare_table_row& row) {
     constexpr auto kKmMax = 1'000'000;
-    if (!place_class || !from || !to || !parts) {
+    auto const parts = parts_of(row);
+    auto const table = band_table{.kind = kind_of(row),
+                                  .place_class = row.place_class(),
+                                  .berth = berth_by_name(lower_case(plain_code(row["berth"]))),
+                                  .rows = {}};
+    auto const band = fare_band{.km_from = static_cast<std::int32_t>(row.number("km_from")),
+                                .km_to = static_cast<std::int32_t>(row.number("km_to")),
+                                .parts = parts};
+    if (!row["berth"].empty() && !table.berth) {
+      row.reject("bad_band", value_problem("berth", row["berth"], "is not lower, middle or upper"));
+    } else if (band.km_from > band.km_to || band.km_to > kKmMax) {
+      row.reject("bad_band", value_problem("km_to", row["km_to"], "is below km_from or too large"));
+    }
+    if (!row.usable()) {
       return;
     }
-    if ((!berth_name.empty() && !berth) || *from > *to || *to > kKmMax) {
-      reader.reject(csv, "bad_band", std::string{berth_name});
-      return;
+    auto& bands = bands_of(table);
+    auto const next = std::ranges::lower_bound(bands, band.km_from, {}, &fare_band::km_to);
+    if (next == bands.end() || next->km_from > band.km_to) {
+      bands.insert(next, band);
+    } else if (next->km_from == band.km_from && next->km_to == band.km_to &&
+               next->parts.amounts == parts.amounts) {
+      row.ignore("duplicate_row", "the same as an earlier row");
+    } else {
+      row.reject("overlapping_band", fmt::format("{} to {} km overlaps {} to {} km", band.km_from,
+                                                 band.km_to, next->km_from, next->km_to));
     }
-    auto const band = fare_band{.km_from = static_cast<std::int32_t>(*from),
-                                .km_to = static_cast<std::int32_t>(*to),
-                                .parts = *parts};
-    auto& rows = table_of(t, {.kind = std::string{csv[csv.column("kind")]},
-                              .place_class = *place_class,
-                              .berth = berth,
-                              .rows = {}})
-                     .rows;
-    auto const next = std::ranges::lower_bound(rows, band.km_from, {}, &fare_band::km_to);
-    if (next != rows.end() && next->km_from <= band.km_to) {
-      reader.reject(csv, "overlapping_band", std::to_string(band.km_from));
-      return;
-    }
-    rows.insert(next, band);
-  });
-}
-
-std::int32_t area_named(tariff& t, std::string_view name) {
-  auto const found = std::ranges::find(t.areas.areas, name, &fare_area::name);
-  if (found != t.areas.areas.end()) {
-    return static_cast<std::int32_t>(found - t.areas.areas.begin());
   }
-  t.areas.areas.push_back({.name = std::string{name}, .stations = {}});
-  return static_cast<std::int32_t>(t.areas.areas.size()) - 1;
-}
 
-void read_areas(std::filesystem::path const& folder, table_reader& reader, tariff& t) {
-  each_row(folder, "areas.csv", reader, [&](csv_reader const& csv) {
-    auto const name = csv[csv.column("area")];
-    auto const station = reader.station(csv, "station");
-    if (name.empty()) {
-      reader.reject(csv, "field_missing", "area");
-    } else if (station) {
-      auto const at = static_cast<std::size_t>(area_named(t, name));
-      t.areas.areas[at].stations.push_back(*station);
-    }
-  });
-}
-
-// An empty end is any area, an empty class any class, an empty type any passenger.
-void read_area_fares(std::filesystem::path const& folder, table_reader& reader, tariff& t) {
-  each_row(folder, "area_fares.csv", reader, [&](csv_reader const& csv) {
-    auto const end = [&](std::string_view column) {
-      auto const name = csv[csv.column(column)];
-      return name.empty() ? kAnyArea : area_named(t, name);
-    };
-    auto const price = reader.price(csv, "amount");
-    auto const class_named = !csv[csv.column("class")].empty();
-    auto const place_class = class_named ? reader.place_class(csv) : std::nullopt;
-    auto const type_name = csv[csv.column("type")];
-    auto const type = passenger_by_name(type_name);
-    if (!type_name.empty() && !type) {
-      reader.reject(csv, "unknown_passenger_type", std::string{type_name});
-    } else if (price && place_class.has_value() == class_named) {
-      auto made = area_fare{};
-      made.from = end("from");
-      made.to = end("to");
-      made.place_class = place_class;
-      made.passenger = type;
-      made.amount = minor_units{*price};
-      t.areas.fares.push_back(made);
-    }
-  });
-}
-
-void read_passengers(std::filesystem::path const& folder, table_reader& reader, tariff& t) {
-  each_row(folder, "passengers.csv", reader, [&](csv_reader const& csv) {
-    auto const type = passenger_by_name(csv[csv.column("type")]);
-    auto const percent = reader.amount(csv, "percent");
-    if (!type) {
-      reader.reject(csv, "unknown_passenger_type", std::string{csv[csv.column("type")]});
-    } else if (percent && *percent <= 100) {
-      t.passengers.push_back({.type = *type, .percent = static_cast<std::int32_t>(*percent)});
-    } else if (percent) {
-      reader.reject(csv, "bad_percent", std::to_string(*percent));
-    }
-  });
-}
+  fare_table_folder tables_;
+  tariff& made_;
+  std::set<std::string> kinds_;
+  std::map<std::string, std::size_t> area_indices_;
+};
 
 }  // namespace
 
-std::optional<tariff> native_tariff(std::filesystem::path const& folder,
+std::optional<tariff> native_tariff(std::filesystem::path const& path,
                                     timetable const& schedule,
-                                    import_report& report) {
+                                    import_report& report,
+                                    std::string const& encoding) {
+  auto const folder = table_folder{path, report, encoding};
   auto t = tariff{};
-  auto reader = table_reader{schedule, report};
-  read_rates(folder, reader, t);
-  read_pairs(folder, reader, t);
-  read_bands(folder, reader, t);
-  read_areas(folder, reader, t);
-  read_area_fares(folder, reader, t);
-  read_passengers(folder, reader, t);
-  read_fare_rules(folder / "fares.toml", schedule, report, t);
+  auto reader = native_fare_reader{{folder, schedule, report}, t};
+  reader.read_rates();
+  reader.read_pairs();
+  reader.read_bands();
+  reader.read_areas();
+  reader.read_area_fares();
+  reader.read_passengers();
+  if (auto const rules = folder.find("fares.toml")) {
+    read_fare_rules(*rules, schedule, report, t);
+  }
   if (t.rates.empty() && t.pairs.empty() && t.bands.empty() && t.areas.fares.empty()) {
+    if (!t.passengers.empty() || !t.rules.empty() || !t.multipliers.empty()) {
+      report.note({t.passengers.empty() ? "fares.toml" : "passengers.csv", 0, "no_price",
+                   "discounts and multipliers are not applied, since no table has a price"});
+    }
     return std::nullopt;
   }
   t.build_index();

@@ -2,6 +2,7 @@
 
 #include <filesystem>
 #include <optional>
+#include <string>
 
 #include "catalog/fare/tariff.h"
 #include "catalog/feed/import_report.h"
@@ -12,9 +13,10 @@ namespace chepiao {
 // The fare files of our own format (docs/reference/timetable-format.md): rates.csv, fares.csv,
 // bands.csv, areas.csv and area_fares.csv, passengers.csv, fares.toml. Rows that name an unknown
 // station, class, kind of passenger or amount are rejected in the report. Nothing when the folder
-// holds no prices. Throws unusable_feed "bad_fares".
+// holds no prices. Throws unusable_feed when a table cannot be read.
 std::optional<tariff> native_tariff(std::filesystem::path const& folder,
                                     timetable const&,
-                                    import_report&);
+                                    import_report&,
+                                    std::string const& encoding = {});
 
 }  // namespace chepiao

@@ -20,21 +20,27 @@ class run_maker {
   run_maker(std::string const& number, std::string const& file, import_report& report)
       : number_{number}, file_{file}, report_{report} {}
 
-  // The stop number starts again where a run is listed a second time.
-  void cut_doubles(std::vector<cn_row>& rows) {
-    auto const restarts = [](cn_row const& a, cn_row const& b) {
-      return b.stop_number <= a.stop_number;
-    };
-    auto const before = std::ranges::adjacent_find(rows, restarts);
-    if (before == rows.end()) {
-      return;
+  // Sorts the rows by stop number and drops the copies of a run that is listed twice. False when
+  // two rows disagree about a stop: all are rejected then.
+  bool order(std::vector<cn_row>& rows) {
+    std::ranges::stable_sort(rows, {}, &cn_row::stop_number);
+    auto distinct = std::vector<cn_row>{};
+    for (auto const& row : rows) {
+      if (!distinct.empty() && same_stop(distinct.back(), row)) {
+        report_.ignore({file_, row.line, "doubled_run",
+                        fmt::format("{}: the same as line {}", number_, distinct.back().line)});
+      } else {
+        distinct.push_back(row);
+      }
     }
-    auto const length = static_cast<std::size_t>(before + 1 - rows.begin());
-    for (auto i = length; i < rows.size(); ++i) {
-      auto const is_copy = same_stop(rows[i], rows[i % length]);
-      reject(rows[i], is_copy ? "doubled_run" : "conflicting_run");
+    rows = std::move(distinct);
+    auto const twice = std::ranges::adjacent_find(rows, {}, &cn_row::stop_number);
+    if (twice != rows.end()) {
+      reject_all(rows, "conflicting_run",
+                 fmt::format("lines {} and {} differ about stop {}", twice->line,
+                             std::next(twice)->line, twice->stop_number));
     }
-    rows.resize(length);
+    return twice == rows.end();
   }
 
   void mend_days(std::vector<cn_row>& rows) {
@@ -47,27 +53,27 @@ class run_maker {
   }
 
   // No time is right for the arrival at the first stop and the departure from the last.
-  void drop_timeless(std::vector<cn_row>& rows) {
+  void report_single_times(std::vector<cn_row> const& rows) {
     for (auto i = std::size_t{0}; i < rows.size(); ++i) {
       auto const arrival_missing = i > 0 && rows[i].arrives_s == kNoTime;
       auto const departure_missing = i + 1 < rows.size() && rows[i].departs_s == kNoTime;
-      if (rows[i].arrives_s == kNoTime && rows[i].departs_s == kNoTime) {
-        reject(rows[i], "time_missing");
-        rows[i].line = 0;
-      } else if (arrival_missing || departure_missing) {
+      auto const has_time = rows[i].arrives_s != kNoTime || rows[i].departs_s != kNoTime;
+      if (has_time && (arrival_missing || departure_missing)) {
         report_.repair({file_, rows[i].line, "time_missing_mid_run",
                         number_ + ": one time stands for arrival and departure"});
       }
     }
-    std::erase_if(rows, [](cn_row const& row) { return row.line == 0; });
   }
 
   bool judge_distances(std::vector<cn_row> const& rows) {
     auto reached = std::int32_t{0};
     for (auto const& row : rows) {
       if (row.kilometres < reached) {
-        report_.repair({file_, row.line, "distance_unusable",
-                        fmt::format("{}: {} km after {} km", number_, row.kilometres, reached)});
+        report_.repair(
+            {file_, row.line, "distance_unusable",
+             row.kilometres < 0
+                 ? number_ + ": mileage is not a number of whole kilometres"
+                 : fmt::format("{}: {} km after {} km", number_, row.kilometres, reached)});
         return false;
       }
       reached = row.kilometres;
@@ -76,8 +82,10 @@ class run_maker {
   }
 
  private:
-  void reject(cn_row const& row, std::string reason) {
-    report_.reject({file_, row.line, std::move(reason), number_});
+  void reject_all(std::vector<cn_row> const& rows, char const* reason, std::string const& cause) {
+    for (auto const& row : rows) {
+      report_.reject({file_, row.line, reason, fmt::format("{}: {}", number_, cause)});
+    }
   }
 
   std::string const& number_;
@@ -105,9 +113,11 @@ cn_run make_cn_run(std::string const& number,
                    std::vector<cn_row> rows,
                    import_report& report) {
   auto maker = run_maker{number, file, report};
-  maker.cut_doubles(rows);
+  if (!maker.order(rows)) {
+    return {};
+  }
   maker.mend_days(rows);
-  maker.drop_timeless(rows);
+  maker.report_single_times(rows);
   auto out = cn_run{};
   out.distance_usable = maker.judge_distances(rows);
   for (auto const& row : rows) {

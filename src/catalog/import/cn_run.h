@@ -20,10 +20,10 @@ struct cn_row {
   std::int32_t kilometres = -1;
 };
 
-// Makes one train number's rows a run: cuts a run that is listed twice, sets the day that is 0,
-// gives a departure before its arrival the next day, judges the kilometres. Says in the report what
-// it did; rows that it leaves out are rejected there. What comes back may have too few calls.
-// `lines` are those of the calls.
+// Makes one train number's rows a run: sorts them, cuts a run that is listed twice, sets the day
+// that is 0, gives a departure before its arrival the next day, judges the kilometres. Says in the
+// report what it did; rows that it leaves out are rejected there. What comes back may have too few
+// calls. `lines` are those of the calls.
 struct cn_run {
   std::vector<call> calls;
   std::vector<std::uint64_t> lines;

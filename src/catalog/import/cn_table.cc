@@ -7,30 +7,24 @@
 #include <fmt/format.h>
 
 #include "catalog/feed/byte_source.h"
-#include "catalog/feed/csv.h"
-#include "platform/text/scan.h"
+#include "catalog/feed/table_reader.h"
+#include "catalog/import/native_values.h"
+#include "catalog/import/stray_stops.h"
+#include "catalog/timetable/known_names.h"
 
 namespace chepiao {
 namespace {
 
-constexpr auto kNoTimeText = std::string_view{"-99:00"};
 constexpr auto kReportEvery = std::uint64_t{8'192};  // rows between two calls of progress
 
-// "18:07" and "9:55"; kNoTime for "-99:00".
-std::optional<std::int32_t> clock_time(std::string_view text) {
-  if (text == kNoTimeText) {
-    return kNoTime;
+// "18:07" and "9:55"; kNoTime for "-99:00" and for an empty cell.
+cell_value<std::int32_t> clock_time(std::string_view text) {
+  if (auto const time = parse_time(text)) {
+    return *time < 86'400 ? time : std::unexpected{"is after 23:59; count days in the column day"};
   }
-  auto const colon = text.find(':');
-  if (colon == std::string_view::npos || text.size() != colon + 3) {
-    return std::nullopt;
-  }
-  auto const hours = parse_integer<std::int32_t>(text.substr(0, colon));
-  auto const minutes = parse_integer<std::int32_t>(text.substr(colon + 1));
-  if (!hours || !minutes || *hours < 0 || *hours > 23 || *minutes < 0 || *minutes > 59) {
-    return std::nullopt;
-  }
-  return (*hours * 60 + *minutes) * 60;
+  auto const plain = plain_code(text);
+  return plain == "-99:00" || plain == "-99:00:00" || is_placeholder(text) ? kNoTime
+                                                                           : parse_time(text);
 }
 
 // Says how far a file has been read.
@@ -55,55 +49,58 @@ class counted_source final : public byte_source {
 
 class cn_table::reading {
  public:
-  reading(csv_reader& rows,
+  reading(table_reader& rows,
           cn_stations const& stations,
           timetable_builder& builder,
           import_report& report)
-      : rows_{rows}, stations_{stations}, builder_{builder}, report_{report} {
-    number_ = column("tid");
-    stop_ = column("sno");
-    name_ = column("sname");
-    arrives_ = column("arrv_time");
-    departs_ = column("depart_time");
-    day_ = column("day");
-    kilometres_ = column("mileage");
-  }
+      : rows_{rows}, stations_{stations}, builder_{builder}, report_{report} {}
 
   // Nothing when the row is rejected.
   std::optional<cn_row> row() {
-    auto const stop = parse_integer<std::int32_t>(rows_[stop_]);
-    if (rows_[number_].empty() || rows_[name_].empty() || !stop) {
-      return reject("field_missing");
+    if (rows_[number_].empty() || rows_[name_].empty()) {
+      return reject("field_missing", rows_[number_].empty() ? "tid is empty" : "sname is empty");
+    }
+    auto const stop = stop_number();
+    if (!stop) {
+      return reject("field_missing", value_problem("sno", rows_[stop_], "is not a stop number"));
     }
     auto const arrives = clock_time(rows_[arrives_]);
+    if (!arrives) {
+      return reject("bad_time", value_problem("arrv_time", rows_[arrives_], arrives.error()));
+    }
     auto const departs = clock_time(rows_[departs_]);
-    if (!arrives || !departs) {
-      return reject("bad_time");
+    if (!departs) {
+      return reject("bad_time", value_problem("depart_time", rows_[departs_], departs.error()));
     }
-    auto const day = parse_integer<std::int32_t>(rows_[day_]);
-    if (!day || *day < 0 || *day > 14) {
-      return reject("bad_day");
+    auto const day = parse_whole(rows_[day_]).value_or(-1);
+    if (day < 0 || day > 14) {
+      return reject("bad_day", value_problem("day", rows_[day_], "is not a number from 1 to 14"));
     }
-    auto const kilometres = parse_integer<std::int32_t>(rows_[kilometres_]);
-    auto const known = kilometres && *kilometres >= 0 && *kilometres <= 100'000;
-    return cn_row{
-        rows_.line(), *stop, station_at(), *arrives, *departs, *day, known ? *kilometres : -1};
+    // Unusable distances are reported with their run.
+    auto const kilometres = parse_whole(rows_[kilometres_]).value_or(-1);
+    auto const known = kilometres >= 0 && kilometres <= 100'000;
+    return cn_row{rows_.line(),
+                  *stop,
+                  station_at(),
+                  *arrives,
+                  *departs,
+                  static_cast<std::int32_t>(day),
+                  known ? static_cast<std::int32_t>(kilometres) : -1};
   }
 
-  std::string_view number() const { return rows_[number_]; }
+  std::string number() const { return plain_code(rows_[number_]); }
+
+  std::optional<std::int32_t> stop_number() const {
+    auto const stop = parse_whole(rows_[stop_]);
+    return stop && std::in_range<std::int32_t>(*stop)
+               ? std::optional{static_cast<std::int32_t>(*stop)}
+               : std::nullopt;
+  }
 
  private:
-  std::size_t column(std::string_view name) const {
-    auto const at = rows_.column(name);
-    if (!at) {
-      throw unusable_feed{"missing_column", fmt::format("{} has no column {}", rows_.name(), name)};
-    }
-    return *at;
-  }
-
-  std::optional<cn_row> reject(std::string reason) {
+  std::optional<cn_row> reject(std::string reason, std::string_view cause) {
     report_.reject({rows_.name(), rows_.line(), std::move(reason),
-                    fmt::format("{} {}", rows_[number_], rows_[name_])});
+                    fmt::format("{} {}: {}", rows_[number_], rows_[name_], cause)});
     return std::nullopt;
   }
 
@@ -122,50 +119,67 @@ class cn_table::reading {
     return id;
   }
 
-  csv_reader& rows_;
+  table_reader& rows_;
   cn_stations const& stations_;
   timetable_builder& builder_;
   import_report& report_;
   std::map<std::string, station_id, std::less<>> ids_;
-  std::size_t number_ = 0;
-  std::size_t stop_ = 0;
-  std::size_t name_ = 0;
-  std::size_t arrives_ = 0;
-  std::size_t departs_ = 0;
-  std::size_t day_ = 0;
-  std::size_t kilometres_ = 0;
+  std::optional<std::size_t> number_ = rows_.column("tid");
+  std::optional<std::size_t> stop_ = rows_.column("sno");
+  std::optional<std::size_t> name_ = rows_.column("sname");
+  std::optional<std::size_t> arrives_ = rows_.column("arrv_time");
+  std::optional<std::size_t> departs_ = rows_.column("depart_time");
+  std::optional<std::size_t> day_ = rows_.column("day");
+  std::optional<std::size_t> kilometres_ = rows_.column("mileage");
 };
 
 void cn_table::read(std::filesystem::path const& path,
+                    std::string const& encoding,
                     cn_stations const& stations,
                     timetable_builder& builder,
                     import_report& report,
                     import_progress const& progress) {
   file_ = path.filename().string();
   auto source = counted_source{path};
-  auto rows = csv_reader{source, file_};
+  auto const columns =
+      table_columns{{"tid", "sno", "sname", "arrv_time", "depart_time", "day", "mileage"}};
+  auto rows = table_reader{source, file_, columns, report, {.encoding = encoding}};
+  if (rows.empty()) {
+    throw unusable_feed{"missing_column", fmt::format("{} is empty; it needs the columns {}", file_,
+                                                      fmt::join(columns.required, ", "))};
+  }
   auto current = cn_table::reading{rows, stations, builder, report};
   auto positions = std::map<std::string, std::size_t, std::less<>>{};
-  for (auto kind = rows.next(); kind != csv_row::end; kind = rows.next()) {
+  auto strays = stray_stops{};
+  for (auto kind = rows.next(); kind != table_row::end; kind = rows.next()) {
     if (progress && rows.rows() % kReportEvery == 0) {
       progress(source.percent() * 7 / 10, file_);
     }
-    if (kind == csv_row::malformed) {
+    if (kind == table_row::malformed) {
       report.reject({file_, rows.line(), "malformed_row", rows.problem()});
+    }
+    auto const row = kind == table_row::good ? current.row() : std::nullopt;
+    auto const number = current.number();
+    // In a malformed row, the number may have swallowed other cells.
+    if (number.empty() || (kind == table_row::malformed && !positions.contains(number))) {
+      strays.add_stray({}, current.stop_number(), rows.line());
+    }
+    if (number.empty()) {
       continue;
     }
-    auto const row = current.row();
-    if (!row) {
-      continue;
+    auto const [at, is_new] = positions.try_emplace(number, numbers_.size());
+    auto& train = is_new ? numbers_.emplace_back(numbered{.number = number}) : numbers_[at->second];
+    if (row) {
+      strays.add_known(at->second, row->stop_number);
+      train.rows.push_back(*row);
+    } else if (train.lost_line == 0) {
+      train.lost_line = rows.line();
     }
-    auto at = positions.find(current.number());
-    if (at == positions.end()) {
-      at = positions.emplace(current.number(), numbers_.size()).first;
-      numbers_.push_back({at->first, {}});
-    }
-    numbers_[at->second].rows.push_back(*row);
   }
-  report.rows_read[file_] = rows.rows();
+  for (auto const& [train, line] : strays.losses()) {
+    auto& lost_line = numbers_[train].lost_line;
+    lost_line = lost_line == 0 ? line : lost_line;
+  }
 }
 
 }  // namespace chepiao

@@ -19,11 +19,13 @@ class cn_table {
  public:
   struct numbered {
     std::string number;
-    std::vector<cn_row> rows;
+    std::vector<cn_row> rows{};
+    std::uint64_t lost_line = 0;  // of its first row that cannot be read; 0: none
   };
 
   // Throws unusable_feed "missing_column".
   void read(std::filesystem::path const&,
+            std::string const& encoding,
             cn_stations const&,
             timetable_builder&,
             import_report&,

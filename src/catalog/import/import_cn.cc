@@ -1,10 +1,16 @@
+#include <array>
 #include <utility>
 
+#include <fmt/format.h>
+
+#include "catalog/feed/table_folder.h"
 #include "catalog/import/cn_run.h"
 #include "catalog/import/cn_stations.h"
 #include "catalog/import/cn_table.h"
 #include "catalog/import/import.h"
+#include "catalog/import/run_defect.h"
 #include "catalog/timetable/builder.h"
+#include "platform/text/ascii.h"
 
 namespace chepiao {
 namespace {
@@ -14,20 +20,25 @@ constexpr auto kDaysBack = std::int32_t{7};
 constexpr auto kEndOfTime = service_day{84'005};  // 2199-12-31
 constexpr auto kDaily = std::uint8_t{0x7F};
 
-cn_stations stations_for(std::filesystem::path const& folder,
+// The last five come with the published tables and are not needed.
+constexpr auto kNationalFiles = std::to_array<std::string_view>(
+    {"info.csv", "stations.txt", "sname.txt", "sname_city.csv", "rules.toml", "city.csv", "map.csv",
+     "raw_train.csv", "tid.csv", "via.csv"});
+
+cn_stations stations_for(table_folder const& folder,
                          import_options const& options,
                          import_report& report) {
-  auto out = cn_stations{};
-  auto const exists = [&](char const* name) { return std::filesystem::exists(folder / name); };
-  if (options.stations) {
-    out.read_list(*options.stations, report);
-  } else if (exists("stations.txt")) {
-    out.read_list(folder / "stations.txt", report);
-  } else if (exists("sname.txt")) {
-    out.read_codes(folder / "sname.txt", report);
+  auto out = cn_stations{options.encoding};
+  // A stations.csv is some other table: the 12306 list is a script.
+  auto const beside = folder.find("stations.txt");
+  auto const has_list = beside && lower_case(beside->extension().string()) == ".txt";
+  if (options.stations || has_list) {
+    out.read_list(options.stations ? *options.stations : *beside, report);
+  } else if (auto const codes = folder.find("sname.txt")) {
+    out.read_codes(*codes, report);
   }
-  if (exists("sname_city.csv")) {
-    out.read_cities(folder / "sname_city.csv", report);
+  if (auto const cities = folder.find("sname_city.csv")) {
+    out.read_cities(*cities, report);
   }
   return out;
 }
@@ -44,6 +55,14 @@ void add_number(cn_table::numbered&& from,
                 std::uint32_t zone,
                 timetable_builder& builder,
                 import_report& report) {
+  if (from.lost_line != 0) {
+    for (auto const& row : from.rows) {
+      report.reject(
+          {file, row.line, "incomplete_service",
+           fmt::format("{}: its stop at {}:{} cannot be used", from.number, file, from.lost_line)});
+    }
+    return;
+  }
   auto made = make_cn_run(from.number, file, std::move(from.rows), report);
   auto draft = run_draft{};
   draft.key = from.number;
@@ -51,11 +70,12 @@ void add_number(cn_table::numbered&& from,
   draft.kind = kind_of(from.number);
   draft.zone = zone;
   draft.days = days;
-  draft.calls = std::move(made.calls);
+  draft.calls = made.calls;
   draft.distance_usable = made.distance_usable;
   if (auto const defect = builder.add_run(std::move(draft))) {
+    auto const cause = run_defect_text(*defect, made.calls, file, made.lines);
     for (auto const line : made.lines) {
-      report.reject({file, line, std::string{*defect}, from.number});
+      report.reject({file, line, std::string{*defect}, fmt::format("{}: {}", from.number, cause)});
     }
   }
 }
@@ -66,20 +86,19 @@ imported import_cn(std::filesystem::path const& folder,
                    timetable const* previous,
                    import_options const& options,
                    import_progress const& progress) {
-  auto const info = folder / "info.csv";
-  if (!std::filesystem::is_regular_file(info)) {
-    throw unusable_feed{"not_found", "there is no info.csv in " + folder.string()};
-  }
   auto out = imported{};
+  auto const files = table_folder{folder, out.report, options.encoding};
+  auto const info = files.require("info.csv");
+  files.report_unknown(kNationalFiles);
   auto builder = timetable_builder{previous, formation_catalog::load(options.mapping),
                                    merge_rule::numbers_of_one_run};
   builder.set_name("China, national timetable (imported, not live)");
   builder.set_money(currency{{'C', 'N', 'Y'}});
   builder.set_operator_zone("Asia/Shanghai");
   auto const zone = builder.zone("Asia/Shanghai");
-  auto const stations = stations_for(folder, options, out.report);
+  auto const stations = stations_for(files, options, out.report);
   auto table = cn_table{};
-  table.read(info, stations, builder, out.report, progress);
+  table.read(info, options.encoding, stations, builder, out.report, progress);
   auto const days = calendar{kDaily, options.today + -kDaysBack, kEndOfTime, {}, {}};
   for (auto& number : table.numbers()) {
     add_number(std::move(number), table.file(), days, zone, builder, out.report);

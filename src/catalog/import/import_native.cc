@@ -1,14 +1,27 @@
 #include <algorithm>
+#include <array>
 #include <utility>
 
+#include <fmt/format.h>
+
 #include "catalog/feed/catalog_toml.h"
+#include "catalog/feed/table_folder.h"
 #include "catalog/import/import.h"
+#include "catalog/import/native_stations.h"
 #include "catalog/import/native_tables.h"
 #include "catalog/timetable/builder.h"
 #include "platform/text/ascii.h"
+#include "platform/text/nearest_name.h"
 
 namespace chepiao {
 namespace {
+
+constexpr auto kNativeFiles = std::to_array<std::string_view>(
+    {"network.toml", "stations.csv", "services.csv", "stops.csv", "fares.csv", "areas.csv",
+     "area_fares.csv", "bands.csv", "rates.csv", "passengers.csv", "fares.toml", "rules.toml",
+     "formations.toml"});
+constexpr auto kPriceFiles = std::to_array<std::string_view>(
+    {"fares.csv", "area_fares.csv", "bands.csv", "rates.csv", "fares.toml"});
 
 struct network {
   std::string name;
@@ -16,14 +29,22 @@ struct network {
   std::string zone;
 };
 
-network read_network(std::filesystem::path const& file) {
-  if (!std::filesystem::is_regular_file(file)) {
-    throw unusable_feed{"not_found", "there is no " + file.string()};
-  }
+network read_network(std::filesystem::path const& file, import_report& report) {
   auto source = catalog_toml("network.toml", "bad_network");
   source.dialect = {};
   auto const table = source.load(file);
   auto const whole = toml_reader{source, table};
+  constexpr auto kKeys = std::to_array<std::string_view>({"name", "currency", "zone"});
+  for (auto const& [key, value] : table) {
+    if (std::ranges::find(kKeys, key.str()) != kKeys.end()) {
+      continue;
+    }
+    auto const cause = std::string{key.str()} + " is not known" + did_you_mean(key.str(), kKeys);
+    if (auto const meant = nearest_name(key.str(), kKeys); meant && !table.contains(*meant)) {
+      whole.fail(fmt::format("line {}: {}", value.source().begin.line, cause));
+    }
+    report.note({source.name, value.source().begin.line, "unknown_key", cause});
+  }
   auto out = network{};
   out.name = table["name"].value_or(std::string{});
   out.zone = table["zone"].value_or(std::string{});
@@ -38,16 +59,6 @@ network read_network(std::filesystem::path const& file) {
   return out;
 }
 
-formation_catalog formations_for(std::filesystem::path const& folder,
-                                 import_options const& options) {
-  if (options.mapping) {
-    return formation_catalog::load(options.mapping);
-  }
-  auto const own = folder / "formations.toml";
-  return std::filesystem::exists(own) ? formation_catalog::load(own)
-                                      : formation_catalog::built_in();
-}
-
 }  // namespace
 
 imported import_native(std::filesystem::path const& folder,
@@ -59,24 +70,28 @@ imported import_native(std::filesystem::path const& folder,
       progress(percent, what);
     }
   };
-  auto const about = read_network(folder / "network.toml");
   auto out = imported{};
-  auto builder = timetable_builder{previous, formations_for(folder, options), merge_rule::none};
+  auto const files = table_folder{folder, out.report, options.encoding};
+  auto const about = read_network(files.require("network.toml"), out.report);
+  files.report_unknown(kNativeFiles);
+  auto const formations =
+      formation_catalog::load(options.mapping ? options.mapping : files.find("formations.toml"));
+  auto builder = timetable_builder{previous, formations, merge_rule::none};
   builder.set_name(about.name);
   builder.set_money(about.money);
   builder.set_operator_zone(about.zone);
-  auto tables = native_tables{folder, builder.zone(about.zone), builder, out.report};
   tell(0, "stations");
-  tables.read_stations();
+  auto const stations = native_stations{files, previous, builder};
+  auto tables = native_tables{files, previous, formations, out.report};
   tell(10, "services");
   tables.read_services();
   tell(20, "stops");
-  tables.read_stops();
+  tables.read_stops(stations);
   tell(60, "runs");
-  tables.add_runs();
+  tables.add_runs(builder, builder.zone(about.zone));
   out.schedule = builder.finish(out.report, options.today, options.presale_days);
-  auto const has = [&](char const* name) { return std::filesystem::exists(folder / name); };
-  out.report.fares_assumed = !has("rates.csv") && !has("fares.csv");
+  out.report.fares_assumed = std::ranges::none_of(
+      kPriceFiles, [&](std::string_view name) { return files.find(name).has_value(); });
   tell(100, "done");
   return out;
 }

@@ -1,249 +1,264 @@
 #include "catalog/import/native_tables.h"
 
 #include <algorithm>
-#include <charconv>
+#include <ranges>
+#include <tuple>
 #include <utility>
 
 #include <fmt/format.h>
 
-#include "catalog/feed/byte_source.h"
-#include "catalog/feed/csv.h"
+#include "catalog/import/native_days.h"
 #include "catalog/import/native_values.h"
+#include "catalog/import/run_defect.h"
+#include "catalog/timetable/known_names.h"
+#include "platform/text/nearest_name.h"
 
 namespace chepiao {
 namespace {
 
-constexpr auto kServices = "services.csv";
-constexpr auto kStops = "stops.csv";
-
-std::vector<std::string> split(std::string_view text, char separator) {
-  auto out = std::vector<std::string>{};
-  while (!text.empty()) {
-    auto const at = text.find(separator);
-    if (at != 0) {
-      out.emplace_back(text.substr(0, at));
-    }
-    text.remove_prefix(at == std::string_view::npos ? text.size() : at + 1);
-  }
-  return out;
+auto service_cells(run_draft const& d) {
+  return std::tie(d.number, d.more_numbers, d.kind, d.formation);
 }
 
-// A door flag: "1" or nothing is open, "0" closed.
-std::optional<bool> door(std::string_view text) {
-  if (text.empty() || text == "1") {
-    return true;
-  }
-  return text == "0" ? std::optional{false} : std::nullopt;
+auto stop_cells(call const& c) {
+  return std::tie(c.at, c.arrives_s, c.departs_s, c.distance_m, c.boards, c.alights);
 }
 
-// Empty: no time.
-std::optional<std::int32_t> optional_time(std::string_view text) {
-  return text.empty() ? std::optional{kNoTime} : parse_day_time(text);
+cell_value<std::int64_t> stop_sequence(std::string_view text) {
+  auto const number = parse_whole(text);
+  return number && *number < 0 ? std::unexpected{"is negative"} : number;
+}
+
+cell_value<std::int32_t> stop_time(std::string_view text) {
+  return is_placeholder(text) ? kNoTime : parse_day_time(text);
+}
+
+cell_value<bool> stop_door(std::string_view text) {
+  return text.empty() ? true : parse_flag(text);
 }
 
 }  // namespace
 
-// One file, row by row, with its columns by name.
-class native_tables::table {
- public:
-  table(std::filesystem::path const& folder, char const* name, import_report& report)
-      : source_{opened(folder, name)}, rows_{source_, name}, report_{report} {}
-  ~table() { report_.rows_read[rows_.name()] = rows_.rows(); }
-  table(table const&) = delete;
-  table& operator=(table const&) = delete;
-
-  void require(std::initializer_list<std::string_view> columns) const {
-    for (auto const column : columns) {
-      if (!rows_.column(column)) {
-        throw unusable_feed{"missing_column",
-                            fmt::format("{} has no column {}", rows_.name(), column)};
-      }
-    }
-  }
-
-  bool next() {
-    for (auto row = rows_.next(); row != csv_row::end; row = rows_.next()) {
-      if (row == csv_row::good) {
-        return true;
-      }
-      reject("malformed_row", rows_.problem());
-    }
-    return false;
-  }
-
-  std::string_view operator[](std::string_view column) const { return rows_[rows_.column(column)]; }
-  std::uint64_t line() const { return rows_.line(); }
-  void reject(std::string reason, std::string detail) const {
-    report_.reject({rows_.name(), rows_.line(), std::move(reason), std::move(detail)});
-  }
-
- private:
-  static file_source opened(std::filesystem::path const& folder, char const* name) {
-    if (!std::filesystem::is_regular_file(folder / name)) {
-      throw unusable_feed{"not_found", fmt::format("there is no {} in {}", name, folder.string())};
-    }
-    return file_source{folder / name};
-  }
-
-  file_source source_;
-  csv_reader rows_;
-  import_report& report_;
-};
-
-native_tables::native_tables(std::filesystem::path folder,
-                             std::uint32_t zone,
-                             timetable_builder& builder,
+native_tables::native_tables(table_folder const& folder,
+                             timetable const* previous,
+                             formation_catalog const& formations,
                              import_report& report)
-    : folder_{std::move(folder)}, zone_{zone}, builder_{builder}, report_{report} {}
-
-void native_tables::read_stations() {
-  auto rows = table{folder_, "stations.csv", report_};
-  rows.require({"code", "name"});
-  while (rows.next()) {
-    auto made = station{};
-    made.code = rows["code"];
-    made.name = rows["name"];
-    made.pinyin = rows["pinyin"];
-    made.initials = rows["initials"];
-    made.city = rows["city"];
-    made.zone = rows["zone"];
-    if (made.code.empty() || made.name.empty()) {
-      rows.reject("field_missing", made.code + made.name);
-    } else if (builder_.find_station(made.code)) {
-      rows.reject("duplicate_station", made.code);
-    } else if (!made.zone.empty() && !timetable_builder::zone_known(made.zone)) {
-      rows.reject("unknown_zone", made.zone);
-    } else {
-      builder_.add_station(std::move(made));
+    : folder_{folder}, formations_{formations}, report_{report} {
+  if (previous != nullptr) {
+    for (auto const& s : previous->services) {
+      keys_in_use_.insert(s.key);
     }
   }
 }
 
-void native_tables::add_service(table const& row) {
-  auto made = read_service{};
-  made.line = row.line();
-  made.draft.key = row["key"];
-  made.draft.kind = row["kind"];
-  made.draft.formation = row["formation"];
-  made.draft.zone = zone_;
-  auto numbers = split(row["numbers"], '/');
-  auto const days = parse_days(row["days"]);
-  if (made.draft.key.empty() || numbers.empty()) {
-    row.reject("field_missing", made.draft.key);
-    return;
+void native_tables::add_service(table_file const& row) {
+  auto const key = plain_code(row["key"]);
+  auto const reject = [&](std::string reason, std::string const& cause) {
+    row.reject(std::move(reason), key.empty() ? cause : fmt::format("{}: {}", key, cause));
+    rejected_keys_.emplace(key, row.rows().line());
+  };
+  auto const numbers = split_list(row["numbers"], "/");
+  if (key.empty() || numbers.empty()) {
+    return reject("field_missing", key.empty() ? "key is empty" : "numbers is empty");
   }
+  auto days = parse_days(row["days"]);
   if (!days) {
-    row.reject("bad_days", fmt::format("{}: {}", made.draft.key, row["days"]));
-    return;
+    return reject("bad_days", days.error());
   }
-  made.draft.days = *days;
+  auto made = read_service{};
+  made.line = row.rows().line();
+  made.days = row["days"];
+  // Sold seats follow the key, so one that is already in use keeps its spelling.
+  made.draft.key = keys_in_use_.contains(row["key"]) ? row["key"] : key;
+  made.draft.kind = plain_code(row["kind"]);
+  auto const formation = row["formation"];
+  made.draft.formation = formations_.has(formation) ? formation : plain_code(formation);
+  made.draft.days = *std::move(days);
   made.draft.number = numbers.front();
   made.draft.more_numbers.assign(numbers.begin() + 1, numbers.end());
-  if (!by_key_.emplace(made.draft.key, services_.size()).second) {
-    row.reject("duplicate_key", made.draft.key);
+  auto const [at, is_new] = by_key_.emplace(key, services_.size());
+  if (is_new) {
+    services_.push_back(std::move(made));
     return;
   }
-  services_.push_back(std::move(made));
+  auto const& first = services_[at->second];
+  auto const detail = fmt::format("{} is already in line {}", key, first.line);
+  if (first.days == made.days && service_cells(first.draft) == service_cells(made.draft)) {
+    row.ignore("duplicate_row", detail);
+  } else {
+    row.reject("duplicate_key", detail);
+  }
 }
 
 void native_tables::read_services() {
-  auto rows = table{folder_, kServices, report_};
-  rows.require({"key", "numbers", "kind", "days"});
-  while (rows.next()) {
-    add_service(rows);
+  auto const table = folder_.open(
+      "services.csv", {.required = {"key", "numbers", "kind", "days"}, .optional = {"formation"}});
+  services_file_ = table->rows().name();
+  for (auto row = table->next(); row != table_row::end; row = table->next()) {
+    if (row == table_row::malformed) {
+      table->reject("malformed_row", table->rows().problem());
+      rejected_keys_.emplace(plain_code((*table)["key"]), table->rows().line());
+    } else {
+      add_service(*table);
+    }
   }
 }
 
-// Why the row cannot be used; empty: it can.
-std::string native_tables::stop_from(table const& row, read_stop& out) const {
-  auto const sequence = row["sequence"];
-  auto const end = sequence.data() + sequence.size();
-  auto const [stop, error] = std::from_chars(sequence.data(), end, out.sequence);
-  if (error != std::errc{} || stop != end) {
-    return "bad_sequence";
+// Nothing when the row is rejected.
+std::optional<native_tables::read_stop> native_tables::stop_from(
+    table_file const& row, native_stations const& stations) const {
+  auto rejected = false;
+  auto const reject = [&](char const* reason, std::string const& cause) {
+    if (!std::exchange(rejected, true)) {
+      row.reject(reason, fmt::format("{} at {}: {}", row["key"], row["station"], cause));
+    }
+  };
+  auto const cell = [&](std::string_view column, char const* reason, auto const& parse) {
+    auto const value = parse(row[column]);
+    if (!value) {
+      reject(reason, value_problem(column, row[column], value.error()));
+    }
+    return value.value_or(0);
+  };
+  auto out = read_stop{};
+  out.line = row.rows().line();
+  out.sequence = cell("sequence", "bad_sequence", stop_sequence);
+  if (auto const at = stations.find(row["station"])) {
+    out.what.at = *at;
+  } else {
+    auto const known = worth_suggesting(report_) ? stations.all() : std::span<station const>{};
+    reject("unknown_station", unknown_station_text(known, row["station"]));
   }
-  auto const at = builder_.find_station(row["station"]);
-  if (!at) {
-    return "unknown_station";
-  }
-  auto const arrives = optional_time(row["arrive"]);
-  auto const departs = optional_time(row["depart"]);
-  if (!arrives || !departs) {
-    return "bad_time";
-  }
-  auto const boards = door(row["boards"]);
-  auto const alights = door(row["alights"]);
-  if (!boards || !alights) {
-    return "bad_door";
-  }
-  auto const distance =
-      row["km"].empty() ? std::optional{kNoDistance} : parse_kilometres(row["km"]);
-  if (!distance) {
-    return "bad_distance";
-  }
-  out.what = call{*at, *arrives, *departs, *distance, *boards, *alights};
-  return {};
+  out.what.arrives_s = cell("arrive", "bad_time", stop_time);
+  out.what.departs_s = cell("depart", "bad_time", stop_time);
+  out.what.boards = cell("boards", "bad_door", stop_door);
+  out.what.alights = cell("alights", "bad_door", stop_door);
+  out.what.distance_m = cell("km", "bad_distance", [&](std::string_view text) {
+    return is_placeholder(text) ? kNoDistance : parse_kilometres(text, row.rows().commas());
+  });
+  return rejected ? std::nullopt : std::optional{out};
 }
 
-void native_tables::add_stop(table const& row) {
-  auto const key = row["key"];
+void native_tables::reject_orphan(table_file const& row, table_row kind, std::string const& key) {
+  auto const rejected = key.empty() ? rejected_keys_.end() : rejected_keys_.find(key);
+  auto const sequence = stop_sequence(row["sequence"]);
+  auto const may_be_stop = kind == table_row::malformed || sequence || !row["station"].empty();
+  if (rejected == rejected_keys_.end() && may_be_stop) {
+    strays_.add_stray(key, sequence ? std::optional{*sequence} : std::nullopt, row.rows().line());
+  }
+  if (kind == table_row::malformed) {
+    row.reject("malformed_row", row.rows().problem());
+  } else if (key.empty()) {
+    row.reject("orphan_stop", "key is empty; write it in every row");
+  } else if (rejected != rejected_keys_.end()) {
+    row.reject("orphan_stop",
+               fmt::format("{} was rejected at {}:{}", key, services_file_, rejected->second));
+  } else {
+    auto const hint = worth_suggesting(report_) ? did_you_mean(key, std::views::keys(by_key_)) : "";
+    row.reject("orphan_stop", fmt::format("{} has no key {}{}", services_file_, key, hint));
+  }
+}
+
+void native_tables::add_stop(table_file const& row,
+                             table_row kind,
+                             native_stations const& stations) {
+  auto const key = plain_code(row["key"]);
   auto const owner = by_key_.find(key);
   if (owner == by_key_.end()) {
-    row.reject("orphan_stop", std::string{key});
-    return;
+    return reject_orphan(row, kind, key);
   }
   auto& of = services_[owner->second];
-  auto made = read_stop{};
-  made.line = row.line();
-  if (auto const wrong = stop_from(row, made); !wrong.empty()) {
-    row.reject(wrong, fmt::format("{} at {}", key, row["station"]));
-    of.broken = "incomplete_service";
+  if (kind == table_row::malformed) {
+    row.reject("malformed_row", fmt::format("{}: {}", key, row.rows().problem()));
+  } else if (auto const stop = stop_from(row, stations)) {
+    strays_.add_known(owner->second, stop->sequence);
+    of.stops.push_back(*stop);
     return;
   }
-  of.stops.push_back(made);
+  of.lost_line = of.lost_line == 0 ? row.rows().line() : of.lost_line;
 }
 
-void native_tables::read_stops() {
-  auto rows = table{folder_, kStops, report_};
-  rows.require({"key", "sequence", "station", "arrive", "depart"});
-  while (rows.next()) {
-    add_stop(rows);
+void native_tables::read_stops(native_stations const& stations) {
+  auto const table =
+      folder_.open("stops.csv", {.required = {"key", "sequence", "station", "arrive", "depart"},
+                                 .optional = {"km", "boards", "alights"}});
+  stops_file_ = table->rows().name();
+  for (auto row = table->next(); row != table_row::end; row = table->next()) {
+    add_stop(*table, row, stations);
+  }
+  for (auto const& [service, line] : strays_.losses()) {
+    auto& lost_line = services_[service].lost_line;
+    lost_line = lost_line == 0 ? line : lost_line;
   }
 }
 
-void native_tables::reject_whole(read_service const& of, std::string const& reason) {
-  report_.reject({kServices, of.line, reason, of.draft.key});
+void native_tables::reject_whole(read_service const& of,
+                                 std::string const& reason,
+                                 std::string const& cause) {
+  auto const detail = fmt::format("{}: {}", of.draft.key, cause);
+  report_.reject({services_file_, of.line, reason, detail});
   for (auto const& stop : of.stops) {
-    report_.reject({kStops, stop.line, reason, of.draft.key});
+    report_.reject({stops_file_, stop.line, reason, detail});
   }
 }
 
-void native_tables::add_run(read_service& of) {
-  if (!of.broken.empty()) {
-    return reject_whole(of, of.broken);
-  }
+// Sorts the stops and drops exact copies. False when the service is rejected.
+bool native_tables::order_stops(read_service& of) {
   std::ranges::stable_sort(of.stops, {}, &read_stop::sequence);
-  if (std::ranges::adjacent_find(of.stops, {}, &read_stop::sequence) != of.stops.end()) {
-    return reject_whole(of, "duplicate_sequence");
+  auto distinct = std::vector<read_stop>{};
+  for (auto const& stop : of.stops) {
+    if (!distinct.empty() && distinct.back().sequence == stop.sequence &&
+        stop_cells(distinct.back().what) == stop_cells(stop.what)) {
+      report_.ignore({stops_file_, stop.line, "duplicate_row",
+                      fmt::format("the same as line {}", distinct.back().line)});
+    } else {
+      distinct.push_back(stop);
+    }
   }
-  auto draft = of.draft;
+  of.stops = std::move(distinct);
+  auto const twice = std::ranges::adjacent_find(of.stops, {}, &read_stop::sequence);
+  if (twice != of.stops.end()) {
+    reject_whole(of, "duplicate_sequence",
+                 fmt::format("lines {} and {} of {} both have the sequence {}", twice->line,
+                             std::next(twice)->line, stops_file_, twice->sequence));
+  }
+  return twice == of.stops.end();
+}
+
+void native_tables::add_run(read_service& of, timetable_builder& builder) {
+  if (of.lost_line != 0) {
+    return reject_whole(of, "incomplete_service",
+                        fmt::format("its stop at {}:{} cannot be used", stops_file_, of.lost_line));
+  }
+  if (!order_stops(of)) {
+    return;
+  }
+  auto& draft = of.draft;
+  auto lines = std::vector<std::uint64_t>{};
   for (auto const& stop : of.stops) {
     draft.calls.push_back(stop.what);
+    lines.push_back(stop.line);
   }
   draft.distance_usable = distances_usable(draft.calls);
-  auto const some_distance =
-      std::ranges::any_of(draft.calls, [](call const& c) { return c.distance_m != kNoDistance; });
-  if (some_distance && !draft.distance_usable) {
-    report_.repair({kServices, of.line, "distance_unusable", draft.key});
-  }
-  if (auto const defect = builder_.add_run(std::move(draft))) {
-    reject_whole(of, std::string{*defect});
+  auto const has_distance = [](call const& c) { return c.distance_m != kNoDistance; };
+  auto const defect = builder.add_run(draft);
+  if (defect == "unknown_formation") {
+    reject_whole(of, std::string{*defect},
+                 fmt::format("no formation is called {}{}", draft.formation,
+                             did_you_mean(draft.formation, formations_.names())));
+  } else if (defect) {
+    reject_whole(of, std::string{*defect},
+                 run_defect_text(*defect, draft.calls, stops_file_, lines));
+  } else if (!draft.distance_usable && std::ranges::any_of(draft.calls, has_distance)) {
+    report_.repair({services_file_, of.line, "distance_unusable",
+                    draft.key + ": km is missing at a stop or falls along the run"});
   }
 }
 
-void native_tables::add_runs() {
+void native_tables::add_runs(timetable_builder& builder, std::uint32_t zone) {
   for (auto& of : services_) {
-    add_run(of);
+    of.draft.zone = zone;
+    add_run(of, builder);
   }
 }
 

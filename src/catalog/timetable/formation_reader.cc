@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 #include <set>
 #include <stdexcept>
 #include <utility>
@@ -10,6 +11,8 @@
 
 #include "catalog/feed/catalog_toml.h"
 #include "catalog/timetable/coach_drawing.h"
+#include "catalog/timetable/formation_keys.h"
+#include "platform/text/nearest_name.h"
 
 namespace chepiao {
 namespace {
@@ -39,11 +42,6 @@ int whole_number(toml::table const& table, std::string_view key, int otherwise) 
   return static_cast<int>(value);
 }
 
-// In this format a value that is not a list counts as an empty one.
-std::vector<std::string> texts_if_list(toml_reader const& e, std::string_view key) {
-  return e.table()[key].is_array() ? e.texts(key) : std::vector<std::string>{};
-}
-
 }  // namespace
 
 void formation_reader::read_class(toml_reader const& e) {
@@ -65,7 +63,9 @@ formation_catalog::block formation_reader::read_block(toml_reader const& e) cons
   auto out = formation_catalog::block{e.required_text("class"), {}};
   if (std::ranges::find(made_.classes_, out.place_class, &place_class::code) ==
       made_.classes_.end()) {
-    e.fail("class " + out.place_class + " is not defined");
+    e.fail(
+        "class " + out.place_class + " is not defined" +
+        did_you_mean(out.place_class, std::views::transform(made_.classes_, &place_class::code)));
   }
   try {
     if (e.table().contains("berths")) {
@@ -79,7 +79,7 @@ formation_catalog::block formation_reader::read_block(toml_reader const& e) cons
       using labels = seat_rows::labels;
       out.seats = drawn(
           seat_rows{e.required_text("letters"), whole_number(e.table(), "first_row", 1),
-                    whole_number(e.table(), "rows", 0), texts_if_list(e, "missing"),
+                    whole_number(e.table(), "rows", 0), e.texts("missing"),
                     one_of<labels>(e.table(), "labels",
                                    {{"letter", labels::letter}, {"number", labels::number}})});
     }
@@ -117,8 +117,8 @@ void formation_reader::read_coach(toml_reader const& e) {
 
 void formation_reader::read_formation(toml_reader const& e) {
   auto const name = e.required_text("name");
-  auto const types = texts_if_list(e, "coaches");
-  auto const numbers = texts_if_list(e, "numbers");
+  auto const types = e.texts("coaches");
+  auto const numbers = e.texts("numbers");
   if (types.empty() || types.size() > kCoachesMax) {
     e.fail(name + ": 1 to 99 coaches");
   }
@@ -133,7 +133,8 @@ void formation_reader::read_formation(toml_reader const& e) {
   for (auto i = std::size_t{0}; i < types.size(); ++i) {
     auto const type = made_.types_.find(types[i]);
     if (type == made_.types_.end()) {
-      e.fail(fmt::format("{}: coach type {} is not defined", name, types[i]));
+      e.fail(fmt::format("{}: coach type {} is not defined{}", name, types[i],
+                         did_you_mean(types[i], std::views::keys(made_.types_))));
     }
     for (auto const& b : type->second.blocks) {
       seats[b.place_class] += b.seats.size();
@@ -155,8 +156,8 @@ void formation_reader::read_rule(toml_reader const& e) {
   made_.rules_.push_back({e.table()["kind"].value_or(std::string{}),
                           e.table()["number"].value_or(std::string{}),
                           e.required_text("formation")});
-  if (!made_.has(made_.rules_.back().formation)) {
-    e.fail("formation " + made_.rules_.back().formation + " is not defined");
+  if (auto const& name = made_.rules_.back().formation; !made_.has(name)) {
+    e.fail("formation " + name + " is not defined" + did_you_mean(name, made_.names()));
   }
 }
 
@@ -166,6 +167,7 @@ formation_catalog formation_reader::read(std::string_view text) {
   source.dialect.allows_empty_items = true;
   auto const file = source.parse(text);
   auto const whole = toml_reader{source, file, "file"};
+  auto notes = check_formation_keys(file, name_);
   auto inherited = std::vector<formation_catalog::rule>{};
   if (auto const base = file["extends"].value<std::string>()) {
     if (*base != "built-in") {
@@ -191,8 +193,9 @@ formation_catalog formation_reader::read(std::string_view text) {
   made_.rules_.insert(made_.rules_.end(), inherited.begin(), inherited.end());
   made_.default_ = file["default"].value_or(made_.default_);
   if (!made_.has(made_.default_)) {
-    whole.fail("default names no formation");
+    whole.fail("default names no formation" + did_you_mean(made_.default_, made_.names()));
   }
+  made_.notes_ = std::move(notes);
   return std::move(made_);
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <ranges>
 #include <tuple>
 #include <utility>
 
@@ -58,6 +59,11 @@ std::string const& formation_catalog::choose(std::string_view kind, std::string_
 
 bool formation_catalog::has(std::string_view name) const {
   return formations_.contains(name);
+}
+
+std::vector<std::string_view> formation_catalog::names() const {
+  auto const keys = std::views::keys(formations_);
+  return {keys.begin(), keys.end()};
 }
 
 std::vector<std::string> formation_catalog::classes_of(std::string_view name) const {

@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "catalog/feed/import_report.h"
 #include "catalog/timetable/timetable.h"
 #include "platform/base/ids.h"
 
@@ -47,6 +48,10 @@ class formation_catalog {
   // What the first matching rule says; never empty.
   std::string const& choose(std::string_view kind, std::string_view number) const;
   bool has(std::string_view name) const;
+  std::vector<std::string_view> names() const;  // of the formations
+
+  // The keys of the file that mean nothing, for an import's report.
+  std::vector<import_report::finding> const& notes() const { return notes_; }
 
   // All classes, in the order of the file.
   std::vector<place_class> const& classes() const { return classes_; }
@@ -67,6 +72,7 @@ class formation_catalog {
   std::map<std::string, std::vector<numbered_coach>, std::less<>> formations_;
   std::vector<rule> rules_;
   std::string default_;
+  std::vector<import_report::finding> notes_;
 };
 
 }  // namespace chepiao

@@ -1,60 +1,36 @@
 #include "catalog/timetable/sale_times.h"
 
-#include <charconv>
+#include <chrono>
 #include <cstdint>
-#include <string_view>
 
 #include <fmt/format.h>
 
-#include "catalog/feed/csv.h"
-#include "catalog/feed/import_report.h"
+#include "catalog/feed/cell_values.h"
 #include "catalog/timetable/position.h"
 
 namespace chepiao {
-namespace {
 
-constexpr auto kStationsMax = std::uint64_t{100'000};
-
-[[noreturn]] void refuse_row(csv_reader const& rows, std::string_view why) {
-  throw unusable_feed{"sale_times", fmt::format("{}:{}: {}", rows.name(), rows.line(), why)};
-}
-
-// "08:30" or "8:30".
-seconds time_of(csv_reader const& rows, std::string_view text) {
-  auto hour = 0;
-  auto minute = 0;
-  auto const* const end = text.data() + text.size();
-  auto const at = std::from_chars(text.data(), end, hour);
-  auto const colon = at.ec == std::errc{} && at.ptr != end && *at.ptr == ':';
-  auto const rest = colon ? std::from_chars(at.ptr + 1, end, minute) : at;
-  auto const whole = colon && rest.ec == std::errc{} && rest.ptr == end && end - at.ptr == 3;
-  if (!whole || hour < 0 || hour > 23 || minute < 0 || minute > 59) {
-    refuse_row(rows, "a time is HH:MM, up to 23:59");
-  }
-  return std::chrono::hours{hour} + std::chrono::minutes{minute};
-}
-
-}  // namespace
-
-std::vector<seconds> read_sale_times(timetable const& t,
-                                     byte_source& source,
-                                     std::string const& name) {
-  auto rows = csv_reader{source, name, {.rows = kStationsMax}};
-  auto const station = rows.column("station");
-  auto const time = rows.column("time");
-  if (!station || !time) {
-    throw unusable_feed{"sale_times", name + ": needs the columns station and time"};
-  }
+std::vector<seconds> read_sale_times(timetable const& t, side_table_input const& input) {
+  constexpr auto kRowsMax = std::uint64_t{100'000};
+  auto rows =
+      side_table{input, "sale_times", {.required = {"station", "time"}}, {.rows = kRowsMax}};
   auto out = std::vector<seconds>(t.stations.size());
-  for (auto what = rows.next(); what != csv_row::end; what = rows.next()) {
-    if (what == csv_row::malformed) {
-      refuse_row(rows, rows.problem());
+  auto lines = std::vector<std::uint64_t>(t.stations.size());
+  while (rows.next()) {
+    auto const at = position(rows.station_in(t, "station"));
+    auto const parsed = parse_time(rows["time"]);
+    auto const time = seconds{parsed.value_or(0)};
+    // Sale times are published to the minute.
+    if (!parsed || time >= std::chrono::days{1} || *parsed % 60 != 0) {
+      rows.fail("a time is HH:MM, up to 23:59");
     }
-    auto const found = t.station_by_code(rows[station]);
-    if (!found) {
-      refuse_row(rows, fmt::format("no station has the code {}", rows[station]));
+    if (lines[at] != 0 && out[at] != time) {
+      input.report.note({input.name, rows.line(), "duplicate_station",
+                         fmt::format("{} has another time in line {}; the later row counts",
+                                     rows["station"], lines[at])});
     }
-    out[position(*found)] = time_of(rows, rows[time]);
+    out[at] = time;
+    lines[at] = rows.line();
   }
   return out;
 }

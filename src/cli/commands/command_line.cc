@@ -7,11 +7,15 @@
 #include <CLI/CLI.hpp>
 #include <boost/json.hpp>
 
+#include "catalog/feed/finding_text.h"
 #include "catalog/feed/import_report.h"
+#include "catalog/feed/remedies.h"
 #include "cli/commands/accept_loss.h"
 #include "cli/commands/agent_command.h"
+#include "cli/commands/encoding_option.h"
 #include "cli/commands/serve_command_line.h"
 #include "cli/commands/watch_commands.h"
+#include "platform/text/utf8.h"
 #include "server/wiring/commands.h"
 #include "server/wiring/data_folder.h"
 #include "server/wiring/exit_code.h"
@@ -60,6 +64,7 @@ void add_import(CLI::App& app, import_arguments& a, chosen& choice) {
     if (f.format == import_arguments::format::cn) {
       command.add_option("--stations", a.stations, "12306 station list: codes and pinyin");
     }
+    add_encoding(command, a.encoding, "the tables");
     add_data(command, a.data);
     add_json(command, a.print);
     command.callback([&a, &choice, format = f.format] {
@@ -234,11 +239,17 @@ void add_keys(CLI::App& app, keys_arguments& k, chosen& choice) {
 }
 
 int report(chosen const& choice, int code, std::string_view wire_code, std::string_view what) {
+  // A message may quote a path or a value in any encoding.
+  auto const detail = repaired_utf8(what);
   if (choice.print == import_arguments::output::json) {
-    fmt::print("{}\n", boost::json::serialize(boost::json::object{
-                           {"error", {{"code", wire_code}, {"detail", what}}}}));
+    auto error = boost::json::object{{"code", wire_code}, {"detail", detail}};
+    if (auto const remedy = remedy_for(wire_code)) {
+      error["remedy"] = remedy->en;
+      error["remedy_zh"] = remedy->zh;
+    }
+    fmt::print("{}\n", boost::json::serialize(boost::json::object{{"error", error}}));
   }
-  fmt::print(stderr, "chepiao: {}\n", what);
+  fmt::print(stderr, "chepiao: {}{}\n", detail, remedy_lines(wire_code, ""));
   return code;
 }
 

@@ -10,8 +10,11 @@
 #include "catalog/fare/gtfs_fares.h"
 #include "catalog/fare/native_tariff.h"
 #include "catalog/fare/rulebook.h"
+#include "catalog/feed/table_files.h"
 #include "catalog/import/import.h"
+#include "catalog/timetable/toml_names.h"
 #include "cli/commands/import_conflicts.h"
+#include "cli/commands/import_summary.h"
 #include "cli/commands/progress_bar.h"
 #include "platform/base/clock.h"
 #include "platform/base/io.h"
@@ -40,12 +43,15 @@ service_day today_for(timetable const* previous, instant now) {
 
 imported read_feed(import_arguments const& arguments,
                    timetable const* previous,
+                   sold_departures sold,
                    progress_bar& bar) {
   auto const now = system_clock{}.now();
   auto const options = import_options{
       .mapping = arguments.mapping,
       .stations = arguments.stations,
       .today = today_for(previous, now),
+      .encoding = arguments.encoding,
+      .sold = std::move(sold),
   };
   auto const progress = [&](int percent, std::string const& what) { bar.show(percent, what); };
   switch (arguments.feed) {
@@ -57,75 +63,6 @@ imported read_feed(import_arguments const& arguments,
       return import_native(arguments.source, previous, options, progress);
   }
   std::unreachable();
-}
-
-boost::json::object summary_of(import_report const& report) {
-  auto reasons = boost::json::object{};
-  for (auto const& [reason, n] : report.reasons) {
-    reasons[reason] = n;
-  }
-  auto rows = boost::json::object{};
-  for (auto const& [file, n] : report.rows_read) {
-    rows[file] = n;
-  }
-  return {{"services", report.services},
-          {"runs", report.runs},
-          {"stops", report.stops},
-          {"stop_times", report.stop_times},
-          {"departures", report.departures},
-          {"rejected", report.rejected},
-          {"repaired", report.repaired},
-          {"reasons", std::move(reasons)},
-          {"rows_read", std::move(rows)},
-          {"formations_assumed", report.formations_assumed},
-          {"fares_assumed", report.fares_assumed}};
-}
-
-void print_report(import_report const& report) {
-  fmt::print("{} services ({} runs), {} stations, {} stops, {} departures in the presale window\n",
-             report.services, report.runs, report.stops, report.stop_times, report.departures);
-  if (report.formations_assumed) {
-    fmt::print("The feed names no coaches: formations are assumed by kind of service.\n");
-  }
-  if (report.fares_assumed) {
-    fmt::print("The feed has no usable fares: prices per kilometre are assumed.\n");
-  }
-  fmt::print("{} rows rejected, {} repaired\n", report.rejected, report.repaired);
-  for (auto const& [reason, n] : report.reasons) {
-    fmt::print("  {:8} {}\n", n, reason);
-  }
-  constexpr auto kShown = std::size_t{20};
-  for (auto i = std::size_t{0}; i < std::min(kShown, report.findings.size()); ++i) {
-    auto const& f = report.findings[i];
-    fmt::print("  {}:{}: {}: {}\n", f.file, f.line, f.reason, f.detail);
-  }
-  if (report.findings.size() > kShown) {
-    fmt::print("  ... {} of {} findings are in import-report.csv in the data folder\n",
-               report.findings.size(), report.rejected + report.repaired);
-  }
-}
-
-std::string quoted(std::string const& text) {
-  auto out = std::string{"\""};
-  for (auto const c : text) {
-    out += c;
-    if (c == '"') {
-      out += c;
-    }
-  }
-  return out + '"';
-}
-
-void save_findings(io& files, std::filesystem::path const& folder, import_report const& report) {
-  auto csv = std::string{"file,line,reason,detail\n"};
-  for (auto const& f : report.findings) {
-    csv += fmt::format("{},{},{},{}\n", quoted(f.file), f.line, f.reason, quoted(f.detail));
-  }
-  if (auto const total = report.rejected + report.repaired; total > report.findings.size()) {
-    csv += fmt::format("\"\",0,findings_omitted,\"{} more findings are not listed\"\n",
-                       total - report.findings.size());
-  }
-  files.write_atomic(folder / "import-report.csv", std::as_bytes(std::span{csv}));
 }
 
 int refuse_conflicts(std::vector<import_conflict> const& conflicts,
@@ -153,14 +90,16 @@ int refuse_conflicts(std::vector<import_conflict> const& conflicts,
 
 tariff tariff_for(import_arguments const& arguments, imported& feed) {
   if (arguments.feed == format::native) {
-    if (auto own = native_tariff(arguments.source, feed.schedule, feed.report)) {
+    if (auto own =
+            native_tariff(arguments.source, feed.schedule, feed.report, arguments.encoding)) {
       return *std::move(own);
     }
   }
   if (arguments.feed == format::gtfs) {
     auto const map =
         arguments.fare_map ? gtfs_fare_map::load(*arguments.fare_map) : gtfs_fare_map::built_in();
-    if (auto own = gtfs_fares(arguments.source, feed.schedule, map, feed.report)) {
+    if (auto own =
+            gtfs_fares(arguments.source, feed.schedule, map, feed.report, arguments.encoding)) {
       feed.report.fares_assumed = false;
       return *std::move(own);
     }
@@ -169,14 +108,31 @@ tariff tariff_for(import_arguments const& arguments, imported& feed) {
   return assumed_tariff(feed.schedule);
 }
 
+std::optional<std::filesystem::path> rules_file(import_arguments const& arguments) {
+  if (arguments.rules || !std::filesystem::is_directory(arguments.source)) {
+    return arguments.rules;
+  }
+  auto const beside = find_table(file_names_in(arguments.source), "rules.toml");
+  return beside ? std::optional{arguments.source / *beside} : std::nullopt;
+}
+
+// The importers do not know which files of the source folder the options name.
+void drop_notes_about_named_files(import_arguments const& arguments, import_report& report) {
+  for (auto const& named :
+       {arguments.mapping, arguments.stations, arguments.fare_map, rules_file(arguments)}) {
+    std::erase_if(report.notes, [&](import_report::finding const& note) {
+      auto failure = std::error_code{};
+      return named && note.reason == "unknown_file" &&
+             std::filesystem::equivalent(*named, arguments.source / note.file, failure);
+    });
+  }
+}
+
 // Those of the import; where it brings none, those in force stay. Throws unusable_feed.
 rulebook rules_for(import_arguments const& arguments,
                    catalogue const* in_force,
                    service_day today) {
-  auto const beside = arguments.source / "rules.toml";
-  auto const own = arguments.rules                   ? arguments.rules
-                   : std::filesystem::exists(beside) ? std::optional{beside}
-                                                     : std::nullopt;
+  auto const own = rules_file(arguments);
   if (!own) {
     return in_force != nullptr ? *in_force->rules : rulebook::built_in();
   }
@@ -202,8 +158,15 @@ int import_feed(import_arguments const& arguments) {
   auto const rules = rules_for(arguments, in_force ? &*in_force : nullptr,
                                today_for(previous, system_clock{}.now()));
   auto bar = std::make_unique<progress_bar>();
-  auto feed = read_feed(arguments, previous, *bar);
+  auto sold = in_force && arguments.feed == format::gtfs
+                  ? sold_on(*in_force, folder, files, today_for(previous, system_clock{}.now()))
+                  : sold_departures{};
+  auto feed = read_feed(arguments, previous, std::move(sold), *bar);
   auto const prices = tariff_for(arguments, feed);
+  if (auto const own_rules = rules_file(arguments)) {
+    report_unknown_codes(*own_rules, feed.schedule, feed.report);
+  }
+  drop_notes_about_named_files(arguments, feed.report);
   auto const conflicts = conflicts_with_sold_seats(folder, files, feed.schedule,
                                                    feed.schedule.today(system_clock{}.now()));
   bar.reset();
@@ -212,11 +175,12 @@ int import_feed(import_arguments const& arguments) {
   }
   replace_catalogue(folder.path(),
                     [&] { save_catalogue(files, folder.path(), feed.schedule, prices, rules); });
-  save_findings(files, folder.path(), feed.report);
+  auto const findings = findings_csv(feed.report);
+  files.write_atomic(folder.path() / "import-report.csv", std::as_bytes(std::span{findings}));
   if (arguments.print == import_arguments::output::json) {
-    fmt::print("{}\n", boost::json::serialize(summary_of(feed.report)));
+    fmt::print("{}\n", summary_json(feed.report));
   } else {
-    print_report(feed.report);
+    fmt::print("{}", summary_text(feed.report));
   }
   return kDone;
 }

@@ -1,12 +1,13 @@
 #include "cli/commands/serve_command_line.h"
 
-#include <fstream>
 #include <sstream>
 #include <string>
 
 #include <fmt/format.h>
 #include <CLI/CLI.hpp>
 
+#include "cli/commands/encoding_option.h"
+#include "cli/commands/serve_config.h"
 #include "server/wiring/exit_code.h"
 
 namespace chepiao::app {
@@ -45,6 +46,7 @@ void add_daily(CLI::App& command, serve_arguments& a) {
                   "CSV: station, time at which the newest day goes on sale there "
                   "(docs/reference/timetable-format.md)")
       ->check(file_or_none());
+  add_encoding(command, a.encoding, "--changes-table and --sale-times");
   command
       .add_option("--sign-on", a.sign_on,
                   "an OpenID provider: docs/operations/accounts-and-access.md")
@@ -236,10 +238,7 @@ void add_serve(CLI::App& app, serve_arguments& a, std::function<int()>& run) {
 }
 
 void read_settings(CLI::App& app, std::filesystem::path const& file) {
-  auto& command = *app.get_subcommands().front();
-  command.allow_config_extras(CLI::config_extras_mode::error);
-  auto text = std::ifstream{file};
-  command.parse_from_stream(text);
+  apply_config_file(*app.get_subcommands().front(), file);
 }
 
 }  // namespace chepiao::app

@@ -22,6 +22,7 @@ struct import_arguments {
   std::optional<std::filesystem::path> stations;
   std::optional<std::filesystem::path> rules;
   std::optional<std::filesystem::path> fare_map;
+  std::string encoding;  // of the tables; empty: detect it
   enum class output : std::uint8_t { text, json };
   output print = output::text;
 };
@@ -51,6 +52,7 @@ struct serve_arguments {
   int change_wait_hours_max = 12;  // most time between two trains of a journey
   std::optional<std::filesystem::path> changes_table;
   std::optional<std::filesystem::path> sale_times;
+  std::string encoding;  // of these two tables; empty: detect it
   std::optional<std::filesystem::path> backups;
   int backups_kept = 7;
   std::optional<std::filesystem::path> payments;  // providers; none: only the sandbox

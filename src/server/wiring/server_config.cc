@@ -5,8 +5,13 @@
 #include <stdexcept>
 #include <utility>
 
+#include <spdlog/spdlog.h>
+
+#include "catalog/feed/finding_text.h"
 #include "catalog/routing/change_table.h"
 #include "catalog/timetable/sale_times.h"
+#include "catalog/timetable/toml_names.h"
+#include "platform/text/encoding.h"
 #include "server/wiring/demo_accounts.h"
 
 namespace chepiao::app {
@@ -30,33 +35,57 @@ sale_limits limits_of(serve_arguments const& a) {
   return limits;
 }
 
-change_rules changes_of(timetable const& schedule, serve_arguments const& a) {
+void log_findings(import_report const& report) {
+  for (auto const& [file, encoding] : report.encodings) {
+    if (encoding != kUtf8) {
+      spdlog::info("{} is read as {}", file, encoding);
+    }
+  }
+  for (auto const* list : {&report.notes, &report.findings}) {
+    for (auto const& finding : *list) {
+      spdlog::warn("{}", finding_text(finding));
+    }
+  }
+  for (auto const& finding : report.ignored_rows) {
+    spdlog::info("{}", finding_text(finding));
+  }
+}
+
+change_rules changes_of(timetable const& schedule,
+                        serve_arguments const& a,
+                        import_report& report) {
   auto rules = change_rules{};
   rules.at_station = std::chrono::minutes{a.change_minutes};
   rules.between_stations = std::chrono::minutes{a.city_change_minutes};
   rules.wait_max = std::chrono::hours{a.change_wait_hours_max};
   if (a.changes_table) {
     auto table = file_source{*a.changes_table};
-    rules.rows = read_change_table(schedule, table, a.changes_table->filename().string());
+    rules.rows = read_change_table(
+        schedule, {table, a.changes_table->filename().string(), report, a.encoding});
   }
   return rules;
 }
 
-std::vector<seconds> sale_times_of(timetable const& schedule, serve_arguments const& a) {
+std::vector<seconds> sale_times_of(timetable const& schedule,
+                                   serve_arguments const& a,
+                                   import_report& report) {
   if (!a.sale_times) {
     return {};
   }
   auto table = file_source{*a.sale_times};
-  return read_sale_times(schedule, table, a.sale_times->filename().string());
+  return read_sale_times(schedule, {table, a.sale_times->filename().string(), report, a.encoding});
 }
 
 std::shared_ptr<quota_policies const> load_quotas(std::filesystem::path const& folder,
-                                                  timetable const& schedule) {
+                                                  timetable const& schedule,
+                                                  import_report& report) {
   auto const file = folder / "quotas.toml";
   if (!std::filesystem::exists(file)) {
     return nullptr;
   }
-  return std::make_shared<quota_policies const>(quota_book::load(file), schedule);
+  auto book = quota_book::load(file);
+  report_unknown_codes(file, schedule, report);
+  return std::make_shared<quota_policies const>(std::move(book), schedule);
 }
 
 invoice_terms load_invoice_terms(std::filesystem::path const& folder,
@@ -93,13 +122,15 @@ server_config config_of(std::filesystem::path const& folder,
   auto config = server_config{.folder = folder, .catalog = std::move(catalog)};
   auto const& schedule = *config.catalog.schedule;
   auto const is_demo = a.run == serve_arguments::mode::demo;
-  config.changes = changes_of(schedule, a);
-  config.quotas = load_quotas(folder, schedule);
+  auto report = import_report{};
+  config.changes = changes_of(schedule, a, report);
+  config.quotas = load_quotas(folder, schedule, report);
   config.callback_networks = callback_networks(a);
   config.callback_ports.insert(config.callback_ports.end(), a.callback_ports.begin(),
                                a.callback_ports.end());
   config.sales.limits = limits_of(a);
-  config.sales.limits.sale_times = sale_times_of(schedule, a);
+  config.sales.limits.sale_times = sale_times_of(schedule, a, report);
+  log_findings(report);
   config.sales.queue_max = static_cast<std::size_t>(a.queue_max);
   config.abuse_rules = a.guarded ? guard_rules{} : no_rules();
   config.limits_addresses = a.guarded;

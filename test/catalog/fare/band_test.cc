@@ -142,9 +142,9 @@ TEST(band_table, is_read_with_a_reason_for_every_row_left_out) {
   auto const t = world.import();
   EXPECT_EQ(world.report_.reasons, (std::map<std::string, std::uint64_t>{{"bad_amount", 1},
                                                                          {"bad_band", 2},
-                                                                         {"no_price", 2},
                                                                          {"overlapping_band", 1},
                                                                          {"unknown_class", 1}}));
+  EXPECT_EQ(world.report_.ignored_reasons, (std::map<std::string, std::uint64_t>{{"no_price", 2}}));
   EXPECT_EQ(world.price(t, 10), minor_units{800});
   EXPECT_EQ(world.price(t, 11), std::nullopt);
   EXPECT_EQ(world.price(t, 5, seat_position::upper_berth, 1), minor_units{5'400});

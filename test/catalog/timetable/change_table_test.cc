@@ -23,7 +23,8 @@ class change_table : public testing::Test {
 
   std::vector<change_rules::row> read(std::string const& text) {
     auto source = text_source{text};
-    return read_change_table(schedule, source, "changes.csv");
+    auto report = import_report{};
+    return read_change_table(schedule, {source, "changes.csv", report});
   }
   std::string complaint(std::string const& text) {
     try {
@@ -56,7 +57,10 @@ TEST_F(change_table, of_two_rows_for_a_pair_the_last_counts) {
 }
 
 TEST_F(change_table, says_which_line_is_wrong) {
-  EXPECT_EQ(complaint("from,to\nSHA,SHA\n"), "changes.csv: needs the columns from, to and minutes");
+  EXPECT_EQ(complaint("from,to\nSHA,SHA\n"),
+            "changes.csv has no column minutes: the header at line 1 is \"from, to\"");
+  EXPECT_EQ(complaint("from,to,minutes\nSHA,sha,5\n"),
+            "changes.csv:2: no station has the code sha; did you mean \"SHA\"?");
   EXPECT_EQ(complaint("from,to,minutes\nSHA,SHA,5\nSHA,XXX,5\n"),
             "changes.csv:3: no station has the code XXX");
   for (auto const* minutes : {"", "x", "-1", "1441", "5.5"}) {

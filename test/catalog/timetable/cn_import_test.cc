@@ -58,8 +58,8 @@ TEST_F(cn_import, cuts_a_run_that_is_listed_twice) {
       "C7,1,甲站,-99:00,08:00,1,0\nC7,2,乙站,09:00,-99:00,1,70\n");
   EXPECT_EQ(made.report.services, 1U);
   EXPECT_EQ(made.report.stop_times, 2U);
-  EXPECT_EQ(made.report.reasons.at("doubled_run"), 2U);
-  EXPECT_EQ(made.report.findings.back().line, 5U);
+  EXPECT_EQ(made.report.ignored_reasons.at("doubled_run"), 2U);
+  EXPECT_EQ(made.report.ignored_rows.back().line, 5U);
   EXPECT_EQ(made.report.rows_read.at("info.csv"), 4U);
 }
 
@@ -126,14 +126,48 @@ TEST_F(cn_import, accounts_for_every_row_it_cannot_use) {
       "K5,1,甲站,-99:00,20:00,99,0\nK5,2\n"                         // no day, too short
       "K6,1,甲站,-99:00,07:00,1,0\nK6,2,乙站,-99:00,-99:00,1,5\nK6,3,丙站,08:00,-99:00,1,9\n");
   auto const& report = made.report;
-  EXPECT_EQ(report.services, 2U);
+  EXPECT_EQ(report.services, 1U);
   EXPECT_EQ(report.stop_times + report.rejected - report.reasons.at("bad_station_record"),
             report.rows_read.at("info.csv"));
-  EXPECT_THAT(
-      report.reasons,
-      UnorderedElementsAre(Pair("too_few_calls", 1), Pair("time_goes_back", 2), Pair("bad_time", 1),
-                           Pair("field_missing", 1), Pair("bad_day", 1), Pair("malformed_row", 1),
-                           Pair("time_missing", 1), Pair("bad_station_record", 1)));
+  EXPECT_THAT(report.reasons, UnorderedElementsAre(
+                                  Pair("too_few_calls", 1), Pair("time_goes_back", 2),
+                                  Pair("bad_time", 1), Pair("field_missing", 2), Pair("bad_day", 1),
+                                  Pair("time_missing", 3), Pair("bad_station_record", 1)));
+}
+
+TEST_F(cn_import, leaves_out_a_train_that_loses_a_stop) {
+  for (auto const* const stop : {"K2,2,乙站,2x:00,21:02,1,310", "K2,2,乙站,21:00,21:02,1,1,310",
+                                 ",2,乙站,21:00,21:02,1,310", "K2,2,,21:00,21:02,1,310"}) {
+    import(std::string{"K1,1,甲站,-99:00,20:00,1,0\nK1,2,乙站,23:00,-99:00,1,310\n"
+                       "K2,1,甲站,-99:00,20:30,1,0\n"} +
+           stop + "\nK2,3,丙站,23:00,-99:00,1,400\n");
+    EXPECT_EQ(made.report.services, 1U) << stop;
+    EXPECT_EQ(made.report.reasons["incomplete_service"], 2U) << stop;
+  }
+}
+
+TEST_F(cn_import, sorts_stops_and_keeps_those_after_a_repeated_row) {
+  import(
+      "K1,3,丙站,23:00,-99:00,1,400\nK1,1,甲站,-99:00,20:00,1,0\n"
+      "K1,2,乙站,21:00,21:02,1,310\nK1,2,乙站,21:00,21:02,1,310\n");
+  EXPECT_EQ(service_named(made.schedule, "K1").calls.size(), 3U);
+  EXPECT_EQ(made.report.ignored, 1U);
+}
+
+TEST_F(cn_import, leaves_out_a_train_with_two_versions_of_a_stop) {
+  import(
+      "K1,1,甲站,-99:00,20:00,1,0\nK1,2,乙站,23:00,-99:00,1,310\n"
+      "K2,1,甲站,-99:00,20:30,1,0\nK2,2,乙站,21:00,21:02,1,310\nK2,2,丙站,22:00,-99:00,1,400\n");
+  EXPECT_EQ(made.report.services, 1U);
+  EXPECT_EQ(made.report.reasons["conflicting_run"], 3U);
+}
+
+TEST_F(cn_import, reads_a_station_list_of_several_lines) {
+  test::write_file(*options.stations,
+                   "@jia|甲站|JIA|jiazhan|jz|0\r\n@yiz|乙站|YIA|yizhan|yz|1\r\n");
+  import("K1,1,甲站,-99:00,20:00,1,0\nK1,2,乙站,23:00,-99:00,1,310\n");
+  EXPECT_TRUE(made.schedule.station_by_code("YIA"));
+  EXPECT_TRUE(made.report.findings.empty());
 }
 
 TEST_F(cn_import, runs_every_day_from_a_week_back) {

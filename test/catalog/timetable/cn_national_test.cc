@@ -64,9 +64,9 @@ TEST_F(cn_national, has_the_known_counts) {
 
 TEST_F(cn_national, accounts_for_every_row) {
   auto const& report = made_->report;
-  EXPECT_EQ(report.stop_times + report.rejected, report.rows_read.at("info.csv"));
-  EXPECT_EQ(reason("doubled_run"), 67U);
-  EXPECT_EQ(report.rejected, 67U);
+  EXPECT_EQ(report.stop_times + report.ignored, report.rows_read.at("info.csv"));
+  EXPECT_EQ(report.ignored_reasons.at("doubled_run"), 67U);
+  EXPECT_EQ(report.rejected, 0U);
   EXPECT_EQ(reason("distance_unusable"), 1'033U);
   EXPECT_EQ(reason("station_without_code"), 563U);
   EXPECT_EQ(reason("day_zero"), 11U);

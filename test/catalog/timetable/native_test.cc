@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "catalog/import/import.h"
+#include "catalog/import/native_days.h"
 #include "catalog/import/native_values.h"
 #include "test/catalog/timetable/tiny_feed.h"
 #include "test/support/temporary_folder.h"
@@ -140,7 +141,11 @@ TEST(kilometres, are_read_to_the_metre) {
   EXPECT_EQ(parse_kilometres("0"), 0);
   EXPECT_EQ(parse_kilometres("1318"), 1'318'000);
   EXPECT_EQ(parse_kilometres("6.25"), 6'250);
-  for (auto const* const bad : {"", "-1", ".5", "6.", "6.1234", "123456", "1e3"}) {
+  EXPECT_EQ(parse_kilometres("6,25"), 6'250);
+  EXPECT_EQ(parse_kilometres(".5"), 500);
+  EXPECT_EQ(parse_kilometres("1e3"), 1'000'000);
+  EXPECT_EQ(parse_kilometres("410.49999999999994"), 410'500);
+  for (auto const* const bad : {"", "-1", ".", "1,318", "123456", "6 km"}) {
     EXPECT_FALSE(parse_kilometres(bad)) << bad;
   }
 }

@@ -21,7 +21,7 @@ class sale_times : public testing::Test {
   }
   std::vector<seconds> read(std::string const& text) {
     auto source = text_source{text};
-    return read_sale_times(schedule, source, "times.csv");
+    return read_sale_times(schedule, {source, "times.csv", report});
   }
   std::string complaint(std::string const& text) {
     try {
@@ -34,6 +34,7 @@ class sale_times : public testing::Test {
   }
 
   timetable schedule;
+  import_report report;
 };
 
 TEST_F(sale_times, stand_by_station_and_are_midnight_for_others) {
@@ -48,10 +49,24 @@ TEST_F(sale_times, stand_by_station_and_are_midnight_for_others) {
             std::chrono::minutes{8 * 60 + 5});
 }
 
+TEST_F(sale_times, are_read_as_spreadsheets_write_them) {
+  auto const clean = read("station,time\nSHA,14:30\n");
+  for (auto const* time : {"14:30:00", "2:30:00 PM", "１４：３０"}) {
+    EXPECT_EQ(read(std::string{"起售时间\rStation;Time\rＳＨＡ;"} + time), clean) << time;
+  }
+}
+
+TEST_F(sale_times, report_a_station_with_two_times) {
+  read("station,time\nSHA,14:30\nSHA,14:30\nSHA,15:00\n");
+  ASSERT_EQ(report.notes.size(), 1U);
+  EXPECT_EQ(report.notes[0].line, 4U);
+}
+
 TEST_F(sale_times, say_which_line_is_wrong) {
-  EXPECT_EQ(complaint("station\nSHA\n"), "times.csv: needs the columns station and time");
+  EXPECT_EQ(complaint("station\nSHA\n"),
+            "times.csv has no column time: the header at line 1 is \"station\"");
   EXPECT_EQ(complaint("station,time\nXXX,08:00\n"), "times.csv:2: no station has the code XXX");
-  for (auto const* wrong : {"24:00", "8", "08:60", "08:5", "-1:00", "08:00:00", ""}) {
+  for (auto const* wrong : {"24:00", "8", "08:60", "08:5", "-1:00", "08:00:30", ""}) {
     EXPECT_EQ(complaint(std::string{"station,time\nSHA,"} + wrong + "\n"),
               "times.csv:2: a time is HH:MM, up to 23:59")
         << wrong;

@@ -1,0 +1,64 @@
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "catalog/feed/table_folder.h"
+#include "catalog/timetable/timetable.h"
+#include "platform/base/passenger_type.h"
+
+namespace chepiao {
+
+// One row of a fare table of the native format. A cell that cannot be used rejects the row, once,
+// and reads as a default value: check `usable` before taking the values.
+class fare_table_row {
+ public:
+  fare_table_row(table_file const& table, timetable const& schedule, import_report const& report)
+      : table_{table}, schedule_{schedule}, report_{report} {}
+
+  std::string_view operator[](std::string_view column) const { return table_[column]; }
+  bool has_column(std::string_view name) const { return table_.rows().column(name).has_value(); }
+  std::uint64_t line() const { return table_.rows().line(); }
+
+  station_id station(std::string_view column);
+  place_class_id place_class();
+  passenger_type passenger();
+  // A whole number from 0 to 1,000,000,000, which may be followed by `unit`.
+  std::int64_t number(std::string_view column, std::string_view unit = {});
+  minor_units amount(std::string_view column);
+  // An amount that is empty, "-" or 0 is no price: 0 is returned.
+  minor_units optional_amount(std::string_view column);
+
+  void reject(std::string reason, std::string detail);
+  void ignore(std::string reason, std::string detail);
+
+  bool usable() const { return !dropped_; }
+  // The finding that rejected the row, if one did.
+  std::optional<import_report::finding> const& rejection() const { return rejection_; }
+
+ private:
+  table_file const& table_;
+  timetable const& schedule_;
+  import_report const& report_;
+  bool dropped_ = false;
+  std::optional<import_report::finding> rejection_;
+};
+
+// Reader of the fare tables in a folder.
+struct fare_table_folder {
+  table_folder const& folder;
+  timetable const& schedule;
+  import_report& report;
+
+  // Calls `take` for each row; does nothing when the table is absent or empty. Prices would fall
+  // back to another table unnoticed, so this throws unusable_feed "bad_fares" when rows are
+  // rejected and none is usable, or when a column looks like a misspelling of an absent one.
+  void read(std::string_view name,
+            table_columns const&,
+            std::function<void(fare_table_row&)> const& take) const;
+};
+
+}  // namespace chepiao

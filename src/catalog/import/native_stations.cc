@@ -1,0 +1,73 @@
+#include "catalog/import/native_stations.h"
+
+#include <tuple>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "catalog/timetable/known_names.h"
+
+namespace chepiao {
+namespace {
+
+auto station_cells(station const& s) {
+  return std::tie(s.name, s.name_en, s.pinyin, s.initials, s.city, s.zone);
+}
+
+}  // namespace
+
+native_stations::native_stations(table_folder const& folder,
+                                 timetable const* previous,
+                                 timetable_builder& builder) {
+  auto const table =
+      folder.open("stations.csv", {.required = {"code", "name"},
+                                   .optional = {"name_en", "pinyin", "initials", "city", "zone"}});
+  for (auto row = table->next(); row != table_row::end; row = table->next()) {
+    if (row == table_row::malformed) {
+      table->reject("malformed_row", table->rows().problem());
+    } else {
+      add(*table, previous, builder);
+    }
+  }
+}
+
+void native_stations::add(table_file const& row,
+                          timetable const* previous,
+                          timetable_builder& builder) {
+  auto code = plain_code(row["code"]);
+  auto made = station{};
+  // Orders refer to the code, so one that is already in use keeps its spelling.
+  auto const in_use = previous != nullptr && previous->station_by_code(row["code"]);
+  made.code = in_use ? row["code"] : code;
+  made.name = row["name"];
+  made.name_en = row["name_en"];
+  made.pinyin = plain_code(row["pinyin"]);
+  made.initials = plain_code(row["initials"]);
+  made.city = row["city"];
+  made.zone = plain_code(row["zone"]);
+  if (code.empty() || made.name.empty()) {
+    row.reject("field_missing", fmt::format("{}{}: the {} is empty", code, made.name,
+                                            code.empty() ? "code" : "name"));
+  } else if (auto const first = by_code_.find(code); first != by_code_.end()) {
+    auto const detail = fmt::format("{} is already in line {}", code, first->second.line);
+    if (station_cells(made) == station_cells(stations_[first->second.index])) {
+      row.ignore("duplicate_row", detail);
+    } else {
+      row.reject("duplicate_station", detail);
+    }
+  } else if (!made.zone.empty() && !timetable_builder::zone_known(made.zone)) {
+    row.reject("unknown_zone",
+               value_problem("zone", made.zone, "is not an IANA time zone like Asia/Shanghai"));
+  } else {
+    by_code_.emplace(std::move(code),
+                     entry{builder.add_station(made), stations_.size(), row.rows().line()});
+    stations_.push_back(std::move(made));
+  }
+}
+
+std::optional<station_id> native_stations::find(std::string_view code) const {
+  auto const found = by_code_.find(plain_code(code));
+  return found == by_code_.end() ? std::nullopt : std::optional{found->second.id};
+}
+
+}  // namespace chepiao

@@ -1,0 +1,188 @@
+#include "cli/commands/import_summary.h"
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <ranges>
+#include <set>
+#include <string_view>
+#include <vector>
+
+#include <fmt/format.h>
+#include <boost/json.hpp>
+
+#include "catalog/feed/finding_text.h"
+#include "catalog/feed/remedies.h"
+#include "platform/text/encoding.h"
+
+namespace chepiao::app {
+namespace {
+
+using finding_list = std::vector<import_report::finding>;
+
+constexpr auto kFindingsShown = std::size_t{20};
+constexpr auto kFindingsInJson = std::size_t{100};
+
+// The first findings, and the first of every other reason, so that many of one hide no other.
+std::vector<import_report::finding const*> sample_of(finding_list const& findings,
+                                                     std::size_t first) {
+  auto sample = std::vector<import_report::finding const*>{};
+  auto reasons = std::set<std::string_view>{};
+  for (auto const& finding : findings) {
+    if (reasons.insert(finding.reason).second || sample.size() < first) {
+      sample.push_back(&finding);
+    }
+  }
+  return sample;
+}
+
+std::string finding_lines(finding_list const& findings, std::uint64_t total) {
+  auto text = std::string{};
+  auto const sample = sample_of(findings, kFindingsShown);
+  for (auto const* const finding : sample) {
+    text += fmt::format("  {}\n", finding_text(*finding));
+  }
+  if (findings.size() > sample.size()) {
+    text += fmt::format("  ... {} of {} findings are in import-report.csv in the data folder\n",
+                        findings.size(), total);
+  }
+  return text;
+}
+
+std::string count_lines(std::map<std::string, std::uint64_t> const& reasons) {
+  auto text = std::string{};
+  for (auto const& [reason, rows] : reasons) {
+    text += fmt::format("  {:8} {}\n", rows, reason);
+  }
+  return text;
+}
+
+std::string encoding_lines(import_report const& report) {
+  auto files = std::map<std::string_view, std::vector<std::string_view>>{};
+  for (auto const& [file, encoding] : report.encodings) {
+    if (encoding != kUtf8) {
+      files[encoding].push_back(file);
+    }
+  }
+  auto text = std::string{};
+  for (auto const& [encoding, names] : files) {
+    text += fmt::format("Read as {}: {}\n", encoding, fmt::join(names, ", "));
+  }
+  return text;
+}
+
+std::string remedy_section(import_report const& report) {
+  auto reasons = std::set<std::string_view>{};
+  for (auto const& reason : std::views::keys(report.reasons)) {
+    reasons.insert(reason);
+  }
+  for (auto const& note : report.notes) {
+    reasons.insert(note.reason);
+  }
+  auto text = std::string{};
+  for (auto const reason : reasons) {
+    if (auto const remedy = remedy_lines(reason, "    "); !remedy.empty()) {
+      text += fmt::format("  {}:{}\n", reason, remedy);
+    }
+  }
+  return text.empty() ? text : "What to do\n" + text;
+}
+
+template <typename Value>
+boost::json::object object_from(std::map<std::string, Value> const& values) {
+  auto object = boost::json::object{};
+  for (auto const& [name, value] : values) {
+    object[name] = value;
+  }
+  return object;
+}
+
+boost::json::array findings_json(finding_list const& findings) {
+  auto list = boost::json::array{};
+  for (auto const* const finding : sample_of(findings, kFindingsInJson)) {
+    auto item = boost::json::object{{"file", finding->file},
+                                    {"line", finding->line},
+                                    {"reason", finding->reason},
+                                    {"detail", finding->detail}};
+    if (auto const remedy = remedy_for(finding->reason)) {
+      item["remedy"] = remedy->en;
+      item["remedy_zh"] = remedy->zh;
+    }
+    list.push_back(std::move(item));
+  }
+  return list;
+}
+
+std::string csv_quoted(std::string_view text) {
+  auto out = std::string{"\""};
+  for (auto const c : text) {
+    out.append(c == '"' ? 2 : 1, c);
+  }
+  return out + '"';
+}
+
+}  // namespace
+
+std::string summary_text(import_report const& report) {
+  auto text = fmt::format(
+      "{} services ({} runs), {} stations, {} stops, {} departures in the presale window\n",
+      report.services, report.runs, report.stops, report.stop_times, report.departures);
+  text += encoding_lines(report);
+  if (report.formations_assumed) {
+    text += "The feed names no coaches: formations are assumed by kind of service.\n";
+  }
+  if (report.fares_assumed) {
+    text += "The feed has no usable fares: prices per kilometre are assumed.\n";
+  }
+  text += fmt::format("{} rows rejected, {} repaired\n", report.rejected, report.repaired);
+  text += count_lines(report.reasons);
+  text += finding_lines(report.findings, report.rejected + report.repaired);
+  if (report.ignored > 0) {
+    text += fmt::format("{} rows ignored\n{}", report.ignored, count_lines(report.ignored_reasons));
+  }
+  if (!report.notes.empty()) {
+    text += "Notes\n" + finding_lines(report.notes, report.notes.size());
+  }
+  return text + remedy_section(report);
+}
+
+std::string summary_json(import_report const& report) {
+  return boost::json::serialize(
+      boost::json::object{{"services", report.services},
+                          {"runs", report.runs},
+                          {"stops", report.stops},
+                          {"stop_times", report.stop_times},
+                          {"departures", report.departures},
+                          {"rejected", report.rejected},
+                          {"repaired", report.repaired},
+                          {"reasons", object_from(report.reasons)},
+                          {"rows_read", object_from(report.rows_read)},
+                          {"formations_assumed", report.formations_assumed},
+                          {"fares_assumed", report.fares_assumed},
+                          {"ignored", report.ignored},
+                          {"ignored_reasons", object_from(report.ignored_reasons)},
+                          {"encodings", object_from(report.encodings)},
+                          {"findings", findings_json(report.findings)},
+                          {"notes", findings_json(report.notes)},
+                          {"ignored_rows", findings_json(report.ignored_rows)}});
+}
+
+std::string findings_csv(import_report const& report) {
+  auto csv = std::string{"file,line,reason,detail\n"};
+  auto listed = std::uint64_t{0};
+  for (auto const* list : {&report.findings, &report.notes, &report.ignored_rows}) {
+    for (auto const& f : *list) {
+      csv +=
+          fmt::format("{},{},{},{}\n", csv_quoted(f.file), f.line, f.reason, csv_quoted(f.detail));
+    }
+    listed += list->size();
+  }
+  auto const total = report.rejected + report.repaired + report.notes.size() + report.ignored;
+  if (total > listed) {
+    csv += fmt::format("\"\",0,findings_omitted,\"{} more findings are not listed\"\n",
+                       total - listed);
+  }
+  return csv;
+}
+
+}  // namespace chepiao::app
