@@ -152,7 +152,7 @@ constexpr auto kImportRemedies = std::to_array<remedy_entry>({
     {"bad_exception_type", {"Write 1 to add the date, or 2 to remove it.", "加开填 1，停运填 2。"}},
     {"conflicting_exception",
      {"Keep one row for each service and date.", "每个 service_id 的每个日期只保留一行。"}},
-    {"bad_time time_missing time_missing_at_end time_range",
+    {"bad_time time_missing time_missing_at_end time_missing_mid_run time_range",
      {"Write a time such as 08:05:00.", "请填写时间，例如 08:05:00。"}},
     {"time_interpolated",
      {"Add the times if the estimate is not good enough.", "如推算的时刻不准确，请补填时刻。"}},
@@ -212,7 +212,7 @@ constexpr auto kImportRemedies = std::to_array<remedy_entry>({
     {"bad_days",
      {"Write days like 12345 2026-01-01..2026-06-30 -2026-05-01, in a cell formatted as text.",
       "请按 12345 2026-01-01..2026-06-30 -2026-05-01 的格式填写开行日期，并将单元格设为文本。"}},
-    {"bad_day", {"Count the day of arrival from 1.", "到达日请从 1 开始计数。"}},
+    {"bad_day day_zero", {"Count the day of arrival from 1.", "到达日请从 1 开始计数。"}},
     {"bad_door", {"Write 1, 0 or nothing.", "请填写 1、0 或留空。"}},
     {"unknown_station unknown_class unknown_formation unknown_area unknown_kind "
      "unknown_passenger_type",
@@ -227,12 +227,17 @@ constexpr auto kImportRemedies = std::to_array<remedy_entry>({
      {"Give each band a range of kilometres that overlaps no other, and a berth of lower, middle, "
       "upper or none.",
       "各里程段不能重叠，铺位请填写 lower、middle、upper 或留空。"}},
-    {"bad_station_record not_a_station_list",
+    {"bad_station_record not_a_station_list station_list_too_large",
      {"Use the 12306 station list, or a table of names and codes.",
       "请使用 12306 车站列表，或包含站名和电报码的表格。"}},
     {"station_without_code",
      {"Pass a station list that has the station with --stations.",
       "请用 --stations 指定包含该车站的车站列表。"}},
+    {"rules_changed",
+     {"Keep the rule sets in force as they are, and add new ones with new ids.",
+      "请保持已生效的规则不变，并以新的编号添加新规则。"}},
+    {"too_many_classes",
+     {"Use at most 255 classes in the formations.", "编组中的席别不得超过 255 种。"}},
 });
 
 }  // namespace
