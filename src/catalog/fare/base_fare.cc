@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <chrono>
 
 #include "catalog/fare/rounding.h"
 
@@ -116,23 +117,48 @@ class end_areas {
   bool unlisted_;
 };
 
-bool fits_network(tariff const& prices, std::int32_t network, std::string const& kind) {
-  auto const has = [&](std::vector<std::string> const& kinds) {
-    return std::ranges::find(kinds, kind) != kinds.end();
+bool fits_network(tariff const& prices, std::int32_t network, service const& run) {
+  // Catalogues of release 0.1.0 store no route ids, and their networks list route names.
+  auto const& route = run.route.empty() ? run.kind : run.route;
+  auto const has = [&](std::vector<std::string> const& routes) {
+    return std::ranges::binary_search(routes, route);
   };
   auto const& networks = prices.areas.networks;
   if (network == kUnlistedArea) return std::ranges::none_of(networks, has);
   return network == kAnyArea || has(networks[static_cast<std::size_t>(network)]);
 }
 
-// GTFS counts the time of day from midnight, and the day with it.
+// The journey stops in each of the fare's areas and in no other. Stations without an area do not
+// count.
+bool fits_areas_visited(tariff const& prices, area_fare const& fare, fare_journey const& j) {
+  if (fare.through.empty()) return true;
+  auto visited = std::vector<bool>(fare.through.size());
+  for (auto i = std::to_underlying(j.from); i <= std::to_underlying(j.to); ++i) {
+    auto const areas = std::ranges::equal_range(prices.station_areas, j.run.calls[i].at, {},
+                                                &std::pair<station_id, std::int32_t>::first);
+    auto covered = areas.empty();
+    for (auto const& entry : areas) {
+      if (auto const at = std::ranges::find(fare.through, entry.second); at != fare.through.end()) {
+        visited[static_cast<std::size_t>(at - fare.through.begin())] = true;
+        covered = true;
+      }
+    }
+    if (!covered) return false;
+  }
+  return std::find(visited.begin(), visited.end(), false) == visited.end();
+}
+
+// GTFS compares timeframes with the date and the clock at the station.
 bool fits_time(tariff const& prices,
                std::uint32_t group,
-               std::int32_t seconds_of_service,
-               service_day day) {
-  constexpr auto kDay = 86'400;
-  auto const at = seconds_of_service % kDay;
-  auto const on = day + seconds_of_service / kDay;
+               timetable const& schedule,
+               station_id station,
+               instant moment) {
+  auto const local =
+      std::chrono::floor<seconds>(moment.time_since_epoch()) + schedule.utc_offset(station, moment);
+  auto const day = std::chrono::floor<std::chrono::days>(local);
+  auto const at = (local - day).count();
+  auto const on = service_day{static_cast<std::int32_t>(day.count())};
   return std::ranges::any_of(prices.areas.timeframes[group], [&](fare_timeframe const& t) {
     return t.from_s <= at && at < t.until_s && t.days.runs_on(on);
   });
@@ -141,12 +167,10 @@ bool fits_time(tariff const& prices,
 bool fits_times(tariff const& prices, area_fare const& f, fare_journey const& j) {
   if (!f.departs && !f.arrives) return true;
   if (!j.day) return false;
-  auto const& first = j.run.calls[std::to_underlying(j.from)];
-  auto const& last = j.run.calls[std::to_underlying(j.to)];
-  auto const leaves = first.departs_s != kNoTime ? first.departs_s : first.arrives_s;
-  auto const reaches = last.arrives_s != kNoTime ? last.arrives_s : last.departs_s;
-  return (!f.departs || fits_time(prices, *f.departs, leaves, *j.day)) &&
-         (!f.arrives || fits_time(prices, *f.arrives, reaches, *j.day));
+  return (!f.departs || fits_time(prices, *f.departs, j.schedule, j.origin(),
+                                  j.schedule.departs_at(j.run, *j.day, j.from))) &&
+         (!f.arrives || fits_time(prices, *f.arrives, j.schedule, j.destination(),
+                                  j.schedule.arrives_at(j.run, *j.day, j.to)));
 }
 
 }  // namespace
@@ -171,10 +195,10 @@ area_fare const* area_fare_for(tariff const& prices,
   auto const to = end_areas{prices, j.destination(), prices.listed_to};
   auto const* best = static_cast<area_fare const*>(nullptr);
   for (auto const& f : fares) {
-    auto const fits = from.fit(f.from) && to.fit(f.to) &&
-                      fits_network(prices, f.network, j.run.kind) &&
+    auto const fits = from.fit(f.from) && to.fit(f.to) && fits_network(prices, f.network, j.run) &&
                       f.place_class.value_or(j.place_class) == j.place_class &&
-                      f.passenger.value_or(passenger) == passenger && fits_times(prices, f, j);
+                      f.passenger.value_or(passenger) == passenger &&
+                      fits_areas_visited(prices, f, j) && fits_times(prices, f, j);
     if (!fits) {
       continue;
     }

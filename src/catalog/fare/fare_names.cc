@@ -3,7 +3,7 @@
 #include <array>
 #include <utility>
 
-#include "catalog/import/gtfs_value.h"
+#include "catalog/feed/cell_values.h"
 
 namespace chepiao {
 namespace {
@@ -42,10 +42,8 @@ std::optional<seat_position> berth_by_name(std::string_view name) {
 
 std::optional<std::int32_t> clock_time(std::string_view text) {
   constexpr auto kDay = 86'400;
-  auto const made = parse_gtfs_time(text);
-  return made.readable && made.seconds != kNoTime && made.seconds <= kDay
-             ? std::optional{made.seconds}
-             : std::nullopt;
+  auto const made = parse_time(text);
+  return made && *made <= kDay ? std::optional{*made} : std::nullopt;
 }
 
 }  // namespace chepiao

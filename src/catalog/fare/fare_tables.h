@@ -58,7 +58,7 @@ struct fare_area {
   std::vector<station_id> stations;  // sorted
 };
 
-// When an area fare holds: the time of departure at the boarding station, in the service's zone.
+// When an area fare holds: the local time at the station of departure or arrival.
 struct fare_timeframe {
   std::int32_t from_s = 0;       // of the day
   std::int32_t until_s = 86400;  // exclusive
@@ -76,6 +76,7 @@ struct area_fare {
   std::int32_t priority = 0;                  // the highest decides, then the lowest price
   std::int32_t leg_group = -1;                // index into leg_groups; -1: none
   minor_units amount{};
+  std::vector<std::int32_t> through{};  // exactly the areas that the journey visits; empty: any
 };
 
 // What a second leg costs after a first one.
@@ -100,7 +101,8 @@ struct transfer_fare {
 
 struct area_tables {
   std::vector<fare_area> areas;
-  std::vector<std::vector<std::string>> networks;       // kinds of service
+  // Sets of service::route, or of service::kind where the timetable stores no routes. Sorted.
+  std::vector<std::vector<std::string>> networks;
   std::vector<std::vector<fare_timeframe>> timeframes;  // groups
   std::vector<std::string> leg_groups;
   std::vector<area_fare> fares;  // sorted by `from`

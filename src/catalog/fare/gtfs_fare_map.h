@@ -12,7 +12,7 @@
 namespace chepiao {
 
 // What GTFS does not say of a fare: its class, who it is for, whether it holds the way back. The
-// format of docs/reference/timetable-format.md, fare map.
+// format of docs/reference/gtfs.md, fare map.
 struct gtfs_fare_map {
   struct entry {
     std::string id;  // pattern of timetable/name_pattern.h

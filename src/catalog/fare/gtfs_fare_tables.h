@@ -14,14 +14,12 @@ namespace chepiao {
 
 // What the fare files of a feed refer to.
 struct gtfs_fare_references {
-  std::map<std::string, station_id, std::less<>> stations;                // by stop_id
-  std::map<std::string, std::vector<station_id>, std::less<>> zones;      // by zone_id
-  std::map<std::string, std::string, std::less<>> kinds;                  // by route_id
-  std::map<std::string, std::vector<std::string>, std::less<>> networks;  // kinds by network_id
-  gtfs_rows<calendar> services;
+  gtfs_feed feed;                                                     // without trips
+  std::vector<std::optional<station_id>> stations;                    // by stop; none: not served
+  std::map<std::string, std::vector<station_id>, std::less<>> zones;  // by zone_id
 };
 
-// Stops, their zones, routes and services. Stops that no train calls at are left out.
+// Agencies, routes, services, and stops with their zones.
 gtfs_fare_references read_fare_references(gtfs_input&, timetable const&);
 
 // Areas and networks of a tariff by their ids, made at their first use.
@@ -32,7 +30,7 @@ class gtfs_fare_places {
   std::int32_t area(std::string_view id);
   std::optional<std::int32_t> known_area(std::string_view id) const;
   void put_in(std::string_view area, station_id);
-  std::int32_t network(std::string const& id, std::vector<std::string> const& kinds);
+  std::int32_t network(std::string const& id, std::vector<std::string> const& route_ids);
 
  private:
   area_tables& made_;
@@ -48,10 +46,35 @@ struct gtfs_fare_job {
   area_tables& made;
 };
 
+// Both throw unusable_feed "unreadable_fares".
 void read_fares_v1(gtfs_fare_job const&);
 void read_fares_v2(gtfs_fare_job const&);
 
-// "3.75" as minor units; nothing for what is no price in this currency.
-std::optional<minor_units> parse_gtfs_price(std::string_view, currency);
+// A price of fare_attributes.txt or fare_products.txt, with what the fare map says of it.
+struct gtfs_price {
+  std::optional<passenger_type> passenger;
+  std::optional<place_class_id> place_class;
+  minor_units amount{};  // negative: a discount on a transfer
+};
+
+struct gtfs_price_columns {
+  std::size_t id;
+  std::size_t amount;
+  gtfs_table::column money;
+};
+
+// The price of the current row. Nothing when the row has been rejected or ignored.
+std::optional<gtfs_price> read_gtfs_price(gtfs_table&,
+                                          gtfs_price_columns const&,
+                                          gtfs_fare_job const&);
+
+// Throws unusable_feed "unreadable_fares" when an unknown column of a table of rules looks like a
+// condition that the table lacks. Without the condition, its fares would apply too widely.
+void require_known_conditions(gtfs_table const&, std::string_view table);
+
+// "3.75" as minor units of the currency.
+cell_value<minor_units> parse_gtfs_price(std::string_view,
+                                         currency,
+                                         comma_use = comma_use::unknown);
 
 }  // namespace chepiao

@@ -1,54 +1,158 @@
 #include "catalog/fare/gtfs_fares.h"
 
-#include <array>
+#include <algorithm>
+#include <set>
+#include <span>
 #include <string_view>
+
+#include <fmt/format.h>
 
 #include "catalog/fare/gtfs_fare_tables.h"
 #include "catalog/fare/gtfs_fare_upgrade.h"
 #include "catalog/feed/feed_source.h"
+#include "catalog/feed/finding_text.h"
 
 namespace chepiao {
 namespace {
 
-constexpr auto kFareFiles = std::to_array<std::string_view>(
-    {"fare_attributes.txt", "fare_rules.txt", "areas.txt", "stop_areas.txt", "networks.txt",
-     "route_networks.txt", "timeframes.txt", "rider_categories.txt", "fare_products.txt",
-     "fare_leg_rules.txt", "fare_transfer_rules.txt"});
+// import_gtfs has counted the rows of the fare files.
+bool has_rows(gtfs_input const& input, std::string_view table) {
+  auto const& counted = input.report().rows_read;
+  auto const found = counted.find(input.file_of(table));
+  return found != counted.end() && found->second > 0;
+}
+
+// Rows in another currency are no fault of the table: gtfs_currency has kept the older one.
+std::uint64_t faulty_rows(import_report const& report) {
+  auto const foreign = report.reasons.find("foreign_currency");
+  return report.rejected - (foreign == report.reasons.end() ? 0 : foreign->second);
+}
+
+void require_prices(gtfs_input const& input, std::string_view rules, std::string_view prices) {
+  if (has_rows(input, rules) && !has_rows(input, prices)) {
+    throw unusable_feed{
+        "unreadable_fares",
+        fmt::format("{} has no prices: {}", input.file_of(rules),
+                    input.has(prices) ? input.file_of(prices) + " has no rows that can be read"
+                                      : input.missing_file(prices).what())};
+  }
+}
+
+[[noreturn]] void refuse_fares(std::span<import_report::finding const> findings) {
+  constexpr auto kShownMax = std::size_t{10};
+  auto message = std::string{"the feed has fares, and none can be used"};
+  auto shown = std::set<std::string_view>{};
+  for (auto const& finding : findings) {
+    if (shown.size() < kShownMax && shown.insert(finding.reason).second) {
+      message += "\n  " + finding_text(finding) + remedy_lines(finding.reason, "    ");
+    }
+  }
+  throw unusable_feed{"unreadable_fares", message};
+}
+
+// The specification's fares have a direction, so a mirrored one yields to every written one.
+void mirror_gtfs_fares(tariff& made, gtfs_input const& input) {
+  auto const written = made.areas.fares.size();
+  mirror_prices(made);
+  auto const mirrored = std::span{made.areas.fares}.subspan(written);
+  for (auto& fare : mirrored) {
+    fare.priority = -1;
+  }
+  if (!mirrored.empty()) {
+    input.report().note(
+        {input.file_of("fare_rules.txt"), 0, "fares_mirrored",
+         fmt::format("{} rules have no reverse and also price the way back, where no other does",
+                     mirrored.size())});
+  }
+}
+
+void note_routes_without_fare(area_tables const& made, gtfs_fare_job const& job) {
+  auto networks = std::set<std::int32_t>{};
+  for (auto const& fare : made.fares) {
+    networks.insert(fare.network);
+  }
+  if (networks.contains(kAnyArea)) {
+    return;
+  }
+  auto listed = std::set<std::string_view>{};
+  auto priced = std::set<std::string_view>{};
+  for (auto i = std::size_t{0}; i < made.networks.size(); ++i) {
+    listed.insert(made.networks[i].begin(), made.networks[i].end());
+    if (networks.contains(static_cast<std::int32_t>(i))) {
+      priced.insert(made.networks[i].begin(), made.networks[i].end());
+    }
+  }
+  auto served = std::set<std::string_view>{};
+  for (auto const& each : job.schedule.services) {
+    served.insert(each.route);
+  }
+  for (auto const& route : job.known.feed.routes.all()) {
+    auto const has_fare = priced.contains(route.id) ||
+                          (networks.contains(kUnlistedArea) && !listed.contains(route.id));
+    if (served.contains(route.id) && !has_fare) {
+      job.input.report().note(
+          {job.input.file_of("routes.txt"), route.line, "route_without_fare",
+           fmt::format("no fare applies to route {}, so it cannot be booked", route.id)});
+    }
+  }
+}
+
+void note_transfer_fares(gtfs_input const& input) {
+  for (auto const* const table : {"fare_leg_join_rules.txt", "fare_transfer_rules.txt"}) {
+    if (has_rows(input, table)) {
+      input.report().note({input.file_of(table), 0, "transfer_fares_not_applied",
+                           "each leg of a journey is charged its own fare"});
+    }
+  }
+}
 
 }  // namespace
 
 std::optional<tariff> gtfs_fares(std::filesystem::path const& zip_or_folder,
                                  timetable const& schedule,
                                  gtfs_fare_map const& map,
-                                 import_report& report) {
-  auto silent = import_report{};
-  auto const no_progress = import_progress{};
-  auto timetable_files = gtfs_input{open_feed(zip_or_folder), silent, no_progress};
-  auto const known = read_fare_references(timetable_files, schedule);
-
-  // The import of the timetable has only counted these rows.
-  for (auto const name : kFareFiles) {
-    if (auto const counted = report.rows_read.find(std::string{name});
-        counted != report.rows_read.end()) {
-      counted->second = 0;
-    }
-  }
+                                 import_report& report,
+                                 std::string const& encoding) {
+  auto input = gtfs_input{open_feed(zip_or_folder), report, {}, encoding};
+  auto const has_v2 = input.has("fare_leg_rules.txt") && input.has("fare_products.txt");
+  auto const has_v1 = input.has("fare_attributes.txt");
+  auto const faulty_before = faulty_rows(report);
+  auto const listed_before = report.findings.size();
   auto made = tariff{};
   made.version = kGtfsTariffVersion;
-  auto input = gtfs_input{open_feed(zip_or_folder), report, no_progress};
-  auto const job = gtfs_fare_job{input, schedule, map, known, made.areas};
-  if (input.has("fare_leg_rules.txt") && input.has("fare_products.txt")) {
-    read_fares_v2(job);
-  }
-  if (made.areas.fares.empty() && input.has("fare_attributes.txt")) {
-    made.areas = {};
-    read_fares_v1(job);
-    if (map.mirror == gtfs_fare_map::direction::both_ways) {
-      mirror_prices(made);
+  if (has_v1 || has_v2) {
+    auto silent = import_report{};
+    auto timetable_files = gtfs_input{open_feed(zip_or_folder), silent, {}, encoding};
+    auto const known = read_fare_references(timetable_files, schedule);
+    auto const job = gtfs_fare_job{input, schedule, map, known, made.areas};
+    if (has_v2) {
+      read_fares_v2(job);
+    }
+    if (!made.areas.fares.empty()) {
+      note_transfer_fares(input);
+    } else if (has_v1) {
+      made.areas = {};
+      read_fares_v1(job);
+      if (map.mirror == gtfs_fare_map::direction::both_ways) {
+        mirror_gtfs_fares(made, input);
+      }
+    }
+    if (!made.areas.fares.empty()) {
+      note_routes_without_fare(made.areas, job);
+      made.build_index();
+      return made;
     }
   }
-  made.build_index();
-  return made.areas.fares.empty() ? std::nullopt : std::optional{std::move(made)};
+  require_prices(input, "fare_rules.txt", "fare_attributes.txt");
+  require_prices(input, "fare_leg_rules.txt", "fare_products.txt");
+  if (faulty_rows(report) > faulty_before) {
+    refuse_fares(std::span{report.findings}.subspan(listed_before));
+  }
+  if (has_rows(input, "fare_products.txt") && !has_rows(input, "fare_leg_rules.txt")) {
+    report.note({input.file_of("fare_products.txt"), 0, "file_not_used",
+                 "its products apply to no journey without rows in fare_leg_rules.txt"});
+  }
+  return std::nullopt;
 }
 
 }  // namespace chepiao

@@ -1,25 +1,41 @@
 #include <algorithm>
+#include <limits>
+#include <set>
+
+#include <fmt/format.h>
 
 #include "catalog/fare/gtfs_fare_tables.h"
 #include "catalog/import/gtfs_value.h"
+#include "platform/text/ascii.h"
 
 namespace chepiao {
 namespace {
 
 constexpr auto kRowsMax = std::uint64_t{1'000'000};
 constexpr auto kSecondsOfDay = std::int32_t{86'400};
+constexpr auto kInt32Max = std::int64_t{std::numeric_limits<std::int32_t>::max()};
 
-struct product {
-  std::optional<passenger_type> passenger;
-  std::optional<place_class_id> place_class;
-  minor_units amount{};
-};
+template <typename Value>
+using by_fare_id = std::map<std::string, Value, std::less<>>;
+
+std::string id_in(gtfs_table const& t, gtfs_table::column column) {
+  return std::string{without_zero_decimals(t[column])};
+}
 
 class v2_reader {
  public:
-  explicit v2_reader(gtfs_fare_job const& job) : job_{job}, places_{job.made} {}
+  explicit v2_reader(gtfs_fare_job const& job)
+      : job_{job}, feed_{job.known.feed}, places_{job.made} {
+    for (auto const& route : feed_.routes.all()) {
+      if (!route.network.empty()) {
+        networks_[std::string{without_zero_decimals(route.network)}].push_back(route.id);
+      }
+    }
+  }
 
   void read() {
+    table("route_networks.txt", &v2_reader::read_route_networks);
+    table("areas.txt", &v2_reader::read_areas);
     table("stop_areas.txt", &v2_reader::read_stop_areas);
     table("timeframes.txt", &v2_reader::read_timeframes);
     table("rider_categories.txt", &v2_reader::read_riders);
@@ -29,9 +45,37 @@ class v2_reader {
   }
 
  private:
-  void table(std::string const& name, void (v2_reader::*read_rows)(gtfs_table&)) {
-    if (job_.input.has(name)) {
-      job_.input.read(name, kRowsMax, [&](gtfs_table& t) { (this->*read_rows)(t); });
+  struct leg_columns {
+    gtfs_table::column network;
+    gtfs_table::column from;
+    gtfs_table::column to;
+    gtfs_table::column leaves;
+    gtfs_table::column reaches;
+    gtfs_table::column priority;
+  };
+
+  void table(std::string_view name, void (v2_reader::*read_rows)(gtfs_table&)) {
+    job_.input.read(name, kRowsMax, [&](gtfs_table& t) { (this->*read_rows)(t); });
+  }
+
+  void read_route_networks(gtfs_table& t) {
+    auto const route = t.required("route_id");
+    auto const network = t.required("network_id");
+    while (t.next()) {
+      if (auto const at = feed_.routes.find(t[route]); !at) {
+        t.reject("unknown_route", t.problem(route, "is not in routes.txt"));
+      } else if (t.has_id(network)) {
+        networks_[id_in(t, network)].push_back(feed_.routes[*at].id);
+      }
+    }
+  }
+
+  void read_areas(gtfs_table& t) {
+    auto const area = t.required("area_id");
+    while (t.next()) {
+      if (t.has_id(area)) {
+        places_.area(t[area]);
+      }
     }
   }
 
@@ -39,12 +83,16 @@ class v2_reader {
     auto const area = t.required("area_id");
     auto const stop = t.required("stop_id");
     while (t.next()) {
-      auto const at = job_.known.stations.find(t[stop]);
+      if (!t.has_id(area)) {
+        continue;
+      }
       places_.area(t[area]);
-      if (at == job_.known.stations.end()) {
-        t.reject("stop_not_served", std::string{t[stop]});
+      if (auto const at = feed_.stops.find(t[stop]); !at) {
+        t.reject("orphan_stop", t.problem(stop, "is not in stops.txt"));
+      } else if (auto const station = job_.known.stations[*at]) {
+        places_.put_in(t[area], *station);
       } else {
-        places_.put_in(t[area], at->second);
+        t.ignore("stop_not_served", t.problem(stop, "has no trains"));
       }
     }
   }
@@ -55,145 +103,183 @@ class v2_reader {
     auto const until = t.optional("end_time");
     auto const service = t.required("service_id");
     while (t.next()) {
-      auto const begins = parse_gtfs_time(t[from]);
-      auto const ends = parse_gtfs_time(t[until]);
-      auto const days = job_.known.services.find(t[service]);
-      if (!begins.readable || !ends.readable || ends.seconds > kSecondsOfDay) {
-        t.reject("bad_time", std::string{t[from]} + " " + std::string{t[until]});
+      auto const begins = t[from].empty() ? 0 : parse_time(t[from]);
+      auto const ends = t[until].empty() ? kSecondsOfDay : parse_time(t[until]);
+      auto const days = feed_.services.find(t[service]);
+      if (!begins) {
+        t.reject("bad_time", t.problem(from, begins.error()));
+      } else if (!ends || *ends > kSecondsOfDay || *ends <= *begins) {
+        t.reject("bad_time",
+                 t.problem(until, ends ? "is not between start_time and 24:00:00" : ends.error()));
       } else if (!days) {
-        t.reject("unknown_service", std::string{t[service]});
+        t.reject("unknown_service",
+                 t.problem(service, "is not in calendar.txt or calendar_dates.txt"));
       } else {
-        job_.made.timeframes[timeframe(t[id])].push_back(
-            {.from_s = std::max(begins.seconds, 0),
-             .until_s = ends.seconds == kNoTime ? kSecondsOfDay : ends.seconds,
-             .days = job_.known.services[*days]});
+        auto& groups = job_.made.timeframes;
+        auto const [at, fresh] =
+            timeframes_.emplace(id_in(t, id), static_cast<std::uint32_t>(groups.size()));
+        if (fresh) {
+          groups.emplace_back();
+        }
+        groups[at->second].push_back(
+            {.from_s = *begins, .until_s = *ends, .days = feed_.services[*days]});
       }
     }
   }
 
-  // Of a group that has no usable row no time is.
-  std::uint32_t timeframe(std::string_view id) {
-    auto const [at, fresh] = timeframes_.emplace(
-        std::string{id}, static_cast<std::uint32_t>(job_.made.timeframes.size()));
-    if (fresh) {
-      job_.made.timeframes.emplace_back();
-    }
-    return at->second;
-  }
-
   void read_riders(gtfs_table& t) {
     auto const id = t.required("rider_category_id");
+    auto const name = t.optional("rider_category_name");
     auto const usual = t.optional("is_default_fare_category");
     while (t.next()) {
-      auto const* const use = job_.map.rider(t[id]);
-      if (t[usual] == "1") {
-        riders_.emplace(t[id], std::nullopt);
+      auto const is_default = t[usual].empty() ? false : parse_flag(t[usual]);
+      auto const* use = job_.map.rider(t[id]);
+      for (auto const text : {t[id], t[name]}) {
+        use = use != nullptr || text.empty() ? use : job_.map.rider(lower_case(text));
+      }
+      if (!is_default) {
+        t.reject("bad_default_rider", t.problem(usual, "is not 0 or 1"));
+        riders_left_out_.insert(id_in(t, id));
+      } else if (*is_default) {
+        riders_.emplace(id_in(t, id), std::nullopt);
       } else if (use == nullptr || !use->passenger) {
-        t.reject("unknown_rider", std::string{t[id]});
+        t.ignore("unknown_rider", t.problem(id, "is not a passenger type that is sold"));
+        riders_left_out_.insert(id_in(t, id));
       } else {
-        riders_.emplace(t[id], use->passenger);
+        riders_.emplace(id_in(t, id), use->passenger);
       }
     }
   }
 
   // One product has a row for each medium and rider: of the media the cheapest counts.
   void read_products(gtfs_table& t) {
-    auto const id = t.required("fare_product_id");
-    auto const price = t.required("amount");
-    auto const money = t.required("currency");
+    auto const at = gtfs_price_columns{t.required("fare_product_id"), t.required("amount"),
+                                       t.required("currency")};
     auto const rider = t.optional("rider_category_id");
     while (t.next()) {
-      auto made = product{};
-      auto const amount = parse_gtfs_price(t[price], job_.schedule.money);
-      auto const* const use = job_.map.fare(t[id]);
-      auto const who = riders_.find(t[rider]);
-      if (!amount) {
-        t.reject("bad_price", std::string{t[price]});
-      } else if (t[money] != job_.schedule.money.text()) {
-        t.reject("foreign_currency", std::string{t[money]});
+      auto& prices = products_[id_in(t, at.id)];
+      auto const who = riders_.find(id_in(t, rider));
+      if (riders_left_out_.contains(id_in(t, rider))) {
+        t.ignore("unknown_rider", t.problem(rider, "is not a passenger type that is sold"));
       } else if (!t[rider].empty() && who == riders_.end()) {
-        t.reject("unknown_rider", std::string{t[rider]});
-      } else if (use != nullptr && use->used == gtfs_fare_map::entry::use::left_out) {
-        t.reject("not_sold", std::string{t[id]});
-      } else if (use != nullptr && !use->place_class.empty() &&
-                 !job_.schedule.class_by_code(use->place_class)) {
-        t.reject("unknown_class", use->place_class);
-      } else {
-        made.amount = *amount;
-        made.passenger = who == riders_.end() ? std::nullopt : who->second;
-        if (use != nullptr) {
-          made.place_class = job_.schedule.class_by_code(use->place_class);
-          made.passenger = made.passenger ? made.passenger : use->passenger;
+        t.reject("unknown_rider", t.problem(rider, "is not in rider_categories.txt"));
+      } else if (auto price = read_gtfs_price(t, at, job_)) {
+        if (who != riders_.end() && who->second) {
+          price->passenger = who->second;
         }
-        add(t[id], made);
+        add(prices, *price);
       }
     }
   }
 
-  void add(std::string_view id, product const& made) {
-    auto& rows = products_[std::string{id}];
-    auto const same = std::ranges::find_if(rows, [&](product const& p) {
+  static void add(std::vector<gtfs_price>& prices, gtfs_price const& made) {
+    auto const same = std::ranges::find_if(prices, [&](gtfs_price const& p) {
       return p.passenger == made.passenger && p.place_class == made.place_class;
     });
-    if (same == rows.end()) {
-      rows.push_back(made);
+    if (same == prices.end()) {
+      prices.push_back(made);
     } else {
       same->amount = std::min(same->amount, made.amount);
     }
   }
 
-  std::int32_t leg_group(std::string_view id) {
-    auto& groups = job_.made.leg_groups;
-    auto const at = std::ranges::find(groups, id);
-    if (at == groups.end()) {
-      groups.emplace_back(id);
-      return static_cast<std::int32_t>(groups.size()) - 1;
+  // Null when the row has been rejected or ignored.
+  std::vector<gtfs_price> const* product_in(gtfs_table& t, gtfs_table::column id) {
+    auto const found = products_.find(id_in(t, id));
+    if (found == products_.end()) {
+      t.reject("unknown_product", t.problem(id, "is not in fare_products.txt"));
+      return nullptr;
     }
-    return static_cast<std::int32_t>(at - groups.begin());
+    if (found->second.empty()) {
+      t.ignore("fare_left_out", t.problem(id, "is left out"));
+      return nullptr;
+    }
+    return &found->second;
+  }
+
+  std::int32_t leg_group(std::string const& id) {
+    auto& groups = job_.made.leg_groups;
+    auto const [at, fresh] = leg_groups_.emplace(id, static_cast<std::int32_t>(groups.size()));
+    if (fresh) {
+      groups.push_back(id);
+    }
+    return at->second;
+  }
+
+  // The conditions of a leg rule. Nothing when the row has been rejected.
+  std::optional<area_fare> leg_in(gtfs_table& t, leg_columns const& at) {
+    // Without priorities an empty field means: what no other rule names.
+    auto const empty = at.priority ? kAnyArea : kUnlistedArea;
+    auto made = area_fare{};
+    made.network = empty;
+    if (!t[at.network].empty()) {
+      auto const routes = networks_.find(id_in(t, at.network));
+      if (routes == networks_.end()) {
+        t.reject("unknown_network", t.problem(at.network, "has no routes"));
+        return std::nullopt;
+      }
+      made.network = places_.network(routes->first, routes->second);
+    }
+    for (auto const& [column, area] : {std::pair{at.from, &made.from}, {at.to, &made.to}}) {
+      auto const known = t[column].empty() ? empty : places_.known_area(t[column]);
+      if (!known) {
+        t.reject("unknown_area", t.problem(column, "is not in areas.txt or stop_areas.txt"));
+        return std::nullopt;
+      }
+      *area = *known;
+    }
+    for (auto const& [column, group] :
+         {std::pair{at.leaves, &made.departs}, {at.reaches, &made.arrives}}) {
+      if (t[column].empty()) {
+        continue;
+      }
+      auto const known = timeframes_.find(id_in(t, column));
+      if (known == timeframes_.end()) {
+        t.reject("unknown_timeframe", t.problem(column, "has no usable row in timeframes.txt"));
+        return std::nullopt;
+      }
+      *group = known->second;
+    }
+    auto const priority = t.whole(at.priority, 0, kInt32Max, 0, "bad_priority");
+    if (!priority) {
+      return std::nullopt;
+    }
+    made.priority = static_cast<std::int32_t>(*priority);
+    return made;
   }
 
   void read_leg_rules(gtfs_table& t) {
+    require_known_conditions(t, "fare_leg_rules.txt");
+    auto const at = leg_columns{t.optional("network_id"),
+                                t.optional("from_area_id"),
+                                t.optional("to_area_id"),
+                                t.optional("from_timeframe_group_id"),
+                                t.optional("to_timeframe_group_id"),
+                                t.optional("rule_priority")};
     auto const group = t.optional("leg_group_id");
-    auto const network = t.optional("network_id");
-    auto const from = t.optional("from_area_id");
-    auto const to = t.optional("to_area_id");
-    auto const leaves = t.optional("from_timeframe_group_id");
-    auto const reaches = t.optional("to_timeframe_group_id");
     auto const id = t.required("fare_product_id");
     auto const only = t.optional("transfer_only");
-    auto const priority = t.optional("rule_priority");
-    // Without priorities an empty field means: what no other rule names.
-    auto const empty = priority ? kAnyArea : kUnlistedArea;
     while (t.next()) {
-      auto made = area_fare{};
-      made.from = t[from].empty() ? empty : places_.area(t[from]);
-      made.to = t[to].empty() ? empty : places_.area(t[to]);
-      auto const kinds = job_.known.networks.find(t[network]);
-      auto const products = products_.find(t[id]);
-      if (products == products_.end()) {
-        t.reject("unknown_product", std::string{t[id]});
+      auto const transfer_only = t.whole(only, 0, 1, 0, "bad_transfer");
+      if (transfer_only == 1) {
+        t.ignore("transfer_only", "the rule is for no journey of its own");
+      }
+      auto made = transfer_only == 0 ? leg_in(t, at) : std::nullopt;
+      auto const* const prices = made ? product_in(t, id) : nullptr;
+      if (prices == nullptr) {
         continue;
       }
-      if (t[only] == "1") {
-        t.reject("transfer_only", std::string{t[id]});
+      if (std::ranges::any_of(*prices, [](auto const& p) { return p.amount < minor_units{}; })) {
+        t.reject("bad_price",
+                 t.problem(id, "has a negative amount, which only a transfer may have"));
         continue;
       }
-      if (!t[network].empty() && kinds == job_.known.networks.end()) {
-        t.reject("unknown_network", std::string{t[network]});
-        continue;
-      }
-      made.network =
-          t[network].empty() ? empty : places_.network(std::string{t[network]}, kinds->second);
-      if (!t[leaves].empty()) made.departs = timeframe(t[leaves]);
-      if (!t[reaches].empty()) made.arrives = timeframe(t[reaches]);
-      made.priority = static_cast<std::int32_t>(
-          std::min(parse_gtfs_number(t[priority]).value_or(0), 1'000'000'000U));
-      made.leg_group = t[group].empty() ? -1 : leg_group(t[group]);
-      for (auto const& p : products->second) {
-        made.passenger = p.passenger;
-        made.place_class = p.place_class;
-        made.amount = p.amount;
-        job_.made.fares.push_back(made);
+      made->leg_group = t[group].empty() ? -1 : leg_group(id_in(t, group));
+      for (auto const& p : *prices) {
+        made->passenger = p.passenger;
+        made->place_class = p.place_class;
+        made->amount = p.amount;
+        job_.made.fares.push_back(*made);
       }
     }
   }
@@ -206,41 +292,42 @@ class v2_reader {
     auto const clock = t.optional("duration_limit_type");
     auto const kind = t.required("fare_transfer_type");
     auto const id = t.optional("fare_product_id");
+    constexpr auto kReason = "bad_transfer";
     while (t.next()) {
-      auto const costs = parse_gtfs_number(t[kind]);
-      auto const measured = parse_gtfs_number(t[clock]).value_or(0);
-      auto const products = products_.find(t[id]);
-      if (!costs || *costs > 2 || measured > 3) {
-        t.reject("bad_transfer", std::string{t[kind]});
-        continue;
-      }
-      if (!t[id].empty() && products == products_.end()) {
-        t.reject("unknown_product", std::string{t[id]});
+      auto const costs = t.whole(kind, 0, 2, std::nullopt, kReason);
+      auto const measured = costs ? t.whole(clock, 0, 3, 0, kReason) : std::nullopt;
+      auto const count_max = measured ? t.whole(times, -1, kInt32Max, -1, kReason) : std::nullopt;
+      auto const duration = count_max ? t.whole(limit, 0, kInt32Max, -1, kReason) : std::nullopt;
+      if (!duration) {
         continue;
       }
       auto made = transfer_fare{};
-      made.from_group = t[from].empty() ? kAnyArea : leg_group(t[from]);
-      made.to_group = t[to].empty() ? kAnyArea : leg_group(t[to]);
-      made.count_max = t[times] == "-1" || t[times].empty()
-                           ? -1
-                           : static_cast<std::int32_t>(parse_gtfs_number(t[times]).value_or(1));
-      made.duration_max_s =
-          t[limit].empty() ? -1
-                           : static_cast<std::int32_t>(parse_gtfs_number(t[limit]).value_or(0));
-      made.measured = static_cast<transfer_fare::clock>(measured);
-      made.costs = static_cast<transfer_fare::sum>(*costs);
-      if (products != products_.end()) {
-        made.amount = products->second.front().amount;
+      if (!t[id].empty()) {
+        auto const* const prices = product_in(t, id);
+        if (prices == nullptr) {
+          continue;
+        }
+        made.amount = prices->front().amount;
       }
+      made.from_group = t[from].empty() ? kAnyArea : leg_group(id_in(t, from));
+      made.to_group = t[to].empty() ? kAnyArea : leg_group(id_in(t, to));
+      made.count_max = static_cast<std::int32_t>(*count_max);
+      made.duration_max_s = static_cast<std::int32_t>(*duration);
+      made.measured = static_cast<transfer_fare::clock>(*measured);
+      made.costs = static_cast<transfer_fare::sum>(*costs);
       job_.made.transfers.push_back(made);
     }
   }
 
   gtfs_fare_job const& job_;
+  gtfs_feed const& feed_;
   gtfs_fare_places places_;
-  std::map<std::string, std::uint32_t, std::less<>> timeframes_;
-  std::map<std::string, std::optional<passenger_type>, std::less<>> riders_;
-  std::map<std::string, std::vector<product>, std::less<>> products_;
+  by_fare_id<std::vector<std::string>> networks_;  // their route ids
+  by_fare_id<std::uint32_t> timeframes_;
+  by_fare_id<std::int32_t> leg_groups_;
+  by_fare_id<std::optional<passenger_type>> riders_;
+  std::set<std::string, std::less<>> riders_left_out_;
+  by_fare_id<std::vector<gtfs_price>> products_;  // empty: all its rows are left out
 };
 
 }  // namespace

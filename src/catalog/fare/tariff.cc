@@ -10,7 +10,8 @@ namespace {
 
 // All that says which journeys a fare is for.
 auto area_key(area_fare const& f) {
-  return std::tie(f.from, f.to, f.network, f.departs, f.arrives, f.place_class, f.passenger);
+  return std::tie(f.from, f.to, f.network, f.departs, f.arrives, f.place_class, f.passenger,
+                  f.through);
 }
 
 template <typename Fare, typename Key>
@@ -35,6 +36,9 @@ void tariff::build_index() {
   rounding_step = std::max(rounding_step, 1);
   std::ranges::stable_sort(pairs, {}, pair_key);
   std::ranges::stable_sort(areas.fares, {}, &area_fare::from);
+  for (auto& routes : areas.networks) {
+    std::ranges::sort(routes);
+  }
   for (auto& table : bands) {
     std::ranges::stable_sort(table.rows, {}, &fare_band::km_from);
   }

@@ -104,6 +104,7 @@ void put_area_fares(tariff const& t, fare::v1::Tariff& message) {
     out.set_priority(f.priority);
     out.set_leg_group(f.leg_group);
     out.set_amount(count(f.amount));
+    out.mutable_through_areas()->Add(f.through.begin(), f.through.end());
   }
   for (auto const& transfer : t.areas.transfers) {
     auto& out = *message.add_transfers();
@@ -145,6 +146,10 @@ void get_area_fares(fare::v1::Tariff const& message, tariff& t) {
     f.priority = in.priority();
     f.leg_group = in.leg_group();
     f.amount = minor_units{in.amount()};
+    for (auto const area : in.through_areas()) {
+      check_index(area, t.areas.areas.size());
+      f.through.push_back(area);
+    }
   }
   for (auto const& in : message.transfers()) {
     t.areas.transfers.push_back(

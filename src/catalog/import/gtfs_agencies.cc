@@ -1,23 +1,28 @@
-#include <algorithm>
 #include <string>
+
+#include <fmt/format.h>
 
 #include "catalog/import/gtfs_feed.h"
 #include "catalog/import/gtfs_input.h"
-#include "catalog/import/gtfs_value.h"
 #include "catalog/timetable/builder.h"
-#include "platform/text/ascii.h"
-#include "platform/text/utf8.h"
 
 namespace chepiao {
 namespace {
 
 constexpr std::uint64_t kAgenciesMax = 10'000;
 constexpr std::uint64_t kRoutesMax = 100'000;
-constexpr std::uint64_t kFaresMax = 5'000'000;
+constexpr auto kNotAZone = "is not an IANA time zone such as Europe/Berlin";
 
-// Route types 3 and 11, and the extended ones for coaches, buses and trolleybuses.
-gtfs_traffic traffic_of(std::string_view route_type) {
-  auto const type = parse_gtfs_number(route_type).value_or(2);
+gtfs_traffic traffic_of(gtfs_table& table, gtfs_table::column route_type) {
+  auto const read = parse_whole(table[route_type]);
+  if (!read || *read < 0) {
+    table.repair("bad_route_type", fmt::format("route_type \"{}\" is not a route type; the route "
+                                               "is sold as a train",
+                                               table[route_type]));
+    return gtfs_traffic::rail;
+  }
+  // Route types 3 and 11, and the extended ones for coaches, buses and trolleybuses.
+  auto const type = *read;
   auto const is_bus =
       type == 3 || type == 11 || (type >= 200 && type < 300) || (type >= 700 && type < 900);
   return is_bus ? gtfs_traffic::bus : gtfs_traffic::rail;
@@ -27,44 +32,57 @@ void read_agency_rows(gtfs_table& table, gtfs_feed& feed) {
   auto const name = table.required("agency_name");
   auto const zone = table.required("agency_timezone");
   auto const id = table.optional("agency_id");
-  while (table.next()) {
+  auto why_none = table.reader().name() + " has no rows";
+  auto const on_malformed = [&] {
+    why_none = fmt::format("{}: {}", table.location(), table.reader().problem());
+  };
+  while (table.next(on_malformed)) {
     auto row =
         gtfs_agency{std::string{table[id]}, std::string{table[name]}, std::string{table[zone]}};
     if (!timetable_builder::zone_known(row.zone)) {
       if (feed.agencies.size() == 0) {
         throw unusable_feed{"unknown_zone",
-                            "agency.txt: time zone " + shortened(row.zone, 60) + " is not known"};
+                            table.location() + ": " + table.problem(zone, kNotAZone)};
       }
-      table.repair("unknown_zone", row.zone);
       row.zone = feed.agencies[0].zone;
+      table.repair("unknown_zone",
+                   fmt::format("{}; {} is used", table.problem(zone, kNotAZone), row.zone));
     }
-    if (!feed.agencies.add(table[id], std::move(row))) {
-      table.reject("duplicate_agency", std::string{table[id]});
-    }
+    table.add_row(feed.agencies, id, std::move(row), "duplicate_agency");
   }
   if (feed.agencies.size() == 0) {
-    throw unusable_feed{"no_agency", "agency.txt has no row that can be used"};
+    throw unusable_feed{"no_agency", why_none};
   }
 }
 
-void read_publisher(gtfs_table& table, gtfs_feed& feed) {
+void read_feed_info(gtfs_table& table, gtfs_feed& feed) {
   auto const publisher = table.optional("feed_publisher_name");
+  auto const language = table.optional("feed_lang");
   while (table.next()) {
     if (feed.publisher.empty()) {
       feed.publisher = table[publisher];
     }
+    if (feed.language.empty()) {
+      feed.language = table[language];
+    }
   }
 }
 
-void read_money(gtfs_table& table, gtfs_feed& feed) {
-  auto const type = table.optional("currency_type");
-  while (table.next()) {
-    auto const code = table[type];
-    auto const is_code = code.size() == 3 && std::ranges::all_of(code, is_upper);
-    if (!feed.money && is_code) {
-      feed.money = currency{{code[0], code[1], code[2]}};
+std::uint32_t agency_of_route(gtfs_table& table, gtfs_table::column agency, gtfs_feed const& feed) {
+  if (table[agency].empty()) {
+    if (feed.agencies.size() > 1) {
+      table.repair("agency_missing",
+                   fmt::format("no agency_id; the route is given to {}", feed.agencies[0].name));
     }
+    return 0;
   }
+  auto const owner = feed.agencies.find(table[agency]);
+  if (!owner) {
+    table.repair("orphan_agency",
+                 table.problem(agency, "is not in agency.txt; the route is given to " +
+                                           feed.agencies[0].name));
+  }
+  return owner.value_or(0);
 }
 
 void read_route_rows(gtfs_table& table, gtfs_feed& feed) {
@@ -73,24 +91,21 @@ void read_route_rows(gtfs_table& table, gtfs_feed& feed) {
   auto const agency = table.optional("agency_id");
   auto const short_name = table.optional("route_short_name");
   auto const long_name = table.optional("route_long_name");
+  auto const network = table.optional("network_id");
   while (table.next()) {
-    if (table[id].empty() || table[id].size() > gtfs_input::kIdMax) {
-      table.reject("bad_id", "route_id");
+    if (!table.has_id(id)) {
       continue;
-    }
-    auto const owner =
-        table[agency].empty() ? std::optional<std::uint32_t>{0} : feed.agencies.find(table[agency]);
-    if (!owner) {
-      table.repair("orphan_agency", std::string{table[agency]});
     }
     auto const name = !table[short_name].empty()  ? table[short_name]
                       : !table[long_name].empty() ? table[long_name]
                                                   : table[id];
-    auto row = gtfs_route{std::string{table[id]}, std::string{name}, owner.value_or(0),
-                          traffic_of(table[type])};
-    if (!feed.routes.add(table[id], std::move(row))) {
-      table.reject("duplicate_route", std::string{table[id]});
-    }
+    auto row = gtfs_route{.id = std::string{table[id]},
+                          .name = std::string{name},
+                          .agency = agency_of_route(table, agency, feed),
+                          .traffic = traffic_of(table, type),
+                          .network = std::string{table[network]},
+                          .line = table.line()};
+    table.add_row(feed.routes, id, std::move(row), "duplicate_route");
   }
 }
 
@@ -98,12 +113,8 @@ void read_route_rows(gtfs_table& table, gtfs_feed& feed) {
 
 void read_gtfs_agencies(gtfs_input& input, gtfs_feed& feed) {
   input.read("agency.txt", kAgenciesMax, [&](auto& table) { read_agency_rows(table, feed); });
-  if (input.has("feed_info.txt")) {
-    input.read("feed_info.txt", kAgenciesMax, [&](auto& table) { read_publisher(table, feed); });
-  }
-  if (input.has("fare_attributes.txt")) {
-    input.read("fare_attributes.txt", kFaresMax, [&](auto& table) { read_money(table, feed); });
-  }
+  input.read_dispensable("feed_info.txt", kAgenciesMax,
+                         [&](auto& table) { read_feed_info(table, feed); });
 }
 
 void read_gtfs_routes(gtfs_input& input, gtfs_feed& feed) {

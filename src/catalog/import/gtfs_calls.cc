@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <limits>
 #include <string>
 #include <tuple>
 
@@ -25,76 +26,128 @@ struct column_set {
         departure{table.required("departure_time")},
         pickup{table.optional("pickup_type")},
         drop_off{table.optional("drop_off_type")},
-        distance{table.optional("shape_dist_traveled")} {}
+        distance{table.optional("shape_dist_traveled")},
+        window{table.optional("start_pickup_drop_off_window")} {}
 
   std::size_t trip;
   std::size_t stop;
   std::size_t sequence;
   std::size_t arrival;
   std::size_t departure;
-  std::optional<std::size_t> pickup;
-  std::optional<std::size_t> drop_off;
-  std::optional<std::size_t> distance;
+  gtfs_table::column pickup;
+  gtfs_table::column drop_off;
+  gtfs_table::column distance;
+  gtfs_table::column window;
 };
 
-std::int32_t time_at(gtfs_table& table, std::size_t column) {
-  auto const time = parse_gtfs_time(table[column]);
-  if (!time.readable) {
-    table.repair("bad_time", std::string{table[column]});
+double shape_distance_of(gtfs_table& table, gtfs_table::column column) {
+  if (table[column].empty()) {
+    return -1;
   }
-  return time.seconds;
+  auto const number = parse_decimal(table[column], table.reader().commas());
+  if (!number || number->to_double() > kDistanceMax) {
+    table.repair("bad_distance", table.problem(column, number ? "is too large" : number.error()));
+    return -1;
+  }
+  return number->to_double();
 }
 
+// The row is rejected for its first unreadable value only, so that it counts once.
 gtfs_call call_of(gtfs_table& table, column_set const& at) {
   auto call = gtfs_call{};
-  call.arrives_s = time_at(table, at.arrival);
-  call.departs_s = time_at(table, at.departure);
-  call.shape_distance = parse_gtfs_decimal(table[at.distance]).value_or(-1);
-  if (call.shape_distance > kDistanceMax) {
-    call.shape_distance = -1;
-  }
+  auto const time = [&](std::size_t column) {
+    auto const seconds = parse_gtfs_time(table[column]);
+    if (!seconds && !call.rejected) {
+      table.reject("bad_time", table.problem(column, seconds.error()));
+      call.rejected = true;
+    }
+    return seconds.value_or(kNoTime);
+  };
+  auto const allowed = [&](gtfs_table::column column, std::string_view reason) {
+    if (call.rejected) {
+      return table[column] != "1";
+    }
+    auto const type = table.whole(column, 0, 3, 0, reason);
+    call.rejected = !type;
+    return type != 1;
+  };
+  call.arrives_s = time(at.arrival);
+  call.departs_s = time(at.departure);
+  call.boards = allowed(at.pickup, "bad_pickup_type");
+  call.alights = allowed(at.drop_off, "bad_drop_off_type");
+  call.shape_distance = shape_distance_of(table, at.distance);
   call.line = table.line();
-  call.boards = table[at.pickup] != "1";
-  call.alights = table[at.drop_off] != "1";
   return call;
 }
 
-void read_rows(gtfs_table& table, gtfs_feed& feed) {
+// False when the trip loses the stop.
+bool add_call(gtfs_table& table, column_set const& at, std::uint32_t trip, gtfs_feed& feed) {
+  auto const stop = feed.stops.find(table[at.stop]);
+  if (!stop) {
+    table.reject("orphan_stop", fmt::format("trip {}: {}", table[at.trip],
+                                            table.problem(at.stop, "is not in stops.txt")));
+    return false;
+  }
+  auto const sequence = table.whole(at.sequence, 0, std::numeric_limits<std::uint32_t>::max(),
+                                    std::nullopt, "bad_stop_sequence");
+  if (!sequence) {
+    return false;
+  }
+  auto call = call_of(table, at);
+  call.trip = trip;
+  call.stop = *stop;
+  call.sequence = static_cast<std::uint32_t>(*sequence);
+  feed.calls.push_back(call);
+  return !call.rejected;
+}
+
+void read_call_rows(gtfs_table& table, gtfs_feed& feed) {
   auto const at = column_set{table};
-  while (table.next()) {
+  auto const lose_stop = [&] {
     auto const trip = feed.trips.find(table[at.trip]);
-    auto const stop = feed.stops.find(table[at.stop]);
-    auto const sequence = parse_gtfs_number(table[at.sequence]);
-    if (!trip) {
-      table.reject("orphan_trip", std::string{table[at.trip]});
-    } else if (!stop) {
-      table.reject("orphan_stop", fmt::format("trip {}: stop {}", table[at.trip], table[at.stop]));
-    } else if (!sequence) {
-      table.reject("bad_stop_sequence", std::string{table[at.sequence]});
-    } else {
-      auto call = call_of(table, at);
-      call.trip = *trip;
-      call.stop = *stop;
-      call.sequence = *sequence;
-      feed.calls.push_back(call);
+    if (trip && feed.trips[*trip].lost_row.empty()) {
+      feed.trips[*trip].lost_row = table.location();
+    }
+  };
+  auto const on_malformed = std::function<void()>{lose_stop};
+  while (table.next(on_malformed)) {
+    auto const trip = feed.trips.find(table[at.trip]);
+    if (!trip && is_pseudo_trip(table[at.trip])) {
+      table.ignore("pseudo_trip", std::string{table[at.trip]});
+    } else if (!trip) {
+      table.reject("orphan_trip", table.problem(at.trip, "is not a usable trip of trips.txt"));
+    } else if (!table[at.window].empty() && table[at.arrival].empty() &&
+               table[at.departure].empty()) {
+      table.ignore("on_demand_call", "a pickup window is not a scheduled stop");
+    } else if (!add_call(table, at, *trip, feed)) {
+      lose_stop();
     }
   }
 }
 
 bool is_same_call(gtfs_call const& a, gtfs_call const& b) {
-  return std::tie(a.trip, a.sequence, a.stop, a.arrives_s, a.departs_s) ==
-         std::tie(b.trip, b.sequence, b.stop, b.arrives_s, b.departs_s);
+  return std::tie(a.stop, a.arrives_s, a.departs_s) == std::tie(b.stop, b.arrives_s, b.departs_s);
 }
 
 void drop_doubles(gtfs_table& table, std::vector<gtfs_call>& calls) {
   auto kept = std::vector<gtfs_call>{};
   kept.reserve(calls.size());
   for (auto const& call : calls) {
-    if (!kept.empty() && is_same_call(kept.back(), call)) {
-      table.reject_line(call.line, "duplicate_call",
-                        fmt::format("stop_sequence {}", call.sequence));
-    } else {
+    if (kept.empty() || kept.back().trip != call.trip || kept.back().sequence != call.sequence ||
+        call.rejected) {
       kept.push_back(call);
+      continue;
+    }
+    auto const first = kept.back();
+    auto const clash =
+        fmt::format("stop_sequence {} is also on line {}", call.sequence, first.line);
+    if (!is_same_call(first, call)) {
+      table.repair_line(call.line, "duplicate_sequence", clash + "; the order of the file is used");
+      kept.push_back(call);
+    } else if (first.boards == call.boards && first.alights == call.alights) {
+      table.ignore_line(call.line, "duplicate_call", clash);
+    } else {
+      table.reject_line(call.line, "duplicate_call", clash + ", with other boarding rules");
     }
   }
   calls = std::move(kept);
@@ -104,7 +157,7 @@ void drop_doubles(gtfs_table& table, std::vector<gtfs_call>& calls) {
 
 void read_gtfs_calls(gtfs_input& input, gtfs_feed& feed) {
   input.read("stop_times.txt", kCallsMax, [&](auto& table) {
-    read_rows(table, feed);
+    read_call_rows(table, feed);
     std::ranges::sort(feed.calls, [](gtfs_call const& a, gtfs_call const& b) {
       return std::tie(a.trip, a.sequence, a.line) < std::tie(b.trip, b.sequence, b.line);
     });
@@ -118,10 +171,10 @@ gtfs_feed read_gtfs(gtfs_input& input) {
   read_gtfs_routes(input, feed);
   read_gtfs_services(input, feed);
   read_gtfs_stops(input, feed);
+  read_gtfs_translations(input, feed);
   read_gtfs_trips(input, feed);
   read_gtfs_calls(input, feed);
   read_gtfs_frequencies(input, feed);
-  input.count_the_rest();
   return feed;
 }
 

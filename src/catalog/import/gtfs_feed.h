@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "catalog/import/gtfs_value.h"
 #include "catalog/timetable/timetable.h"
 
 namespace chepiao {
@@ -27,8 +28,12 @@ class gtfs_rows {
     rows_.push_back(std::move(row));
     return next;
   }
+  // "12.0" finds the id "12", unless it is an id itself.
   std::optional<std::uint32_t> find(std::string_view id) const {
-    auto const at = places_.find(id);
+    auto at = places_.find(id);
+    if (at == places_.end()) {
+      at = places_.find(without_zero_decimals(id));
+    }
     return at == places_.end() ? std::nullopt : std::optional{at->second};
   }
   Row& operator[](std::uint32_t place) { return rows_[place]; }
@@ -60,6 +65,8 @@ struct gtfs_route {
   std::string name;  // short name, else long name, else id
   std::uint32_t agency = 0;
   gtfs_traffic traffic = gtfs_traffic::rail;
+  std::string network;
+  std::uint32_t line = 0;
 };
 
 struct gtfs_point {
@@ -73,15 +80,21 @@ struct gtfs_stop {
   std::string zone;           // empty: none of its own
   std::uint32_t station = 0;  // its outermost parent, or itself
   std::optional<gtfs_point> where;
+  std::string fare_zone;
+  std::string name_en;  // this and the next: of stations only
+  std::vector<std::string> other_names;
   std::uint32_t line = 0;
 };
 
 struct gtfs_trip {
   std::string id;
   std::string short_name;
+  std::string headsign_number;  // the headsign, if it has the form of a train number
+  std::string block;
   std::uint32_t route = 0;
   std::uint32_t service = 0;
   std::uint32_t line = 0;
+  std::string lost_row;  // "file:line" of the first rejected row that the trip cannot do without
 };
 
 struct gtfs_call {
@@ -94,6 +107,7 @@ struct gtfs_call {
   std::uint32_t line = 0;
   bool boards = true;
   bool alights = true;
+  bool rejected = false;  // a value is unreadable, and the report has the row already
 };
 
 // Departures of a trip every so often instead of at the times of its calls.
@@ -106,21 +120,22 @@ struct gtfs_frequency {
 
 struct gtfs_feed {
   std::string publisher;
+  std::string language;             // of its names; empty: not stated
   gtfs_rows<gtfs_agency> agencies;  // never empty
   gtfs_rows<gtfs_route> routes;
   gtfs_rows<calendar> services;
+  std::unordered_map<std::uint32_t, std::string> lost_removals;  // by service: "file:line"
   gtfs_rows<gtfs_stop> stops;
   gtfs_rows<gtfs_trip> trips;
   std::vector<gtfs_call> calls;  // by trip, in the order of the run
   std::vector<gtfs_frequency> frequencies;
-  std::optional<currency> money;  // of the first fare
 };
 
 class gtfs_input;
 
-// Reads all tables. What is left out or repaired is in the input's report.
-// Throws unusable_feed: missing_file, missing_column, no_agency, csv_..., and what the source
-// throws.
+// Reads the tables of the timetable. What is left out or repaired is in the input's report.
+// Throws unusable_feed: missing_file, missing_column, no_agency, unknown_zone, and what the
+// source and table_reader throw.
 gtfs_feed read_gtfs(gtfs_input&);
 
 // The parts of it, in the order in which they need each other.
@@ -131,5 +146,6 @@ void read_gtfs_stops(gtfs_input&, gtfs_feed&);
 void read_gtfs_trips(gtfs_input&, gtfs_feed&);
 void read_gtfs_calls(gtfs_input&, gtfs_feed&);
 void read_gtfs_frequencies(gtfs_input&, gtfs_feed&);
+void read_gtfs_translations(gtfs_input&, gtfs_feed&);
 
 }  // namespace chepiao

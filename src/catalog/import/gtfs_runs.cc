@@ -6,8 +6,8 @@
 
 #include <fmt/format.h>
 
+#include "catalog/import/gtfs_input.h"
 #include "catalog/import/gtfs_times.h"
-#include "catalog/import/gtfs_value.h"
 
 namespace chepiao {
 namespace {
@@ -39,16 +39,22 @@ run_draft moved(run_draft draft, std::int32_t departs_s) {
 
 gtfs_runs::gtfs_runs(gtfs_feed& feed,
                      timetable_builder& builder,
-                     import_report& report,
+                     gtfs_input const& input,
                      import_options const& options)
     : feed_{feed},
       builder_{builder},
-      report_{report},
+      input_{input},
+      report_{input.report()},
+      options_{options},
+      trips_file_{input.file_of("trips.txt")},
+      calls_file_{input.file_of("stop_times.txt")},
+      frequencies_file_{input.file_of("frequencies.txt")},
       distances_{feed},
-      has_mapping_{options.mapping.has_value()},
+      numbers_{feed},
       stations_(feed.stops.size()),
       first_calls_(feed.trips.size() + 1),
-      frequencies_(feed.trips.size()) {
+      frequencies_(feed.trips.size()),
+      reported_(feed.trips.size()) {
   for (auto const& call : feed_.calls) {
     ++first_calls_[call.trip + 1];
   }
@@ -56,11 +62,6 @@ gtfs_runs::gtfs_runs(gtfs_feed& feed,
   for (auto const& f : feed_.frequencies) {
     frequencies_[f.trip].push_back(f);
   }
-  // One trip called by an internal id makes ids useless for all: half of the numbers would be
-  // guesses.
-  ids_are_numbers_ = std::ranges::all_of(feed_.trips.all(), [](gtfs_trip const& t) {
-    return !t.short_name.empty() || looks_like_public_number(t.id);
-  });
 }
 
 void gtfs_runs::add_stations() {
@@ -70,14 +71,17 @@ void gtfs_runs::add_stations() {
     called[feed_.stops[call.stop].station] = true;
   }
   auto const& operator_zone = feed_.agencies[0].zone;
+  auto const file = input_.file_of("stops.txt");
   for (auto i = std::uint32_t{0}; i < feed_.stops.size(); ++i) {
     auto const& stop = feed_.stops[i];
     if (!called[i]) {
-      report_.reject({"stops.txt", stop.line, "stop_without_calls", stop.id});
+      report_.ignore({file, stop.line, "stop_without_calls", stop.id});
     } else if (stop.station == i) {
       auto made = station{};
       made.code = stop.id;
       made.name = stop.name;
+      made.name_en = stop.name_en;
+      made.other_names = stop.other_names;
       made.zone = stop.zone == operator_zone ? std::string{} : stop.zone;
       stations_[i] = builder_.add_station(std::move(made));
     }
@@ -87,81 +91,146 @@ void gtfs_runs::add_stations() {
   }
 }
 
-void gtfs_runs::add_trips() {
+void gtfs_runs::add_trips(timetable const* previous) {
   auto order = std::vector<std::uint32_t>(feed_.trips.size());
   std::iota(order.begin(), order.end(), 0U);
   std::ranges::sort(order, {}, [&](auto t) { return std::string_view{feed_.trips[t].id}; });
+  auto drafts = std::vector<gtfs_draft>{};
   for (auto const trip : order) {
-    add_trip(trip);
+    draft_trip(trip, drafts);
+  }
+  if (previous != nullptr) {
+    restore_garbled_keys(drafts, *previous);
+    keep_sold_departures(drafts, *previous, options_.sold);
+  }
+  for (auto& draft : drafts) {
+    add(std::move(draft));
+  }
+  if (headsign_numbers_ > 0) {
+    report_.note({trips_file_, 0, "number_from_headsign",
+                  fmt::format("{} trips have no trip_short_name and take their train number from "
+                              "trip_headsign",
+                              headsign_numbers_)});
   }
 }
 
-void gtfs_runs::add_trip(std::uint32_t trip) {
-  auto const calls = repair_gtfs_times(calls_of(trip), report_);
-  if (calls.size() < 2) {
-    drop(trip, calls, "too_few_calls");
+void gtfs_runs::reject_untimed_ends(std::uint32_t trip) {
+  auto const calls = calls_of(trip);
+  if (calls.empty()) {
     return;
   }
-  auto draft = draft_of(trip, calls);
-  if (!frequencies_[trip].empty()) {
-    add_departures(draft, trip);
-  } else if (auto const defect = builder_.add_run(std::move(draft))) {
-    drop(trip, calls, *defect);
-  }
-}
-
-// One run for every departure that the trip's frequencies promise.
-void gtfs_runs::add_departures(run_draft const& draft, std::uint32_t trip) {
-  for (auto const& f : frequencies_[trip]) {
-    for (auto departs_s = f.from_s; departs_s < f.until_s; departs_s += f.every_s) {
-      if (departures_added_ == kDeparturesMax) {
-        report_.reject({"frequencies.txt", 0, "too_many_departures", feed_.trips[trip].id});
-        return;
-      }
-      ++departures_added_;
-      auto made = moved(draft, departs_s);
-      auto const key = made.key;
-      if (auto const defect = builder_.add_run(std::move(made))) {
-        report_.reject({"frequencies.txt", 0, std::string{*defect}, key});
-      }
+  for (auto* const end : {&calls.front(), &calls.back()}) {
+    if (is_timed(*end) || end->rejected) {
+      continue;
+    }
+    end->rejected = true;
+    report_.reject({calls_file_, end->line, "time_missing_at_end",
+                    "the first and the last stop of a trip need a time"});
+    if (auto& lost = feed_.trips[trip].lost_row; lost.empty()) {
+      lost = fmt::format("{}:{}", calls_file_, end->line);
     }
   }
 }
 
-run_draft gtfs_runs::draft_of(std::uint32_t trip, std::span<gtfs_call const> calls) {
+// An incomplete trip is drafted too, in case it has been sold, but its repairs are not reported.
+void gtfs_runs::draft_trip(std::uint32_t trip, std::vector<gtfs_draft>& drafts) {
+  reject_untimed_ends(trip);
+  auto const complete = feed_.trips[trip].lost_row.empty();
+  auto unreported = import_report{};
+  auto& report = complete ? report_ : unreported;
+  auto const calls = repair_gtfs_times(calls_of(trip), calls_file_, report);
+  if (calls.size() < 2) {
+    complete ? drop(trip, "too_few_calls") : drop_incomplete(trip);
+  } else if (frequencies_[trip].empty()) {
+    drafts.push_back(draft_of(trip, calls, report));
+  } else {
+    draft_departures(draft_of(trip, calls, report), drafts);
+  }
+}
+
+// One run for every departure that the trip's frequencies promise.
+void gtfs_runs::draft_departures(gtfs_draft const& pattern, std::vector<gtfs_draft>& drafts) {
+  for (auto const& f : frequencies_[pattern.trip]) {
+    for (auto departs_s = f.from_s; departs_s < f.until_s; departs_s += f.every_s) {
+      if (departures_added_ == kDeparturesMax) {
+        report_.reject({frequencies_file_, 0, "too_many_departures", feed_.trips[pattern.trip].id});
+        return;
+      }
+      ++departures_added_;
+      auto& draft = drafts.emplace_back(pattern);
+      draft.run = moved(std::move(draft.run), departs_s);
+      draft.from_frequency = true;
+    }
+  }
+}
+
+gtfs_draft gtfs_runs::draft_of(std::uint32_t trip,
+                               std::span<gtfs_call const> calls,
+                               import_report& report) {
   auto const& about = feed_.trips[trip];
   auto const& route = feed_.routes[about.route];
   auto const& agency = feed_.agencies[route.agency];
-  auto draft = run_draft{};
-  draft.key = fmt::format("gtfs:{}:{}", agency.id.empty() ? agency.name : agency.id, about.id);
-  draft.kind = route.name;
+  auto const number = numbers_.of(about);
+  headsign_numbers_ += number.from_headsign ? 1 : 0;
+  auto draft = gtfs_draft{.run = {}, .trip = trip, .family = number.family, .stops = {}};
+  auto& run = draft.run;
+  run.key = fmt::format("gtfs:{}:{}", agency.id.empty() ? agency.name : agency.id, about.id);
+  run.kind = route.name;
+  run.route = route.id;
   if (route.traffic == gtfs_traffic::bus) {
-    draft.rule_kind = "bus";
-  } else if (!has_mapping_) {
+    run.rule_kind = "bus";
+  } else if (!options_.mapping) {
     // The built-in rules know Chinese train classes; a line that is called "D" elsewhere is none.
-    draft.rule_kind = "rail";
+    run.rule_kind = "rail";
   }
-  draft.number_assumed = about.short_name.empty() && !ids_are_numbers_;
-  draft.number = draft.number_assumed       ? fmt::format("{} {}", route.name, about.id)
-                 : about.short_name.empty() ? about.id
-                                            : about.short_name;
-  draft.group = draft.number_assumed ? "route " + route.id : "number " + draft.number;
-  draft.zone = builder_.zone(agency.zone);
-  draft.days = feed_.services[about.service];
+  run.number = number.text;
+  run.number_assumed = number.assumed;
+  // Fares belong to the route, so trips of two routes are two services.
+  run.group =
+      fmt::format("{} {} {}", about.route, number.from_headsign ? number.text : "", number.family);
+  run.zone = builder_.zone(agency.zone);
+  run.days = feed_.services[about.service];
   for (auto const& c : calls) {
-    draft.calls.push_back({.at = *stations_[c.stop],
-                           .arrives_s = c.arrives_s,
-                           .departs_s = c.departs_s,
-                           .boards = c.boards,
-                           .alights = c.alights});
+    draft.stops.push_back(c.stop);
+    run.calls.push_back({.at = *stations_[c.stop],
+                         .arrives_s = c.arrives_s,
+                         .departs_s = c.departs_s,
+                         .boards = c.boards,
+                         .alights = c.alights});
   }
-  auto const origin = distances_.measure(calls, draft.calls);
-  draft.distance_usable = origin != gtfs_distances::origin::none;
+  auto const origin = distances_.measure(calls, run.calls);
+  run.distance_usable = origin != gtfs_distances::origin::none;
   auto const has_own = std::ranges::any_of(calls, [](auto& c) { return c.shape_distance > 0; });
   if (has_own && origin != gtfs_distances::origin::feed) {
-    report_.repair({"trips.txt", about.line, "distance_not_rising", about.id});
+    report.repair({trips_file_, about.line, "distance_not_rising", about.id});
   }
   return draft;
+}
+
+void gtfs_runs::add(gtfs_draft draft) {
+  auto const& about = feed_.trips[draft.trip];
+  auto const complete = about.lost_row.empty();
+  if (!complete && !draft.sold_unchanged) {
+    drop_incomplete(draft.trip);
+    return;
+  }
+  if (!complete || draft.kept_merged) {
+    report_.repair({trips_file_, about.line, "kept_as_sold",
+                    complete ? fmt::format("trip {} stays one service with the trip under whose "
+                                           "name it was sold",
+                                           about.id)
+                             : fmt::format("trip {} stays as it was sold, although {} is rejected",
+                                           about.id, about.lost_row)});
+  }
+  auto key = draft.run.key;
+  auto const defect = builder_.add_run(std::move(draft.run));
+  if (!defect) {
+    added_.push_back({draft.trip, std::move(key), std::move(draft.stops), draft.from_frequency});
+  } else if (draft.from_frequency) {
+    report_.reject({frequencies_file_, 0, std::string{*defect}, std::move(key)});
+  } else {
+    drop(draft.trip, *defect);
+  }
 }
 
 std::span<gtfs_call> gtfs_runs::calls_of(std::uint32_t trip) {
@@ -169,13 +238,24 @@ std::span<gtfs_call> gtfs_runs::calls_of(std::uint32_t trip) {
                                         first_calls_[trip + 1] - first_calls_[trip]);
 }
 
-void gtfs_runs::drop(std::uint32_t trip,
-                     std::span<gtfs_call const> calls,
-                     std::string_view reason) {
+void gtfs_runs::drop(std::uint32_t trip, std::string_view reason) {
   auto const& about = feed_.trips[trip];
-  report_.reject({"trips.txt", about.line, std::string{reason}, about.id});
-  for (auto const& c : calls) {
-    report_.reject({"stop_times.txt", c.line, "call_of_dropped_trip", about.id});
+  report_.reject({trips_file_, about.line, std::string{reason},
+                  about.lost_row.empty() ? about.id
+                                         : fmt::format("trip {} is left out because {} is rejected",
+                                                       about.id, about.lost_row)});
+  for (auto const& c : calls_of(trip)) {
+    if (!c.rejected) {
+      report_.reject({calls_file_, c.line, "call_of_dropped_trip", about.id});
+    }
+  }
+}
+
+// A trip with frequencies comes here once for each departure.
+void gtfs_runs::drop_incomplete(std::uint32_t trip) {
+  if (!reported_[trip]) {
+    reported_[trip] = true;
+    drop(trip, "incomplete_service");
   }
 }
 

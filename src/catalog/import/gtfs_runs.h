@@ -9,40 +9,56 @@
 #include "catalog/feed/import_report.h"
 #include "catalog/import/gtfs_distances.h"
 #include "catalog/import/gtfs_feed.h"
+#include "catalog/import/gtfs_numbers.h"
+#include "catalog/import/gtfs_reimport.h"
+#include "catalog/import/gtfs_transfers.h"
 #include "catalog/import/import.h"
 #include "catalog/timetable/builder.h"
 
 namespace chepiao {
 
 // Turns the trips of a feed into runs of the builder. Every trip and every call ends up in the
-// builder or, with a reason, in the report.
+// builder or, with a reason, in the input's report.
 class gtfs_runs {
  public:
   // All must outlive this. `feed`'s calls are repaired in place.
-  gtfs_runs(gtfs_feed&, timetable_builder&, import_report&, import_options const&);
+  gtfs_runs(gtfs_feed&, timetable_builder&, gtfs_input const&, import_options const&);
 
   // Stations that trains call at; platforms count as their station.
   void add_stations();
-  // Trips in the order of their ids, so that the order of the file changes nothing.
-  void add_trips();
+  // Trips in the order of their ids, so that the order of the file changes nothing. `previous` is
+  // the timetable in use, or null.
+  void add_trips(timetable const* previous);
+
+  std::vector<gtfs_added_run> const& added() const { return added_; }
 
  private:
-  void add_trip(std::uint32_t trip);
-  void add_departures(run_draft const&, std::uint32_t trip);
-  run_draft draft_of(std::uint32_t trip, std::span<gtfs_call const>);
+  void reject_untimed_ends(std::uint32_t trip);
+  void draft_trip(std::uint32_t trip, std::vector<gtfs_draft>&);
+  void draft_departures(gtfs_draft const&, std::vector<gtfs_draft>&);
+  gtfs_draft draft_of(std::uint32_t trip, std::span<gtfs_call const>, import_report&);
+  void add(gtfs_draft);
   std::span<gtfs_call> calls_of(std::uint32_t trip);
-  void drop(std::uint32_t trip, std::span<gtfs_call const>, std::string_view reason);
+  void drop(std::uint32_t trip, std::string_view reason);
+  void drop_incomplete(std::uint32_t trip);
 
   gtfs_feed& feed_;
   timetable_builder& builder_;
+  gtfs_input const& input_;
   import_report& report_;
+  import_options const& options_;
+  std::string trips_file_;
+  std::string calls_file_;
+  std::string frequencies_file_;
   gtfs_distances distances_;
-  bool has_mapping_;
-  bool ids_are_numbers_ = true;                      // what trips without a short name are called
+  gtfs_numbers numbers_;
   std::vector<std::optional<station_id>> stations_;  // by stop
   std::vector<std::size_t> first_calls_;             // by trip, and the end
   std::vector<std::vector<gtfs_frequency>> frequencies_;
+  std::vector<bool> reported_;  // by trip: its loss of a row is in the report
+  std::vector<gtfs_added_run> added_;
   std::size_t departures_added_ = 0;
+  std::size_t headsign_numbers_ = 0;
 };
 
 }  // namespace chepiao

@@ -1,9 +1,11 @@
+#include <cmath>
 #include <string>
 #include <vector>
 
+#include <fmt/format.h>
+
 #include "catalog/import/gtfs_feed.h"
 #include "catalog/import/gtfs_input.h"
-#include "catalog/import/gtfs_value.h"
 #include "catalog/timetable/builder.h"
 #include "platform/text/utf8.h"
 
@@ -22,7 +24,8 @@ struct stop_columns {
         latitude{table.optional("stop_lat")},
         longitude{table.optional("stop_lon")},
         zone{table.optional("stop_timezone")},
-        parent{table.optional("parent_station")} {}
+        parent{table.optional("parent_station")},
+        fare_zone{table.optional("zone_id")} {}
 
   std::size_t id;
   std::optional<std::size_t> name;
@@ -30,23 +33,32 @@ struct stop_columns {
   std::optional<std::size_t> longitude;
   std::optional<std::size_t> zone;
   std::optional<std::size_t> parent;
+  std::optional<std::size_t> fare_zone;
 };
 
-// Nothing for what is no place on earth, and for 0,0, which writers put where they know nothing.
-std::optional<gtfs_point> point_of(std::string_view latitude, std::string_view longitude) {
-  auto const north = parse_gtfs_decimal(latitude);
-  auto const east = parse_gtfs_decimal(longitude);
-  if (!north || !east || *north < -90 || *north > 90 || *east < -180 || *east > 180 ||
-      (*north == 0 && *east == 0)) {
+// Nothing for empty fields, and for 0,0, which writers put where they know nothing.
+std::optional<gtfs_point> point_of(gtfs_table& table, stop_columns const& at) {
+  if (table[at.latitude].empty() && table[at.longitude].empty()) {
     return std::nullopt;
   }
-  return gtfs_point{*north, *east};
+  auto const north = parse_decimal(table[at.latitude], comma_use::decimal);
+  auto const east = parse_decimal(table[at.longitude], comma_use::decimal);
+  if (!north || !east || std::abs(north->to_double()) > 90 || std::abs(east->to_double()) > 180) {
+    table.repair("bad_position", fmt::format(R"("{}", "{}" are not degrees and are not used)",
+                                             table[at.latitude], table[at.longitude]));
+    return std::nullopt;
+  }
+  if (north->units == 0 && east->units == 0) {
+    return std::nullopt;
+  }
+  return gtfs_point{north->to_double(), east->to_double()};
 }
 
 std::string zone_of(gtfs_table& table, stop_columns const& at) {
   auto zone = std::string{table[at.zone]};
   if (!zone.empty() && !timetable_builder::zone_known(zone)) {
-    table.repair("unknown_zone", zone);
+    table.repair("unknown_zone",
+                 table.problem(at.zone, "is not an IANA time zone and is not used"));
     return "";
   }
   return zone;
@@ -57,22 +69,23 @@ std::vector<std::string> read_stop_rows(gtfs_table& table, gtfs_feed& feed) {
   auto const at = stop_columns{table};
   auto parents = std::vector<std::string>{};
   while (table.next()) {
-    if (table[at.id].empty() || table[at.id].size() > gtfs_input::kIdMax) {
-      table.reject("bad_id", "stop_id");
+    if (!table.has_id(at.id)) {
       continue;
     }
     auto row = gtfs_stop{};
     row.id = table[at.id];
     row.name = utf8_prefix(table[at.name], kNameBytesMax);
+    if (row.name.size() < table[at.name].size()) {
+      table.repair("name_too_long", fmt::format("stop_name is cut to {} bytes", kNameBytesMax));
+    }
     row.zone = zone_of(table, at);
     row.station = feed.stops.size();
-    row.where = point_of(table[at.latitude], table[at.longitude]);
+    row.where = point_of(table, at);
+    row.fare_zone = table[at.fare_zone];
     row.line = table.line();
-    if (!feed.stops.add(table[at.id], std::move(row))) {
-      table.reject("duplicate_stop", std::string{table[at.id]});
-      continue;
+    if (table.add_row(feed.stops, at.id, std::move(row), "duplicate_stop")) {
+      parents.emplace_back(table[at.parent]);
     }
-    parents.emplace_back(table[at.parent]);
   }
   return parents;
 }
@@ -86,7 +99,9 @@ void find_parents(gtfs_table& table, std::vector<std::string> const& parents, gt
     if (parent && *parent != i) {
       feed.stops[i].station = *parent;
     } else {
-      table.repair_line(feed.stops[i].line, "orphan_parent", parents[i]);
+      table.repair_line(
+          feed.stops[i].line, "orphan_parent",
+          value_problem("parent_station", parents[i], "is not another stop of the file"));
     }
   }
 }

@@ -8,22 +8,12 @@ namespace {
 
 constexpr std::int32_t kDayS = 86'400;
 constexpr std::int32_t kDaysMax = 14;
-constexpr auto kFile = "stop_times.txt";
 
-bool is_timed(gtfs_call const& call) {
-  return call.arrives_s != kNoTime || call.departs_s != kNoTime;
-}
-
-std::span<gtfs_call> without_untimed_ends(std::span<gtfs_call> calls, import_report& report) {
-  auto const drop = [&](gtfs_call const& call) {
-    report.reject({kFile, call.line, "time_missing_at_end", ""});
-  };
+std::span<gtfs_call> without_untimed_ends(std::span<gtfs_call> calls) {
   while (!calls.empty() && !is_timed(calls.front())) {
-    drop(calls.front());
     calls = calls.subspan(1);
   }
   while (!calls.empty() && !is_timed(calls.back())) {
-    drop(calls.back());
     calls = calls.first(calls.size() - 1);
   }
   return calls;
@@ -41,7 +31,7 @@ void complete_pairs(std::span<gtfs_call> calls) {
 
 // A fall of more than half a day is a clock that passed midnight; a smaller one is an error that
 // stays for others to judge.
-void unwrap_midnight(std::span<gtfs_call> calls, import_report& report) {
+void unwrap_midnight(std::span<gtfs_call> calls, std::string const& file, import_report& report) {
   auto latest = kNoTime;
   auto offset = std::int32_t{0};
   for (auto& call : calls) {
@@ -58,7 +48,7 @@ void unwrap_midnight(std::span<gtfs_call> calls, import_report& report) {
       latest = *time;
     }
     if (wrapped) {
-      report.repair({kFile, call.line, "midnight_wrap", "the clock starts again within the run"});
+      report.repair({file, call.line, "midnight_wrap", "the clock starts again within the run"});
     }
   }
 }
@@ -73,7 +63,7 @@ bool distances_rise(std::span<gtfs_call const> calls) {
 }
 
 // Requires that the first and the last are timed, and nothing between.
-void interpolate(std::span<gtfs_call> calls, import_report& report) {
+void interpolate(std::span<gtfs_call> calls, std::string const& file, import_report& report) {
   auto const from = std::int64_t{calls.front().departs_s};
   auto const time = std::int64_t{calls.back().arrives_s} - from;
   auto const by_distance = distances_rise(calls);
@@ -85,16 +75,16 @@ void interpolate(std::span<gtfs_call> calls, import_report& report) {
   for (auto i = std::size_t{1}; i + 1 < calls.size(); ++i) {
     calls[i].arrives_s = calls[i].departs_s =
         static_cast<std::int32_t>(from + time * way(i) / whole);
-    report.repair({kFile, calls[i].line, "time_interpolated", "no time in mid-run"});
+    report.repair({file, calls[i].line, "time_interpolated", "no time in mid-run"});
   }
 }
 
-void fill_gaps(std::span<gtfs_call> calls, import_report& report) {
+void fill_gaps(std::span<gtfs_call> calls, std::string const& file, import_report& report) {
   auto timed = std::size_t{0};
   for (auto i = std::size_t{1}; i < calls.size(); ++i) {
     if (is_timed(calls[i])) {
       if (i - timed > 1) {
-        interpolate(calls.subspan(timed, i - timed + 1), report);
+        interpolate(calls.subspan(timed, i - timed + 1), file, report);
       }
       timed = i;
     }
@@ -103,14 +93,20 @@ void fill_gaps(std::span<gtfs_call> calls, import_report& report) {
 
 }  // namespace
 
-std::span<gtfs_call> repair_gtfs_times(std::span<gtfs_call> calls, import_report& report) {
-  calls = without_untimed_ends(calls, report);
+bool is_timed(gtfs_call const& call) {
+  return call.arrives_s != kNoTime || call.departs_s != kNoTime;
+}
+
+std::span<gtfs_call> repair_gtfs_times(std::span<gtfs_call> calls,
+                                       std::string const& file,
+                                       import_report& report) {
+  calls = without_untimed_ends(calls);
   if (calls.empty()) {
     return calls;
   }
   complete_pairs(calls);
-  unwrap_midnight(calls, report);
-  fill_gaps(calls, report);
+  unwrap_midnight(calls, file, report);
+  fill_gaps(calls, file, report);
   calls.front().arrives_s = kNoTime;
   calls.back().departs_s = kNoTime;
   return calls;

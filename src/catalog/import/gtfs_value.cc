@@ -1,77 +1,68 @@
 #include "catalog/import/gtfs_value.h"
 
 #include <algorithm>
-#include <charconv>
-#include <cmath>
 #include <string>
 
 #include "platform/text/ascii.h"
+#include "platform/text/half_width.h"
 
 namespace chepiao {
 namespace {
 
-constexpr std::size_t kHourDigitsMax = 3;
 constexpr std::size_t kLettersMax = 3;
 constexpr std::size_t kNumberDigitsMax = 5;
+// French regional trains have six.
+constexpr std::size_t kHeadsignDigitsMax = 6;
 
-std::optional<std::int32_t> digits(std::string_view text, std::size_t digits_max) {
-  if (text.empty() || text.size() > digits_max || !std::ranges::all_of(text, is_digit)) {
-    return std::nullopt;
-  }
-  auto value = std::int32_t{0};
-  std::from_chars(text.data(), text.data() + text.size(), value);
-  return value;
+bool is_digits(std::string_view text, std::size_t digits_max) {
+  return !text.empty() && text.size() <= digits_max && std::ranges::all_of(text, is_digit);
+}
+
+std::size_t leading_capitals(std::string_view text) {
+  return static_cast<std::size_t>(std::ranges::find_if_not(text, is_upper) - text.begin());
 }
 
 }  // namespace
 
-gtfs_time parse_gtfs_time(std::string_view text) {
+cell_value<std::int32_t> parse_gtfs_time(std::string_view text) {
   if (text.empty() || text.starts_with('-')) {
-    return {};
+    return kNoTime;
   }
-  auto const unreadable = gtfs_time{kNoTime, false};
-  auto const first = text.find(':');
-  if (first == std::string_view::npos) {
-    return unreadable;
-  }
-  auto const second = text.find(':', first + 1);
-  auto const hour = digits(text.substr(0, first), kHourDigitsMax);
-  auto const minute = digits(text.substr(first + 1, second - first - 1), 2);
-  auto const rest = second == std::string_view::npos ? "0" : text.substr(second + 1);
-  auto const second_value = digits(rest, 2);
-  if (!hour || !minute || !second_value || *minute > 59 || *second_value > 59) {
-    return unreadable;
-  }
-  return {*hour * 3600 + *minute * 60 + *second_value, true};
+  return parse_time(text);
 }
 
-std::optional<service_day> parse_gtfs_date(std::string_view text) {
-  return text.size() == 10 ? parse_service_day(text) : parse_compact_service_day(text);
+std::optional<currency> parse_gtfs_currency(std::string_view text) {
+  auto const code = upper_case(half_width(text));
+  if (code.size() != 3 || !std::ranges::all_of(code, is_upper)) {
+    return std::nullopt;
+  }
+  return currency{{code[0], code[1], code[2]}};
 }
 
-std::optional<std::uint32_t> parse_gtfs_number(std::string_view text) {
-  auto value = std::uint32_t{0};
-  auto const* end = text.data() + text.size();
-  auto const [stop, failure] = std::from_chars(text.data(), end, value);
-  return failure == std::errc{} && stop == end ? std::optional{value} : std::nullopt;
-}
-
-std::optional<double> parse_gtfs_decimal(std::string_view text) {
-  auto copy = std::string{text.starts_with('+') ? text.substr(1) : text};
-  std::ranges::replace(copy, ',', '.');
-  auto value = 0.0;
-  auto const* end = copy.data() + copy.size();
-  auto const [stop, failure] = std::from_chars(copy.data(), end, value);
-  auto const whole = failure == std::errc{} && stop == end && std::isfinite(value);
-  return whole ? std::optional{value} : std::nullopt;
+std::string_view without_zero_decimals(std::string_view text) {
+  if (!text.ends_with(".0")) {
+    return text;
+  }
+  auto const whole = text.substr(0, text.size() - 2);
+  return is_digits(whole, whole.size()) ? whole : text;
 }
 
 bool looks_like_public_number(std::string_view text) {
-  auto const first_digit = std::ranges::find_if_not(text, is_upper);
-  auto const letters = static_cast<std::size_t>(first_digit - text.begin());
-  auto const number = text.substr(letters);
-  return letters <= kLettersMax && !number.empty() && number.size() <= kNumberDigitsMax &&
-         std::ranges::all_of(number, is_digit);
+  auto const letters = leading_capitals(text);
+  return letters <= kLettersMax && is_digits(text.substr(letters), kNumberDigitsMax);
+}
+
+bool headsign_is_number(std::string_view text) {
+  constexpr auto kSuffix = std::string_view{"次"};
+  if (text.ends_with(kSuffix)) {
+    text.remove_suffix(kSuffix.size());
+  }
+  auto const letters = leading_capitals(text);
+  return letters <= kLettersMax && is_digits(trim(text.substr(letters), " "), kHeadsignDigitsMax);
+}
+
+bool is_pseudo_trip(std::string_view trip_id) {
+  return trip_id.starts_with("DUMMY_LINE_") || trip_id.ends_with("(全线)");
 }
 
 }  // namespace chepiao

@@ -4,31 +4,30 @@
 #include <optional>
 #include <string_view>
 
+#include "catalog/feed/cell_values.h"
 #include "catalog/timetable/timetable.h"
-#include "platform/base/service_day.h"
+
+// The values that only GTFS has. The others are in catalog/feed/cell_values.h.
 
 namespace chepiao {
 
-// The values of GTFS fields as real feeds write them.
+// A time as parse_time reads it. An empty text and a negative time ("-99:00") are kNoTime.
+cell_value<std::int32_t> parse_gtfs_time(std::string_view);
 
-struct gtfs_time {
-  std::int32_t seconds = kNoTime;  // after the service day's start, up to 999:59:59
-  bool readable = true;            // false: there is something, and it is no time
-};
+// Three letters in any case and width.
+std::optional<currency> parse_gtfs_currency(std::string_view);
 
-// "9:55:00", "110:29:00", "07:12". Nothing, and a negative time ("-99:00"), mean no time.
-gtfs_time parse_gtfs_time(std::string_view);
-
-// "20231231"; also "2023-12-31".
-std::optional<service_day> parse_gtfs_date(std::string_view);
-
-// Digits only, up to 4294967295.
-std::optional<std::uint32_t> parse_gtfs_number(std::string_view);
-
-// A finite number with a decimal point or comma.
-std::optional<double> parse_gtfs_decimal(std::string_view);
+// "12" for "12.0", which is how data frames write a column of ids with gaps. Other texts are
+// unchanged.
+std::string_view without_zero_decimals(std::string_view);
 
 // What a traveller would recognise as a train's number: "581", "H225", "G1", not "1000994".
 bool looks_like_public_number(std::string_view);
+
+// Whether a headsign is nothing but a train number: "4713", "860123", "ICE 91", "G1次".
+bool headsign_is_number(std::string_view);
+
+// Some national feeds draw a whole line as a trip that never runs.
+bool is_pseudo_trip(std::string_view trip_id);
 
 }  // namespace chepiao

@@ -2,8 +2,10 @@
 
 #include <filesystem>
 #include <optional>
+#include <string>
 
 #include "catalog/feed/import_report.h"
+#include "catalog/import/sold_departures.h"
 #include "catalog/timetable/timetable.h"
 #include "platform/base/service_day.h"
 
@@ -15,6 +17,8 @@ struct import_options {
   std::optional<std::filesystem::path> stations;  // 12306 station list, for `cn`
   service_day today;                              // for counting departures
   int presale_days = 15;
+  std::string encoding{};  // of all tables, a result of encoding_named; empty: detect it
+  sold_departures sold{};  // for `gtfs`
 };
 
 // What a feed makes. `previous` is the timetable in use, whose ids are kept: a station, class or

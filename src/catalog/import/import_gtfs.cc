@@ -1,13 +1,15 @@
+#include <algorithm>
 #include <utility>
 
 #include "catalog/feed/feed_source.h"
+#include "catalog/import/gtfs_currency.h"
 #include "catalog/import/gtfs_feed.h"
 #include "catalog/import/gtfs_input.h"
 #include "catalog/import/gtfs_runs.h"
+#include "catalog/import/gtfs_transfers.h"
 #include "catalog/import/import.h"
 #include "catalog/timetable/builder.h"
 #include "catalog/timetable/formations.h"
-#include "catalog/timetable/zone_currency.h"
 
 namespace chepiao {
 namespace {
@@ -18,6 +20,22 @@ std::string name_of(gtfs_feed const& feed) {
                                                              : feed.publisher;
 }
 
+// An outdated feed imports without a rejected row, and sells nothing.
+void note_expiry(gtfs_feed const& feed, gtfs_input const& input, service_day today) {
+  auto last = service_day{};
+  for (auto const& trip : feed.trips.all()) {
+    auto const& days = feed.services[trip.service];
+    last = std::max({last, days.until, days.added.empty() ? last : days.added.back()});
+  }
+  if (last < today) {
+    input.report().note(
+        {input.file_of(input.has("calendar.txt") ? "calendar.txt" : "calendar_dates.txt"), 0,
+         "feed_expired",
+         last == service_day{} ? "no trip runs on any day"
+                               : "no trip runs after " + to_text(last)});
+  }
+}
+
 }  // namespace
 
 imported import_gtfs(std::filesystem::path const& zip_or_folder,
@@ -25,7 +43,7 @@ imported import_gtfs(std::filesystem::path const& zip_or_folder,
                      import_options const& options,
                      import_progress const& progress) {
   auto report = import_report{};
-  auto input = gtfs_input{open_feed(zip_or_folder), report, progress};
+  auto input = gtfs_input{open_feed(zip_or_folder), report, progress, options.encoding};
   auto feed = read_gtfs(input);
 
   auto builder = timetable_builder{previous, formation_catalog::load(options.mapping),
@@ -33,12 +51,15 @@ imported import_gtfs(std::filesystem::path const& zip_or_folder,
   auto const& zone = feed.agencies[0].zone;
   builder.set_name(name_of(feed));
   builder.set_operator_zone(zone);
-  builder.set_money(feed.money.value_or(currency_of_zone(zone)));
-  auto runs = gtfs_runs{feed, builder, report, options};
+  builder.set_money(gtfs_currency(input, zone, previous, options.sold));
+  auto runs = gtfs_runs{feed, builder, input, options};
   runs.add_stations();
-  runs.add_trips();
+  runs.add_trips(previous);
   auto schedule = builder.finish(report, options.today, options.presale_days);
-  report.stops = report.rows_read["stops.txt"];
+  schedule.transfers = import_gtfs_transfers(input, feed, runs.added(), builder, schedule);
+  input.count_the_rest();
+  note_expiry(feed, input, options.today);
+  report.stops = report.rows_read[input.file_of("stops.txt")];
   report.fares_assumed = true;
   if (progress) {
     progress(100, "done");

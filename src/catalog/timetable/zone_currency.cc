@@ -1,54 +1,84 @@
 #include "catalog/timetable/zone_currency.h"
 
+#include <algorithm>
 #include <array>
+#include <cstdint>
+#include <fstream>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include <unicode/timezone.h>
+#include <unicode/ucurr.h>
 
 namespace chepiao {
 namespace {
 
-struct row {
-  std::string_view zone;  // or how it begins
-  currency money;
-};
+using currency_row = std::pair<std::string_view, currency>;
 
-// The first row that fits counts.
-constexpr auto kRows = std::array{
-    row{"Asia/Shanghai", {{'C', 'N', 'Y'}}},
-    row{"Asia/Urumqi", {{'C', 'N', 'Y'}}},
-    row{"Asia/Taipei", {{'T', 'W', 'D'}}},
-    row{"Asia/Hong_Kong", {{'H', 'K', 'D'}}},
-    row{"Asia/Tokyo", {{'J', 'P', 'Y'}}},
-    row{"Asia/Seoul", {{'K', 'R', 'W'}}},
-    row{"Asia/Kolkata", {{'I', 'N', 'R'}}},
-    row{"Australia/", {{'A', 'U', 'D'}}},
-    row{"Europe/London", {{'G', 'B', 'P'}}},
-    row{"Europe/Zurich", {{'C', 'H', 'F'}}},
-    row{"Europe/Oslo", {{'N', 'O', 'K'}}},
-    row{"Europe/Stockholm", {{'S', 'E', 'K'}}},
-    row{"Europe/Copenhagen", {{'D', 'K', 'K'}}},
-    row{"Europe/Warsaw", {{'P', 'L', 'N'}}},
-    row{"Europe/Prague", {{'C', 'Z', 'K'}}},
-    row{"Europe/Budapest", {{'H', 'U', 'F'}}},
-    row{"Europe/", {{'E', 'U', 'R'}}},
-    row{"America/Toronto", {{'C', 'A', 'D'}}},
-    row{"America/Vancouver", {{'C', 'A', 'D'}}},
-    row{"America/Edmonton", {{'C', 'A', 'D'}}},
-    row{"America/Winnipeg", {{'C', 'A', 'D'}}},
-    row{"America/Halifax", {{'C', 'A', 'D'}}},
-    row{"America/Montreal", {{'C', 'A', 'D'}}},
-    row{"Canada/", {{'C', 'A', 'D'}}},
-    row{"America/Mexico_City", {{'M', 'X', 'N'}}},
-    row{"America/Sao_Paulo", {{'B', 'R', 'L'}}},
-};
+// Countries whose currency has changed since ICU 72, which Debian 12 has.
+constexpr auto kNewerCurrencies = std::to_array<currency_row>({
+    {"BG", {{'E', 'U', 'R'}}},
+    {"CW", {{'X', 'C', 'G'}}},
+    {"HR", {{'E', 'U', 'R'}}},
+    {"SL", {{'S', 'L', 'E'}}},
+    {"SX", {{'X', 'C', 'G'}}},
+    {"ZW", {{'Z', 'W', 'G'}}},
+});
+
+constexpr auto kEuropeanZones = std::to_array<std::string_view>({"CET", "EET", "MET", "WET"});
+
+// tzdata's own list, which knows zones that are newer than ICU but no aliases. Its rows are
+// "COUNTRY\tCOORDINATES\tZONE", and perhaps a comment.
+std::string listed_country(std::string_view zone) {
+  auto file = std::ifstream{"/usr/share/zoneinfo/zone.tab"};
+  auto const field = '\t' + std::string{zone} + '\t';
+  for (auto line = std::string{}; std::getline(file, line);) {
+    if (!line.starts_with('#') && (line + '\t').contains(field)) {
+      return line.substr(0, line.find('\t'));
+    }
+  }
+  return {};
+}
+
+// An ISO 3166 code; empty for a zone of no country, such as UTC.
+std::string country_of_zone(std::string_view zone) {
+  auto status = U_ZERO_ERROR;
+  auto region = std::array<char, 4>{};
+  auto const length =
+      icu::TimeZone::getRegion(icu::UnicodeString::fromUTF8(std::string{zone}), region.data(),
+                               static_cast<std::int32_t>(region.size()), status);
+  // "001" is the world.
+  return U_SUCCESS(status) != 0 && length == 2 ? std::string{region.data(), 2}
+                                               : listed_country(zone);
+}
+
+std::optional<currency> currency_of_country(std::string const& country) {
+  auto const* const newer = std::ranges::find(kNewerCurrencies, country, &currency_row::first);
+  if (newer != kNewerCurrencies.end()) {
+    return newer->second;
+  }
+  auto status = U_ZERO_ERROR;
+  auto code = std::array<char16_t, 4>{};
+  auto const length = ucurr_forLocale(("und_" + country).c_str(), code.data(),
+                                      static_cast<std::int32_t>(code.size()), &status);
+  // Antarctica has "XXX".
+  if (U_FAILURE(status) != 0 || length != 3 || std::u16string_view{code.data(), 3} == u"XXX") {
+    return std::nullopt;
+  }
+  return currency{
+      {static_cast<char>(code[0]), static_cast<char>(code[1]), static_cast<char>(code[2])}};
+}
 
 }  // namespace
 
 currency currency_of_zone(std::string_view iana_name) {
-  for (auto const& r : kRows) {
-    if (iana_name.starts_with(r.zone)) {
-      return r.money;
-    }
+  if (std::ranges::find(kEuropeanZones, iana_name) != kEuropeanZones.end()) {
+    return {{'E', 'U', 'R'}};
   }
-  return {{'U', 'S', 'D'}};
+  auto const country = country_of_zone(iana_name);
+  auto const money = country.empty() ? std::nullopt : currency_of_country(country);
+  return money.value_or(currency{{'U', 'S', 'D'}});
 }
 
 }  // namespace chepiao

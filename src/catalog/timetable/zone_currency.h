@@ -6,7 +6,8 @@
 
 namespace chepiao {
 
-// What tickets most likely cost in where a time zone is used, for feeds that name no currency.
+// The currency of the country that a time zone or alias belongs to, for feeds that name none. USD
+// for a zone of no country.
 currency currency_of_zone(std::string_view iana_name);
 
 }  // namespace chepiao

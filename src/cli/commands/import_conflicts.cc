@@ -37,6 +37,23 @@ std::optional<import_conflict> conflict_of(engine::open_departure const& open,
   return std::nullopt;
 }
 
+std::vector<engine::open_departure> current_departures(data_folder const& folder,
+                                                       io& files,
+                                                       timetable const& schedule,
+                                                       service_day today) {
+  if (!std::filesystem::exists(folder.journal())) {
+    return {};
+  }
+  auto log = journal::sqlite_log{folder.path()};
+  auto const no_prices = tariff{};
+  auto const rules = selling_rules{.schedule = schedule, .prices = no_prices, .limits = {}};
+  auto const book = recover(rules, log, snapshot_folder{files, folder.snapshots().string()});
+  auto open = book.state->open_departures();
+  // The longest trains run for five days.
+  std::erase_if(open, [&](auto const& each) { return each.departure.day < today + -5; });
+  return open;
+}
+
 }  // namespace
 
 std::string_view to_text(import_conflict::why reason) {
@@ -56,16 +73,8 @@ std::vector<import_conflict> conflicts_with_sold_seats(data_folder const& folder
                                                        timetable const& next,
                                                        service_day today) {
   auto conflicts = std::vector<import_conflict>{};
-  if (!std::filesystem::exists(folder.journal())) {
-    return conflicts;
-  }
-  auto log = journal::sqlite_log{folder.path()};
-  auto const no_prices = tariff{};
-  auto const rules = selling_rules{.schedule = next, .prices = no_prices, .limits = {}};
-  auto const book = recover(rules, log, snapshot_folder{files, folder.snapshots().string()});
-  for (auto const& open : book.state->open_departures()) {
-    // The longest trains run for five days.
-    if ((open.live_tickets == 0 && open.waiting == 0) || open.departure.day < today + -5) {
+  for (auto const& open : current_departures(folder, files, next, today)) {
+    if (open.live_tickets == 0 && open.waiting == 0) {
       continue;
     }
     if (auto conflict = conflict_of(open, next)) {
@@ -73,6 +82,17 @@ std::vector<import_conflict> conflicts_with_sold_seats(data_folder const& folder
     }
   }
   return conflicts;
+}
+
+sold_departures sold_on(catalogue const& in_force,
+                        data_folder const& folder,
+                        io& files,
+                        service_day today) {
+  auto sold = sold_departures{.departures = {}, .at_assumed_fares = in_force.prices->assumed};
+  for (auto const& open : current_departures(folder, files, *in_force.schedule, today)) {
+    sold.departures.push_back(open.departure);
+  }
+  return sold;
 }
 
 }  // namespace chepiao::app

@@ -5,9 +5,11 @@
 #include <string_view>
 #include <vector>
 
+#include "catalog/import/sold_departures.h"
 #include "catalog/timetable/timetable.h"
 #include "platform/base/ids.h"
 #include "platform/base/io.h"
+#include "server/wiring/catalogue.h"
 #include "server/wiring/data_folder.h"
 
 namespace chepiao::app {
@@ -28,5 +30,8 @@ std::vector<import_conflict> conflicts_with_sold_seats(data_folder const&,
                                                        io&,
                                                        timetable const& next,
                                                        service_day today);
+
+// The departures that orders or staff have opened and that may still be on their way today.
+sold_departures sold_on(catalogue const& in_force, data_folder const&, io&, service_day today);
 
 }  // namespace chepiao::app

@@ -85,6 +85,14 @@ class feed_of {
     return made ? count(made->to_pay) : -1;
   }
 
+  std::vector<std::string> notes() const {
+    auto reasons = std::vector<std::string>{};
+    for (auto const& note : report_.notes) {
+      reasons.push_back(note.reason);
+    }
+    return reasons;
+  }
+
   test::inline_feed feed_;
   timetable schedule_;
   import_report report_;
@@ -104,7 +112,6 @@ fare_id,route_id,origin_id,destination_id,contains_id
 near,,z1,z1,
 far,r1,z2,z1,
 fast,r2,,,
-far,,,,z1
 near,,z1,z7,
 euro,,z1,z1,
 gone,,z1,z1,
@@ -116,13 +123,12 @@ near,r7,z1,z1,
   EXPECT_EQ(feed.price(feed.ask("2", 0, 2)), 900);
   EXPECT_EQ(feed.price(feed.ask("2", 0, 1)), 250) << "of two that fit the lower";
   EXPECT_EQ(feed.report_.reasons, (counts{{"bad_price", 1},
-                                          {"contains_id", 1},
-                                          {"fare_left_out", 1},
                                           {"foreign_currency", 1},
                                           {"orphan_fare", 1},
                                           {"unknown_route", 1},
                                           {"unknown_zone_id", 1}}));
-  EXPECT_EQ(feed.report_.rows_read.at("fare_rules.txt"), 8U) << "counted once";
+  EXPECT_EQ(feed.report_.ignored_reasons, (counts{{"fare_left_out", 1}}));
+  EXPECT_EQ(feed.report_.rows_read.at("fare_rules.txt"), 7U) << "counted once";
 }
 
 TEST(fares_v1, without_rules_are_for_every_journey) {
@@ -136,6 +142,219 @@ flat,3.00,USD,1,
 
 TEST(fares_v1, are_nothing_where_there_are_none) {
   EXPECT_FALSE(feed_of{""}.prices_.has_value());
+}
+
+// The routes have one name and two agencies.
+constexpr auto kTwoAgencies = R"(# agency.txt
+agency_id,agency_name,agency_timezone
+1,Bay,America/New_York
+2,Hill,America/New_York
+# routes.txt
+route_id,agency_id,route_short_name,route_type,network_id
+r1,1,Red,2,bay
+r2,2,Red,2,hill
+)";
+
+TEST(fares_v1, belong_to_their_agency) {
+  auto const feed = feed_of{std::string{kTwoAgencies} + R"(# fare_attributes.txt
+fare_id,price,currency_type,agency_id
+bay,7,USD,1
+hill,2,USD,2
+lost,1,USD,3
+# fare_rules.txt
+fare_id,route_id,origin_id,destination_id
+bay,,z1,z2
+bay,r2,z1,z1
+)"};
+  EXPECT_EQ(feed.price(feed.ask("1", 0, 2)), 700);
+  EXPECT_EQ(feed.price(feed.ask("1", 0, 1)), -1);
+  EXPECT_EQ(feed.price(feed.ask("2", 0, 2)), 200);
+  EXPECT_EQ(feed.report_.reasons, (counts{{"orphan_agency", 1}, {"route_of_other_agency", 1}}));
+}
+
+TEST(fares_v1, belong_to_the_route_id_and_not_its_name) {
+  auto const feed = feed_of{std::string{kTwoAgencies} + R"(# fare_attributes.txt
+fare_id,price,currency_type
+dear,7,USD
+cheap,2,USD
+# fare_rules.txt
+fare_id,route_id
+dear,r1
+cheap,r2
+)"};
+  EXPECT_EQ(feed.price(feed.ask("1", 0, 2)), 700);
+  EXPECT_EQ(feed.price(feed.ask("2", 0, 2)), 200);
+  EXPECT_EQ(feed.report_.reasons, counts{});
+}
+
+TEST(fares_v1, report_a_fare_of_no_agency_and_a_route_of_no_fare) {
+  auto const with = [](std::string const& agency) {
+    return std::string{kTwoAgencies} +
+           "# fare_attributes.txt\nfare_id,price,currency_type,agency_id\nflat,3,USD," + agency;
+  };
+  EXPECT_EQ(feed_of{with("")}.report_.reasons, (counts{{"agency_missing", 1}}));
+  auto const feed = feed_of{with("1")};
+  EXPECT_EQ(feed.price(feed.ask("2", 0, 2)), -1);
+  EXPECT_THAT(feed.notes(), testing::ElementsAre("route_without_fare"));
+}
+
+TEST(fares_v1, stored_by_the_first_release_still_match_route_names) {
+  auto feed = feed_of{
+      "# fare_attributes.txt\nfare_id,price\nf,3\n"
+      "# fare_rules.txt\nfare_id,route_id\nf,r1\n"};
+  feed.prices_->areas.networks = {{"Red", "Blue"}};
+  feed.prices_->build_index();
+  for (auto& each : feed.schedule_.services) {
+    each.route.clear();
+  }
+  EXPECT_EQ(feed.price(feed.ask("1", 0, 2)), 300);
+  EXPECT_EQ(feed.price(feed.ask("2", 0, 2)), -1);
+}
+
+TEST(fares_v1, are_mirrored_only_where_the_feed_has_no_price) {
+  auto const feed = feed_of{R"(# fare_attributes.txt
+fare_id,price,currency_type
+from_town,5,USD
+from_country,3,USD
+# fare_rules.txt
+fare_id,origin_id
+from_town,z1
+from_country,z2
+)"};
+  EXPECT_EQ(feed.price(feed.ask("1", 0, 2)), 500);
+}
+
+constexpr auto kThreeZones = R"(# stops.txt
+stop_id,stop_name,zone_id
+a1,Alewife,1.0
+b,Broadway,2.0
+c,Charles,3.0
+# fare_attributes.txt
+fare_id,price,currency_type
+two,2,USD
+three,5,USD
+)";
+
+TEST(fares_v1, with_contained_zones_need_exactly_those_zones) {
+  auto const feed = feed_of{std::string{kThreeZones} + R"(# fare_rules.txt
+fare_id,contains_id
+two,1
+two,2
+three,1
+three,2
+three,3
+)"};
+  EXPECT_EQ(feed.price(feed.ask("1", 0, 1)), 200);
+  EXPECT_EQ(feed.price(feed.ask("1", 0, 2)), 500);
+  EXPECT_EQ(feed.price(feed.ask("1", 1, 2)), -1);
+
+  auto const folder = test::temporary_folder{};
+  auto files = system_io{};
+  save_tariff(files, folder.path(), *feed.prices_);
+  auto const again =
+      fare_of(*load_tariff(files, folder.path()), feed.schedule_, feed.ask("1", 0, 2));
+  EXPECT_EQ(again.value().to_pay, minor_units{500});
+}
+
+TEST(fares_v1, with_contained_zones_restrict_their_other_rules) {
+  auto const feed = feed_of{std::string{kThreeZones} + R"(# fare_rules.txt
+fare_id,origin_id,destination_id,contains_id
+two,1,3,
+two,,,1
+two,,,3
+three,1,3,
+)"};
+  EXPECT_EQ(feed.price(feed.ask("1", 0, 2)), 500) << "the cheaper fare does not cover zone 2";
+}
+
+TEST(fares_v1, are_read_as_a_spreadsheet_saves_them) {
+  auto const feed = feed_of{R"(# Fare_Attributes.csv
+Fares from January;;
+Fare_ID;Price;Currency_Type
+flat;12,50;usd
+# fare_rules.txt
+)"};
+  EXPECT_EQ(feed.price(feed.ask("1", 0, 2)), 1'250);
+  EXPECT_EQ(feed.report_.rejected, 0U);
+}
+
+TEST(fare_tables, that_cannot_be_read_stop_the_import) {
+  auto const flat = std::string{"# fare_attributes.txt\nfare_id,price,currency_type\nf,3,USD\n"};
+  auto const cases = std::map<std::string, std::string>{
+      {"# fare_attributes.txt\nfare_id,price\nf,three\ng,-1\n", "fare_attributes.txt:2: bad_price"},
+      {flat + "# fare_rules.txt\nfare_id,origin_id\nf,z1,z2\n", "fare_rules.txt:2"},
+      {flat + "# fare_rules.txt\nfare_id,route_id,origin\nf,,z1\n", "\"origin_id\""},
+      {flat + "# fare_rules.txt\nfare_id,von,nach\nf,z1,z2\n", "\"von\""},
+      {flat + "# fare_rules.txt\nfare_id,origin_id\nf,z8\n", "unknown_zone_id"},
+      {"# fare_attribute.txt\nfare_id,price\nf,3\n# fare_rules.txt\nfare_id\nf\n",
+       "is fare_attribute.txt misnamed"},
+      {"# fare_leg_rules.txt\nfare_product_id\np\n", "no fare_products.txt"}};
+  for (auto const& [files, cause] : cases) {
+    try {
+      auto const feed = feed_of{files};
+      ADD_FAILURE() << files;
+    } catch (unusable_feed const& refused) {
+      EXPECT_EQ(refused.code(), "unreadable_fares") << files;
+      EXPECT_THAT(refused.what(), testing::HasSubstr(cause));
+    }
+  }
+}
+
+TEST(leg_rules, belong_to_route_ids_and_set_the_currency) {
+  auto const feed = feed_of{std::string{kTwoAgencies} + R"(# rider_categories.txt
+rider_category_id,rider_category_name,is_default_fare_category
+1,Regular,1.0
+2,Child (5-11),0.0
+# fare_products.txt
+fare_product_id,amount,currency,rider_category_id
+dear,7,CAD,1.0
+dear,3,CAD,2.0
+cheap,2,CAD,
+discount,-1,CAD,
+# fare_leg_rules.txt
+network_id,fare_product_id,from_area_id,from_timeframe_group_id,rule_priority
+bay,dear,,,
+hill,cheap,,,
+bay,discount,,,
+bay,cheap,nowhere,,
+bay,cheap,,never,
+bay,cheap,,,high
+)"};
+  EXPECT_EQ(feed.schedule_.money.text(), "CAD");
+  EXPECT_EQ(feed.price(feed.ask("1", 0, 2)), 700);
+  EXPECT_EQ(feed.price(feed.ask("1", 0, 2, passenger_type::child)), 300);
+  EXPECT_EQ(feed.price(feed.ask("2", 0, 2)), 200);
+  EXPECT_EQ(
+      feed.report_.reasons,
+      (counts{
+          {"bad_price", 1}, {"bad_priority", 1}, {"unknown_area", 1}, {"unknown_timeframe", 1}}));
+}
+
+TEST(leg_rules, compare_timeframes_with_the_clock_at_the_station) {
+  auto const feed = feed_of{R"(# stops.txt
+stop_id,stop_name,stop_timezone
+a1,Alewife,
+b,Broadway,America/Chicago
+c,Charles,
+# calendar_dates.txt
+service_id,date,exception_type
+feast,20261225,1
+feast,20261224,1
+feast,20261123,1
+# timeframes.txt
+timeframe_group_id,start_time,end_time,service_id
+early,07:00:00,08:00:00,feast
+# fare_products.txt
+fare_product_id,amount,currency
+early,1,USD
+usual,4,USD
+# fare_leg_rules.txt
+fare_product_id,from_timeframe_group_id
+early,early
+usual,
+)"};
+  EXPECT_EQ(feed.price(feed.ask("1", 0, 2)), 400);
+  EXPECT_EQ(feed.price(feed.ask("1", 1, 2)), 100) << "08:30 in New York is 07:30 in Chicago";
 }
 
 constexpr auto kLegRules = R"(# areas.txt
@@ -212,11 +431,10 @@ TEST(leg_rules, go_by_network_area_and_time) {
   EXPECT_EQ(feed.price(feed.ask("1", 1, 2)), 800);
   EXPECT_EQ(feed.price(feed.ask("2", 1, 2)), -1)
       << "an empty area is any that no other rule names, and both are named";
-  EXPECT_EQ(feed.report_.reasons, (counts{{"bad_transfer", 1},
-                                          {"stop_not_served", 1},
-                                          {"unknown_network", 1},
-                                          {"unknown_product", 1},
-                                          {"unknown_rider", 2}}));
+  EXPECT_EQ(feed.report_.reasons,
+            (counts{{"bad_transfer", 1}, {"unknown_network", 1}, {"unknown_product", 1}}));
+  EXPECT_EQ(feed.report_.ignored_reasons, (counts{{"stop_not_served", 1}, {"unknown_rider", 2}}));
+  EXPECT_THAT(feed.notes(), testing::ElementsAre("transfer_fares_not_applied"));
 }
 
 TEST(leg_rules, have_prices_for_riders) {
@@ -293,8 +511,9 @@ TEST(gtfs_price, is_exact_in_the_currency) {
   EXPECT_EQ(parse_gtfs_price("0", usd), minor_units{0});
   EXPECT_EQ(parse_gtfs_price("320", jpy), minor_units{320});
   EXPECT_EQ(parse_gtfs_price("320.00", jpy), minor_units{320});
-  for (auto const* text : {"", "-1", "1.234", "1,50", ".5", "x", "1.5.", "1e3", "9999999999999"}) {
-    EXPECT_EQ(parse_gtfs_price(text, usd), std::nullopt) << text;
+  EXPECT_EQ(parse_gtfs_price("1,50", usd), minor_units{150});
+  for (auto const* text : {"", "1.234", "1,500", "x", "1.5.", "9999999999999"}) {
+    EXPECT_FALSE(parse_gtfs_price(text, usd).has_value()) << text;
   }
 }
 

@@ -8,8 +8,8 @@
 #include "catalog/fare/fare_of.h"
 #include "catalog/fare/gtfs_fare_tables.h"
 #include "catalog/fare/gtfs_fares.h"
-#include "catalog/feed/csv.h"
 #include "catalog/feed/feed_source.h"
+#include "catalog/feed/table_reader.h"
 #include "catalog/import/import.h"
 #include "test/catalog/timetable/shared_data.h"
 #include "test/support/temporary_folder.h"
@@ -29,9 +29,10 @@ using row = std::map<std::string, std::string>;
 std::vector<row> rows_of(std::filesystem::path const& feed, std::string const& file) {
   auto const source = open_feed(feed);
   auto const stream = source->open(file);
-  auto csv = csv_reader{*stream, file};
+  auto report = import_report{};
+  auto csv = table_reader{*stream, file, {}, report};
   auto rows = std::vector<row>{};
-  while (csv.next() == csv_row::good) {
+  while (csv.next() == table_row::good) {
     auto& made = rows.emplace_back();
     for (auto const& column : csv.header()) {
       made.emplace(column, csv[csv.column(column)]);
@@ -64,11 +65,12 @@ std::map<std::string, station_id> zones_of(std::filesystem::path const& feed, ti
 
 std::optional<minor_units> price(tariff const& prices,
                                  timetable const& t,
-                                 std::string const& kind,
+                                 std::string const& route,
                                  station_id from,
                                  station_id to,
                                  place_class_id place_class) {
-  auto run = service{.key = "x", .numbers = {"x"}, .kind = kind, .calls = {}};
+  auto run = service{.key = "x", .numbers = {"x"}, .kind = "x", .calls = {}};
+  run.route = route;
   run.calls = {{.at = from}, {.at = to}};
   auto const made = fare_of(prices, t,
                             {.run = run,
@@ -135,7 +137,7 @@ TEST(thsr, sells_its_165_fares_in_both_directions) {
   for (auto const& fare : rows_of(feed, "fare_attributes.txt")) {
     amounts.emplace(fare.at("fare_id"), *parse_gtfs_price(fare.at("price"), made.schedule.money));
   }
-  auto const& kind = made.schedule.services.front().kind;
+  auto const& route = made.schedule.services.front().route;
   auto checked = 0;
   for (auto const& rule : rows_of(feed, "fare_rules.txt")) {
     auto const& id = rule.at("fare_id");
@@ -145,8 +147,8 @@ TEST(thsr, sells_its_165_fares_in_both_directions) {
     auto const place_class = *made.schedule.class_by_code(code);
     auto const from = zones.at(rule.at("origin_id"));
     auto const to = zones.at(rule.at("destination_id"));
-    EXPECT_EQ(price(*prices, made.schedule, kind, from, to, place_class), amounts.at(id)) << id;
-    EXPECT_EQ(price(*prices, made.schedule, kind, to, from, place_class), amounts.at(id)) << id;
+    EXPECT_EQ(price(*prices, made.schedule, route, from, to, place_class), amounts.at(id)) << id;
+    EXPECT_EQ(price(*prices, made.schedule, route, to, from, place_class), amounts.at(id)) << id;
     ++checked;
   }
   EXPECT_EQ(checked, 165);

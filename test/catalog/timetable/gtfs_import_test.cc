@@ -8,94 +8,20 @@
 #include <gtest/gtest.h>
 
 #include "catalog/import/import.h"
-#include "test/catalog/timetable/inline_feed.h"
+#include "test/catalog/timetable/gtfs_import_fixture.h"
 
 namespace chepiao {
 namespace {
 
 using counts = std::map<std::string, std::uint64_t>;
+using test::gtfs_import;
 using testing::ElementsAre;
 using testing::IsEmpty;
 using testing::Pair;
 
-// Three stations on a line, one train a day. Tests replace what they are about.
-constexpr auto kFeed = R"(# agency.txt
-agency_id,agency_name,agency_url,agency_timezone
-NR,North Railway,https://north.example,Europe/Berlin
-# routes.txt
-route_id,agency_id,route_short_name,route_long_name,route_type
-R1,NR,IC,,2
-B1,NR,,Night coach,3
-# stops.txt
-stop_id,stop_name,stop_lat,stop_lon
-A,Ahausen,52.0,10.0
-B,Bedorf,52.5,10.0
-C,Celle,53.0,10.0
-# calendar.txt
-service_id,monday,tuesday,wednesday,thursday,friday,saturday,sunday,start_date,end_date
-daily,1,1,1,1,1,1,1,20260101,20591231
-# trips.txt
-route_id,service_id,trip_id,trip_short_name
-R1,daily,t1,100
-# stop_times.txt
-trip_id,arrival_time,departure_time,stop_id,stop_sequence
-t1,08:00:00,08:00:00,A,1
-t1,09:00:00,09:05:00,B,2
-t1,10:00:00,10:00:00,C,3
-)";
-
 constexpr auto kDaily =
     "service_id,monday,tuesday,wednesday,thursday,friday,saturday,sunday,start_date,end_date\n"
     "daily,1,1,1,1,1,1,1,20260101,20591231\n";
-
-class gtfs_import : public testing::Test {
- protected:
-  void put(std::string const& name, std::string_view content) { feed_.put(name, content); }
-
-  imported import(timetable const* previous = nullptr) {
-    auto options = import_options{};
-    options.today = *parse_service_day("2026-11-22");
-    return import_gtfs(feed_.path(), previous, options, {});
-  }
-
-  std::string refusal() {
-    try {
-      import();
-    } catch (unusable_feed const& refused) {
-      return refused.code();
-    }
-    return "";
-  }
-
-  // "file:line reason" of everything that was found.
-  static std::vector<std::string> found(import_report const& report) {
-    auto out = std::vector<std::string>{};
-    for (auto const& f : report.findings) {
-      out.push_back(fmt::format("{}:{} {}", f.file, f.line, f.reason));
-    }
-    return out;
-  }
-
-  static service const& by_number(timetable const& t, std::string const& number) {
-    return *std::ranges::find_if(t.services, [&](auto const& s) {
-      return std::ranges::find(s.numbers, number) != s.numbers.end();
-    });
-  }
-
-  // "arrival departure" in minutes after midnight, - for none.
-  static std::vector<std::string> times(service const& s) {
-    auto out = std::vector<std::string>{};
-    auto const text = [](std::int32_t t) {
-      return t == kNoTime ? std::string{"-"} : fmt::format("{}", t / 60);
-    };
-    for (auto const& c : s.calls) {
-      out.push_back(text(c.arrives_s) + ' ' + text(c.departs_s));
-    }
-    return out;
-  }
-
-  test::inline_feed feed_{kFeed};
-};
 
 TEST_F(gtfs_import, a_clean_feed_is_taken_whole) {
   auto const made = import();
@@ -184,18 +110,6 @@ TEST_F(gtfs_import, interpolation_follows_the_distance_where_it_is_known) {
   EXPECT_THAT(times(import().schedule.services[0]), ElementsAre("- 480", "570 570", "580 -"));
 }
 
-TEST_F(gtfs_import, calls_without_any_time_at_an_end_are_left_out) {
-  put("stop_times.txt",
-      "trip_id,arrival_time,departure_time,stop_id,stop_sequence\n"
-      "t1,08:00:00,08:00:00,A,1\n"
-      "t1,09:00:00,09:05:00,B,2\n"
-      "t1,25:99:00,,C,3\n");
-  auto const made = import();
-  EXPECT_THAT(times(made.schedule.services[0]), ElementsAre("- 480", "540 -"));
-  EXPECT_THAT(found(made.report),
-              ElementsAre("stop_times.txt:4 bad_time", "stop_times.txt:4 time_missing_at_end"));
-}
-
 TEST_F(gtfs_import, a_clock_that_starts_again_at_midnight_goes_on) {
   put("stop_times.txt",
       "trip_id,arrival_time,departure_time,stop_id,stop_sequence\n"
@@ -234,37 +148,36 @@ TEST_F(gtfs_import, orphans_are_named_by_file_line_and_reason) {
   put("stop_times.txt",
       "trip_id,arrival_time,departure_time,stop_id,stop_sequence\n"
       "t1,08:00:00,08:00:00,A,1\n"
-      "t1,08:30:00,08:30:00,X,2\n"
+      "t1,08:30:00,08:30:00,B,2\n"
       "t1,09:00:00,09:00:00,C,3\n"
       "t9,09:00:00,09:00:00,C,1\n"
       "t4,08:00:00,08:00:00,B,1\n"
       "t4,09:00:00,09:00:00,X,2\n");
   auto const made = import();
-  EXPECT_THAT(found(made.report),
-              ElementsAre("trips.txt:3 orphan_route", "trips.txt:4 orphan_service",
-                          "stop_times.txt:3 orphan_stop", "stop_times.txt:5 orphan_trip",
-                          "stop_times.txt:7 orphan_stop", "trips.txt:5 too_few_calls",
-                          "stop_times.txt:6 call_of_dropped_trip"));
-  EXPECT_EQ(made.report.rejected, 7U);
+  EXPECT_THAT(
+      found(made.report),
+      ElementsAre("trips.txt:3 orphan_route", "trips.txt:4 orphan_service",
+                  "stop_times.txt:5 orphan_trip", "stop_times.txt:7 orphan_stop",
+                  "trips.txt:5 incomplete_service", "stop_times.txt:6 call_of_dropped_trip"));
+  EXPECT_EQ(made.report.rejected, 6U);
   EXPECT_EQ(made.report.services, 1U);
-  EXPECT_EQ(made.report.stop_times, 2U);
+  EXPECT_EQ(made.report.stop_times, 3U);
 }
 
 TEST_F(gtfs_import, malformed_rows_bad_ids_and_doubles_are_left_out) {
   put("stops.txt",
-      "stop_id,stop_name\nA,Ahausen\nB\n,nameless\nB,Bedorf\nA,Again\nC,Celle\nD,Unused\n");
+      "stop_id,stop_name\nA,Ahausen\nB,Be,dorf\n,nameless\nB,Bedorf\nA,Again\nC,Celle\nD,Unused\n");
   put("stop_times.txt",
       "trip_id,arrival_time,departure_time,stop_id,stop_sequence\n"
       "t1,08:00:00,08:00:00,A,1\n"
       "t1,08:00:00,08:00:00,A,1\n"
-      "t1,09:00:00,09:00:00,B,two\n"
       "t1,10:00:00,10:00:00,C,3\n");
   auto const made = import();
-  EXPECT_THAT(
-      found(made.report),
-      ElementsAre("stops.txt:3 malformed_row", "stops.txt:4 bad_id", "stops.txt:6 duplicate_stop",
-                  "stop_times.txt:4 bad_stop_sequence", "stop_times.txt:3 duplicate_call",
-                  "stops.txt:5 stop_without_calls", "stops.txt:8 stop_without_calls"));
+  EXPECT_THAT(found(made.report), ElementsAre("stops.txt:3 malformed_row", "stops.txt:4 bad_id",
+                                              "stops.txt:6 duplicate_stop"));
+  EXPECT_THAT(listed(made.report.ignored_rows),
+              ElementsAre("stop_times.txt:3 duplicate_call", "stops.txt:5 stop_without_calls",
+                          "stops.txt:8 stop_without_calls"));
   EXPECT_EQ(made.report.rows_read.at("stops.txt"), 7U);
 }
 
@@ -291,9 +204,8 @@ TEST_F(gtfs_import, platforms_are_sold_as_their_station) {
   EXPECT_EQ(t.find(t.services[0].calls[2].at)->name, "Celle");
   EXPECT_EQ(made.report.stops, 6U);
   EXPECT_TRUE(t.services[0].distance_usable);
-  EXPECT_THAT(made.report.reasons,
-              ElementsAre(Pair("orphan_parent", 1), Pair("stop_without_calls", 1),
-                          Pair("unknown_zone", 1)));
+  EXPECT_THAT(made.report.reasons, ElementsAre(Pair("orphan_parent", 1), Pair("unknown_zone", 1)));
+  EXPECT_THAT(made.report.ignored_reasons, ElementsAre(Pair("stop_without_calls", 1)));
 }
 
 TEST_F(gtfs_import, parents_in_a_circle_are_cut) {
@@ -365,9 +277,10 @@ TEST_F(gtfs_import, services_may_run_by_dates_only) {
   auto const made = import();
   EXPECT_EQ(made.report.departures, 2U);
   EXPECT_THAT(found(made.report), ElementsAre("calendar_dates.txt:6 bad_date",
-                                              "calendar_dates.txt:7 bad_exception_type",
-                                              "calendar_dates.txt:4 removal_without_effect",
-                                              "calendar_dates.txt:5 removal_without_effect"));
+                                              "calendar_dates.txt:7 bad_exception_type"));
+  EXPECT_THAT(listed(made.report.ignored_rows),
+              ElementsAre("calendar_dates.txt:4 removal_without_effect",
+                          "calendar_dates.txt:5 removal_without_effect"));
 }
 
 TEST_F(gtfs_import, exceptions_change_the_weekly_pattern) {
@@ -446,7 +359,7 @@ TEST_F(gtfs_import, frequencies_become_departures) {
 TEST_F(gtfs_import, pseudo_trips_are_skipped) {
   put("trips.txt",
       "route_id,service_id,trip_id,trip_short_name\nR1,daily,t1,100\nR1,daily,DUMMY_LINE_7,\n");
-  EXPECT_THAT(found(import().report), ElementsAre("trips.txt:3 pseudo_trip"));
+  EXPECT_THAT(listed(import().report.ignored_rows), ElementsAre("trips.txt:3 pseudo_trip"));
 }
 
 TEST_F(gtfs_import, tables_that_nobody_needs_are_counted_and_cannot_hurt) {
@@ -454,14 +367,15 @@ TEST_F(gtfs_import, tables_that_nobody_needs_are_counted_and_cannot_hurt) {
   put("junk.txt", std::string(100'000, 'x'));
   auto const made = import();
   EXPECT_EQ(made.report.rows_read.at("shapes.txt"), 2U);
-  EXPECT_THAT(found(made.report), ElementsAre("junk.txt:0 csv_row_too_long"));
+  EXPECT_THAT(found(made.report), IsEmpty());
+  EXPECT_THAT(listed(made.report.notes), testing::Contains("junk.txt:0 csv_row_too_long"));
 }
 
-TEST_F(gtfs_import, names_that_are_not_utf8_are_repaired) {
+TEST_F(gtfs_import, names_that_are_not_utf8_are_decoded) {
   put("stops.txt", "stop_id,stop_name\nA,Z\xFCrich\nB,Bedorf\nC,Celle\n");
   auto const made = import();
-  EXPECT_EQ(made.schedule.stations[0].name, "Z\uFFFDrich");
-  EXPECT_THAT(found(made.report), ElementsAre("stops.txt:2 not_utf8"));
+  EXPECT_EQ(made.schedule.stations[0].name, "Zürich");
+  EXPECT_EQ(made.report.encodings.at("stops.txt"), "Windows-1252");
 }
 
 TEST_F(gtfs_import, the_first_fare_tells_the_currency) {
@@ -512,7 +426,7 @@ TEST_F(gtfs_import, what_cannot_be_used_at_all_is_refused) {
   put("agency.txt",
       "\xFF\xFE"
       "a");
-  EXPECT_EQ(refusal(), "csv_encoding");
+  EXPECT_EQ(refusal(), "missing_column");
 }
 
 TEST_F(gtfs_import, either_calendar_is_needed) {

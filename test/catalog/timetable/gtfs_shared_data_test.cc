@@ -45,6 +45,9 @@ void expect_whole(imported const& made) {
   for (auto const& [reason, count] : made.report.reasons) {
     EXPECT_FALSE(reason.starts_with("orphan")) << reason << ' ' << count;
   }
+  for (auto const& note : made.report.notes) {
+    EXPECT_FALSE(note.reason.starts_with("unknown")) << note.file << ' ' << note.detail;
+  }
   EXPECT_EQ(made.report.stop_times + rejected_rows(made.report, "stop_times.txt"),
             made.report.rows_read.at("stop_times.txt"));
   EXPECT_EQ(made.report.services + rejected_rows(made.report, "trips.txt"),
@@ -124,7 +127,8 @@ TEST(gtfs_shared_data, via_rail_with_its_67_stops) {
                                            {"timetable_notes.txt", 35},
                                            {"timetable_notes_references.txt", 682},
                                            {"trips.txt", 149}}));
-  EXPECT_EQ(made.report.reasons, (counts{{"stop_without_calls", 1}}));
+  EXPECT_EQ(made.report.reasons, counts{});
+  EXPECT_EQ(made.report.ignored_reasons, (counts{{"stop_without_calls", 1}}));
   auto const& canadian = longest(made.schedule);
   EXPECT_EQ(canadian.segments(), 66U);
   EXPECT_EQ(canadian.calls.front().departs_s, 18 * 3600);

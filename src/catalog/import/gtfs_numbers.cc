@@ -1,0 +1,57 @@
+#include "catalog/import/gtfs_numbers.h"
+
+#include <algorithm>
+#include <tuple>
+
+#include <fmt/format.h>
+
+#include "catalog/import/gtfs_value.h"
+
+namespace chepiao {
+namespace {
+
+std::string without_spaces(std::string text) {
+  std::erase(text, ' ');
+  return text;
+}
+
+// One trip called by an internal id makes ids useless for all: half of the numbers would be
+// guesses.
+bool trip_ids_are_numbers(gtfs_feed const& feed) {
+  return std::ranges::all_of(feed.trips.all(), [](gtfs_trip const& trip) {
+    return !trip.short_name.empty() || looks_like_public_number(trip.id);
+  });
+}
+
+}  // namespace
+
+gtfs_numbers::gtfs_numbers(gtfs_feed const& feed)
+    : feed_{feed}, ids_are_numbers_{trip_ids_are_numbers(feed)} {
+  // A train number occurs once a day on its route, and is not the name of the route.
+  auto seen = std::set<std::tuple<std::uint32_t, std::uint32_t, std::string_view>>{};
+  for (auto const& trip : feed.trips.all()) {
+    auto const& headsign = trip.headsign_number;
+    if (!headsign.empty() &&
+        (!seen.emplace(trip.route, trip.service, headsign).second ||
+         without_spaces(headsign) == without_spaces(feed.routes[trip.route].name))) {
+      not_numbers_.insert(headsign);
+    }
+  }
+}
+
+gtfs_numbers::number gtfs_numbers::of(gtfs_trip const& trip) const {
+  if (!trip.short_name.empty()) {
+    return {.text = trip.short_name, .family = "number " + trip.short_name};
+  }
+  auto const& route = feed_.routes[trip.route];
+  auto const family = ids_are_numbers_ ? "number " + trip.id : "route " + route.id;
+  if (!trip.headsign_number.empty() && !not_numbers_.contains(trip.headsign_number)) {
+    return {.text = trip.headsign_number, .from_headsign = true, .family = family};
+  }
+  if (ids_are_numbers_) {
+    return {.text = trip.id, .family = family};
+  }
+  return {.text = fmt::format("{} {}", route.name, trip.id), .assumed = true, .family = family};
+}
+
+}  // namespace chepiao
