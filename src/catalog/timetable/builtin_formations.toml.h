@@ -35,6 +35,14 @@ code = "emu_sleeper"
 zh = "动卧"
 en = "EMU sleeper"
 [[class]]
+code = "first_sleeper"
+zh = "一等卧"
+en = "First-class sleeper"
+[[class]]
+code = "second_sleeper"
+zh = "二等卧"
+en = "Second-class sleeper"
+[[class]]
 code = "soft_sleeper"
 zh = "软卧"
 en = "Soft sleeper"

@@ -157,8 +157,14 @@ void check_form(desk const& d, asked const& a, std::string_view train, reply_to 
   on_reader(d, std::move(reply),
             [&d, account = *account, way = *way, party = *std::move(party),
              tell = std::move(tell)](reply_to const& to) {
-              auto const are_known = passengers_of(d.c.accounts, account, party).has_value();
-              to->respond(are_known ? tell(way, party.front().seat) : not_checked());
+              auto const seat = party.front().seat;  // none for a journey with a change
+              if (!passengers_of(d.c.accounts, account, party)) {
+                to->respond(not_checked());
+              } else if (seat != 0 && !places_lettered(d.c, way, seat)) {
+                to->respond(told(json::object{{"submitStatus", false}, {"errMsg", kNoSuchClass}}));
+              } else {
+                to->respond(tell(way, seat));
+              }
             });
 }
 
@@ -223,7 +229,7 @@ void count_queue(desk const& d, asked const& a, reply_to reply) {
   auto const left =
       way && letter.size() == 1 ? places_lettered(d.c, *way, letter[0]) : std::nullopt;
   if (!left) {
-    return reply->respond(failed(kExpired));
+    return reply->respond(failed(way ? kNoSuchClass : kExpired));
   }
   reply->respond(told_queue(*left));
 }

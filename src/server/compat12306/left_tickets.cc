@@ -124,7 +124,7 @@ void left_tickets(desk const& d, asked const& a, reply_to reply) {
   }
   auto const question = read_question(d.c, a, now);
   if (!question) {
-    return reply->respond(failed(question.error()));
+    return reply->respond(failed_search(question.error()));
   }
   auto const made = d.c.searches.keep(std::move(text), left_tickets_of(d.c, *question, now));
   reply->respond(rows_told(made->body));

@@ -86,7 +86,7 @@ std::expected<order_form, std::string> read_form(desk const& d, asked const& a) 
   }
   auto const places = places_lettered(d.c, *way, letter);
   if (!places) {
-    return std::unexpected{"该车次没有所选席别"};
+    return std::unexpected{std::string{kNoSuchClass}};
   }
   return order_form{
       .account = *account, .legs = {{.way = *way, .places = *places}}, .party = *std::move(party)};

@@ -22,6 +22,8 @@ inline constexpr auto kSeatCodes = std::to_array<seat_code>({
     {"standard", 'O', 30},  // a feed's only class
     {"deluxe_soft_sleeper", '6', 21},
     {"emu_sleeper", 'F', 33},
+    {"first_sleeper", 'I', 23},
+    {"second_sleeper", 'J', 28},
     {"soft_sleeper", '4', 23},
     {"hard_sleeper", '3', 28},
     {"soft_seat", '2', 24},
@@ -30,6 +32,13 @@ inline constexpr auto kSeatCodes = std::to_array<seat_code>({
 });
 // Where clients say a train is sold; nothing of ours depends on it.
 inline constexpr auto kTrainLocation = std::string_view{"P2"};
+
+// Some clients read the count of EMU sleepers from the soft sleepers' field.
+inline constexpr auto kEmuSleeperField = std::size_t{33};
+inline constexpr auto kSoftSleeperField = std::size_t{23};
+// All numbers of a run that has several: "K101/K104". Our extension, in a field that no client
+// reads.
+inline constexpr auto kAllNumbersField = std::size_t{56};
 
 inline constexpr auto kStandingField = std::size_t{26};
 // For a place to stand some clients order '1' and some the class in which one stands.

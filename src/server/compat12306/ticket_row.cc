@@ -122,6 +122,9 @@ void ticket_rows::put_way(ticket_fields& out, direct_journey const& way, service
   out[18] = "1";
   out[19] = "0";
   out[46] = "0#0#0#0#0#z#0#z";
+  if (run.numbers.size() > 1) {
+    out[kAllNumbersField] = fmt::format("{}", fmt::join(run.numbers, "/"));
+  }
 }
 
 void ticket_rows::put_sale(ticket_fields& out,
@@ -173,6 +176,9 @@ ticket_fields ticket_rows::operator()(direct_journey const& way,
     if (known.standing_percent > 0) {
       all.add_standing(code->letter, left.standing(seats, way.from, way.to), offer.price);
     }
+  }
+  if (out[kSoftSleeperField].empty()) {
+    out[kSoftSleeperField] = out[kEmuSleeperField];
   }
   if (all.standing >= 0) {
     out[kStandingField] = cell(!opens, all.standing);

@@ -8,6 +8,7 @@
 #include <boost/json.hpp>
 
 #include "server/common/answers.h"
+#include "server/compat12306/questions.h"
 
 namespace chepiao::api::wire12306 {
 namespace {
@@ -60,6 +61,10 @@ http::response translated(http::response const& problem, std::string_view path) 
   auto const message = message_of(text("code"), text("detail_zh"));
   if (path.starts_with("/passport/")) {
     return flat({{"result_code", result_code_of(text("code"))}, {"result_message", message}});
+  }
+  constexpr auto kSearches = std::string_view{"/otn/leftTicket/"};
+  if (path.starts_with(kSearches) && is_query(path.substr(kSearches.size()))) {
+    return failed_search(message);
   }
   return text("code") == "unauthenticated" ? failed(message, json::object{{"noLogin", "true"}})
                                            : failed(message);
@@ -117,6 +122,10 @@ http::response failed(std::string_view message, json::value data) {
   auto body = envelope(false, std::move(data));
   body["messages"] = json::array{message};
   return json_of(body);
+}
+
+http::response failed_search(std::string_view message) {
+  return failed(message, json::object{{"result", json::array{}}, {"map", json::object{}}});
 }
 
 http::response flat(json::object body) {

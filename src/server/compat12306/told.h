@@ -18,6 +18,8 @@ namespace chepiao::api::wire12306 {
 http::response told(boost::json::value data);
 // The same with status false: clients show the message.
 http::response failed(std::string_view message, boost::json::value data = nullptr);
+// A failed search for trains. It has an empty result, which some clients read before the status.
+http::response failed_search(std::string_view message);
 // Of /passport: an object without an envelope.
 http::response flat(boost::json::object);
 http::response html(std::string);

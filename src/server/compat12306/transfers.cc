@@ -14,6 +14,7 @@
 #include "server/common/stretch.h"
 #include "server/compat12306/endpoints.h"
 #include "server/compat12306/questions.h"
+#include "server/compat12306/seat_codes.h"
 #include "server/compat12306/ticket_row.h"
 #include "server/compat12306/told.h"
 #include "server/compat12306/transfer_secret.h"
@@ -183,6 +184,9 @@ class transfer_writer {
     }
     for (auto const& [name, field] : kSeatNames) {
       out[name] = fields[field].empty() ? "--" : fields[field];
+    }
+    if (!fields[kAllNumbersField].empty()) {
+      out["all_train_codes"] = fields[kAllNumbersField];
     }
     out["from_station_name"] = train.from;
     out["to_station_name"] = train.to;

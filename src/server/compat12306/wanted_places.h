@@ -21,6 +21,8 @@ struct wanted_places {
   bool gets_stand() const { return wants_stand || (seats == 0 && standing > 0); }
 };
 
+inline constexpr auto kNoSuchClass = std::string_view{"该车次没有所选席别"};
+
 // Nothing: the train has no such places.
 std::optional<wanted_places> places_lettered(dependencies const&,
                                              ticket_stretch const&,
