@@ -30,6 +30,7 @@ enum class letter_kind : std::uint8_t {
   seats_held,        // order, journey, until: by a watch job, to be paid
   seats_seen,        // journey: by a watch job that orders nothing
   waitlist_joined,   // order, journey, until: by a watch job, the deposit to be paid
+  watch_stopped,     // journey, why: a watch job that cannot succeed
 };
 
 // The optional fact that marks a message about test tickets.

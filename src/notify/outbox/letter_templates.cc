@@ -115,6 +115,16 @@ letter_template in_chinese(letter_kind kind) {
 *{journey}*
 
 请在 {until} 之前到“我的订单”支付订单 {order} 的预付款，支付后才开始排队。候补期间任务不再另行下单；如未兑现，预付款将全额退回。)"};
+    case letter_kind::watch_stopped:
+      return {"抢票任务已停止：{journey}", R"(您好！
+
+您的抢票任务无法完成，已经停止：
+
+*{journey}*
+
+原因：{why}
+
+任务没有下单。如仍需购票，请修改条件后新建任务。)"};
   }
   std::unreachable();
 }
@@ -229,6 +239,16 @@ all that you watch for is sold out. Your watch job has asked for a place on the 
 *{journey}*
 
 Please pay the deposit of order {order} until {until}, under "My orders": only then does the place count. The job orders nothing else meanwhile. If no seats come free, all of the deposit goes back.)"};
+    case letter_kind::watch_stopped:
+      return {"Your watch job has stopped: {journey}", R"(Hello,
+
+Your watch job cannot succeed and has stopped:
+
+*{journey}*
+
+Reason: {why}
+
+Nothing was ordered. If you still want tickets, create a new job with other details.)"};
   }
   std::unreachable();
 }

@@ -33,6 +33,8 @@ std::optional<channels::event> event_of(letter_kind about) {
       return channels::event::waiting;
     case letter_kind::seats_seen:
       return channels::event::seats_seen;
+    case letter_kind::watch_stopped:
+      return channels::event::over;
     default:
       return std::nullopt;  // nothing to hurry for
   }
@@ -102,7 +104,7 @@ result<void> check(channel_settings const& s) {
 
 channels::notice notice_of(outbound::letter const& about, std::string const& site) {
   auto out = channels::notice{.what = event_of(about.kind).value_or(channels::event::test)};
-  for (auto const* const name : {"order", "journey", "until"}) {
+  for (auto const* const name : {"order", "journey", "until", "why"}) {
     if (auto const fact = about.facts.find(name); fact != about.facts.end()) {
       out.facts.insert(*fact);
     }

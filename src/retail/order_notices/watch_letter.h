@@ -9,5 +9,7 @@ namespace chepiao {
 
 // There are seats, and nothing was ordered: for the owner of a watch job that only tells.
 outbound::letter letter_about(timetable const&, watch_find const&, recipient const&);
+// The message to the owner of a job that cannot succeed.
+outbound::letter letter_about(timetable const&, watch_failure const&, recipient const&);
 
 }  // namespace chepiao

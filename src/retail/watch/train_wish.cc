@@ -5,26 +5,29 @@
 #include <utility>
 
 namespace chepiao {
-namespace {
 
-std::size_t rank_in(std::vector<std::string> const& liked, std::vector<std::string> const& names) {
-  for (auto i = std::size_t{0}; i < liked.size(); ++i) {
-    if (std::ranges::find(names, liked[i]) != names.end()) {
-      return i;
-    }
+watch_criterion train_wish::first_failed(direct_journey const& way, instant now) const {
+  auto const& run = *schedule.find(way.departure.service);
+  if (way.departs <= now) {
+    return watch_criterion::date;
   }
-  return liked.size();
+  if (!wanted.empty() && !wanted.contains(run.numbers)) {
+    return watch_criterion::trains;
+  }
+  if (excluded.contains(run.numbers)) {
+    return watch_criterion::excluded_trains;
+  }
+  if (!leaves_in_time(run, way.departure, way.from)) {
+    return watch_criterion::window;
+  }
+  if (wish.minutes_max != 0 && way.arrives - way.departs > std::chrono::minutes{wish.minutes_max}) {
+    return watch_criterion::duration;
+  }
+  return classes_of(run).empty() ? watch_criterion::classes : watch_criterion::none;
 }
-
-bool is_named_in(std::vector<std::string> const& list, service const& run) {
-  return rank_in(list, run.numbers) < list.size();
-}
-
-}  // namespace
 
 bool train_wish::may_be(service const& run) const {
-  return (wish.services.empty() || is_named_in(wish.services, run)) &&
-         !is_named_in(wish.not_services, run);
+  return (wanted.empty() || wanted.contains(run.numbers)) && !excluded.contains(run.numbers);
 }
 
 bool train_wish::leaves_in_time(service const& run, departure_id id, stop_index from) const {
@@ -33,11 +36,12 @@ bool train_wish::leaves_in_time(service const& run, departure_id id, stop_index 
   auto const minute =
       std::chrono::floor<std::chrono::minutes>(local - std::chrono::floor<std::chrono::days>(local))
           .count();
-  return minute >= wish.leaves_from_minute && minute <= wish.leaves_until_minute;
+  return wish.window().contains(wish.days, schedule.local_date(run, id.day, from),
+                                static_cast<int>(minute));
 }
 
 std::size_t train_wish::rank_of(service const& run) const {
-  return rank_in(wish.services, run.numbers);
+  return wanted.rank_of(run.numbers);
 }
 
 std::vector<train_wish::liked_class> train_wish::classes_of(service const& run) const {

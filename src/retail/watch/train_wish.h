@@ -4,8 +4,11 @@
 #include <string>
 #include <vector>
 
+#include "catalog/timetable/search.h"
 #include "catalog/timetable/timetable.h"
 #include "retail/watch/watch_job.h"
+#include "retail/watch_rules/match_tally.h"
+#include "retail/watch_rules/train_numbers.h"
 
 namespace chepiao {
 
@@ -13,12 +16,16 @@ namespace chepiao {
 struct train_wish {
   timetable const& schedule;
   watch_wish const& wish;
+  train_numbers wanted{wish.services};
+  train_numbers excluded{wish.not_services};
 
   struct liked_class {
     std::size_t rank = 0;  // among the wish's; 0: liked best
     place_class_id place_class{};
   };
 
+  // The first criterion that a direct journey fails. Prices change, so they are not tested here.
+  watch_criterion first_failed(direct_journey const&, instant now) const;
   // By its numbers.
   bool may_be(service const&) const;
   // By the clock where one gets on.

@@ -15,7 +15,7 @@ bool is_one_of(std::vector<station_id> const& all, call const& stop) {
 
 // The trains that go all the way are watched anyway. They would hide all trips that are slower.
 struct trip_legs {
-  train_wish trains;
+  train_wish const& trains;
   std::vector<station_id> const& from;
   std::vector<station_id> const& to;
 
@@ -62,11 +62,12 @@ std::vector<watched_trip> trips_of(planner const& plan,
                                    watch_wish const& wish,
                                    instant now) {
   auto out = std::vector<watched_trip>{};
+  auto const trains = train_wish{schedule, wish};
   auto asked = std::size_t{0};
   for (auto const& between : wish.ways) {
     auto const from = resolve_place(schedule, between.from);
     auto const to = resolve_place(schedule, between.to);
-    for (auto const day : wish.days) {
+    for (auto const day : wish.boarding_days()) {
       if (asked++ == kTripQuestionsMax) {
         return out;
       }
@@ -75,7 +76,7 @@ std::vector<watched_trip> trips_of(planner const& plan,
                          .date = day,
                          .not_before = now + milliseconds{1},
                          .changes_max = 1},
-                        trip_legs{.trains = {schedule, wish}, .from = from, .to = to});
+                        trip_legs{.trains = trains, .from = from, .to = to});
       std::erase_if(found, [&](planned_journey const& each) { return !is_wanted(wish, each); });
       std::ranges::stable_sort(
           found, {}, [](planned_journey const& each) { return each.arrives() - each.departs(); });

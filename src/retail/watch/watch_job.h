@@ -11,6 +11,7 @@
 #include "platform/base/instant.h"
 #include "platform/base/money.h"
 #include "platform/base/service_day.h"
+#include "retail/watch_rules/departure_window.h"
 #include "sales/command/command.h"
 
 namespace chepiao {
@@ -65,13 +66,18 @@ struct watch_wish {
   instant begins{};                      // nothing is looked for before
   // Under whose key the job asks: that of the first of its group. 0: its own.
   watch_id asks_as{};
+  // The entries of `services` that matched no train when the job was created.
+  std::vector<std::string> unmatched_services = {};
+
+  departure_window window() const { return {leaves_from_minute, leaves_until_minute}; }
+  std::vector<service_day> boarding_days() const { return window().boarding_days(days); }
 };
 
 enum class watch_state : std::uint8_t {
   watching = 0,
   ordered = 1,  // once, and never again
   told = 2,     // there were seats, and it was only to tell, or to try
-  stopped = 3,  // by its owner, or because another of its group was first
+  stopped = 3,  // by its owner, by another of its group, or because it cannot succeed
   over = 4,     // the last train has left
 };
 
@@ -93,7 +99,7 @@ struct watch_news {
 
   instant at{};
   step what{};
-  std::string why = {};  // of a refusal: its stable code
+  std::string why = {};  // the stable code of a refusal, or of the reason for a stop
   std::optional<departure_id> departure = {};
   std::string place_class = {};  // code
 };

@@ -101,22 +101,15 @@ class option_search {
            sale_time(limits_, run.calls[std::to_underlying(way.from)].at);
   }
 
-  bool fits(direct_journey const& way) const {
-    auto const& run = *schedule_.find(way.departure.service);
-    auto const takes = way.arrives - way.departs;
-    return way.departs > now_ && trains_.may_be(run) &&
-           trains_.leaves_in_time(run, way.departure, way.from) &&
-           (wish_.minutes_max == 0 || takes <= std::chrono::minutes{wish_.minutes_max});
-  }
-
   std::vector<watch_option> as_wished() const {
     auto all = std::vector<ranked_option>{};
+    auto const days = wish_.boarding_days();
     for (auto const& between : wish_.ways) {
       auto const from = resolve_place(schedule_, between.from);
       auto const to = resolve_place(schedule_, between.to);
-      for (auto const day : wish_.days) {
+      for (auto const day : days) {
         for (auto const& way : direct_journeys(schedule_, from, to, day)) {
-          if (fits(way)) {
+          if (trains_.first_failed(way, now_) == watch_criterion::none) {
             add_direct(all, way);
           }
         }
@@ -182,7 +175,7 @@ class option_search {
     for (auto const& trip : wish_.trips) {
       auto const first = way_of(schedule_, trip.first);
       auto const then = way_of(schedule_, trip.then);
-      if (first && then && first->departs > now_ && first->arrives < then->departs) {
+      if (first && then && first->departs > now_ && first->arrives <= then->departs) {
         add_trip(all, *first, *then);
       }
     }

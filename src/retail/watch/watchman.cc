@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <array>
 
+#include "retail/watch/watch_checks.h"
 #include "retail/watch/watch_order.h"
+#include "retail/watch_rules/lasting_refusal.h"
 #include "sales/inventory/seat_wish.h"
 
 namespace chepiao {
@@ -111,7 +113,14 @@ void watchman::begin(std::function<found_out(account_id, watch_id)> const& find_
     }
     auto options = options_of(with_.schedule, with_.limits, each.wish, with_.time.now());
     waiting.emplace_back(place_of(each), std::move(now.waiting));
+    // The timetable or the sale's rules may have changed since the job was created.
+    auto const party = check_watch_party(each.wish, with_.limits);
+    auto const failure = !party ? party.error().code
+                         : options.empty()
+                             ? timetable_failure(with_.schedule, each, with_.time.now())
+                             : std::nullopt;
     take_in(std::move(each), std::move(options));
+    jobs_.at(waiting.back().first).failure = failure;
     if (now.order) {
       ordered.push_back({*now.order, order_status::reserved});
     }
@@ -188,13 +197,18 @@ result<watch_job> watchman::add(account_id account, watch_id id, watch_wish wish
                        .created_at = now,
                        .news = {{.at = now, .what = watch_news::step::begun}}};
   auto options = options_of(with_.schedule, with_.limits, job.wish, now);  // may take a while
+  auto const tally = options.empty() || !job.wish.services.empty()
+                         ? tally_trains(with_.schedule, job.wish, now)
+                         : match_tally{{}};
+  job.wish.unmatched_services = tally.unmatched_trains();
   auto const lock = std::lock_guard{mutex_};
   if (auto const known = with_.records.find(id)) {
     return known->account == account ? result<watch_job>{*known}
                                      : refuse(refusal_code::idempotency_key_reused);
   }
+  TRY(check_watch_party(job.wish, with_.limits));
   if (options.empty()) {
-    return refuse(refusal_code::not_served);
+    return std::unexpected{no_train_refusal(tally.obstacle())};
   }
   auto const his = std::ranges::count_if(
       jobs_, [account](auto const& each) { return each.second.what.account == account; });
@@ -289,6 +303,9 @@ void watchman::look_after(place_in_line place, live_job& job) {
   if (job.is_asking || job.is_deposit_paid || waits_for_its_group(job.what)) {
     return;  // what comes of it is looked after
   }
+  if (job.failure) {
+    return stop_failed(place, job);
+  }
   auto const leaves = [now](watch_option const& each) { return each.departs() > now; };
   if (std::ranges::none_of(job.options, leaves)) {
     return end(place, {.at = now, .what = watch_news::step::over});
@@ -313,6 +330,20 @@ void watchman::look_after(place_in_line place, live_job& job) {
     }
   }
   remember_when_due(place, job);
+}
+
+// The message is stored first: a crash in between repeats it, where the other order would lose it.
+void watchman::stop_failed(place_in_line place, live_job& job) {
+  auto const now = with_.time.now();
+  if (with_.notify_failure &&
+      !with_.notify_failure({job.what.account, job.what.wish, *job.failure})) {
+    job.rests_until = now + kShortRest;
+    remember_when_due(place, job);
+    return;
+  }
+  end(place, {.at = now,
+              .what = watch_news::step::stopped,
+              .why = std::string{row_of(*job.failure).wire_code}});
 }
 
 void watchman::remember_when_due(place_in_line place, live_job& job) {
@@ -431,7 +462,12 @@ void watchman::take_refusal(live_job& job, watch_chance const& to, refusal const
     return;
   }
   auto& option = job.options[to.option];
-  if (is_in(kNoRoom, why.code)) {
+  auto const scope = lasting_scope(why.code, to.people == job.what.wish.passengers.size());
+  if (scope == refusal_scope::job) {
+    job.failure = why.code;
+  } else if (scope == refusal_scope::date) {
+    rule_out_day(job, option, why.code);
+  } else if (is_in(kNoRoom, why.code)) {
     option.refused_at = to.version + 1;
   } else if (is_in(kOfAllTrains, why.code)) {
     job.rests_until = now + kLongRest;
@@ -444,6 +480,21 @@ void watchman::take_refusal(live_job& job, watch_chance const& to, refusal const
          .state = watch_state::watching,
          .order = {},
          .news = news(watch_news::step::refused, option, std::string{row_of(why.code).wire_code})});
+  }
+}
+
+void watchman::rule_out_day(live_job& job, watch_option const& refused, refusal_id why) const {
+  auto const now = with_.time.now();
+  auto const day = with_.schedule.today(refused.departs());
+  auto has_other_day = false;
+  for (auto& each : job.options) {
+    if (with_.schedule.today(each.departs()) == day) {
+      each.not_before = instant::max();
+    }
+    has_other_day = has_other_day || (each.not_before != instant::max() && each.departs() > now);
+  }
+  if (!has_other_day) {
+    job.failure = why;
   }
 }
 

@@ -36,6 +36,13 @@ struct watch_find {
   std::optional<direct_journey> then = {};  // after a change of train
 };
 
+// A job that was stopped because it cannot succeed.
+struct watch_failure {
+  account_id account{};
+  watch_wish const& wish;
+  refusal_id why;
+};
+
 // Buys for people who wait for a seat. It asks nobody: when something was sold, given back or put
 // on sale it looks at the counts of those departures that somebody watches, and orders at once, for
 // who asked earlier first. (Whoever is on the waitlist is served before, by the engine.)
@@ -64,6 +71,8 @@ class watchman final : public durable_listener {
     // Seats were seen. Called by work(), which waits for it; must not throw. False: it could not be
     // written down, so it is said again a little later. Empty: nobody is told.
     std::function<bool(watch_find const&)> tell = {};
+    // Notifies the owner of a job that cannot succeed. Same contract as `tell`.
+    std::function<bool(watch_failure const&)> notify_failure = {};
   };
   explicit watchman(parts);
 
@@ -77,8 +86,8 @@ class watchman final : public durable_listener {
   void begin(std::function<found_out(account_id, watch_id)> const& find_out);
 
   // Any thread; blocks on the disk, and throws sqlite::error. The caller draws the id; asked again
-  // with the same one, it is the same job. Refusals: not_served (no train runs like this, or none
-  // will), too_many_waiting, idempotency_key_reused (somebody else has that id).
+  // with the same one, it is the same job. Refusals: those of check_watch_party and
+  // no_train_refusal, too_many_waiting, idempotency_key_reused (somebody else has that id).
   result<watch_job> add(account_id, watch_id, watch_wish);
   // Its order on the waitlist is cancelled, unless it is paid. Refusals: not_found, also for one
   // that watches no longer; overloaded while its order is under way.
@@ -106,6 +115,7 @@ class watchman final : public durable_listener {
     bool is_asking = false;                       // an order is under way
     bool is_deposit_paid = false;                 // of its order on the waitlist
     std::optional<refusal_id> not_joined = {};    // why it was not let on it last
+    std::optional<refusal_id> failure = {};       // why it is about to be stopped
   };
 
   bool waits_for_its_group(watch_job const&) const;
@@ -117,6 +127,8 @@ class watchman final : public durable_listener {
   void take_answers();
   void take_order(place_in_line, live_job&, watch_chance const&, order_view const&);
   void take_refusal(live_job&, watch_chance const&, refusal const&);
+  void rule_out_day(live_job&, watch_option const&, refusal_id) const;
+  void stop_failed(place_in_line, live_job&);
   void look_after(place_in_line, live_job&);
   sales::order_request order_for(watch_job const&, watch_option const&, watch_chance const&) const;
   void order(place_in_line, live_job&, watch_chance const&);

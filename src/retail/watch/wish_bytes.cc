@@ -65,6 +65,9 @@ std::vector<std::byte> bytes_of(watch_wish const& wish) {
   out.set_dry(wish.dry);
   out.set_seats(wish.seats);
   out.set_begins(wish.begins.time_since_epoch().count());
+  for (auto const& each : wish.unmatched_services) {
+    out.add_unmatched_services(each);
+  }
   for (auto const& trip : wish.trips) {
     auto& added = *out.add_trips();
     write(*added.mutable_first(), trip.first);
@@ -103,7 +106,8 @@ watch_wish wish_of_bytes(std::span<std::byte const> bytes) {
                         .group = in.group(),
                         .seats = in.seats(),
                         .begins = instant{milliseconds{in.begins()}},
-                        .asks_as = watch_id{in.asks_as()}};
+                        .asks_as = watch_id{in.asks_as()},
+                        .unmatched_services = texts_of(in.unmatched_services())};
   for (auto const day : in.days()) {
     out.days.push_back({day});
   }

@@ -57,6 +57,8 @@ std::string_view word_for(letter_kind kind) {
       return "seats_seen";
     case letter_kind::waitlist_joined:
       return "waitlist_joined";
+    case letter_kind::watch_stopped:
+      return "watch_stopped";
   }
   std::unreachable();
 }

@@ -7,6 +7,7 @@
 #include "identity/abuse/refusals.h"
 #include "identity/accounts/refusals.h"
 #include "retail/payment/refusals.h"
+#include "retail/watch/refusals.h"
 #include "sales/command/refusals.h"
 #include "sales/inventory/refusals.h"
 #include "server/common/refusals.h"
@@ -18,7 +19,7 @@ std::span<refusal_id const> all_refusals() {
     using namespace refusal_code;
     auto all = std::vector<refusal_id>{};
     for (auto const table : std::initializer_list<std::span<refusal_row const>>{
-             kCommon, kAccount, kAbuse, kFare, kInventory, kSales, kPayment, kApi}) {
+             kCommon, kAccount, kAbuse, kFare, kInventory, kSales, kPayment, kWatch, kApi}) {
       for (auto const& row : table) {
         all.emplace_back(row);
       }

@@ -47,6 +47,9 @@ result<new_order> read_new_order(timetable const&,
                                  identity const&,
                                  http::request const&);
 
+// Whether the children among them may have a child's ticket on that day. Refusal: age_does_not_fit.
+result<void> check_ages(std::vector<traveller> const&, service_day);
+
 // The people of a body who may all make these journeys, with places of their own. Refusals:
 // invalid_field, age_does_not_fit, and those of identity for a document.
 result<std::vector<traveller>> read_travellers(timetable const&,

@@ -5,12 +5,12 @@
 #include <string_view>
 #include <utility>
 
-#include "catalog/timetable/search.h"
 #include "platform/text/ascii.h"
 #include "platform/text/utf8.h"
 #include "sales/command/refusals.h"
 #include "sales/inventory/seat_wish.h"
 #include "server/common/json_body.h"
+#include "server/common/place_lookup.h"
 #include "server/common/refusals.h"
 #include "server/common/stretch.h"
 #include "server/v1/new_order.h"
@@ -124,15 +124,19 @@ result<std::vector<service_day>> read_days(json_fields const& fields) {
   return out;
 }
 
-result<std::vector<watched_way>> read_ways(timetable const& schedule, json_fields const& fields) {
+result<std::vector<watched_way>> read_ways(timetable const& schedule,
+                                           json_fields const& fields,
+                                           std::string& refused_place) {
   auto out = std::vector<watched_way>{};
   auto const* const list = TRY(fields.list("ways", 1, kWaysMax));
   for (auto i = std::size_t{0}; i < list->size(); ++i) {
     auto const way = TRY(json_fields::of((*list)[i], path_in("ways", i)));
     TRY(way.only({"from", "to"}));
     for (auto const* end : {"from", "to"}) {
-      if (resolve_place(schedule, TRY(way.text(end, kWatchTextMax))).empty()) {
-        return refuse(refusal_code::unknown_station, way.path_of(end));
+      auto const text = TRY(way.text(end, kWatchTextMax));
+      if (auto const found = stations_named(schedule, text, way.path_of(end)); !found) {
+        refused_place = text;
+        return std::unexpected{found.error()};
       }
     }
     out.push_back({.from = std::string{TRY(way.text("from", kWatchTextMax))},
@@ -141,14 +145,27 @@ result<std::vector<watched_way>> read_ways(timetable const& schedule, json_field
   return out;
 }
 
-result<watch_wish> read_wish(timetable const& schedule, json_fields const& fields) {
+// Codes, for classes given by code or by Chinese name.
+result<std::vector<std::string>> read_classes(timetable const& schedule,
+                                              json_fields const& fields) {
+  auto out = TRY(texts(fields, "classes", 1, kClassesMax));
+  for (auto i = std::size_t{0}; i < out.size(); ++i) {
+    auto const named = std::ranges::find(schedule.place_classes, out[i], &place_class::name_zh);
+    if (named != schedule.place_classes.end() && !schedule.class_by_code(out[i])) {
+      out[i] = named->code;
+    }
+    TRY(class_called(schedule, out[i], path_in("classes", i)));
+  }
+  return out;
+}
+
+result<watch_wish> read_wish(timetable const& schedule,
+                             json_fields const& fields,
+                             std::string& refused_place) {
   auto out = watch_wish{};
   out.days = TRY(read_days(fields));
-  out.ways = TRY(read_ways(schedule, fields));
-  out.classes = TRY(texts(fields, "classes", 1, kClassesMax));
-  for (auto i = std::size_t{0}; i < out.classes.size(); ++i) {
-    TRY(class_called(schedule, out.classes[i], path_in("classes", i)));
-  }
+  out.ways = TRY(read_ways(schedule, fields, refused_place));
+  out.classes = TRY(read_classes(schedule, fields));
   out.services = TRY(texts(fields, "services", 0, kServicesMax));
   out.not_services = TRY(texts(fields, "not_services", 0, kServicesMax));
   out.standing = TRY(flag_or_none(fields, "standing"));
@@ -175,7 +192,8 @@ result<watch_wish> read_wish(timetable const& schedule, json_fields const& field
 result<watch_body> read_watch_body(timetable const& schedule,
                                    sale_limits const& limits,
                                    identity const& people,
-                                   http::request const& request) {
+                                   http::request const& request,
+                                   std::string& refused_place) {
   auto memory = json_memory{};
   auto const body = TRY(parse_body(request, memory));
   auto const fields = json_fields{body, ""};
@@ -184,12 +202,16 @@ result<watch_body> read_watch_body(timetable const& schedule,
                    "price_max", "passengers", "fewest",      "relay",        "longer",
                    "changes",   "waitlist",   "group",       "dry",          "seats",
                    "begins_at"}));
-  auto out = watch_body{.wish = TRY(read_wish(schedule, fields)), .travellers = {}};
+  auto out = watch_body{.wish = TRY(read_wish(schedule, fields, refused_place)), .travellers = {}};
   auto const* const passengers = TRY(fields.list("passengers", 1, kDaysMax));
   if (std::cmp_greater(passengers->size(), limits.passengers_per_order_max)) {
     return refuse(refusal_code::too_many_passengers, "passengers");
   }
   out.travellers = TRY(read_travellers(schedule, people, {}, *passengers));
+  if (!out.wish.only_tell) {
+    // The job orders without the dates of birth, so the ticket type must be right on every day.
+    TRY(check_ages(out.travellers, std::ranges::max(out.wish.boarding_days())));
+  }
   out.wish.fewest = static_cast<std::uint8_t>(
       TRY(number_or_none(fields, "fewest", static_cast<std::int64_t>(passengers->size()))));
   return out;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <string>
 #include <vector>
 
 #include "catalog/timetable/timetable.h"
@@ -17,10 +18,12 @@ struct watch_body {
   std::vector<traveller> travellers;
 };
 
-// Refusals: those of a body, invalid_field, unknown_station, unknown_class, too_many_passengers.
+// Refusals: those of a body, invalid_field, unknown_class, too_many_passengers, age_does_not_fit,
+// and unknown_station or ambiguous_station, for which `refused_place` is set to the text at fault.
 result<watch_body> read_watch_body(timetable const&,
                                    sale_limits const&,
                                    identity const&,
-                                   http::request const&);
+                                   http::request const&,
+                                   std::string& refused_place);
 
 }  // namespace chepiao::api::v1

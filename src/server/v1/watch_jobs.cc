@@ -9,6 +9,7 @@
 #include "server/common/answers.h"
 #include "server/common/caller.h"
 #include "server/common/json_body.h"
+#include "server/common/place_lookup.h"
 #include "server/v1/new_party.h"
 #include "server/v1/watch_body.h"
 #include "server/v1/watch_text.h"
@@ -57,10 +58,11 @@ void add_watch_job::operator()(http::request request,
                                std::unique_ptr<http::responder> reply) const {
   auto const account = account_of(people, request);
   auto const key = account ? idempotency_key(request) : std::unexpected{account.error()};
-  auto body =
-      key ? read_watch_body(schedule, limits, people, request) : std::unexpected{key.error()};
+  auto refused_place = std::string{};
+  auto body = key ? read_watch_body(schedule, limits, people, request, refused_place)
+                  : std::unexpected{key.error()};
   if (!body) {
-    return reply->respond(refused(body.error()));
+    return reply->respond(refused_with_suggestions(schedule, body.error(), refused_place));
   }
   auto const id = id_of(people.signature(), *account, *key);
   auto travellers = body->travellers;

@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "catalog/timetable/place_index.h"
 #include "platform/text/json_text.h"
 #include "server/common/all_refusals.h"
 
@@ -73,10 +74,16 @@ void append_texts(std::string& out, std::vector<std::string> const& all) {
   out += ']';
 }
 
-// A station may be named by its code only.
-std::string_view name_of_place(timetable const& schedule, std::string const& place) {
-  auto const at = schedule.station_by_code(place);
-  return at ? std::string_view{schedule.find(*at)->name} : place;
+// `end` is "from" or "to". A place that the timetable no longer has keeps the text that was typed.
+void append_place_names(std::string& out,
+                        timetable const& schedule,
+                        std::string const& end,
+                        std::string const& typed) {
+  auto const place = place_index_of(schedule).resolve(typed);
+  out += ",\"" + end + "_name\":";
+  append_quoted(out, place ? place->name : typed);
+  out += ",\"" + end + "_name_en\":";
+  append_quoted(out, place ? place->name_en : typed);
 }
 
 void append_order(std::string& out, std::optional<order_id> order) {
@@ -88,10 +95,8 @@ void append_way(std::string& out, timetable const& schedule, watched_way const& 
   append_quoted(out, way.from);
   out += ",\"to\":";
   append_quoted(out, way.to);
-  out += ",\"from_name\":";
-  append_quoted(out, name_of_place(schedule, way.from));
-  out += ",\"to_name\":";
-  append_quoted(out, name_of_place(schedule, way.to));
+  append_place_names(out, schedule, "from", way.from);
+  append_place_names(out, schedule, "to", way.to);
   out += '}';
 }
 
@@ -202,6 +207,8 @@ void append_watch_job(std::string& out, timetable const& schedule, watch_job con
   append_order(out, job.order);
   out += ",\"waitlist_order_id\":";
   append_order(out, job.waits.order);
+  out += ",\"unmatched_services\":";
+  append_texts(out, job.wish.unmatched_services);
   out += ",\"wish\":";
   append_wish(out, schedule, job.wish);
   out += ",\"news\":[";

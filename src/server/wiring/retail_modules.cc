@@ -36,7 +36,14 @@ watch_module::watch_module(module_environment const& env,
                  .sales = sales,
                  .records = records,
                  .time = env.time,
-                 .tell = [this](watch_find const& found) { return notify(found); }}},
+                 .tell =
+                     [this](watch_find const& found) {
+                       return notify(found, outbound::letter_kind::seats_seen);
+                     },
+                 .notify_failure =
+                     [this](watch_failure const& failure) {
+                       return notify(failure, outbound::letter_kind::watch_stopped);
+                     }}},
       env_{env},
       sales_{sales},
       read_model_{read_model},
@@ -70,13 +77,14 @@ watchman::found_out watch_module::recover(account_id account, watch_id job) {
 }
 
 // True once every message is durable in the outbox.
-bool watch_module::notify(watch_find const& found) {
+template <typename News>
+bool watch_module::notify(News const& news, outbound::letter_kind kind) {
   try {
     auto all_stored = true;
-    for (auto const& to : notify_.recipients(found.account, outbound::letter_kind::seats_seen)) {
+    for (auto const& to : notify_.recipients(news.account, kind)) {
       auto stored = std::promise<bool>{};
       notify_.post.box().post(
-          letter_about(*env_.config.catalog.schedule, found, to), [&](result<void> const& done) {
+          letter_about(*env_.config.catalog.schedule, news, to), [&](result<void> const& done) {
             stored.set_value(done || done.error().code == refusal_code::invalid_field);
           });
       all_stored = stored.get_future().get() && all_stored;

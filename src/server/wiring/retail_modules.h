@@ -34,7 +34,8 @@ class watch_module final : public server_module {
 
  private:
   watchman::found_out recover(account_id, watch_id);
-  bool notify(watch_find const&);
+  template <typename News>
+  bool notify(News const&, outbound::letter_kind);
 
   module_environment const& env_;
   pipeline& sales_;

@@ -32,6 +32,7 @@ inline letter some_letter(letter_kind kind, language in = language::en) {
                     {"total", "¥553.00"},
                     {"amount", "¥500.00"},
                     {"fee", "¥53.00"},
+                    {"why", "There is no such station"},
                     {"until", "2026-12-17 21:10"}}};
 }
 

@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "sales/command/refusals.h"
 #include "test/support/small_world.h"
 
 namespace chepiao::test {
@@ -30,6 +31,17 @@ TEST_F(watch_letter, names_both_trains_where_there_is_a_change) {
       letter_about(world.schedule, {.account = account_id{1}, .way = way, .then = later}, to);
   EXPECT_EQ(about.facts.at("journey"),
             "G1 Aton – Bton, 2026-11-23 08:00; G1 Aton – Bton, 2026-11-24 08:00");
+}
+
+TEST_F(watch_letter, says_why_a_job_was_stopped) {
+  auto wish = watch_wish{};
+  wish.days = {kToday + 1};
+  wish.ways = {{.from = "Aton", .to = "Gone"}};
+  auto const about = letter_about(
+      world.schedule, watch_failure{account_id{1}, wish, refusal_code::student_trips_used_up}, to);
+  EXPECT_EQ(about.kind, outbound::letter_kind::watch_stopped);
+  EXPECT_EQ(about.facts.at("journey"), "Aton – Gone, 2026-11-23");
+  EXPECT_EQ(about.facts.at("why"), row_of(refusal_code::student_trips_used_up).text_en);
 }
 
 TEST_F(watch_letter, says_that_there_are_seats) {

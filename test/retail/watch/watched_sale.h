@@ -71,12 +71,20 @@ class watched_sale : public testing::Test {
                                                        .sales = *sales,
                                                        .records = *records,
                                                        .time = time,
-                                                       .tell = [this](watch_find const& what) {
-                                                         if (has_post) {
-                                                           letters.push_back(what);
-                                                         }
-                                                         return has_post;
-                                                       }});
+                                                       .tell =
+                                                           [this](watch_find const& what) {
+                                                             if (has_post) {
+                                                               letters.push_back(what);
+                                                             }
+                                                             return has_post;
+                                                           },
+                                                       .notify_failure =
+                                                           [this](watch_failure const& what) {
+                                                             if (has_post) {
+                                                               failures.push_back(what.why);
+                                                             }
+                                                             return has_post;
+                                                           }});
     watch->on_work([this] { ring(); });
     sales->add_listener(*watch, 0);
     sales->start();
@@ -205,6 +213,7 @@ class watched_sale : public testing::Test {
   std::unique_ptr<watch_records> records;
   std::unique_ptr<watchman> watch;
   std::vector<watch_find> letters;
+  std::vector<refusal_id> failures;
   bool has_post = true;       // else nothing can be written down
   watchman::found_out known;  // of each job, when the watchman starts
 

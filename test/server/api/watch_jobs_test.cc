@@ -179,7 +179,7 @@ TEST_F(watch_api, says_what_is_wrong_with_a_wish) {
                        R"("classes":["second"],"passengers":[)" +
                        passenger(1) + "]}"),
             "unknown_station ways[0].to");
-  EXPECT_EQ(refusal_of(job_body(R"(,"services":["G9"])")), "not_served");
+  EXPECT_EQ(refusal_of(job_body(R"(,"services":["G9"])")), "not_served services");
   for (auto i = 1; i < 20; ++i) {
     EXPECT_EQ(refusal_of(job_body(R"(,"only_tell":true)")), "201");
   }

@@ -1,0 +1,118 @@
+#include "retail/watch/watch_checks.h"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "catalog/timetable/local_dates.h"
+#include "catalog/timetable/search.h"
+#include "retail/watch/refusals.h"
+#include "retail/watch/train_wish.h"
+#include "sales/command/refusals.h"
+#include "sales/inventory/refusals.h"
+
+namespace chepiao {
+namespace {
+
+char const* request_field_of(watch_criterion criterion) {
+  switch (criterion) {
+    case watch_criterion::route:
+    case watch_criterion::none:
+      return "ways";
+    case watch_criterion::date:
+      return "dates";
+    case watch_criterion::trains:
+      return "services";
+    case watch_criterion::excluded_trains:
+      return "not_services";
+    case watch_criterion::window:
+      return "leaves_from";
+    case watch_criterion::duration:
+      return "duration_max_minutes";
+    case watch_criterion::classes:
+      return "classes";
+    case watch_criterion::price:
+      return "price_max";
+  }
+  std::unreachable();
+}
+
+}  // namespace
+
+result<void> check_watch_party(watch_wish const& wish, sale_limits const& limits) {
+  if (wish.only_tell) {
+    return {};
+  }
+  auto const& party = wish.passengers;
+  if (std::cmp_greater(party.size(), limits.passengers_per_order_max)) {
+    return refuse(refusal_code::too_many_passengers, "passengers");
+  }
+  for (auto each = party.begin(); each != party.end(); ++each) {
+    if (std::ranges::find(party.begin(), each, each->document, &passenger_ref::document) != each) {
+      return refuse(refusal_code::duplicate_passenger,
+                    fmt::format("passengers[{}].document_number", each - party.begin()));
+    }
+  }
+  auto const is_child = [](passenger_ref const& who) { return who.type == passenger_type::child; };
+  if (limits.children == sale_limits::child_rule::accompanied && !party.empty() &&
+      std::ranges::all_of(party, is_child)) {
+    return refuse(refusal_code::child_alone, "passengers[0].type");
+  }
+  return {};
+}
+
+match_tally tally_trains(timetable const& schedule, watch_wish const& wish, instant now) {
+  auto tally = match_tally{wish.services};
+  auto const trains = train_wish{schedule, wish};
+  auto const days = wish.boarding_days();
+  for (auto const& route : wish.ways) {
+    auto const from = resolve_place(schedule, route.from);
+    auto const to = resolve_place(schedule, route.to);
+    for (auto const day : days) {
+      for (auto const& journey : direct_journeys(schedule, from, to, day)) {
+        tally.add_result(trains.first_failed(journey, now));
+        tally.add_numbers(schedule.find(journey.departure.service)->numbers);
+      }
+    }
+  }
+  for (auto const& trip : wish.trips) {
+    for (auto const* const leg : {&trip.first, &trip.then}) {
+      if (auto const* const run = schedule.find(leg->departure.service); run != nullptr) {
+        tally.add_numbers(run->numbers);
+      }
+    }
+  }
+  return tally;
+}
+
+refusal no_train_refusal(watch_criterion obstacle) {
+  return {refusal_code::not_served, request_field_of(obstacle)};
+}
+
+std::optional<refusal_id> timetable_failure(timetable const& schedule,
+                                            watch_job const& job,
+                                            instant now) {
+  auto const& wish = job.wish;
+  if (std::ranges::max(wish.boarding_days()) < first_search_date(schedule, now)) {
+    return std::nullopt;
+  }
+  auto const is_unknown = [&](watched_way const& route) {
+    return resolve_place(schedule, route.from).empty() || resolve_place(schedule, route.to).empty();
+  };
+  if (std::ranges::any_of(wish.ways, is_unknown)) {
+    return refusal_code::watched_station_unknown;
+  }
+  auto const still_runs = [&](watched_trip const& trip) {
+    return std::ranges::all_of(std::array{trip.first.departure, trip.then.departure}, [&](auto id) {
+      return schedule.find(id.service) != nullptr && schedule.runs(id);
+    });
+  };
+  auto const has_trains =
+      std::ranges::any_of(wish.trips, still_runs) ||
+      tally_trains(schedule, wish, job.created_at).obstacle() == watch_criterion::none;
+  return has_trains ? std::nullopt : std::optional{refusal_code::watched_trains_removed};
+}
+
+}  // namespace chepiao

@@ -1,0 +1,103 @@
+#include "retail/watch_rules/train_numbers.h"
+
+#include <algorithm>
+#include <string_view>
+
+#include "catalog/timetable/name_pattern.h"
+#include "platform/text/ascii.h"
+#include "platform/text/half_width.h"
+
+namespace chepiao {
+namespace {
+
+constexpr auto kTrainSeparators = std::string_view{"/,; "};
+
+std::string normal_train_number(std::string_view text) {
+  constexpr auto kSuffix = std::string_view{"次"};
+  auto out = upper_case(half_width(text));
+  std::erase_if(out, [](char c) { return kWhitespace.contains(c); });
+  if (out.size() > kSuffix.size() && out.ends_with(kSuffix)) {
+    out.resize(out.size() - kSuffix.size());
+  }
+  return out;
+}
+
+// Letters, then digits or wildcards.
+bool looks_like_train_number(std::string_view text) {
+  auto const rest = std::string_view{std::ranges::find_if_not(text, is_letter), text.end()};
+  return !rest.empty() && rest.find_first_not_of("0123456789*?#") == std::string_view::npos;
+}
+
+// Timetables shorten a run's second number to the digits that differ: K101/4 is K101/K104.
+std::string completed_train_number(std::string const& digits, std::string const& previous) {
+  auto const letters =
+      static_cast<std::size_t>(std::ranges::find_if_not(previous, is_letter) - previous.begin());
+  auto const kept = previous.size() - std::min(digits.size(), previous.size() - letters);
+  return previous.substr(0, kept) + digits;
+}
+
+// The trains of an entry that lists several; none if it may be one name, such as "ICE 123" or
+// "RE1 4711".
+std::vector<std::string> listed_train_numbers(std::string_view text) {
+  auto out = std::vector<std::string>{};
+  for (auto at = text.find_first_not_of(kTrainSeparators); at != std::string_view::npos;) {
+    auto const end = std::min(text.find_first_of(kTrainSeparators, at), text.size());
+    auto number = normal_train_number(text.substr(at, end - at));
+    if (!looks_like_train_number(number)) {
+      return {};
+    }
+    if (!out.empty() && std::ranges::all_of(number, is_digit)) {
+      auto const separator = trim_end(text.substr(0, at), " ").back();
+      if (!kTrainSeparators.contains(separator)) {
+        return {};
+      }
+      if (separator == '/') {
+        number = completed_train_number(number, out.back());
+      }
+    }
+    out.push_back(std::move(number));
+    at = text.find_first_not_of(kTrainSeparators, end);
+  }
+  return out;
+}
+
+bool fits_any_pattern(std::vector<std::string> const& patterns, std::string const& number) {
+  return std::ranges::any_of(patterns,
+                             [&](std::string const& each) { return fits_pattern(each, number); });
+}
+
+}  // namespace
+
+train_numbers::train_numbers(std::span<std::string const> typed) {
+  for (auto const& each : typed) {
+    auto& patterns = entries_.emplace_back(listed_train_numbers(half_width(each)));
+    // An empty pattern would fit every train.
+    auto whole = normal_train_number(each);
+    if (!whole.empty() && std::ranges::find(patterns, whole) == patterns.end()) {
+      patterns.push_back(std::move(whole));
+    }
+  }
+}
+
+std::size_t train_numbers::rank_of(std::span<std::string const> run_numbers) const {
+  auto best = entries_.size();
+  for (auto i = std::size_t{0}; i < run_numbers.size() && best > 0; ++i) {
+    auto const number = normal_train_number(run_numbers[i]);
+    auto const found = std::ranges::find_if(
+        entries_, [&](auto const& patterns) { return fits_any_pattern(patterns, number); });
+    best = std::min(best, static_cast<std::size_t>(found - entries_.begin()));
+  }
+  return best;
+}
+
+bool train_numbers::contains(std::span<std::string const> run_numbers) const {
+  return rank_of(run_numbers) < entries_.size();
+}
+
+bool train_numbers::matches(std::size_t entry, std::span<std::string const> run_numbers) const {
+  return std::ranges::any_of(run_numbers, [&](std::string const& each) {
+    return fits_any_pattern(entries_.at(entry), normal_train_number(each));
+  });
+}
+
+}  // namespace chepiao
