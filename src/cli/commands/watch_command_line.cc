@@ -21,16 +21,17 @@ void add_new_job(CLI::App& command, watch_arguments& a) {
       "--person",
       [&job](auto const& names) {
         for (auto const& name : names) {
-          job.people.push_back({.name = name, .ticket = {}});
+          job.people.push_back(upstream::person_of_argument(name));
         }
       },
-      "as the account lists them");
+      "as the account lists them; for namesakes, NAME:child or NAME:END_OF_DOCUMENT_NUMBER");
   command.add_option("--seat", job.places,
                      "window, aisle, middle, lower, upper: for one person after the other");
-  command.add_option("--train", job.trains, "only these, the best liked first");
+  command.add_option("--train", job.trains, "only these, best first; 'G*' is any G train");
   command.add_option("--not-train", job.not_trains);
   command.add_option("--leaves-from", a.leaves_from, "08:00");
-  command.add_option("--leaves-until", a.leaves_until, "12:00");
+  command.add_option("--leaves-until", a.leaves_until,
+                     "12:00; if before --leaves-from, on the next morning");
   command.add_option("--price-max", a.price_max, "yuan, of an adult's ticket");
   command.add_option("--fewest", job.fewest,
                      "buy for the first so many, where there is no room for all");

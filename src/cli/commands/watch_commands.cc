@@ -1,18 +1,20 @@
 #include "cli/commands/watch_commands.h"
 
 #include <algorithm>
-#include <fstream>
-#include <iterator>
 #include <stdexcept>
 #include <utility>
 
 #include <fmt/format.h>
 
+#include "catalog/feed/cell_values.h"
 #include "cli/commands/watch_log.h"
 #include "cli/watch/assistant_records.h"
 #include "cli/watch/job_files.h"
 #include "cli/watch/log_words.h"
 #include "cli/watch/python_config.h"
+#include "cli/watch/trouble.h"
+#include "platform/text/ascii.h"
+#include "platform/text/settings_text.h"
 #include "server/wiring/exit_code.h"
 
 namespace chepiao::app {
@@ -20,12 +22,23 @@ namespace {
 
 using upstream::assistant_records;
 
-std::string content_of(std::filesystem::path const& file) {
-  auto in = std::ifstream{file, std::ios::binary};
-  if (!in) {
-    throw std::runtime_error{file.string() + " cannot be read"};
+std::string read_file_to_import(std::filesystem::path const& file) {
+  auto text = read_settings_text(file);
+  if (trim(text, kWhitespace).empty()) {
+    throw std::runtime_error{file.string() + ": " +
+                             upstream::coded_message("empty_file", "文件是空的，请重新保存",
+                                                     "The file is empty; save it again")};
   }
-  return {std::istreambuf_iterator<char>{in}, {}};
+  return text;
+}
+
+upstream::converted convert_python_file(std::filesystem::path const& file) {
+  auto const text = read_file_to_import(file);
+  try {
+    return upstream::watch_file_of_python(text);
+  } catch (std::runtime_error const& e) {
+    throw std::runtime_error{fmt::format("{}: {}", file.string(), e.what())};
+  }
 }
 
 assistant_records records_in(std::filesystem::path const& folder) {
@@ -63,7 +76,13 @@ int told_notes(upstream::converted const& made) {
   for (auto const& note : made.notes) {
     fmt::print(stderr, "{}\n", note);
   }
-  return kDone;
+  if (made.has_lost_jobs) {
+    fmt::print(
+        stderr, "chepiao: {}\n",
+        upstream::coded_message("jobs_lost", "有任务未能转换，请按以上说明修改文件",
+                                "Some jobs were not converted; correct the file as noted above"));
+  }
+  return made.has_lost_jobs ? kFailed : kDone;
 }
 
 }  // namespace
@@ -72,7 +91,7 @@ int create_watch(watch_arguments const& a) {
   auto job = a.job;
   job.name = a.name;
   for (auto const& text : a.dates) {
-    auto const day = parse_service_day(text);
+    auto const day = parse_date(text);
     if (!day) {
       throw std::runtime_error{"'" + text + "' is no date such as 2026-12-24"};
     }
@@ -94,8 +113,11 @@ int create_watch(watch_arguments const& a) {
       throw std::runtime_error{"'" + a.begins + "' is no moment such as '2026-12-10 09:00'"};
     }
   }
-  constexpr auto kTenths = 10;
-  job.tenths_max = static_cast<int>(a.price_max * kTenths + 0.5);
+  auto const tenths = upstream::tenths_of_price_limit(a.price_max);
+  if (!tenths) {
+    throw std::runtime_error{"--price-max is a price from 0.1 up, such as 553.5"};
+  }
+  job.tenths_max = *tenths;
   auto files = system_io{};
   std::filesystem::create_directories(a.folder);
   auto records = records_in(a.folder);
@@ -142,9 +164,12 @@ int restart_watch(watch_arguments const& a) {
 }
 
 int import_watches(watch_arguments const& a) {
-  auto const text = content_of(a.file);
-  auto const made = a.file.extension() == ".py" ? upstream::watch_file_of_python(text)
-                                                : upstream::converted{.toml = text, .notes = {}};
+  auto const made = equals_ignoring_case(a.file.extension().string(), ".py")
+                        ? convert_python_file(a.file)
+                        : upstream::converted{.toml = read_file_to_import(a.file), .notes = {}};
+  if (made.has_lost_jobs && made.jobs == 0) {
+    return told_notes(made);  // no file, which would be in the way of the next attempt
+  }
   auto const file = a.folder / a.file.filename().replace_extension(".toml");
   auto files = system_io{};
   upstream::add_watch_file(file, made.toml, files);
@@ -153,7 +178,7 @@ int import_watches(watch_arguments const& a) {
 }
 
 int convert_watches(watch_arguments const& a) {
-  auto const made = upstream::watch_file_of_python(content_of(a.file));
+  auto const made = convert_python_file(a.file);
   fmt::print("{}\n", made.toml);
   return told_notes(made);
 }

@@ -39,6 +39,14 @@ struct job_means {
   void note(log_line::step what, std::string_view text) const {
     records.note(wish.name, what, text, time.now());
   }
+  // Ends a job that cannot succeed, and notifies its owner.
+  void stop(std::string const& why) const {
+    auto const text = fmt::format(
+        "{} (修改后重新启动 / after fixing it: chepiao watch restart '{}')", why, wish.name);
+    tell({.what = channels::event::over, .facts = {{"job", wish.name}, {"why", text}}});
+    records.finish(wish.name, job_state::stopped, "");
+    note(log_line::step::stopped, text);
+  }
   // At the host, in China.
   service_day today() const {
     constexpr auto kChinaOffset = std::chrono::hours{8};

@@ -1,7 +1,9 @@
 #include "cli/watch/journey_watch.h"
 
 #include <algorithm>
-#include <iterator>
+
+#include "cli/watch/mismatch_message.h"
+#include "cli/watch/passenger_choice.h"
 
 namespace chepiao::upstream {
 namespace {
@@ -61,27 +63,48 @@ bool journey_watch::look() {
   if (!goes_on()) {
     return false;
   }
+  // Before sign-in, so that a wrong name is reported at once. Orders are also recognised by them.
+  for (auto const& way : with_.wish.ways) {
+    if (!codes_of(way)) {
+      return with_.is_looking();
+    }
+  }
   // Seats that nobody can order would only spoil which of them is taken.
   if (!with_.wish.only_tell && std::ranges::none_of(with_.accounts, &signed_account::is_ready)) {
     return true;
   }
-  for (auto const& way : with_.wish.ways) {
-    codes_of(way);  // also so that orders can be told by their stations
-  }
-  if (!orders_.may_ask(names_) || !wait_for_begin()) {
+  if (!orders_.may_ask(names_) || !orders_.check_passengers() || !wait_for_begin()) {
     return with_.is_looking();
   }
   // Hosts keep seats for students, and sell them the others, too.
   is_for_students_ = are_students() && !is_left_alone(kStudents) && round_++ % 2 == 0;
   search_.look_for(is_for_students_ ? ticket_search::quota::students : ticket_search::quota::all);
-  for (auto const day : with_.wish.days) {
+  has_failed_search_ = has_good_search_ = false;
+  for (auto const day : with_.wish.boarding_days()) {
     for (auto const& way : with_.wish.ways) {
-      if (day >= with_.today() && with_.is_looking()) {
+      if (day >= with_.today() && !orders_.is_ruled_out(day) && with_.is_looking()) {
         look_at(day, way);
       }
     }
   }
+  finish_round();
   return with_.is_looking();
+}
+
+// A job that matches nothing goes on, because hosts add trains and put more days on sale.
+void journey_watch::finish_round() {
+  if (!has_good_search_ || !with_.is_looking()) {
+    return;
+  }
+  if (!has_failed_search_) {
+    troubles_.forget();
+  }
+  if (with_.wish.may_change && !has_searched_changes_) {
+    return;
+  }
+  if (auto message = mismatch_message(tally_)) {
+    mismatches_.add({trouble::kind::no_match, *std::move(message)});
+  }
 }
 
 bool journey_watch::goes_on() {
@@ -90,7 +113,7 @@ bool journey_watch::goes_on() {
   }
   if (with_.records.is_served(with_.wish.name, with_.wish.group)) {
     finish(job_state::stopped, log_line::step::stopped, "another one of its group is ordered");
-  } else if (std::ranges::all_of(with_.wish.days,
+  } else if (std::ranges::all_of(with_.wish.boarding_days(),
                                  [this](service_day day) { return day < with_.today(); })) {
     finish(job_state::over, log_line::step::over, "the last day has passed");
     with_.tell({.what = channels::event::over, .facts = {{"job", with_.wish.name}}});
@@ -134,16 +157,15 @@ bool journey_watch::is_opening() const {
 
 // As their owner wrote it down, or else as an account lists them.
 bool journey_watch::are_students() const {
-  constexpr auto kStudent = "3";
-  auto listed = std::vector<listed_person>{};
-  for (auto const* const account : with_.accounts) {
-    std::ranges::move(account->people(), std::back_inserter(listed));
-  }
-  return !with_.wish.people.empty() &&
-         std::ranges::all_of(with_.wish.people, [&](wanted_person const& who) {
-           auto const known = std::ranges::find(listed, who.name, &listed_person::name);
-           return who.ticket == kStudent ||
-                  (who.ticket.empty() && known != listed.end() && known->ticket == kStudent);
+  static constexpr auto kStudent = "3";
+  auto const all_are = [](auto const& people) {
+    return !people.empty() &&
+           std::ranges::all_of(people, [](auto const& who) { return who.ticket == kStudent; });
+  };
+  return all_are(with_.wish.people) ||
+         std::ranges::any_of(with_.accounts, [&](signed_account const* account) {
+           auto const chosen = choose_passengers(with_.wish.people, account->people());
+           return chosen && all_are(*chosen);
          });
 }
 
@@ -152,7 +174,11 @@ std::optional<wanted_way> journey_watch::codes_of(wanted_way const& way) {
   for (auto const& [name, code] : {std::pair{&way.from, &out.from}, {&way.to, &out.to}}) {
     auto found = search_.station_code(*name, with_.waiting);
     if (!found) {
-      troubles_.add(found.error());
+      if (found.error().what == trouble::kind::impossible) {
+        with_.stop(found.error().said);
+      } else {
+        troubles_.add(found.error());
+      }
       return std::nullopt;
     }
     *code = *std::move(found);
@@ -164,18 +190,21 @@ std::optional<wanted_way> journey_watch::codes_of(wanted_way const& way) {
 void journey_watch::look_at(service_day day, wanted_way const& way) {
   auto const codes = codes_of(way);
   if (!codes || is_left_alone(to_text(day))) {
+    has_failed_search_ = true;
     return;
   }
   auto const trains = search_.trains(day, codes->from, codes->to, with_.waiting);
   if (!trains) {
+    has_failed_search_ = true;
     return note_trouble(day, trains.error());
   }
-  troubles_.forget();
+  has_good_search_ = true;
+  tally_trains(tally_, with_.wish, day, *codes, *trains);
   with_.resting.end(with_.wish.name + ' ' + to_text(day));
-  for (auto const& each : trains_liked(with_.wish, *codes, *trains)) {
+  for (auto const& each : trains_liked(with_.wish, day, *codes, *trains)) {
     orders_.know_way(each.number, search_.name_of(each.from), search_.name_of(each.to));
   }
-  if (auto const chance = best_seat(with_.wish, *codes, *trains, resting_seats(day))) {
+  if (auto const chance = best_seat(with_.wish, day, *codes, *trains, resting_seats(day))) {
     return take(named(day, *chance));
   }
   // One more question a look: who allows both gets them in turn.
@@ -185,7 +214,7 @@ void journey_watch::look_at(service_day day, wanted_way const& way) {
     return;
   }
   if (with_.wish.may_wait) {
-    if (auto const best = best_to_wait_for(with_.wish, *codes, *trains)) {
+    if (auto const best = best_to_wait_for(with_.wish, day, *codes, *trains)) {
       orders_.wait_in_line(named(day, *best));
     }
   }
@@ -211,9 +240,9 @@ is_resting journey_watch::resting_seats(service_day day) const {
 bool journey_watch::take_longer(service_day day,
                                 wanted_way const& codes,
                                 std::vector<train_row> const& trains) {
-  auto const more = longer_.look(day, trains_liked(with_.wish, codes, trains), with_.waiting);
+  auto const more = longer_.look(day, trains_liked(with_.wish, day, codes, trains), with_.waiting);
   auto const chance = more && *more
-                          ? best_seat(with_.wish, {(*more)->train.from, (*more)->train.to},
+                          ? best_seat(with_.wish, day, {(*more)->train.from, (*more)->train.to},
                                       {(*more)->train}, resting_seats(day))
                           : std::nullopt;
   if (chance) {
@@ -229,13 +258,15 @@ bool journey_watch::take_with_change(service_day day, wanted_way const& codes) {
   if (!with_.wish.may_change || !orders_.may_change_trains() || is_left_alone(changes_text(day))) {
     return false;
   }
+  has_searched_changes_ = true;
   auto const found = transfers_.look(day, codes.from, codes.to, with_.waiting);
   if (!found) {
     leave_alone(changes_text(day), kChangesRest);
     troubles_.add(found.error());
     return false;
   }
-  auto const chance = best_seat(with_.wish, codes, *found, resting_seats(day));
+  tally_trains(tally_, with_.wish, day, codes, *found);
+  auto const chance = best_seat(with_.wish, day, codes, *found, resting_seats(day));
   if (chance) {
     take(named(day, *chance));
   }

@@ -21,7 +21,9 @@ class journey_watch {
         search_{with_.line},
         transfers_{with_.line},
         troubles_{with_},
-        orders_{with_} {
+        mismatches_{with_},
+        orders_{with_},
+        tally_{with_.wish.trains} {
     with_.records.take_up(with_.wish.name, with_.wish.group);
   }
   journey_watch(journey_watch const&) = delete;
@@ -44,6 +46,7 @@ class journey_watch {
   bool are_students() const;
   std::optional<wanted_way> codes_of(wanted_way const&);
   void look_at(service_day, wanted_way const&);
+  void finish_round();
   void note_trouble(service_day, trouble const&);
   bool take_longer(service_day, wanted_way const& codes, std::vector<train_row> const&);
   bool take_with_change(service_day, wanted_way const& codes);
@@ -57,7 +60,12 @@ class journey_watch {
   longer_way longer_{search_};
   transfer_search transfers_;
   complaints troubles_;
+  complaints mismatches_;
   order_once orders_;
+  match_tally tally_;  // of all searches so far
+  bool has_searched_changes_ = false;
+  bool has_failed_search_ = false;            // in this round
+  bool has_good_search_ = false;              // likewise
   std::map<std::string, std::string> names_;  // of the stations as the files call them
   std::size_t turn_ = 0;
   std::size_t round_ = 0;

@@ -29,13 +29,13 @@ std::string_view seats_in(seat_row const& row, std::string_view wish) {
 
 // Which of the three digits; -1: the class has no such berth.
 int berth_in(seat_kind const& kind, std::string_view wish) {
-  constexpr auto kSleepers = std::string_view{"346F"};
-  constexpr auto kThreeHigh = '3';
-  return !kSleepers.contains(kind.letter)                ? -1
-         : wish == "lower"                               ? 0
-         : wish == "middle" && kind.letter == kThreeHigh ? 1
-         : wish == "upper"                               ? 2
-                                                         : -1;
+  constexpr auto kSleepers = std::string_view{"346FIJ"};
+  constexpr auto kThreeHigh = std::string_view{"3J"};
+  return !kSleepers.contains(kind.letter)                       ? -1
+         : wish == "lower"                                      ? 0
+         : wish == "middle" && kThreeHigh.contains(kind.letter) ? 1
+         : wish == "upper"                                      ? 2
+                                                                : -1;
 }
 
 // Two rows may be chosen from: who finds no seat of the wished kind there takes any.

@@ -30,11 +30,12 @@ void order_once::wait_in_line(found_seats const& found) {
     return;
   }
   line_rests_until_ = now + kLineRests;
-  auto* const account = account_for(found.what);
-  if (account == nullptr || !with_.records.begin_waiting(with_.wish.name, account->name())) {
+  auto const by = find_buyer();
+  if (!by || !with_.records.begin_waiting(with_.wish.name, by->account->name())) {
     return;
   }
-  auto const wish = wish_by(*account, found);
+  auto* const account = by->account;
+  auto const wish = wish_by(*by, found);
   auto const before = places_of(*account);
   auto joined = before ? account->act<std::string>([&](wire_session& as) {
     return join_waitlist(as, wish, with_.waiting);
@@ -62,7 +63,8 @@ void order_once::wait_in_line(found_seats const& found) {
 
 or_trouble<std::vector<std::string>> order_once::places_of(signed_account& account) const {
   return account.act<std::vector<std::string>>([this](wire_session& as) {
-    return places_in_line(as, with_.today(), std::ranges::max(with_.wish.days), with_.waiting);
+    return places_in_line(as, with_.today(), std::ranges::max(with_.wish.boarding_days()),
+                          with_.waiting);
   });
 }
 

@@ -4,6 +4,8 @@
 #include <iterator>
 
 #include "cli/watch/order_words.h"
+#include "cli/watch/passenger_choice.h"
+#include "retail/watch_rules/lasting_refusal.h"
 
 namespace chepiao::upstream {
 namespace {
@@ -46,6 +48,37 @@ bool order_once::may_ask(std::map<std::string, std::string> const& names) {
   }
   auto const waits_long = !known.waiting.empty() && read_at_ && now >= *read_at_ + kBetweenReadings;
   return (read_at_ && known.asked.empty() && !waits_long) || read_orders(known);
+}
+
+bool order_once::check_passengers() {
+  auto const choose = [this](signed_account const* account) {
+    return choose_passengers(with_.wish.people, account->people());
+  };
+  auto const can_order = [&](signed_account const* account) {
+    return account->is_ready() && choose(account).has_value();
+  };
+  if (with_.wish.only_tell || std::ranges::any_of(with_.accounts, can_order)) {
+    return true;
+  }
+  auto const ready = std::ranges::find_if(with_.accounts, &signed_account::is_ready);
+  if (ready == with_.accounts.end()) {
+    return false;
+  }
+  // A passenger may have been added a moment ago.
+  auto const is_certain = std::ranges::all_of(with_.accounts, &signed_account::is_ready) &&
+                          std::ranges::all_of(with_.accounts, [](signed_account* account) {
+                            return account->reload_people().has_value();
+                          });
+  auto const chosen = choose(*ready);
+  if (chosen || std::ranges::any_of(with_.accounts, can_order)) {
+    return true;
+  }
+  if (is_certain) {
+    with_.stop(chosen.error().said);
+  } else {
+    troubles_.add({trouble_kind::refused, chosen.error().said});
+  }
+  return false;
 }
 
 void order_once::get_ready() {
@@ -194,9 +227,36 @@ std::optional<own_order> order_once::wanted_of(account_orders const& orders,
 // But for those that they had when they wanted one more.
 bool order_once::is_for_them(own_order const& order) const {
   auto const& first = with_.wish.people.front().name;
-  return std::ranges::find(order.people, first) != order.people.end() &&
+  return std::ranges::any_of(order.passengers,
+                             [&](own_passenger const& who) {
+                               return who.name == first && !is_of_a_namesake(who);
+                             }) &&
          std::ranges::none_of(with_.records.old_orders(with_.wish.name),
                               [&](std::string const& old) { return is_among(order.number, old); });
+}
+
+// Only where an account lists that namesake: in doubt, a ticket is theirs, so none is bought twice.
+bool order_once::is_of_a_namesake(own_passenger const& holder) const {
+  auto const is_holder = [&](listed_person const& who) {
+    return who.name == holder.name && may_be_same_document(who.document, holder.document);
+  };
+  return std::ranges::any_of(with_.accounts, [&](signed_account const* account) {
+    auto const listed = account->people();
+    auto const chosen = choose_passengers(with_.wish.people, listed);
+    return chosen && !is_holder(chosen->front()) && std::ranges::any_of(listed, is_holder);
+  });
+}
+
+bool order_once::is_on_a_wanted_day(own_ride const& ride) const {
+  auto const& job = with_.wish;
+  auto const day = parse_service_day(ride.day());
+  if (!day) {
+    return false;
+  }
+  auto const minute = minutes_of_clock(ride.leaves.substr(ride.leaves.rfind(' ') + 1));
+  return std::ranges::find(job.days, *day) != job.days.end() ||
+         (job.window().crosses_midnight() &&
+          job.window().contains(job.days, *day, minute.value_or(0)));
 }
 
 // Other machines may have found another station of the city, or a longer ticket.
@@ -205,14 +265,14 @@ bool order_once::is_wanted(own_order const& order) const {
     auto const found = names_.find(station);
     return found == names_.end() ? station : found->second;
   };
-  auto const is_day = std::ranges::any_of(
-      with_.wish.days, [&](service_day day) { return to_text(day) == order.rides.front().day(); });
-  auto const& train = order.rides.front().train;
   auto const& from = order.rides.front().from;
   auto const& to = order.rides.back().to;
-  return is_day &&
-         (ways_.contains(fmt::format("{} {} {}", train, from, to)) ||
-          (with_.wish.may_be_longer && order.rides.size() == 1 && ways_.contains(train)) ||
+  auto const goes_there = [&](std::string const& train) {
+    return ways_.contains(fmt::format("{} {} {}", train, from, to)) ||
+           (with_.wish.may_be_longer && order.rides.size() == 1 && ways_.contains(train));
+  };
+  return is_on_a_wanted_day(order.rides.front()) &&
+         (std::ranges::any_of(listed_names_of(order.rides.front()), goes_there) ||
           std::ranges::any_of(with_.wish.ways, [&](wanted_way const& way) {
             return from.starts_with(called(way.from)) && to.starts_with(called(way.to));
           }));
@@ -280,47 +340,33 @@ signed_account* order_once::named(std::string const& account) const {
 }
 
 // The first that is signed in and may buy for all of them.
-signed_account* order_once::account_for(seat_chance const& chance) {
-  auto is_any_ready = false;
+std::optional<order_once::buyer> order_once::find_buyer() {
+  auto why = trouble{trouble_kind::signed_out, "there are seats, and no account is ready"};
   for (auto* const account : with_.accounts) {
     if (!account->is_ready() || busy_until_[account->name()] > with_.time.now()) {
       continue;
     }
-    is_any_ready = true;
-    auto const listed = account->people();
-    auto const people = std::span{with_.wish.people}.first(chance.people);
-    if (std::ranges::all_of(people, [&](wanted_person const& who) {
-          return std::ranges::find(listed, who.name, &listed_person::name) != listed.end();
-        })) {
-      return account;
+    auto chosen = choose_passengers(with_.wish.people, account->people());
+    if (chosen) {
+      return buyer{account, *std::move(chosen)};
     }
+    why = {trouble_kind::refused, std::move(chosen).error().said};
   }
-  troubles_.add(
-      is_any_ready ? trouble{trouble_kind::refused, "no account lists all of these passengers"}
-                   : trouble{trouble_kind::signed_out, "there are seats, and no account is ready"});
-  return nullptr;
+  troubles_.add(why);
+  return std::nullopt;
 }
 
-order_wish order_once::wish_by(signed_account const& account, found_seats const& found) const {
+order_wish order_once::wish_by(buyer const& by, found_seats const& found) const {
   auto out = order_wish{.train = found.what.train,
                         .seat = found.what.seat,
                         .day = found.day,
                         .from = found.from,
                         .to = found.to,
                         .rides = found.rides,
-                        .people = {},
+                        .people = by.passengers,
                         .places = with_.wish.places,
                         .is_dry = with_.wish.is_dry};
-  auto const listed = account.people();
-  for (auto const& who : std::span{with_.wish.people}.first(found.what.people)) {
-    auto const known = std::ranges::find(listed, who.name, &listed_person::name);
-    if (known != listed.end()) {
-      out.people.push_back(*known);
-      if (!who.ticket.empty()) {
-        out.people.back().ticket = who.ticket;
-      }
-    }
-  }
+  out.people.resize(found.what.people);
   return out;
 }
 
@@ -328,11 +374,12 @@ order_once::outcome order_once::ask(found_seats const& found) {
   if (!with_.wish.is_dry && !with_.so_far().asked.empty()) {
     return outcome::done;  // of seats of the same look: one order may be on its way
   }
-  auto* const account = account_for(found.what);
-  if (account == nullptr || (!with_.wish.is_dry && !is_still_wanted())) {
+  auto const by = find_buyer();
+  if (!by || (!with_.wish.is_dry && !is_still_wanted())) {
     return outcome::done;
   }
-  auto const wish = wish_by(*account, found);
+  auto* const account = by->account;
+  auto const wish = wish_by(*by, found);
   auto const made = place(*account, wish);
   if (!made) {
     return take_refusal(*account, wish, made.error());
@@ -393,7 +440,30 @@ order_once::outcome order_once::take_refusal(signed_account const& account,
     read_orders(with_.so_far());
     return outcome::done;
   }
+  take_lasting_refusal(wish, why.said);
   return outcome::refused;
+}
+
+// The protocol has no error codes, so these refusals are recognised by their text.
+void order_once::take_lasting_refusal(order_wish const& wish, std::string const& said) {
+  auto const known = std::ranges::find_if(kLastingRefusals, [&](lasting_refusal const& each) {
+    return said.contains(row_of(each.code).text_zh);
+  });
+  if (known == kLastingRefusals.end()) {
+    return;
+  }
+  auto const scope = lasting_scope(known->code, wish.people.size() == with_.wish.people.size());
+  if (scope == refusal_scope::date) {
+    ruled_out_.insert(wish.day);
+  }
+  auto const has_other_day = std::ranges::any_of(
+      with_.wish.boarding_days(),
+      [this](service_day day) { return day >= with_.today() && !is_ruled_out(day); });
+  if (scope == refusal_scope::job || !has_other_day) {
+    ruled_out_.clear();  // for a restart
+    auto const& row = row_of(known->code);
+    with_.stop(coded_message(row.wire_code, row.text_zh, row.text_en));
+  }
 }
 
 // Told first: whoever does not hear of it does not pay. A crash between the two tells it twice.

@@ -34,6 +34,11 @@ class order_once {
   // False: there is an order, or one may still come of what was asked for. `names`: of the stations
   // as the files call them.
   bool may_ask(std::map<std::string, std::string> const& names);
+  // False: no account that is signed in can order for the job's people. The job is stopped once all
+  // accounts are signed in and none can.
+  bool check_passengers();
+  // Whether the host refuses these passengers on every train of that day.
+  bool is_ruled_out(service_day day) const { return ruled_out_.contains(day); }
   // Reads the accounts' orders, so that ask() need not within the next seconds.
   void get_ready();
   // A train that goes the wanted way, and between which stations, as the host calls them.
@@ -64,6 +69,8 @@ class order_once {
                                      std::string const& asked,
                                      bool is_asked) const;
   bool is_for_them(own_order const&) const;
+  bool is_of_a_namesake(own_passenger const&) const;
+  bool is_on_a_wanted_day(own_ride const&) const;
   bool is_wanted(own_order const&) const;
   std::optional<own_order> another_than(std::string const& number) const;
   bool is_one_too_many(signed_account&, std::string const& number);
@@ -73,8 +80,13 @@ class order_once {
   void leave_line(job_record const&);
   or_trouble<std::vector<std::string>> places_of(signed_account&) const;
   signed_account* named(std::string const& account) const;
-  signed_account* account_for(seat_chance const&);
-  order_wish wish_by(signed_account const&, found_seats const&) const;
+  struct buyer {
+    signed_account* account = nullptr;
+    std::vector<listed_person> passengers;  // all of the job's
+  };
+  std::optional<buyer> find_buyer();
+  order_wish wish_by(buyer const&, found_seats const&) const;
+  void take_lasting_refusal(order_wish const&, std::string const& said);
   or_trouble<std::string> place(signed_account&, order_wish const&);
   outcome take_refusal(signed_account const&, order_wish const&, trouble const&);
   void ordered(std::string const& number, std::string const& journey, std::string const& people);
@@ -88,6 +100,7 @@ class order_once {
   std::optional<instant> read_at_ = {};        // when an account's orders were
   instant all_read_at_{};                      // those of all that are signed in
   std::vector<own_order> theirs_;              // of that reading
+  std::set<service_day> ruled_out_;
   bool has_sold_a_part_ = false;
   bool is_part_told_ = false;  // that it could not be given back
   bool is_line_read_ = false;  // also those of the account that waits in line

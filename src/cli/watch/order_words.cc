@@ -5,6 +5,8 @@
 
 #include <fmt/format.h>
 
+#include "platform/text/scan.h"
+
 namespace chepiao::upstream {
 
 std::string names_of(std::vector<listed_person> const& people) {
@@ -32,13 +34,23 @@ std::string asked_text(order_wish const& wish) {
   return out;
 }
 
+std::vector<std::string> listed_names_of(own_ride const& ride) {
+  auto out = std::vector{ride.train};
+  for (auto rest = std::string_view{ride.train}; ride.train.contains('/') && !rest.empty();) {
+    out.emplace_back(take_field(rest, '/'));
+  }
+  return out;
+}
+
 std::vector<std::string> missing_in(own_order const& order, std::string_view asked) {
   auto out = std::vector<std::string>{};
   while (!asked.empty()) {
     auto const end = std::min(asked.find(kAnd), asked.size());
     auto const train = asked.substr(0, end);
     if (std::ranges::none_of(order.rides, [&](own_ride const& ride) {
-          return ride.train + ' ' + ride.day() == train;
+          return std::ranges::any_of(listed_names_of(ride), [&](std::string const& name) {
+            return name + ' ' + ride.day() == train;
+          });
         })) {
       out.emplace_back(train);
     }

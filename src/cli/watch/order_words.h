@@ -18,6 +18,9 @@ std::string journey_text(order_wish const&);
 std::string rides_text(own_order const&);
 // "G1 2026-12-24", with a change "G1 2026-12-24 + G3 2026-12-24".
 std::string asked_text(order_wish const&);
+// The names that a search may list a ticket's train under: a ticket for "K101/K104" is one for
+// K101.
+std::vector<std::string> listed_names_of(own_ride const&);
 // What of such a text the order does not hold.
 std::vector<std::string> missing_in(own_order const&, std::string_view asked);
 bool holds_some_of(own_order const&, std::string const& asked);

@@ -6,18 +6,22 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <span>
 #include <sstream>
 #include <utility>
 
 #include <fmt/format.h>
 #include <toml++/toml.h>
 
+#include "catalog/feed/cell_values.h"
 #include "cli/watch/python_literal.h"
 #include "cli/watch/seat_kinds.h"
 #include "cli/watch/watch_file.h"
 #include "notify/push/kind.h"
 #include "platform/http_client/destination.h"
 #include "platform/text/ascii.h"
+#include "platform/text/half_width.h"
+#include "platform/text/nearest_name.h"
 #include "platform/text/text.h"
 
 namespace chepiao::upstream {
@@ -61,6 +65,9 @@ constexpr auto kPythonFamilies = std::to_array<python_family>({
 constexpr auto kPythonJobKeys = std::to_array<std::string_view>(
     {"job_name", "account_key", "left_dates", "stations", "members", "allow_less_member", "seats",
      "train_numbers", "except_train_numbers", "period"});
+
+constexpr auto kPythonPeriodKeys = std::to_array<std::string_view>({"from", "to"});
+constexpr auto kPythonJobs = std::string_view{"QUERY_JOBS"};
 
 struct python_assignment {
   std::string name;
@@ -109,18 +116,6 @@ std::string channel_fault(channels::kind const& what, channels::values const& wi
   return what.fault == nullptr ? "" : what.fault(with);
 }
 
-std::vector<std::string> trains_in_python(python_value const& from) {
-  auto out = std::vector<std::string>{};
-  for (auto const& each : from.items()) {
-    auto name = name_in_python(each);
-    std::ranges::transform(name, name.begin(), to_upper);
-    if (!name.empty()) {
-      out.push_back(std::move(name));
-    }
-  }
-  return out;
-}
-
 class python_conversion {
  public:
   converted of(std::string const& source) {
@@ -133,7 +128,7 @@ class python_conversion {
       add_job(each);
     }
     note_the_rest();
-    return {written(file_) + jobs_, std::move(notes_)};
+    return {written(file_) + jobs_, std::move(notes_), job_names_.size(), has_lost_jobs_};
   }
 
  private:
@@ -153,15 +148,32 @@ class python_conversion {
       }
       auto const found = assignment_in(each.text);
       if (!found) {
-        note(fmt::format("line {}", each.line), "this is no setting with a plain value");
+        note_statement(each);
         continue;
+      }
+      if (setting(found->name).is_true()) {
+        note(found->name,
+             fmt::format("line {}: it is set again, which replaces the earlier value", each.line));
+        has_lost_jobs_ = has_lost_jobs_ || found->name == kPythonJobs;
       }
       settings_.erase(found->name);
       try {
         settings_[found->name] = read_python_literal(found->value, each.line);
       } catch (std::runtime_error const& e) {
         note(found->name, e.what());
+        has_lost_jobs_ = has_lost_jobs_ || found->name == kPythonJobs;
       }
+    }
+  }
+
+  // Code that touches the jobs may add one, or set a limit of any of them.
+  void note_statement(python_statement const& statement) {
+    auto const is_wide = assignment_in(half_width(statement.text)).has_value();
+    note(fmt::format("line {}", statement.line),
+         is_wide ? "it has a full-width '＝' or letter; type it in half-width characters"
+                 : "this is no setting with a plain value");
+    if (half_width(statement.text).contains(kPythonJobs)) {
+      has_lost_jobs_ = has_job_code_ = true;
     }
   }
 
@@ -347,6 +359,11 @@ class python_conversion {
   void note_job(wanted_journey const& job, std::string_view why) {
     note("QUERY_JOBS", fmt::format("job '{}': {}", job.name, why));
   }
+  // Without one of its limits, a job could order a train that was not meant.
+  void drop_limit(wanted_journey& job, std::string_view why) {
+    job.only_tell = true;
+    note_job(job, fmt::format("{}, so it only tells of seats", why));
+  }
   void add_job(python_value const& from) {
     auto job = wanted_journey{};
     for (auto const& each : from.at("stations").items()) {
@@ -362,17 +379,22 @@ class python_conversion {
     add_trains(from, job);
     add_period(from.at("period"), job);
     add_members(from, job);
-    note_unknown(from, job);
+    check_keys(from, kPythonJobKeys, "", job);
+    if (has_job_code_) {
+      drop_limit(job, "a line that cannot be read may change it");
+    }
     if (is_allowed("QUERY_JOBS", text_of(job))) {
       add_orderer(name_in_python(from.at("account_key")), job);
       jobs_ += '\n' + text_of(job);
       job_names_.insert(job.name);
+    } else {
+      has_lost_jobs_ = true;
     }
   }
 
   void add_days(python_value const& from, wanted_journey& job) {
     for (auto const& each : from.items()) {
-      if (auto const day = parse_service_day(each.text())) {
+      if (auto const day = parse_date(each.text())) {
         job.days.push_back(*day);
       } else {
         note_job(job, fmt::format("'left_dates': '{}' is no date such as 2026-12-24",
@@ -389,24 +411,38 @@ class python_conversion {
       }
     }
   }
+  std::vector<std::string> trains_at(python_value const& from,
+                                     std::string_view key,
+                                     wanted_journey& job) {
+    auto out = std::vector<std::string>{};
+    for (auto const& each : from.at(key).items()) {
+      if (auto name = upper_case(name_in_python(each)); !name.empty()) {
+        out.push_back(std::move(name));
+      } else if (each.is_true()) {
+        drop_limit(job, fmt::format("'{}' is no list such as ['G1', 'G3']", key));
+      }
+    }
+    return out;
+  }
   void add_trains(python_value const& from, wanted_journey& job) {
-    job.trains = trains_in_python(from.at("train_numbers"));
-    job.not_trains = trains_in_python(from.at("except_train_numbers"));
+    job.trains = trains_at(from, "train_numbers", job);
+    job.not_trains = trains_at(from, "except_train_numbers", job);
     if (!job.trains.empty() && !job.not_trains.empty()) {
       note_job(job, "both 'train_numbers' and 'except_train_numbers' count here");
     }
   }
   void add_period(python_value const& from, wanted_journey& job) {
+    if (from.is_true() && !std::holds_alternative<python_value::dict>(from.is)) {
+      drop_limit(job, "'period' is not of the form {'from': '08:30', 'to': '12:00'}");
+    }
+    check_keys(from, kPythonPeriodKeys, "'period': ", job);
     for (auto const& [key, minutes] :
          {std::pair{"from", &job.leaves_from}, {"to", &job.leaves_until}}) {
-      auto const said = name_in_python(from.at(key));
-      if (said.empty()) {
-        continue;
-      }
-      if (auto const read = minutes_of_clock(said.find(':') == 1 ? '0' + said : said)) {
+      auto const text = name_in_python(from.at(key));
+      if (auto const read = minutes_of_clock(text)) {
         *minutes = *read;
-      } else {
-        note_job(job, fmt::format("'period': '{}' is no time such as 08:30", said));
+      } else if (!text.empty() || from.at(key).is_true()) {
+        drop_limit(job, fmt::format("'period': '{}' is no time such as 08:30", text));
       }
     }
   }
@@ -427,6 +463,12 @@ class python_conversion {
       auto const is_child = first != job.people.end();
       if (is_child) {
         first->ticket = "1";
+        note_job(
+            job,
+            fmt::format("'members': person {} is named twice, for an adult and a child. The child "
+                        "must be on the account's passenger list with a document of their own; "
+                        "otherwise the host refuses, and the job stops",
+                        first - job.people.begin() + 1));
       }
       job.people.push_back({std::move(name), is_child ? "2" : is_adult ? "1" : ""});
     }
@@ -449,15 +491,25 @@ class python_conversion {
     }
   }
 
-  void note_unknown(python_value const& from, wanted_journey const& job) {
+  // An unknown key may be a misspelt limit, and a repeated one hides its earlier value.
+  void check_keys(python_value const& from,
+                  std::span<std::string_view const> known,
+                  std::string_view where,
+                  wanted_journey& job) {
     auto const* const entries = std::get_if<python_value::dict>(&from.is);
     if (entries == nullptr) {
       return;
     }
+    auto seen = std::set<std::string>{};
     for (auto const& each : *entries) {
-      auto const key = name_in_python(each.key);
-      if (std::ranges::find(kPythonJobKeys, key) == kPythonJobKeys.end()) {
-        note_job(job, fmt::format("'{}' has no counterpart here", key));
+      auto const key = each.key.text();
+      if (std::ranges::find(known, key) == known.end()) {
+        auto const nearest = nearest_name(key, known);
+        drop_limit(job,
+                   fmt::format("{}'{}' has no counterpart here{}", where, name_in_python(each.key),
+                               nearest ? " (did you mean '" + *nearest + "'?)" : ""));
+      } else if (!seen.insert(key).second) {
+        drop_limit(job, fmt::format("{}'{}' is given twice", where, key));
       }
     }
   }
@@ -481,6 +533,8 @@ class python_conversion {
   toml::table file_;  // all but the jobs
   std::string jobs_;
   std::vector<std::string> notes_;
+  bool has_lost_jobs_ = false;
+  bool has_job_code_ = false;  // a statement that cannot be read names the jobs
 };
 
 }  // namespace

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstddef>
 #include <string>
 #include <vector>
 
@@ -9,6 +10,8 @@ struct converted {
   std::string toml;  // a watch file
   // What has no counterpart here or needs a look: a sentence each, which names the key.
   std::vector<std::string> notes;
+  std::size_t jobs = 0;        // in `toml`
+  bool has_lost_jobs = false;  // some are not; a note says why
 };
 
 // The settings of the assistant py12306, env.py. They are read, never run: a line that would have

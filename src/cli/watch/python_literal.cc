@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
+#include <optional>
 #include <stdexcept>
 #include <type_traits>
 #include <utility>
@@ -10,6 +11,7 @@
 #include <fmt/format.h>
 
 #include "platform/text/ascii.h"
+#include "platform/text/half_width.h"
 #include "platform/text/utf8.h"
 
 namespace chepiao::upstream {
@@ -24,6 +26,28 @@ constexpr auto kPythonDepthMax = std::size_t{32};         // a configuration nee
                                  std::string_view why) {
   throw std::runtime_error{
       fmt::format("line {}: {}", first_line + std::ranges::count(text.substr(0, at), '\n'), why)};
+}
+
+// The complaint about the character at the start of `rest`, if it is punctuation of a Chinese input
+// method or a word processor; else empty.
+std::string wide_punctuation_at(std::string_view rest) {
+  constexpr auto kOthers = std::to_array<std::pair<std::string_view, std::string_view>>(
+      {{"‘", "'"}, {"’", "'"}, {"“", "\""}, {"”", "\""}, {"【", "["}, {"】", "]"}});
+  auto after = rest;
+  auto const code = take_code_point(after);
+  if (!code || *code < 0x80) {
+    return {};
+  }
+  auto const character = rest.substr(0, rest.size() - after.size());
+  auto const other = std::ranges::find(kOthers, character, [](auto const& p) { return p.first; });
+  auto const plain = other == kOthers.end() ? half_width(character) : std::string{other->second};
+  if (plain == character) {
+    return {};
+  }
+  return fmt::format(
+      "the full-width '{0}' (U+{1:04X}) is not Python; replace it with '{2}' / "
+      "请把全角的“{0}”改为半角的“{2}”",
+      character, static_cast<std::uint32_t>(*code), plain);
 }
 
 std::size_t quotes_at(std::string_view text, std::size_t at) {
@@ -73,7 +97,8 @@ class literal_reader {
 
  private:
   [[noreturn]] void fail(std::string_view why) const {
-    fail_in_python(text_, at_, first_line_, why);
+    auto const wide = wide_punctuation_at(text_.substr(at_));
+    fail_in_python(text_, at_, first_line_, wide.empty() ? why : wide);
   }
   char next() const { return at_ < text_.size() ? text_[at_] : '\0'; }
 
@@ -337,7 +362,10 @@ void follow_bracket(std::string_view source, std::size_t at, std::vector<std::si
   }
 }
 
-std::size_t end_of_statement(std::string_view source, std::size_t at) {
+// `wide` is set to the position of the first full-width punctuation outside of texts and comments.
+std::size_t scan_statement(std::string_view source,
+                           std::size_t at,
+                           std::optional<std::size_t>& wide) {
   auto open = std::vector<std::size_t>{};
   while (at < source.size() && (source[at] != '\n' || !open.empty())) {
     if (source[at] == '#') {
@@ -351,6 +379,9 @@ std::size_t end_of_statement(std::string_view source, std::size_t at) {
     } else if (source[at] == '\\') {
       at += 2;
     } else {
+      if (!wide && !wide_punctuation_at(source.substr(at)).empty()) {
+        wide = at;
+      }
       follow_bracket(source, at, open);
       ++at;
     }
@@ -360,6 +391,19 @@ std::size_t end_of_statement(std::string_view source, std::size_t at) {
                    fmt::format("'{}' is never closed", source[open.back()]));
   }
   return std::min(at, source.size());
+}
+
+// A full-width quote or bracket shows only later, as one that has no partner.
+std::size_t end_of_statement(std::string_view source, std::size_t at) {
+  auto wide = std::optional<std::size_t>{};
+  try {
+    return scan_statement(source, at, wide);
+  } catch (std::runtime_error const&) {
+    if (wide) {
+      fail_in_python(source, *wide, 1, wide_punctuation_at(source.substr(*wide)));
+    }
+    throw;
+  }
 }
 
 }  // namespace

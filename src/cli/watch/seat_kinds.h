@@ -14,6 +14,10 @@ struct seat_kind {
   char letter = 0;
   std::size_t field = 0;
   std::string_view name_in_transfers;
+  // The letters of the other classes that are counted in the same field. The train's price list
+  // says which of them it has.
+  std::string_view shares_with = {};
+  bool is_default = true;  // for that field, where the price list names none of them
 };
 
 inline constexpr auto kSeatKinds = std::to_array<seat_kind>({
@@ -24,8 +28,10 @@ inline constexpr auto kSeatKinds = std::to_array<seat_kind>({
     {"second", "二等座", 'O', 30, "ze_num"},
     {"deluxe_soft_sleeper", "高级软卧", '6', 21, "gr_num"},
     {"emu_sleeper", "动卧", 'F', 33, "srrb_num"},
-    {"soft_sleeper", "软卧", '4', 23, "rw_num"},
-    {"hard_sleeper", "硬卧", '3', 28, "yw_num"},
+    {"first_sleeper", "一等卧", 'I', 23, "rw_num", "4F", false},
+    {"second_sleeper", "二等卧", 'J', 28, "yw_num", "3", false},
+    {"soft_sleeper", "软卧", '4', 23, "rw_num", "IF"},
+    {"hard_sleeper", "硬卧", '3', 28, "yw_num", "J"},
     {"soft_seat", "软座", '2', 24, "rz_num"},
     {"hard_seat", "硬座", '1', 29, "yz_num"},
     {"standing", "无座", 'W', 26, "wz_num"},

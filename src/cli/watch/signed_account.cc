@@ -262,6 +262,18 @@ signed_account::view signed_account::seen() const {
   return view_;
 }
 
+or_trouble<void> signed_account::reload_people() {
+  return act<void>([this](wire_session& session) -> or_trouble<void> {
+    auto people = session.people(with_.waiting);
+    if (!people) {
+      return std::unexpected{std::move(people).error()};
+    }
+    auto const lock = std::lock_guard{view_mutex_};
+    people_ = *std::move(people);
+    return {};
+  });
+}
+
 std::vector<listed_person> signed_account::people() const {
   auto const lock = std::lock_guard{view_mutex_};
   return people_;

@@ -64,6 +64,8 @@ class signed_account {
     return out;
   }
   std::vector<listed_person> people() const;
+  // Reads the passenger list again, ahead of the next heartbeat.
+  or_trouble<void> reload_people();
 
   // What its owner, or their solver, says to a host's challenge. Within act(), or while it signs
   // in.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <string_view>
 
+#include "cli/watch/station_list.h"
 #include "platform/text/ascii.h"
 #include "platform/text/json_members.h"
 #include "platform/text/scan.h"
@@ -63,7 +64,7 @@ or_trouble<std::vector<train_row>> ticket_search::trains(service_day day,
     return in_trouble(trouble_kind::sent_away, moved);
   }
   auto const* const data = member_at(whole, "data");
-  if (data == nullptr || !data->is_object()) {
+  if (data == nullptr || !data->is_object() || stringified_at(whole, "status") == "false") {
     return std::unexpected{trouble_told(whole.get_object())};
   }
   auto out = std::vector<train_row>{};
@@ -112,38 +113,25 @@ or_trouble<void> ticket_search::read_stations(patience& waiting) {
   if (!script) {
     return std::unexpected{script.error()};
   }
-  auto rest = between(*script, "'", "'");
-  while (!rest.empty()) {
-    auto record = take_field(rest, '@');
-    take_field(record, '|');  // its abbreviation
-    auto const name = std::string{take_field(record, '|')};
-    auto const code = std::string{take_field(record, '|')};
-    if (!code.empty()) {
-      codes_.emplace(name, code);
-    }
+  auto stations = std::make_shared<station_list const>(*script);
+  if (stations->empty()) {
+    return in_trouble(trouble_kind::not_understood, "stations");
   }
-  return codes_.empty() ? in_trouble(trouble_kind::not_understood, "stations") : or_trouble<void>{};
+  stations_ = std::move(stations);
+  return {};
 }
 
 or_trouble<std::string> ticket_search::station_code(std::string const& name, patience& waiting) {
-  if (codes_.empty()) {
+  if (!stations_) {
     if (auto read = read_stations(waiting); !read) {
       return std::unexpected{std::move(read).error()};
     }
   }
-  if (auto const found = codes_.find(name); found != codes_.end()) {
-    return found->second;
-  }
-  auto const is_code =
-      std::ranges::any_of(codes_, [&](auto const& each) { return each.second == name; });
-  return is_code ? or_trouble<std::string>{name}
-                 : in_trouble(trouble_kind::refused, "没有这个车站：" + name);
+  return stations_->code_of(name);
 }
 
 std::string ticket_search::name_of(std::string const& station_code) const {
-  auto const found =
-      std::ranges::find_if(codes_, [&](auto const& each) { return each.second == station_code; });
-  return found == codes_.end() ? station_code : found->first;
+  return stations_ ? stations_->name_of(station_code) : station_code;
 }
 
 }  // namespace chepiao::upstream

@@ -1,7 +1,7 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -11,6 +11,8 @@
 #include "platform/base/service_day.h"
 
 namespace chepiao::upstream {
+
+class station_list;
 
 // Looks for trains, as nobody in particular. One thread at a time.
 class ticket_search {
@@ -30,7 +32,7 @@ class ticket_search {
                                             patience&);
   // Codes of all stations where the train calls.
   or_trouble<std::vector<std::string>> stops(train_row const&, service_day, patience&);
-  // By its name or code, as the host lists them.
+  // See station_list::code_of.
   or_trouble<std::string> station_code(std::string const& name, patience&);
   std::string name_of(std::string const& station_code) const;
 
@@ -42,7 +44,7 @@ class ticket_search {
   cookie_jar cookies_;
   quota whose_ = quota::all;
   std::string query_;  // the host gives it another name now and then; empty: not known
-  std::map<std::string, std::string> codes_;  // by name
+  std::shared_ptr<station_list const> stations_;  // null until it is read
 };
 
 }  // namespace chepiao::upstream

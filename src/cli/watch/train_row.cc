@@ -5,6 +5,7 @@
 #include <boost/url/decode_view.hpp>
 #include <boost/url/pct_string_view.hpp>
 
+#include "platform/text/ascii.h"
 #include "platform/text/scan.h"
 
 namespace chepiao::upstream {
@@ -13,6 +14,7 @@ namespace {
 constexpr auto kFieldsMin = std::size_t{34};  // clients of 2019 are content with these
 constexpr auto kPricesAt = std::size_t{39};
 constexpr auto kWaitlistAt = std::size_t{37};
+constexpr auto kAllNumbersAt = std::size_t{56};
 constexpr auto kPriceChars = std::size_t{10};  // O 04940 0005: letter, tenths, seats
 
 std::vector<std::string_view> fields_of(std::string_view line) {
@@ -65,7 +67,55 @@ int price_of(std::string_view prices, char letter) {
   return 0;
 }
 
+bool lists_class(std::string_view prices, char letter) {
+  for (; prices.size() >= kPriceChars; prices.remove_prefix(kPriceChars)) {
+    if (prices.front() == letter) {
+      return true;
+    }
+  }
+  return false;
+}
+
+// Whether the count in the class's field is about this class.
+bool owns_its_field(seat_kind const& kind, std::string_view prices) {
+  return lists_class(prices, kind.letter) ||
+         (kind.is_default && std::ranges::none_of(kind.shares_with, [&](char other) {
+            return lists_class(prices, other);
+          }));
+}
+
+// "240000K1010Q": two characters, the number padded with zeros to eight, and two more.
+std::string_view number_in_train_id(std::string_view id) {
+  constexpr auto kIdChars = std::size_t{12};
+  if (id.size() != kIdChars) {
+    return {};
+  }
+  auto number = id.substr(2, kIdChars - 4);
+  number.remove_prefix(std::min(number.find_first_not_of('0'), number.size()));
+  auto const is_number =
+      number.size() > 1 && is_upper(number[0]) && std::ranges::all_of(number.substr(1), is_digit);
+  return is_number ? number : std::string_view{};
+}
+
 }  // namespace
+
+std::vector<std::string> other_numbers_of(std::string_view number,
+                                          std::string_view id,
+                                          std::string_view listed) {
+  constexpr auto kNumbersMax = std::size_t{16};
+  auto out = std::vector<std::string>{};
+  while (!listed.empty() && out.size() < kNumbersMax) {
+    out.emplace_back(take_field(listed, '/'));
+  }
+  // Another host may use the field for something else.
+  if (std::erase(out, number) > 0) {
+    return out;
+  }
+  auto const first = number_in_train_id(id);
+  return !first.empty() && first != number && number.starts_with(first[0])
+             ? std::vector{std::string{first}}
+             : std::vector<std::string>{};
+}
 
 std::optional<train_row> read_train_row(std::string_view line) {
   auto const f = fields_of(line);
@@ -90,6 +140,8 @@ std::optional<train_row> read_train_row(std::string_view line) {
                        .may_wait = f.size() > kWaitlistAt && f[kWaitlistAt] == "1" && !f[0].empty(),
                        .why = std::string{f[1]},
                        .seats = {}};
+  out.other_numbers = other_numbers_of(
+      out.number, out.id, f.size() > kAllNumbersAt ? f[kAllNumbersAt] : std::string_view{});
   auto const prices = f.size() > kPricesAt ? f[kPricesAt] : std::string_view{};
   out.seats = read_seats([&](seat_kind const& kind) { return std::string{f[kind.field]}; }, prices);
   return out;
@@ -99,7 +151,7 @@ std::vector<seats_left> read_seats(std::function<std::string(seat_kind const&)> 
                                    std::string_view prices) {
   auto out = std::vector<seats_left>{};
   for (auto const& each : kSeatKinds) {
-    if (auto const count = count_in(told(each))) {
+    if (auto const count = count_in(told(each)); count && owns_its_field(each, prices)) {
       out.push_back({&each, *count, price_of(prices, each.letter)});
     }
   }

@@ -27,6 +27,7 @@ struct train_part {
   std::string to;
   std::string left;  // leftTicketStr
   std::string location;
+  std::vector<std::string> other_numbers = {};  // of the same run
 };
 
 // One train of a search: a line of 57 fields, of which these matter.
@@ -46,10 +47,16 @@ struct train_row {
   std::vector<seats_left> seats;
   std::vector<train_part> parts = {};  // of a journey with a change; else none
   std::string purpose = "ADULT";       // for whom the seats are: "0X00" students
+  std::vector<std::string> other_numbers = {};  // of the same run
 };
 
 // Nothing for a line of another form.
 std::optional<train_row> read_train_row(std::string_view line);
+// The other numbers of the run listed as `number`. 12306 puts the number at the first station into
+// the train's id; chepiao lists all of them ("K101/K104").
+std::vector<std::string> other_numbers_of(std::string_view number,
+                                          std::string_view id,
+                                          std::string_view listed);
 std::string plain_secret(train_row const&);
 // `told`: what stands there about a class, nothing where the train has none of it.
 std::vector<seats_left> read_seats(std::function<std::string(seat_kind const&)> const& told,

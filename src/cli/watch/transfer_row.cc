@@ -112,6 +112,9 @@ std::optional<train_row> read_transfer_row(boost::json::value const& told) {
   out.takes = *takes;
   for (auto i = std::size_t{0}; i < trains.size(); ++i) {
     out.number += (i == 0 ? "" : " + ") + out.parts[i].number;
+    auto& part = out.parts[i];
+    part.other_numbers =
+        other_numbers_of(part.number, part.id, stringified_at(trains[i], "all_train_codes"));
     auto const here = seats_of(trains[i]);
     out.seats = i == 0 ? here : seats_in_both(out.seats, here);
   }

@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include <fmt/format.h>
+
 namespace chepiao::upstream {
 
 std::string_view name_of(trouble::kind what) {
@@ -26,8 +28,16 @@ std::string_view name_of(trouble::kind what) {
       return "not_known";
     case trouble::kind::stopping:
       return "stopping";
+    case trouble::kind::impossible:
+      return "impossible";
+    case trouble::kind::no_match:
+      return "no_match";
   }
   std::unreachable();
+}
+
+std::string coded_message(std::string_view code, std::string_view zh, std::string_view en) {
+  return fmt::format("[{}] {} / {}", code, zh, en);
 }
 
 }  // namespace chepiao::upstream

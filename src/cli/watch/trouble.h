@@ -20,6 +20,8 @@ struct trouble {
     signed_out,
     not_known,  // an order was asked for, and nobody said what became of it
     stopping,
+    impossible,  // the job cannot succeed as it is written
+    no_match,    // no listed train meets the job's criteria
   };
   kind what{};
   std::string said = {};  // by the host, where it said something
@@ -27,6 +29,9 @@ struct trouble {
 
 // "unreachable", "sent_away" ...
 std::string_view name_of(trouble::kind);
+
+// A message about a job's settings: its stable code, then the text in Chinese and in English.
+std::string coded_message(std::string_view code, std::string_view zh, std::string_view en);
 
 template <typename Value>
 using or_trouble = std::expected<Value, trouble>;

@@ -1,17 +1,24 @@
 #include "cli/watch/watch_file.h"
 
-#include <charconv>
+#include <algorithm>
+#include <array>
 #include <cmath>
-#include <fstream>
 #include <set>
 
 #include <fmt/format.h>
 
+#include "catalog/feed/cell_values.h"
 #include "cli/watch/liked_places.h"
 #include "cli/watch/seat_kinds.h"
 #include "platform/ip/ip_address.h"
 #include "platform/text/ascii.h"
+#include "platform/text/half_width.h"
+#include "platform/text/nearest_name.h"
+#include "platform/text/scan.h"
+#include "platform/text/settings_text.h"
+#include "platform/text/text.h"
 #include "platform/text/toml_reader.h"
+#include "platform/text/typed_text.h"
 
 namespace chepiao::upstream {
 namespace {
@@ -23,6 +30,13 @@ constexpr auto kSeatsRestMax = 3'600;
 constexpr auto kDaysMax = std::size_t{20};
 constexpr auto kWaysMax = std::size_t{10};
 constexpr auto kPeopleMax = std::size_t{5};
+constexpr auto kTicketTypes =
+    std::to_array<std::pair<std::string_view, std::string_view>>({{"adult", "1"},
+                                                                  {"child", "2"},
+                                                                  {"student", "3"},
+                                                                  {"成人", "1"},
+                                                                  {"儿童", "2"},
+                                                                  {"学生", "3"}});
 
 toml_file watch_toml(std::filesystem::path const& path) {
   return {.name = path.string(),
@@ -38,12 +52,12 @@ std::string read_secret(toml_reader const& e, std::string const& key) {
   if (where.empty()) {
     return e.text(key);
   }
-  auto line = std::string{};
-  auto in = std::ifstream{std::filesystem::path{e.file().name}.parent_path() / where};
-  if (!std::getline(in, line)) {
+  auto const path = std::filesystem::path{e.file().name}.parent_path() / where;
+  auto const text = std::filesystem::exists(path) ? read_settings_text(path) : std::string{};
+  if (text.empty()) {
     e.fail("'" + key + "_file': " + where + " cannot be read");
   }
-  return std::string{trim_end(line, kWhitespace)};
+  return std::string{trim_end(std::string_view{text}.substr(0, text.find('\n')), kWhitespace)};
 }
 
 account_settings read_account(toml_reader const& e) {
@@ -100,7 +114,9 @@ int read_clock(toml_reader const& e, std::string_view key, int otherwise) {
   if (!e.has(key)) {
     return otherwise;
   }
-  auto const minutes = minutes_of_clock(e.text(key));
+  auto const time = e.table()[key].value<toml::time>();
+  auto const minutes = minutes_of_clock(
+      time ? fmt::format("{}:{:02}:{:02}", time->hour, time->minute, time->second) : e.text(key));
   if (!minutes) {
     e.fail("'" + std::string{key} + "' is a time such as \"08:30\"");
   }
@@ -112,12 +128,11 @@ std::vector<service_day> read_days(toml_reader const& e) {
   for (auto const* each : e.list("dates")) {
     auto const text = each->value<std::string>();
     auto const date = each->value<toml::date>();
-    auto const day = text   ? parse_service_day(*text)
-                     : date ? parse_service_day(fmt::format("{:04}-{:02}-{:02}", date->year,
-                                                            date->month, date->day))
-                            : std::nullopt;
+    auto const written = date ? fmt::format("{:04}-{:02}-{:02}", date->year, date->month, date->day)
+                              : text.value_or("");
+    auto const day = parse_date(written);
     if (!day) {
-      e.fail("'dates' are such as \"2026-12-24\"");
+      e.fail(value_problem("'dates':", written, day.error()));
     }
     out.push_back(*day);
   }
@@ -147,11 +162,24 @@ std::vector<wanted_way> read_ways(toml_reader const& e) {
   return out;
 }
 
+// Empty for an unknown name.
+std::string ticket_type_named(std::string_view name) {
+  auto const found = std::ranges::find_if(
+      kTicketTypes, [&](auto const& each) { return equals_ignoring_case(each.first, name); });
+  return found == kTicketTypes.end() ? std::string{} : std::string{found->second};
+}
+
+std::string read_document_end(toml_reader const& person) {
+  auto out = upper_case(compact_number(person.text("document_end")));
+  if (person.has("document_end") && (out.empty() || !std::ranges::all_of(out, is_alnum))) {
+    person.fail("'document_end' is the end of the document number, such as \"0011\"");
+  }
+  return out;
+}
+
 std::string ticket_named(toml_reader const& e, std::string const& name) {
-  for (auto const& [known, letter] : {std::pair{"adult", "1"}, {"child", "2"}, {"student", "3"}}) {
-    if (name == known) {
-      return letter;
-    }
+  if (auto type = ticket_type_named(name); !type.empty()) {
+    return type;
   }
   if (!name.empty()) {
     e.fail("'ticket' is \"adult\", \"child\" or \"student\"");
@@ -164,11 +192,13 @@ std::vector<wanted_person> read_people(toml_reader const& e) {
   for (auto const* each : e.list("people")) {
     if (auto const* const table = each->as_table(); table != nullptr) {
       auto const part = toml_reader{e.file(), *table, "a person: "};
-      part.allow_keys({"name", "ticket"});
-      out.push_back({part.text("name"), ticket_named(e, part.text("ticket"))});
+      part.allow_keys({"name", "ticket", "document_end"});
+      out.push_back(
+          {part.text("name"), ticket_named(e, part.text("ticket")), read_document_end(part)});
     } else {
       out.push_back({each->value<std::string>().value_or(""), ""});
     }
+    out.back().name = std::string{trimmed(out.back().name)};
     if (out.back().name.empty()) {
       e.fail("'people' are names, or { name = \"张三\", ticket = \"student\" }");
     }
@@ -178,13 +208,15 @@ std::vector<wanted_person> read_people(toml_reader const& e) {
 
 std::vector<std::string> read_classes(toml_reader const& e) {
   auto out = e.texts("classes");
-  for (auto const& each : out) {
+  for (auto& each : out) {
+    each = lower_case(trimmed(half_width(each)));
     if (seat_kind_of(each) == nullptr) {
-      auto known = std::string{};
+      auto names = std::vector<std::string_view>{};
       for (auto const& seat : kSeatKinds) {
-        known += (known.empty() ? "" : ", ") + std::string{seat.name};
+        names.insert(names.end(), {seat.name, seat.chinese});
       }
-      e.fail("there is no class '" + each + "'; there are " + known);
+      e.fail(fmt::format("there is no class '{}'; there are {}{}", each, fmt::join(names, ", "),
+                         did_you_mean(each, names)));
     }
   }
   if (out.empty()) {
@@ -212,36 +244,52 @@ std::optional<instant> read_begin(toml_reader const& e) {
   return at;
 }
 
+int read_price_limit(toml_reader const& e) {
+  auto const tenths = tenths_of_price_limit(e.get("price_max", 0.0));
+  if (!tenths) {
+    e.fail("'price_max' is a price from 0.1 up, such as 553.5");
+  }
+  return *tenths;
+}
+
+int read_duration_limit(toml_reader const& e) {
+  constexpr auto kLongest = std::int64_t{1'000'000};
+  auto const minutes = e.get("minutes_max", std::int64_t{0});
+  if (minutes < 0) {
+    e.fail("'minutes_max' is a number of minutes, such as 400");
+  }
+  return static_cast<int>(std::min(minutes, kLongest));
+}
+
 wanted_journey read_job(toml_reader const& e) {
   e.allow_keys({"name",       "accounts",    "dates",        "ways",        "only_these_stations",
                 "people",     "fewest",      "classes",      "seats",       "trains",
                 "not_trains", "leaves_from", "leaves_until", "minutes_max", "price_max",
                 "begins",     "only_tell",   "dry",          "waitlist",    "longer",
                 "changes",    "group"});
-  auto out = wanted_journey{
-      .name = e.text("name"),
-      .accounts = e.texts("accounts"),
-      .days = read_days(e),
-      .ways = read_ways(e),
-      .only_these_stations = e.get("only_these_stations", false),
-      .people = read_people(e),
-      .fewest =
-          static_cast<std::size_t>(std::max<std::int64_t>(e.get("fewest", std::int64_t{0}), 0)),
-      .classes = read_classes(e),
-      .places = read_places(e),
-      .trains = e.texts("trains"),
-      .not_trains = e.texts("not_trains"),
-      .leaves_from = read_clock(e, "leaves_from", 0),
-      .leaves_until = read_clock(e, "leaves_until", 24 * 60),
-      .minutes_max = static_cast<int>(e.get("minutes_max", std::int64_t{0})),
-      .tenths_max = static_cast<int>(std::lround(e.get("price_max", 0.0) * 10)),
-      .begins = read_begin(e),
-      .only_tell = e.get("only_tell", false),
-      .is_dry = e.get("dry", false),
-      .may_be_longer = e.get("longer", false),
-      .may_change = e.get("changes", false),
-      .may_wait = e.get("waitlist", false),
-      .group = e.text("group")};
+  auto out = wanted_journey{.name = e.text("name"),
+                            .accounts = e.texts("accounts"),
+                            .days = read_days(e),
+                            .ways = read_ways(e),
+                            .only_these_stations = e.get("only_these_stations", false),
+                            .people = read_people(e),
+                            .fewest = static_cast<std::size_t>(
+                                std::max<std::int64_t>(e.get("fewest", std::int64_t{0}), 0)),
+                            .classes = read_classes(e),
+                            .places = read_places(e),
+                            .trains = e.texts("trains"),
+                            .not_trains = e.texts("not_trains"),
+                            .leaves_from = read_clock(e, "leaves_from", 0),
+                            .leaves_until = read_clock(e, "leaves_until", 24 * 60),
+                            .minutes_max = read_duration_limit(e),
+                            .tenths_max = read_price_limit(e),
+                            .begins = read_begin(e),
+                            .only_tell = e.get("only_tell", false),
+                            .is_dry = e.get("dry", false),
+                            .may_be_longer = e.get("longer", false),
+                            .may_change = e.get("changes", false),
+                            .may_wait = e.get("waitlist", false),
+                            .group = e.text("group")};
   if (out.people.size() > kPeopleMax || (out.people.empty() && !out.only_tell)) {
     e.fail("'people': 1 to 5 of them");
   }
@@ -344,14 +392,6 @@ watch_plan checked(watch_plan plan, std::filesystem::path const& where) {
   return plan;
 }
 
-std::string content_of(std::filesystem::path const& file) {
-  auto in = std::ifstream{file, std::ios::binary};
-  if (!in) {
-    throw std::runtime_error{file.string() + " cannot be read"};
-  }
-  return {std::istreambuf_iterator<char>{in}, {}};
-}
-
 std::set<std::filesystem::path> watch_files_in(std::filesystem::path const& folder) {
   auto out = std::set<std::filesystem::path>{};
   for (auto const& each : std::filesystem::directory_iterator{folder}) {
@@ -383,28 +423,55 @@ void add_files_named(std::vector<std::filesystem::path>& to,
 
 }  // namespace
 
-std::optional<int> minutes_of_clock(std::string_view text) {
-  constexpr auto kHour = 60;
-  auto hours = -1;
-  auto minutes = -1;
-  if (text.size() == 5 && text[2] == ':') {
-    std::from_chars(text.data(), text.data() + 2, hours);
-    std::from_chars(text.data() + 3, text.data() + 5, minutes);
+wanted_person person_of_argument(std::string_view text) {
+  constexpr auto kWideColon = std::string_view{"："};
+  auto const end = std::min({text.find(':'), text.find(kWideColon), text.size()});
+  auto out = wanted_person{.name = std::string{text.substr(0, end)}, .ticket = {}};
+  auto const details = half_width(text.substr(end));
+  for (auto rest = std::string_view{details}; !rest.empty();) {
+    auto const detail = trimmed(take_field(rest, ':'));
+    if (auto type = ticket_type_named(detail); !type.empty()) {
+      out.ticket = std::move(type);
+    } else if (!detail.empty()) {
+      out.document_end = detail;
+    }
   }
-  auto const is_clock = hours >= 0 && minutes >= 0 && minutes < kHour;
-  return is_clock && hours * kHour + minutes <= 24 * kHour ? std::optional{hours * kHour + minutes}
-                                                           : std::nullopt;
+  return out;
+}
+
+std::optional<int> tenths_of_price_limit(double price) {
+  constexpr auto kHighest = 1e8;
+  constexpr auto kRoundingError = 1e-6;
+  if (price != 0 && (std::isnan(price) || price < 0.1)) {
+    return std::nullopt;
+  }
+  return static_cast<int>(std::floor(std::min(price, kHighest) * 10 + kRoundingError));
+}
+
+std::optional<int> minutes_of_clock(std::string_view text) {
+  constexpr auto kMinute = 60;
+  constexpr auto kDay = 24 * 60 * kMinute;
+  auto const time = parse_time(text);
+  return time && *time <= kDay ? std::optional{*time / kMinute} : std::nullopt;
 }
 
 std::optional<instant> moment_of_text(std::string const& text) {
   if (auto const known = parse_rfc3339(text)) {
     return known;
   }
-  constexpr auto kChars = std::size_t{16};  // 2026-12-10 09:00
+  auto plain = half_width(text);
   constexpr auto kDateChars = std::size_t{10};
-  return text.size() == kChars ? parse_rfc3339(text.substr(0, kDateChars) + 'T' +
-                                               text.substr(kDateChars + 1) + ":00+08:00")
-                               : std::nullopt;
+  if (plain.size() > kDateChars && plain[kDateChars] == 'T') {
+    plain[kDateChars] = ' ';
+  }
+  auto rest = trimmed(plain);
+  auto const day = parse_date(take_field(rest, ' '));
+  auto const minutes = minutes_of_clock(rest);
+  if (!day || !minutes) {
+    return std::nullopt;
+  }
+  constexpr auto kChinaOffset = std::chrono::hours{8};
+  return instant{std::chrono::days{day->days} + std::chrono::minutes{*minutes} - kChinaOffset};
 }
 
 watch_plan read_watch_text(std::string const& text, std::filesystem::path const& file) {
@@ -416,7 +483,7 @@ watch_plan read_watch_text(std::string const& text, std::filesystem::path const&
 watch_plan read_watch_folder(std::filesystem::path const& folder) {
   auto plan = watch_plan{};
   for (auto const& file : watch_files_in(folder)) {
-    append(plan, content_of(file), file);
+    append(plan, read_settings_text(file), file);
   }
   return checked(std::move(plan), folder);
 }
@@ -425,7 +492,7 @@ std::vector<std::filesystem::path> files_named_in(std::filesystem::path const& f
   auto out = std::vector<std::filesystem::path>{};
   for (auto const& file : watch_files_in(folder)) {
     try {
-      add_files_named(out, watch_toml(file).parse(content_of(file)), folder);
+      add_files_named(out, watch_toml(file).parse(read_settings_text(file)), folder);
     } catch (std::runtime_error const&) {
       // Whoever reads it for what it says tells what is wrong with it.
     }

@@ -10,6 +10,7 @@
 #include "notify/push/channel_settings.h"
 #include "platform/base/instant.h"
 #include "platform/base/service_day.h"
+#include "retail/watch_rules/departure_window.h"
 
 // What a person wants of the assistant: the TOML files of a folder, docs/clients/watch-client.md.
 
@@ -33,6 +34,8 @@ struct wanted_way {
 struct wanted_person {
   std::string name;
   std::string ticket;  // "1" adult, "2" child, "3" student; empty: as the host lists them
+  // The last characters of the document number, which tell namesakes apart.
+  std::string document_end = {};
 };
 
 // A journey that somebody wants, said once.
@@ -59,6 +62,9 @@ struct wanted_journey {
   bool may_change = false;     // so will a change of trains, where there is nothing else
   bool may_wait = false;       // joins the waitlist when there is nothing, and looks on
   std::string group;           // once one of a group is ordered, the others end
+
+  departure_window window() const { return {leaves_from, leaves_until}; }
+  std::vector<service_day> boarding_days() const { return window().boarding_days(days); }
 };
 
 struct console_settings {
@@ -84,6 +90,13 @@ watch_plan read_watch_text(std::string const& text, std::filesystem::path const&
 
 // Other files that those of a folder name: passwords, certificates ... They may be missing.
 std::vector<std::filesystem::path> files_named_in(std::filesystem::path const& folder);
+
+// A person on the command line: "张三", optionally followed by ":child" and by ":" and the end of
+// the document number.
+wanted_person person_of_argument(std::string_view);
+// A price limit in tenths of the main unit, rounded down. Nothing if it is negative, or so small
+// that it would turn into 0, which means any price.
+std::optional<int> tenths_of_price_limit(double);
 
 // As they are written there: minutes of "08:30"; "2026-12-10 09:00" in China, or RFC 3339.
 std::optional<int> minutes_of_clock(std::string_view);

@@ -31,12 +31,20 @@ void put_clock(toml::table& to, std::string_view key, int minutes, int usual) {
 toml::array people_of(wanted_journey const& job) {
   auto out = toml::array{};
   for (auto const& each : job.people) {
-    if (each.ticket.empty()) {
+    if (each.ticket.empty() && each.document_end.empty()) {
       out.push_back(each.name);
-    } else {
-      auto const name = each.ticket == "1" ? "adult" : each.ticket == "2" ? "child" : "student";
-      out.push_back(toml::table{{"name", each.name}, {"ticket", name}});
+      continue;
     }
+    auto person = toml::table{{"name", each.name}};
+    if (!each.ticket.empty()) {
+      person.insert("ticket", each.ticket == "1"   ? "adult"
+                              : each.ticket == "2" ? "child"
+                                                   : "student");
+    }
+    if (!each.document_end.empty()) {
+      person.insert("document_end", each.document_end);
+    }
+    out.push_back(std::move(person));
   }
   return out;
 }

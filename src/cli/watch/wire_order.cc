@@ -192,7 +192,9 @@ own_order read_order(json::value const& order) {
                                  .train = stringified_at(*train, "station_train_code"),
                                  .from = stringified_at(*train, "from_station_name"),
                                  .to = stringified_at(*train, "to_station_name")});
-    add_once(out.people, stringified_at(*who, "passenger_name"));
+    out.passengers.push_back(
+        {stringified_at(*who, "passenger_name"), stringified_at(*who, "passenger_id_no")});
+    add_once(out.people, out.passengers.back().name);
   }
   std::ranges::sort(out.rides, {}, &own_ride::leaves);
   return out;

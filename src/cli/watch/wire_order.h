@@ -37,12 +37,18 @@ struct own_ride {
   std::string day() const { return leaves.substr(0, leaves.find(' ')); }
   friend bool operator==(own_ride const&, own_ride const&) = default;
 };
+// The holder of a ticket.
+struct own_passenger {
+  std::string name;
+  std::string document;  // masked; empty where the host shows none
+};
 // An order that the account has, paid or not.
 struct own_order {
   std::string number;
   std::vector<own_ride> rides;  // at least one; as they are travelled
   std::vector<std::string> people;
   bool is_paid = false;
+  std::vector<own_passenger> passengers = {};  // one for each ticket
 };
 struct account_orders {
   std::vector<own_order> all;

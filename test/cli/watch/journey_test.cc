@@ -199,6 +199,101 @@ TEST_F(watched_journey, is_not_asked_for_again_and_again_where_seats_are_phantom
   EXPECT_EQ(host.orders.size(), 1);
 }
 
+TEST_F(watched_journey, is_found_by_station_names_and_train_numbers_as_typed) {
+  wish.ways = {{"北京站", "Shenzhen"}};
+  wish.trains = {"ｇ*"};
+  wish.not_trains = {"g1"};
+  host.seats = 1;
+  EXPECT_TRUE(looks(2));
+  EXPECT_TRUE(host.orders.empty());
+  wish.not_trains = {};
+  EXPECT_FALSE(looks());
+  EXPECT_EQ(host.orders.size(), 1);
+}
+
+TEST_F(watched_journey, stops_at_an_unknown_station_before_anybody_signs_in) {
+  wish.ways = {{"北京", "shenzen"}};
+  EXPECT_FALSE(job->look());
+  EXPECT_EQ(so_far().state, job_state::stopped);
+  EXPECT_TRUE(has_logged("There is no station 'shenzen'; did you mean 深圳?"));
+  EXPECT_EQ(told, std::vector{event::over});
+}
+
+TEST_F(watched_journey, takes_the_morning_after_for_a_window_across_midnight) {
+  wish.leaves_from = 22 * 60;
+  wish.leaves_until = 2 * 60;
+  host.leaves = "00:30";
+  host.seats = 5;
+  time.set(instant{std::chrono::sys_days{std::chrono::year{2026} / 11 / 30}});
+  EXPECT_FALSE(looks());
+  ASSERT_EQ(host.orders.size(), 1);
+  EXPECT_EQ(host.orders.front().day, "2026-12-01");
+
+  host.orders.front().is_paid = true;
+  EXPECT_FALSE(watch_elsewhere({signed_in.get()})->look());
+  EXPECT_EQ(host.orders.size(), 1) << "another machine knows that ticket";
+}
+
+TEST_F(watched_journey, reports_once_what_no_train_meets_and_goes_on) {
+  auto const reports = [this](std::string_view text) {
+    start();
+    auto const before = records->log("home", 0, 100).size();
+    auto const goes_on = looks(3);
+    auto const lines = records->log("home", 0, 100);
+    return goes_on && lines.size() == before + 1 && lines.back().text.contains(text);
+  };
+  wish.trains = {"G1", "G77"};
+  EXPECT_TRUE(reports("matches G77;"));
+  wish.tenths_max = 10;
+  EXPECT_TRUE(reports("[price_max]"));
+  wish.classes = {"二等卧"};
+  EXPECT_TRUE(reports("[classes]"));
+  wish.leaves_from = 10 * 60;
+  EXPECT_TRUE(reports("[leaves_from]"));
+  wish.trains = {"G77"};
+  EXPECT_TRUE(reports("[trains]"));
+  EXPECT_TRUE(has_told(event::trouble));
+}
+
+TEST_F(watched_journey, stops_at_a_refusal_that_no_train_can_cure) {
+  host.seats = 5;
+  host.refusal = "同一证件在订单中重复";
+  EXPECT_FALSE(looks());
+  EXPECT_EQ(so_far().state, job_state::stopped);
+  EXPECT_TRUE(has_logged("[duplicate_passenger]"));
+  EXPECT_TRUE(has_told(event::over));
+}
+
+TEST_F(watched_journey, tries_each_day_once_where_a_refusal_depends_on_the_day) {
+  wish.days.push_back(*parse_service_day("2026-12-01"));
+  host.seats = 5;
+  host.refusal = "乘车当日年龄不符合该票种";
+  EXPECT_FALSE(looks());
+  EXPECT_EQ(host.asked["/otn/confirmPassenger/confirmSingleForQueue"], 2);
+  EXPECT_TRUE(has_logged("[age_does_not_fit]"));
+}
+
+TEST_F(watched_journey, stops_for_a_person_who_is_not_listed_unless_just_added) {
+  wish.people = {{"李四", ""}};
+  EXPECT_FALSE(looks());
+  EXPECT_TRUE(has_logged("[unknown_passenger]"));
+  EXPECT_FALSE(has_logged("李四"));
+  host.passengers = R"([{"passenger_name":"李四","passenger_type":"1"}])";
+  records->restart("home");
+  EXPECT_TRUE(looks());
+}
+
+TEST_F(watched_journey, does_not_take_the_ticket_of_a_namesake_for_its_own) {
+  host.passengers = R"([{"passenger_name":"张三","passenger_id_no":"E1*****01"},)"
+                    R"({"passenger_name":"张三","passenger_id_no":"E1*****02"}])";
+  wish.people = {{"张三", "1", "02"}};
+  host.orders.push_back(
+      {.number = "E9", .day = "2026-11-30", .is_paid = true, .document = "E1*****01"});
+  host.seats = 1;
+  EXPECT_FALSE(looks());
+  EXPECT_EQ(so_far().order, "E1");
+}
+
 struct misbehaviour {
   char const* name;
   void (*of)(test::wire_host&);
@@ -560,6 +655,15 @@ TEST_F(watched_journey, keeps_no_part_that_it_finds_after_a_crash) {
   EXPECT_TRUE(looks());
   EXPECT_TRUE(host.orders.empty());
   EXPECT_TRUE(has_told(event::trouble));
+}
+
+TEST_F(watched_journey, keeps_an_order_whose_ticket_shows_both_numbers_of_a_run) {
+  EXPECT_TRUE(records->begin_order("home", "G7 2026-11-30 + G9 2026-11-30", "me", time.now()));
+  host.orders.push_back({.number = "E9", .day = "2026-11-30", .trains = {"G7/G10", "G9"}});
+  start();
+  EXPECT_FALSE(looks());
+  EXPECT_EQ(so_far().order, "E9");
+  EXPECT_EQ(host.orders.size(), 1);
 }
 
 TEST_F(watched_journey, tells_of_a_part_that_cannot_be_given_back) {

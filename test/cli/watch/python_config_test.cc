@@ -166,10 +166,11 @@ TEST(python_config, says_what_has_no_counterpart) {
        {"line 3: ", "OUT_PUT_LOG_TO_FILE_PATH: line 38: ", "CLUSTER_ENABLED: ",
         "AUTO_CODE_PLATFORM: ", "NOTIFICATION_BY_VOICE_CODE: ", "USER_HEARTBEAT_INTERVAL: ",
         "USER_ACCOUNTS: 'zhou' signs in by password", "WEB_PORT: ", "'members': '7' is no name",
-        "QUERY_JOBS: job 'no seats': 'classes'", "QUERY_JOBS: job 'no dates': 'dates'"}) {
+        "'members': person 1 is named twice", "QUERY_JOBS: job 'no seats': 'classes'",
+        "QUERY_JOBS: job 'no dates': 'dates'"}) {
     EXPECT_TRUE(tells_of(got, words)) << words << " in\n" << notes_in(got);
   }
-  EXPECT_EQ(got.notes.size(), 11) << notes_in(got);
+  EXPECT_EQ(got.notes.size(), 12) << notes_in(got);
 }
 
 constexpr auto kWholeJob =
@@ -192,6 +193,67 @@ TEST(python_config, orders_nothing_that_was_not_meant) {
     auto const plan = read_watch_text(got.toml, "env.toml");
     EXPECT_TRUE(plan.journeys.at(0).only_tell) << settings;
     EXPECT_TRUE(tells_of(got, note)) << settings << "\n" << notes_in(got);
+  }
+}
+
+converted job_with(std::string_view more, std::string_view later_lines = "") {
+  return watch_file_of_python(
+      fmt::format("USER_ACCOUNTS = [{{'key': 1}}]\nQUERY_JOBS = [{{'account_key': 1, {}, {}}}]\n{}",
+                  kWholeJob, more, later_lines));
+}
+
+wanted_journey job_in(converted const& all) {
+  return read_watch_text(all.toml, "env.toml").journeys.at(0);
+}
+
+TEST(python_config, keeps_a_period_in_full_width) {
+  auto const got = job_with("'period': {'from': '１８：００', 'to': '2:00'}");
+  EXPECT_EQ(notes_in(got), "");
+  EXPECT_EQ(job_in(got).leaves_from, 18 * 60);
+  EXPECT_EQ(job_in(got).leaves_until, 2 * 60);
+  EXPECT_FALSE(job_in(got).only_tell);
+}
+
+TEST(python_config, orders_nothing_without_one_of_its_limits) {
+  for (auto const* const limit :
+       {"'period': {'from': 'evening'}", "'period': {'from': 18}", "'period': {'from': ['18:00']}",
+        "'period': {'start': '18:00'}", "'period': '18:00-24:00'", "'period': ['18:00', '24:00']",
+        "'train_number': ['G1']", "'train_numbers': [['G1']]", "'except_train_numbers': {'G1': 1}",
+        "'train_numbers': ['G1'], 'train_numbers': []", "'max_price': 500"}) {
+    auto const got = job_with(limit);
+    EXPECT_TRUE(job_in(got).only_tell) << limit;
+    EXPECT_TRUE(tells_of(got, "so it only tells of seats")) << limit;
+    EXPECT_FALSE(got.has_lost_jobs) << limit;
+  }
+  auto const by_code = job_with("", "QUERY_JOBS[0]['train_numbers'] = ['G1']");
+  EXPECT_TRUE(job_in(by_code).only_tell);
+  EXPECT_TRUE(by_code.has_lost_jobs);
+}
+
+TEST(python_config, knows_when_a_job_is_lost) {
+  EXPECT_TRUE(watch_file_of_python(kEnvPy).has_lost_jobs);
+  EXPECT_TRUE(job_with("", "QUERY_JOBS = []").has_lost_jobs);
+  EXPECT_TRUE(watch_file_of_python("QUERY_JOBS ＝ []").has_lost_jobs);
+  EXPECT_FALSE(job_with("").has_lost_jobs);
+}
+
+TEST(python_config, names_full_width_punctuation) {
+  auto const complaint = [](std::string_view more) -> std::string {
+    try {
+      auto const got = job_with(more);
+      return got.has_lost_jobs ? notes_in(got) : "";
+    } catch (std::runtime_error const& e) {
+      return e.what();
+    }
+  };
+  for (auto const& [more, named] : {std::pair{"'train_numbers': ['G1'，'G3']", "'，' (U+FF0C)"},
+                                    {"'job_name'：'x'", "'：' (U+FF1A)"},
+                                    {"'job_name': ‘x’", "'‘' (U+2018)"},
+                                    {"'train_numbers': ['G1'】", "'】' (U+3011)"},
+                                    {"　'job_name': 'x'", "(U+3000)"}}) {
+    EXPECT_TRUE(complaint(more).contains(std::string{"line 2: the full-width "}))
+        << complaint(more);
+    EXPECT_TRUE(complaint(more).contains(named)) << complaint(more);
   }
 }
 

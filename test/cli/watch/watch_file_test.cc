@@ -69,6 +69,38 @@ TEST(watch_file, is_what_a_job_writes) {
   EXPECT_EQ(after.may_change, before.may_change);
 }
 
+TEST(watch_file, reads_values_as_people_type_them) {
+  auto const typed = read_watch_text(R"toml([[job]]
+name = "x"
+dates = ["2026/12/24"]
+ways = [{ from = "a", to = "b" }]
+people = [{ name = "张三", ticket = "儿童", document_end = "０１x" }, { name = "张三", document_end = "22" }]
+classes = ["Second", "一等卧"]
+leaves_from = "１８：００"
+leaves_until = 02:30:00
+begins = "2026/12/10 9:00"
+price_max = 99.99
+)toml",
+                                     "a.toml");
+  auto const job = read_watch_text(text_of(typed.journeys.at(0)), "b.toml").journeys.at(0);
+  EXPECT_EQ(to_text(job.days.at(0)), "2026-12-24");
+  EXPECT_EQ(job.people.at(0).ticket, "2");
+  EXPECT_EQ(job.people.at(0).document_end, "01X");
+  EXPECT_EQ(job.people.at(1).ticket, "");
+  EXPECT_EQ(job.people.at(1).document_end, "22");
+  EXPECT_EQ(job.classes, (std::vector<std::string>{"second", "一等卧"}));
+  EXPECT_EQ(job.leaves_from, 18 * 60);
+  EXPECT_EQ(job.leaves_until, 2 * 60 + 30);
+  EXPECT_EQ(job.begins, parse_rfc3339("2026-12-10T01:00:00+00:00"));
+  EXPECT_EQ(job.tenths_max, 999) << "never above the limit";
+}
+
+TEST(watch_file, reads_a_person_from_the_command_line) {
+  auto const who = person_of_argument("张三：child:0011");
+  EXPECT_EQ((std::vector{who.name, who.ticket, who.document_end}),
+            (std::vector<std::string>{"张三", "2", "0011"}));
+}
+
 std::string complaint(std::string const& text) {
   try {
     read_watch_text(text, "a.toml");
@@ -97,6 +129,10 @@ TEST(watch_file, says_what_is_wrong_with_it) {
   EXPECT_TRUE(complaint(job(std::string{good} + "class = 1")).contains("'class' is not known"));
   EXPECT_TRUE(complaint(job(std::string{good} + "leaves_from = \"8\"")).contains("08:30"));
   EXPECT_TRUE(complaint(job(std::string{good} + "accounts = [\"nobody\"]")).contains("nobody"));
+  for (auto const* const limit : {"price_max = 0.04", "price_max = -1", "price_max = nan",
+                                  "minutes_max = -5", "leaves_until = \"1x:30\""}) {
+    EXPECT_NE(complaint(job(std::string{good} + limit)), "") << limit;
+  }
   EXPECT_TRUE(complaint(job(good) + job(good)).contains("two jobs"));
   EXPECT_TRUE(complaint("[console]\nlisten = \"0.0.0.0:1\"").contains("password"));
 }

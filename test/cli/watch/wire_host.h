@@ -55,6 +55,7 @@ class wire_host final : public outbound::caller {
     bool is_paid = false;
     std::vector<std::string> trains = {"G1"};
     std::string to = "深圳北";
+    std::string document = {};
   };
   int seats = 0;              // really
   int shown = 0;              // beyond them: phantoms
@@ -73,6 +74,11 @@ class wire_host final : public outbound::caller {
   bool is_scanned = true;  // its code, at the second look
   instant opens{};         // speaks of no trains before
   std::string station = "北京南";
+  std::string leaves = "09:00";
+  std::string refusal;  // of every order
+  std::string passengers =
+      R"([{"passenger_name":"张三","passenger_id_type_code":"1","passenger_id_no":"1101***********011",)"
+      R"("passenger_type":"1","mobile_no":"138****8000","allEncStr":"aa"}])";
   std::string series = "E";  // its orders' numbers begin so
   std::string places;        // that were wished for with the last order: "1A 000"
   std::vector<order> orders;
@@ -147,7 +153,7 @@ class wire_host final : public outbound::caller {
     f[3] = "G1";
     f[4] = f[6] = station == "清河" ? "QIP" : "BJP";
     f[5] = f[7] = to;
-    f[8] = "09:00";
+    f[8] = leaves;
     f[9] = "17:40";
     f[10] = "08:40";
     f[11] = left > 0 ? "Y" : "N";
@@ -165,9 +171,9 @@ class wire_host final : public outbound::caller {
     for (auto const& train : o.trains) {
       tickets.push_back(fmt::format(
           R"({{"stationTrainDTO":{{"station_train_code":"{}","from_station_name":"{}","to_station_name":"{}"}},)"
-          R"("passengerDTO":{{"passenger_name":"张三"}},"start_train_date_page":"{} {}","ticket_status_name":"{}"}})",
-          train, train == "G9" ? "武汉" : station, train == "G7" ? "武汉" : o.to, o.day,
-          train == "G9" ? "13:00" : "09:00", o.is_paid ? "已支付" : "待支付"));
+          R"("passengerDTO":{{"passenger_name":"张三","passenger_id_no":"{}"}},"start_train_date_page":"{} {}","ticket_status_name":"{}"}})",
+          train, train == "G9" ? "武汉" : station, train == "G7" ? "武汉" : o.to, o.document, o.day,
+          train == "G9" ? "13:00" : leaves, o.is_paid ? "已支付" : "待支付"));
     }
     return fmt::format(R"({{"sequence_no":"{}","tickets":[{}]}})", o.number,
                        fmt::join(tickets, ","));
@@ -271,9 +277,7 @@ class wire_host final : public outbound::caller {
       return data(fmt::format(R"({{"is_login":"{}"}})", is_signed_in_ ? "Y" : "N"));
     }
     if (path.ends_with("getPassengerDTOs")) {
-      return data(
-          R"({"normal_passengers":[{"passenger_name":"张三","passenger_id_type_code":"1","passenger_id_no":"1101***********011",)"
-          R"("passenger_type":"1","mobile_no":"138****8000","allEncStr":"aa"}]})");
+      return data(fmt::format(R"({{"normal_passengers":{}}})", passengers));
     }
     return path.contains("afterNate")          ? wait_steps(path)
            : path.starts_with("/lcquery/")     ? changes(form)
@@ -349,6 +353,9 @@ class wire_host final : public outbound::caller {
   }
 
   told confirm() {
+    if (!refusal.empty()) {
+      return data(fmt::format(R"({{"submitStatus":false,"errMsg":"{}"}})", refusal));
+    }
     auto& left = is_student_ ? for_students : seats > 0 ? seats : kept;
     if (left == 0) {
       return data(R"({"submitStatus":false,"errMsg":"余票不足！"})");

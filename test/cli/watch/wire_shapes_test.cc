@@ -22,9 +22,8 @@ constexpr auto kRow = std::string_view{
     "0#z|"
     "|||||||90076M0095O0095W0095|202611011000|"};
 
-std::string with_field(std::size_t at, std::string_view value) {
+std::string with_field(std::size_t at, std::string_view value, std::string_view rest = kRow) {
   auto out = std::string{};
-  auto rest = kRow;
   for (auto i = std::size_t{0};; ++i) {
     auto const end = rest.find('|');
     out += (i == 0 ? "" : "|");
@@ -63,6 +62,25 @@ TEST(train_row, tells_what_there_is) {
       EXPECT_EQ(each.tenths, 4940);
     }
   }
+}
+
+TEST(train_row, tells_sleepers_in_one_field_apart_by_the_price_list) {
+  auto const counts = [](std::string_view prices) {
+    auto const row = with_field(39, prices, with_field(23, "3", with_field(28, "7")));
+    return std::vector{left_of(row, "first_sleeper"), left_of(row, "soft_sleeper"),
+                       left_of(row, "second_sleeper"), left_of(row, "hard_sleeper")};
+  };
+  EXPECT_EQ(counts("I060000003J045000007"), (std::vector{3, -1, 7, -1}));
+  EXPECT_EQ(counts("40600000033045000007"), (std::vector{-1, 3, -1, 7}));
+  EXPECT_EQ(counts("F060000003"), (std::vector{-1, -1, -1, 7}));
+  EXPECT_EQ(counts(""), (std::vector{-1, 3, -1, 7}));
+}
+
+TEST(train_row, knows_the_other_numbers_of_its_run) {
+  using texts = std::vector<std::string>;
+  EXPECT_EQ(read_train_row(with_field(56, "G1/G4")).value().other_numbers, texts{"G4"});
+  EXPECT_EQ(other_numbers_of("K104", "240000K1010Q", ""), texts{"K101"});
+  EXPECT_EQ(other_numbers_of("K104", "000000000101", "Y/N"), texts{});
 }
 
 TEST(train_row, has_no_price_where_it_overflows_the_field) {
@@ -150,7 +168,8 @@ class choosing : public testing::Test {
     trains.push_back(std::move(row));
   }
   std::string chosen() const {
-    auto const found = best_seat(wish, {"BJP", "SZQ"}, trains, [](auto&, auto&) { return false; });
+    auto const found =
+        best_seat(wish, service_day{}, {"BJP", "SZQ"}, trains, [](auto&, auto&) { return false; });
     return found ? found->train.number + ' ' + std::to_string(found->people) : "none";
   }
 

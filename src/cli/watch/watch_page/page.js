@@ -140,10 +140,18 @@ const ways = {
   read: (text) => partsOf(text).map((way) => way.split(/\s*[-–—→]+\s*/)).map(([from, to = '']) => ({ from, to })),
 }
 const people = {
-  show: (value) => (value ?? []).map((who) => (who.name ? `${who.name} ${language === 'zh' ? tickets[who.ticket] : who.ticket}` : who)).join(', '),
-  read: (text) => partsOf(text).map((who) => {
+  show: (value) => (value ?? []).map((who) => (who.name
+    ? [who.name, language === 'zh' ? tickets[who.ticket] : who.ticket, who.document_end && `#${who.document_end}`].filter(Boolean).join(' ')
+    : who)).join(', '),
+  read: (text) => partsOf(text).map((typed) => {
+    const [who, documentEnd] = typed.split(/[#＃]/).map((part) => part.trim())
     const found = Object.entries(tickets).find((names) => names.some((name) => who.endsWith(` ${name}`)))
-    return found ? { name: who.slice(0, who.lastIndexOf(' ')).trim(), ticket: found[0] } : who
+    if (!found && !documentEnd) return who
+    return {
+      name: found ? who.slice(0, who.lastIndexOf(' ')).trim() : who,
+      ...(found && { ticket: found[0] }),
+      ...(documentEnd && { document_end: documentEnd }),
+    }
   }),
 }
 const moments = { ...plain, show: (value) => (value ?? '').replace(/^(.{10})T(.{5}):00\+08:00$/, '$1 $2') }

@@ -13,8 +13,8 @@ const words = {
     new_job: '新建任务', change: '修改', remove: '删除', save: '保存', close: '取消', more: '更多要求', saved: '已保存。',
     sure: '确定删除这个任务吗？', leaving: '任务已停止，还在处理候补或订单，请稍后再删除。',
     fields: {
-      name: ['任务名称'], ways: ['行程', '北京 – 上海, 天津 – 上海'], dates: ['日期', '2026-12-24, 2026-12-25'], people: ['乘车人', '张三, 李四 学生'],
-      classes: ['席别，喜欢的在前', '二等座, 一等座'], trains: ['只要这些车次', 'G1, G3'], not_trains: ['不要这些车次'], seats: ['座位偏好', 'window, aisle, lower'],
+      name: ['任务名称'], ways: ['行程', '北京 – 上海, 天津 – 上海'], dates: ['日期', '2026-12-24, 2026-12-25'], people: ['乘车人', '张三, 李四 学生, 王五 #0011'],
+      classes: ['席别，喜欢的在前', '二等座, 一等座'], trains: ['只要这些车次', 'G1, G3, D*'], not_trains: ['不要这些车次'], seats: ['座位偏好', 'window, aisle, lower'],
       leaves_from: ['最早发车', '08:00'], leaves_until: ['最晚发车', '12:00'], minutes_max: ['最长历时（分钟）'], price_max: ['最高票价（元）'],
       fewest: ['余票不足时至少买几张'], begins: ['开售时间', '2026-12-10 09:00'], accounts: ['只用这些账号'], group: ['分组：组内一个任务下单后，其余停止'],
       only_these_stations: ['不要同城其他车站'], longer: ['可以多买几站'], changes: ['可以换乘'], waitlist: ['同时候补'], only_tell: ['只提醒，不下单'], dry: ['试运行，不真正下单'],
@@ -35,8 +35,8 @@ const words = {
     new_job: 'New job', change: 'Change', remove: 'Delete', save: 'Save', close: 'Cancel', more: 'More wishes', saved: 'Saved.',
     sure: 'Delete this job?', leaving: 'The job has stopped. It still looks after its waitlist place or order: delete it a little later.',
     fields: {
-      name: ['Name of the job'], ways: ['Ways', 'Beijing – Shanghai, Tianjin – Shanghai'], dates: ['Dates', '2026-12-24, 2026-12-25'], people: ['People', 'Zhang San, Li Si student'],
-      classes: ['Classes, the best liked first', 'second, first'], trains: ['Only these trains', 'G1, G3'], not_trains: ['None of these trains'], seats: ['Seats liked', 'window, aisle, lower'],
+      name: ['Name of the job'], ways: ['Ways', 'Beijing – Shanghai, Tianjin – Shanghai'], dates: ['Dates', '2026-12-24, 2026-12-25'], people: ['People', 'Zhang San, Li Si student, Wang Wu #0011'],
+      classes: ['Classes, the best liked first', 'second, first'], trains: ['Only these trains', 'G1, G3, D*'], not_trains: ['None of these trains'], seats: ['Seats liked', 'window, aisle, lower'],
       leaves_from: ['Leaves from', '08:00'], leaves_until: ['Leaves until', '12:00'], minutes_max: ['Takes at most (minutes)'], price_max: ['Costs at most (yuan)'],
       fewest: ['Where there is no room for all, buy at least'], begins: ['Sale opens', '2026-12-10 09:00'], accounts: ['Only by these accounts'], group: ['Group: once one is ordered, the others end'],
       only_these_stations: ['No other station of the city'], longer: ['A longer ticket will do'], changes: ['A change of trains will do'], waitlist: ['Join the waitlist, too'], only_tell: ['Only tell, order nothing'], dry: ['Dry run'],

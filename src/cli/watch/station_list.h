@@ -1,0 +1,30 @@
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "catalog/timetable/place_index.h"
+#include "cli/watch/trouble.h"
+
+namespace chepiao::upstream {
+
+// A host's stations, found by name with the same resolver as the server uses.
+class station_list {
+ public:
+  // From the text of station_name.js.
+  explicit station_list(std::string_view script);
+
+  bool empty() const { return stations_.empty(); }
+  // The code to search with. Hosts add the other stations of its city themselves. Fails as
+  // `impossible`, with suggestions, for a text that is unknown or ambiguous.
+  or_trouble<std::string> code_of(std::string const& text) const;
+  // The code itself when it is not listed.
+  std::string name_of(std::string const& code) const;
+
+ private:
+  std::vector<station> stations_;
+  place_index index_{stations_};
+};
+
+}  // namespace chepiao::upstream
