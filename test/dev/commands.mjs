@@ -54,7 +54,10 @@ const commands = {
     assert.doesNotMatch(await tryDemo('./chepiao', ['demo'], scratch), /Loading the demo/, 'and imports once')
   },
   package() {
-    const contents = execFileSync('dpkg-deb', ['--contents', dev('package').trim()], { encoding: 'utf8' })
+    const made = dev('package').trim()
+    const contents = execFileSync('dpkg-deb', ['--contents', made], { encoding: 'utf8' })
+    const depends = execFileSync('dpkg-deb', ['--field', made, 'Depends'], { encoding: 'utf8' })
+    for (const name of ['fonts-noto-core', 'fonts-noto-cjk', 'libphonenumber8']) assert.ok(depends.includes(name), name)
     for (const file of ['usr/bin/chepiao', 'usr/share/chepiao/serve.toml', 'doc/chepiao/quickstart.md']) assert.ok(contents.includes(file), file)
   },
   drill: () => passes('drill', '--short', 'long-run'),

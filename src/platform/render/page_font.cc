@@ -20,9 +20,6 @@ cairo_status_t draw_glyph(cairo_scaled_font_t* font,
                           unsigned long index,
                           cairo_t* on,
                           cairo_text_extents_t* size) {
-  if (index == PANGO_GLYPH_EMPTY) {
-    return CAIRO_STATUS_SUCCESS;  // a character that shows nothing
-  }
   auto* const original = original_of(font);
   auto const glyph = cairo_glyph_t{.index = index, .x = 0, .y = 0};
   auto measured = cairo_text_extents_t{};
@@ -63,24 +60,28 @@ placed_run placed(PangoGlyphItem const& run, double x, double y) {
   auto out = placed_run{};
   for (auto i = 0; i < set.num_glyphs; ++i) {
     auto const& g = set.glyphs[i];
-    // A character that no font has is drawn as the font's empty box.
-    out.glyphs.push_back({.index = (g.glyph & PANGO_GLYPH_UNKNOWN_FLAG) != 0 ? 0 : g.glyph,
-                          .x = x + points(g.geometry.x_offset),
-                          .y = y + points(g.geometry.y_offset)});
+    // A character that no font has is drawn as the font's empty box. One that shows nothing gets no
+    // glyph: PDF readers split the word there when it is copied.
+    if (g.glyph != PANGO_GLYPH_EMPTY) {
+      out.glyphs.push_back({.index = (g.glyph & PANGO_GLYPH_UNKNOWN_FLAG) != 0 ? 0 : g.glyph,
+                            .x = x + points(g.geometry.x_offset),
+                            .y = y + points(g.geometry.y_offset)});
+    }
     x += points(g.geometry.width);
   }
   auto const backward = run.item->analysis.level % 2 != 0;
   out.order = backward ? CAIRO_TEXT_CLUSTER_FLAG_BACKWARD : cairo_text_cluster_flags_t{};
-  auto const start_of = [&](int i) {
-    return set.log_clusters[backward ? set.num_glyphs - 1 - i : i];
-  };
+  auto const position_of = [&](int i) { return backward ? set.num_glyphs - 1 - i : i; };
+  auto const start_of = [&](int i) { return set.log_clusters[position_of(i)]; };
   for (auto i = 0; i < set.num_glyphs;) {
     auto const begin = i;
+    auto shown = 0;
     while (i < set.num_glyphs && start_of(i) == start_of(begin)) {
+      shown += set.glyphs[position_of(i)].glyph != PANGO_GLYPH_EMPTY ? 1 : 0;
       ++i;
     }
     auto const end = i < set.num_glyphs ? start_of(i) : run.item->length;
-    out.clusters.push_back({.num_bytes = end - start_of(begin), .num_glyphs = i - begin});
+    out.clusters.push_back({.num_bytes = end - start_of(begin), .num_glyphs = shown});
   }
   return out;
 }
@@ -121,6 +122,9 @@ void page_font::show(cairo_t* on, PangoLayout* layout, double x, double y, doubl
     pango_layout_iter_get_run_extents(at.get(), nullptr, &where);
     auto const set =
         placed(*run, x + points(where.x), y + points(pango_layout_iter_get_baseline(at.get())));
+    if (set.glyphs.empty()) {
+      continue;
+    }
     cairo_set_font_face(on, drawn(run->item->analysis.font));
     cairo_set_font_size(on, size);
     cairo_show_text_glyphs(on, pango_layout_get_text(layout) + run->item->offset, run->item->length,

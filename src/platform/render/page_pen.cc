@@ -1,5 +1,6 @@
 #include "platform/render/page_pen.h"
 
+#include <algorithm>
 #include <stdexcept>
 
 #include <cairo-pdf.h>
@@ -7,7 +8,12 @@
 namespace chepiao {
 namespace {
 
-constexpr auto kFont = "Noto Sans CJK SC, Noto Sans, sans-serif";
+// The usual fallback for Arabic, DejaVu, lacks letters of Urdu and Uyghur, and letters from two
+// fonts do not join.
+constexpr auto kFont = "Noto Sans CJK SC, Noto Sans, Noto Naskh Arabic, sans-serif";
+constexpr auto kShrinkStep = 0.92;
+constexpr auto kWholeWordScaleMin = 0.7;  // below this a word is split rather than shrunk further
+constexpr auto kFontSizeMin = 1.0;
 
 cairo_status_t append(void* out, unsigned char const* data, unsigned int size) {
   static_cast<std::string*>(out)->append(reinterpret_cast<char const*>(data), size);
@@ -47,6 +53,58 @@ void page_pen::text_before(double x, double y, std::string_view what, text_style
   auto width = 0;
   pango_layout_get_size(laid.get(), &width, nullptr);
   show(laid, x - static_cast<double>(width) / PANGO_SCALE, y, style);
+}
+
+text_block page_pen::wrapped(std::string_view what,
+                             text_style style,
+                             double width,
+                             PangoWrapMode mode) {
+  auto laid = laid_out(what, style);
+  // Positions rounded to whole points make small letters run into each other.
+  pango_context_set_round_glyph_positions(pango_layout_get_context(laid.get()), FALSE);
+  pango_layout_set_width(laid.get(), pango_units_from_double(width));
+  pango_layout_set_wrap(laid.get(), mode);
+  // A hyphen at a line break would read as part of a name or number.
+  auto const attributes = std::unique_ptr<PangoAttrList, decltype(&pango_attr_list_unref)>{
+      pango_attr_list_new(), pango_attr_list_unref};
+  pango_attr_list_insert(attributes.get(), pango_attr_insert_hyphens_new(FALSE));
+  pango_layout_set_attributes(laid.get(), attributes.get());
+
+  auto ink = PangoRectangle{};
+  auto lines = PangoRectangle{};
+  pango_layout_get_extents(laid.get(), &ink, &lines);
+  auto const top = std::min(ink.y, lines.y);
+  auto const bottom = std::max(ink.y + ink.height, lines.y + lines.height);
+  return {.layout = std::move(laid),
+          .style = style,
+          .left = pango_units_to_double(lines.x),
+          .top = pango_units_to_double(top),
+          .width = pango_units_to_double(lines.width),
+          .height = pango_units_to_double(bottom - top)};
+}
+
+text_block page_pen::fit(std::string_view what, text_style style, text_room room) {
+  auto const full_size = style.size;
+  auto const fits = [&](text_block const& block) {
+    return block.width <= room.width && block.height <= room.height;
+  };
+  while (style.size >= full_size * kWholeWordScaleMin) {
+    if (auto block = wrapped(what, style, room.width, PANGO_WRAP_WORD); fits(block)) {
+      return block;
+    }
+    style.size *= kShrinkStep;
+  }
+  while (true) {
+    auto block = wrapped(what, style, room.width, PANGO_WRAP_WORD_CHAR);
+    if (fits(block) || style.size < kFontSizeMin) {
+      return block;
+    }
+    style.size *= kShrinkStep;
+  }
+}
+
+void page_pen::text(double x, double y, text_block const& block) {
+  show(block.layout, x - block.left, y - block.top, block.style);
 }
 
 void page_pen::frame(double x, double y, double width, double height) {

@@ -21,6 +21,23 @@ struct text_style {
   double grey = 0.1;  // 0: black
 };
 
+// The room that a text may take, in points.
+struct text_room {
+  double width = 0;
+  double height = 0;
+};
+
+// A text that is laid out and measured, but not yet drawn. Its size includes accents that reach
+// beyond the line.
+struct text_block {
+  std::unique_ptr<PangoLayout, decltype(&g_object_unref)> layout;
+  text_style style;
+  double left = 0;  // of the text within the layout
+  double top = 0;
+  double width = 0;
+  double height = 0;
+};
+
 // Draws on the pages of one PDF. Places are the upper left corner, in points.
 class page_pen {
  public:
@@ -30,6 +47,9 @@ class page_pen {
   void text(double x, double y, std::string_view what, text_style, double width = -1);
   // Ends at `x`.
   void text_before(double x, double y, std::string_view what, text_style);
+  // Lays a text out whole: wrapped, and in smaller type where the room requires it.
+  text_block fit(std::string_view what, text_style, text_room);
+  void text(double x, double y, text_block const&);
   void frame(double x, double y, double width, double height);
   void line(double x, double y, double width);
   // Black squares, all drawn at once.
@@ -41,14 +61,15 @@ class page_pen {
   using layout = std::unique_ptr<PangoLayout, decltype(&g_object_unref)>;
 
   layout laid_out(std::string_view what, text_style);
+  text_block wrapped(std::string_view what, text_style, double width, PangoWrapMode);
   void show(layout const&, double x, double y, text_style);
 
   page_font font_;
   std::unique_ptr<cairo_t, decltype(&cairo_destroy)> cairo_;
 };
 
-// A PDF of at least one page. Texts are set with what fonts the machine has: for Chinese it needs
-// some (fonts-noto-cjk). Throws std::runtime_error.
+// A PDF of at least one page. Texts are set with what fonts the machine has: fonts-noto-cjk and
+// fonts-noto-core cover the major scripts. Throws std::runtime_error.
 std::string pdf_drawn(char const* title, std::function<void(page_pen&)> const& draw);
 
 }  // namespace chepiao

@@ -1,30 +1,73 @@
 #include "retail/documents/invoice_pdf.h"
 
+#include <algorithm>
+#include <string_view>
+
 #include <fmt/format.h>
 
 #include "platform/render/page_pen.h"
 #include "platform/text/amount_text.h"
+#include "platform/text/utf8.h"
 
 namespace chepiao {
 namespace {
 
 constexpr auto kLeft = 48.0;
 constexpr auto kRight = kPageWidth - kLeft;
-constexpr auto kLineHeight = 20.0;
-constexpr auto kLastLine = kPageHeight - 160.0;  // below it the page is full
+constexpr auto kItemGap = 5.5;
+constexpr auto kItemsBottom = kPageHeight - 140.0;  // leaves room for the sums
 constexpr auto kNetColumn = kRight - 90;
+constexpr auto kAmountRoom = text_room{82, 16};
+constexpr auto kItemRoom = text_room{kNetColumn - kLeft - 90, 120};
 constexpr auto kSmall = text_style{.size = 8, .grey = 0.45};
 
-void draw_party(page_pen& p, double x, double y, char const* role, invoice_party const& who) {
-  constexpr auto kWidth = 235.0;
-  p.text(x, y, role, kSmall);
-  p.text(x, y + 12, who.name, {.size = 12, .bold = true}, kWidth);
+bool has_right_to_left_script(std::string_view text) {
+  while (auto const c = take_code_point(text)) {
+    if (*c >= 0x0590 && *c <= 0x08FF) {  // Hebrew to Arabic Extended
+      return true;
+    }
+  }
+  return false;
+}
+
+// An item is "train from - to, date, seat". A right-to-left station name would reverse the parts
+// around it, and the date itself, unless left-to-right marks separate them.
+std::string item_in_reading_order(std::string_view item) {
+  constexpr auto kLeftToRightMark = std::string_view{"\u200E"};
+  if (!has_right_to_left_script(item)) {
+    return std::string{item};
+  }
+  auto out = std::string{kLeftToRightMark};
+  for (; !item.empty(); item.remove_prefix(1)) {
+    if (item.starts_with(" - ") || item.starts_with(", ")) {
+      out += kLeftToRightMark;
+    }
+    out += item.front();
+  }
+  return out;
+}
+
+// Returns the y below the party.
+double draw_party(page_pen& p, double x, double y, char const* role, invoice_party const& who) {
+  auto const add = [&](std::string_view text, text_style style, double height_max) {
+    auto const block = p.fit(text, style, {235, height_max});
+    p.text(x, y, block);
+    y += block.height + 1;
+  };
+  add(role, kSmall, 14);
+  add(who.name, {.size = 12, .bold = true}, 140);
   if (!who.tax_number.empty()) {
-    p.text(x, y + 30, "税号 Tax number  " + who.tax_number, {.size = 9}, kWidth);
+    add("税号 Tax number  " + who.tax_number, {.size = 9}, 42);
   }
   if (!who.address.empty()) {
-    p.text(x, y + 44, who.address, {.size = 9}, kWidth);
+    add(who.address, {.size = 9}, 110);
   }
+  return y;
+}
+
+void draw_amount(page_pen& p, double right, double y, std::string_view amount, bool bold = false) {
+  auto const block = p.fit(amount, {.size = 10, .bold = bold}, kAmountRoom);
+  p.text(right - block.width, y, block);
 }
 
 double draw_head(page_pen& p, paper_invoice const& i) {
@@ -37,31 +80,33 @@ double draw_head(page_pen& p, paper_invoice const& i) {
   if (!i.corrects.empty()) {
     p.text_before(kRight, 78, "对应发票 Corrects  " + i.corrects, kSmall);
   }
-  draw_party(p, kLeft, 104, "销售方 Seller", i.seller);
-  draw_party(p, kLeft + 255, 104, "购买方 Buyer", i.buyer);
-  p.text(kLeft, 178, "项目 Item", kSmall);
-  p.text_before(kNetColumn, 178, "不含税 Net", kSmall);
-  p.text_before(kRight, 178, "含税 Gross", kSmall);
-  p.line(kLeft, 192, kRight - kLeft);
-  return 200;
+  auto const seller_end = draw_party(p, kLeft, 104, "销售方 Seller", i.seller);
+  auto const buyer_end = draw_party(p, kLeft + 255, 104, "购买方 Buyer", i.buyer);
+  auto const y = std::max({178.0, seller_end + 14, buyer_end + 14});
+  p.text(kLeft, y, "项目 Item", kSmall);
+  p.text_before(kNetColumn, y, "不含税 Net", kSmall);
+  p.text_before(kRight, y, "含税 Gross", kSmall);
+  p.line(kLeft, y + 14, kRight - kLeft);
+  return y + 22;
 }
 
 void draw_sum(page_pen& p, double y, char const* name, std::string const& amount, bool bold) {
   p.text_before(kNetColumn, y, name, {.size = 10, .bold = bold});
-  p.text_before(kRight, y, amount, {.size = 10, .bold = bold});
+  draw_amount(p, kRight, y, amount, bold);
 }
 
 void draw(page_pen& p, paper_invoice const& i) {
   auto y = draw_head(p, i);
   for (auto const& l : i.lines) {
-    if (y > kLastLine) {
+    auto const item = p.fit(item_in_reading_order(l.text), {.size = 10}, kItemRoom);
+    if (y + item.height > kItemsBottom) {
       p.next_page();
       y = draw_head(p, i);
     }
-    p.text(kLeft, y, l.text, {.size = 10}, kNetColumn - kLeft - 70);
-    p.text_before(kNetColumn, y, amount_text(l.net, i.money), {.size = 10});
-    p.text_before(kRight, y, amount_text(l.gross, i.money), {.size = 10});
-    y += kLineHeight;
+    p.text(kLeft, y, item);
+    draw_amount(p, kNetColumn, y, amount_text(l.net, i.money));
+    draw_amount(p, kRight, y, amount_text(l.gross, i.money));
+    y += item.height + kItemGap;
   }
   p.line(kLeft, y + 2, kRight - kLeft);
   draw_sum(p, y + 12, "不含税合计 Net", amount_text(i.net(), i.money), false);

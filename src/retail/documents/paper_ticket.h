@@ -16,6 +16,9 @@ struct paper_ticket {
   std::string service;  // "G1"
   std::string from;
   std::string to;
+  // The stations' names in the other language, local or English. Empty where they are the same.
+  std::string from_other = {};
+  std::string to_other = {};
   std::string date;  // of getting on
   std::string departs;
   std::string arrives;

@@ -1,6 +1,9 @@
 #include "retail/documents/ticket_pdf.h"
 
+#include <algorithm>
 #include <string_view>
+#include <utility>
+#include <vector>
 
 #include <fmt/format.h>
 
@@ -11,9 +14,19 @@ namespace chepiao {
 namespace {
 
 constexpr auto kMargin = 42.0;
-constexpr auto kTicketHeight = 236.0;
-constexpr auto kTicketsPerPage = std::size_t{3};
+constexpr auto kFirstTicketTop = kMargin + 26;
+constexpr auto kTicketsBottom = kPageHeight - 28;
+constexpr auto kTicketHeightMin = 218.0;
+constexpr auto kTicketGap = 12.0;
+constexpr auto kTicketPadding = 16.0;
 constexpr auto kBarcodeSide = 128.0;
+constexpr auto kBarcodeTop = 20.0;
+constexpr auto kBarcodeLeft = kPageWidth - kMargin - kTicketPadding - kBarcodeSide;
+constexpr auto kFirstColumn = kMargin + kTicketPadding;
+constexpr auto kSecondColumn = kFirstColumn + 182;
+constexpr auto kTextRight = kBarcodeLeft - 10;
+constexpr auto kColumnWidth = kTextRight - kSecondColumn;
+constexpr auto kLabelStyle = text_style{.size = 8, .grey = 0.45};
 
 struct labels {
   char const* title;
@@ -58,55 +71,112 @@ void draw_barcode(page_pen& p, double x, double y, std::string const& says) {
   p.fill_squares();
 }
 
-void field(
-    page_pen& p, double x, double y, char const* name, std::string_view value, double size = 11) {
-  p.text(x, y, name, {.size = 8, .grey = 0.45});
-  p.text(x, y + 11, value, {.size = size}, 165);
-}
+// One ticket, laid out from top to bottom so that its height is known before it is put on a page.
+// The rooms of its texts add up to less than a page.
+class ticket_layout {
+ public:
+  ticket_layout(page_pen& pen, paper_ticket const& t, paper_order const& order, labels const& l)
+      : pen_{pen}, barcode_{t.barcode} {
+    auto y = add_heading(t, 10);
+    add(kFirstColumn + kColumnWidth + 3, y - 1, "→", {.size = 16, .grey = 0.45}, {20, 30});
+    auto const stations_end = std::max(add_station(kFirstColumn, y, t.from, t.from_other),
+                                       add_station(kSecondColumn, y, t.to, t.to_other));
+    y = std::max(add(kFirstColumn, stations_end, t.departs, {.size = 18}, {kColumnWidth, 30}),
+                 add(kSecondColumn, stations_end, t.arrives, {.size = 18}, {kColumnWidth, 30}));
 
-void draw(page_pen& p, double y, paper_ticket const& t, paper_order const& order, labels const& l) {
-  constexpr auto kInner = 16.0;
-  auto const width = kPageWidth - 2 * kMargin;
-  auto const left = kMargin + kInner;
-  auto const right = kMargin + width - kInner - kBarcodeSide;
-  p.frame(kMargin, y, width, kTicketHeight - 18);
-  p.text(left, y + 12, t.service, {.size = 22, .bold = true});
-  p.text(left + 110, y + 20, t.date, {.size = 12}, right - left - 120);
-  p.text(left, y + 50, t.from, {.size = 15, .bold = true}, 150);
-  p.text(left, y + 72, t.departs, {.size = 18});
-  p.text(left + 150, y + 49, "→", {.size = 16, .grey = 0.45});
-  p.text(left + 185, y + 50, t.to, {.size = 15, .bold = true}, 150);
-  p.text(left + 185, y + 72, t.arrives, {.size = 18});
-  field(p, left, y + 108, l.passenger, t.passenger + "  " + t.document);
-  field(p, left + 185, y + 108, l.place, t.place_class + "  " + t.place);
-  field(p, left, y + 144, l.price, t.price);
-  field(p, left + 185, y + 144, l.ticket, t.number, 8);
-  if (order.is_test) {
-    p.text(left, y + 171, l.test, {.size = 12, .bold = true}, right - left - 10);
+    y += 4;
+    auto const name_end = add_field(kFirstColumn, y, l.passenger, t.passenger);
+    y = std::max(add(kFirstColumn, name_end, t.document, {.size = 9}, {kColumnWidth, 16}),
+                 add_field(kSecondColumn, y, l.place, t.place_class + "  " + t.place));
+    y += 4;
+    y = std::max(add_field(kFirstColumn, y, l.price, t.price),
+                 add_field(kSecondColumn, y, l.ticket, t.number, 7.5));
+    y += 2;
+    constexpr auto kNoteRoom = text_room{kTextRight - kFirstColumn, 26};
+    if (order.is_test) {
+      y = add(kFirstColumn, y, l.test, {.size = 12, .bold = true}, kNoteRoom);
+    }
+    y = add(kFirstColumn, y, l.note, kLabelStyle, kNoteRoom);
+    auto const operator_end = add(kBarcodeLeft, kBarcodeTop + kBarcodeSide + 8, order.operator_name,
+                                  kLabelStyle, {kBarcodeSide, 96});
+    height_ = std::max(kTicketHeightMin, std::max(y, operator_end) + 10);
   }
-  p.text(left, y + 188, l.note, {.size = 8, .grey = 0.45}, right - left - 10);
-  draw_barcode(p, right, y + 20, t.barcode);
-  p.text(right, y + 20 + kBarcodeSide + 8, order.operator_name, {.size = 8, .grey = 0.45},
-         kBarcodeSide);
-}
+
+  double height() const { return height_; }
+
+  void draw(double top) const {
+    pen_.frame(kMargin, top, kPageWidth - 2 * kMargin, height_);
+    for (auto const& each : texts_) {
+      pen_.text(each.x, top + each.y, each.block);
+    }
+    draw_barcode(pen_, kBarcodeLeft, top + kBarcodeTop, barcode_);
+  }
+
+ private:
+  struct placed_text {
+    double x = 0;
+    double y = 0;
+    text_block block;
+  };
+
+  // Each of these returns the y below what it has added.
+  double add(double x, double y, std::string_view text, text_style style, text_room room) {
+    if (text.empty()) {
+      return y;
+    }
+    texts_.push_back({.x = x, .y = y, .block = pen_.fit(text, style, room)});
+    return y + texts_.back().block.height;
+  }
+
+  double add_heading(paper_ticket const& t, double y) {
+    constexpr auto kDateWidth = 76.0;
+    constexpr auto kDateGap = 12.0;
+    auto service = pen_.fit(t.service, {.size = 22, .bold = true},
+                            {kTextRight - kFirstColumn - kDateGap - kDateWidth, 52});
+    auto const date_left = kFirstColumn + std::max(110.0, service.width + kDateGap);
+    auto const service_end = y + service.height;
+    texts_.push_back({.x = kFirstColumn, .y = y, .block = std::move(service)});
+    return std::max(service_end, add(date_left, y + 10, t.date, {.size = 12}, {kDateWidth, 20})) +
+           2;
+  }
+
+  double add_station(double x, double y, std::string_view name, std::string_view other_name) {
+    y = add(x, y, name, {.size = 15, .bold = true}, {kColumnWidth, 90});
+    return add(x, y, other_name, {.size = 9, .grey = 0.3}, {kColumnWidth, 66});
+  }
+
+  double add_field(
+      double x, double y, char const* label, std::string_view value, double size = 11) {
+    y = add(x, y, label, kLabelStyle, {kColumnWidth, 14});
+    return add(x, y + 1, value, {.size = size}, {kColumnWidth, 84});
+  }
+
+  page_pen& pen_;
+  std::string const& barcode_;
+  std::vector<placed_text> texts_;
+  double height_ = 0;
+};
 
 }  // namespace
 
 std::string pdf_of(paper_order const& order, paper_language language) {
   auto const& l = language == paper_language::zh ? kChinese : kEnglish;
   return pdf_drawn(l.title, [&](page_pen& p) {
-    for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
-      auto const on_page = i % kTicketsPerPage;
-      if (on_page == 0) {
-        if (i > 0) {
-          p.next_page();
-        }
-        p.text(kMargin, kMargin - 8, l.title, {.size = 16, .bold = true});
-        p.text(kMargin + 150, kMargin - 1, fmt::format("{} {}", l.order, order.number),
-               {.size = 9, .grey = 0.45});
+    auto const begin_page = [&] {
+      p.text(kMargin, kMargin - 8, l.title, {.size = 16, .bold = true});
+      p.text(kMargin + 150, kMargin - 1, fmt::format("{} {}", l.order, order.number),
+             {.size = 9, .grey = 0.45});
+      return kFirstTicketTop;
+    };
+    auto y = begin_page();
+    for (auto const& each : order.tickets) {
+      auto const ticket = ticket_layout{p, each, order, l};
+      if (y + ticket.height() > kTicketsBottom) {
+        p.next_page();
+        y = begin_page();
       }
-      draw(p, kMargin + 26 + kTicketHeight * static_cast<double>(on_page), order.tickets[i], order,
-           l);
+      ticket.draw(y);
+      y += ticket.height() + kTicketGap;
     }
   });
 }

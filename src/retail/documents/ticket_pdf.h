@@ -6,9 +6,8 @@
 
 namespace chepiao {
 
-// The tickets as a PDF, A4, three to a page, each with its barcode as squares that print sharply.
-// Texts are set with what fonts the machine has: for Chinese it needs some (fonts-noto-cjk). Throws
-// std::runtime_error.
+// The tickets as an A4 PDF, each with its barcode as squares that print sharply. No text is cut: a
+// ticket with long names grows, so a page holds up to three. Throws std::runtime_error.
 std::string pdf_of(paper_order const&, paper_language);
 
 }  // namespace chepiao

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "catalog/timetable/english_name.h"
 #include "platform/text/amount_text.h"
 #include "server/common/order_text.h"
 #include "server/common/rail_papers.h"
@@ -40,6 +41,20 @@ std::string arrival_text(std::string const& left, std::string const& arrived) {
 // 2026-11-23T07:00:00+08:00
 std::string local(timetable const& schedule, station_id at, instant when) {
   return to_rfc3339(when, schedule.utc_offset(at, when));
+}
+
+struct printed_station {
+  std::string name;        // in the reader's language
+  std::string other_name;  // empty if it is the same
+};
+
+printed_station printed_names(station const& at, paper_language language) {
+  auto english = english_name(at);
+  if (english == at.name) {
+    return {.name = at.name, .other_name = {}};
+  }
+  return language == paper_language::en ? printed_station{std::move(english), at.name}
+                                        : printed_station{at.name, std::move(english)};
 }
 
 }  // namespace
@@ -122,11 +137,15 @@ paper_order ticket_papers::printed(order_view const& order,
     auto const of =
         index < schedule.place_classes.size() ? schedule.place_classes[index] : place_class{};
     auto const who = readable(people, t.passenger);
+    auto const origin = printed_names(*schedule.find(from), language);
+    auto const destination = printed_names(*schedule.find(to), language);
     out.tickets.push_back(
         {.number = to_text(ticket_id{order.order, static_cast<std::uint8_t>(i)}),
          .service = run->numbers.front(),
-         .from = schedule.find(from)->name,
-         .to = schedule.find(to)->name,
+         .from = origin.name,
+         .to = destination.name,
+         .from_other = origin.other_name,
+         .to_other = destination.other_name,
          .date = leaves.substr(0, kDate),
          .departs = leaves.substr(kDate + 1, kTime),
          .arrives = arrival_text(leaves, local(schedule, to, arrives)),
