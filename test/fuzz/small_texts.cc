@@ -1,14 +1,18 @@
 #include <string>
 
 #include "catalog/import/gtfs_value.h"
+#include "catalog/import/native_days.h"
 #include "catalog/import/native_values.h"
 #include "identity/accounts/document.h"
+#include "identity/accounts/email_address.h"
 #include "identity/accounts/form.h"
+#include "identity/accounts/phone_number.h"
 #include "identity/accounts/token.h"
 #include "platform/base/check.h"
 #include "platform/base/ids.h"
 #include "platform/base/service_day.h"
 #include "platform/text/text_fold.h"
+#include "platform/text/typed_text.h"
 #include "platform/text/utf8.h"
 #include "test/fuzz/fuzz.h"
 
@@ -48,9 +52,9 @@ void try_input(std::string_view input) {
   digest_of_token(input);
   check_documents(input);
   parse_gtfs_time(input);
-  parse_gtfs_date(input);
-  parse_gtfs_number(input);
-  parse_gtfs_decimal(input);
+  parse_gtfs_currency(input);
+  without_zero_decimals(input);
+  headsign_is_number(input);
   looks_like_public_number(input);
   parse_day_time(input);
   parse_kilometres(input);
@@ -59,6 +63,12 @@ void try_input(std::string_view input) {
   CHECK(is_utf8(repaired));
   CHECK(!is_utf8(input) || repaired == input);
   normal_username(input);
+  auto const visible = visible_text(input);
+  CHECK(visible_text(visible) == visible);
+  if (auto const email = normal_email(input)) {
+    CHECK(normal_email(*email) == *email);
+  }
+  static_cast<void>(normal_phone(input));
   static_cast<void>(check(new_account{.username = std::string{input},
                                       .password = std::string{input},
                                       .email = std::string{input}}));

@@ -11,6 +11,7 @@
 #include "agency/host/pnr_lines.h"
 #include "agency/host/words.h"
 #include "identity/accounts/document.h"
+#include "identity/accounts/form.h"
 #include "platform/text/text.h"
 #include "platform/text/utf8.h"
 
@@ -78,32 +79,49 @@ constexpr auto kDocuments = std::to_array<document_letters>({
     {"ID", document_type::foreigner_residence},
 });
 
-std::optional<document_type> document_in(turn const& t,
-                                         std::string_view letters,
-                                         std::string_view number) {
+asked<document_type> document_in(turn const& t,
+                                 std::string_view letters,
+                                 std::string_view number,
+                                 std::string_view passenger) {
   auto const today = std::chrono::sys_days{std::chrono::days{t.today().days}};
+  auto const* fault = static_cast<refusal_row const*>(nullptr);
   for (auto const& each : kDocuments) {
-    if (each.text == letters && number_fits(each.type, number, today)) {
-      return each.type;
+    if (each.text == letters) {
+      fault = number_fault(each.type, number, today);
+      if (fault == nullptr) return each.type;
     }
   }
-  return std::nullopt;
+  // With several possible documents, the reason of any one of them would mislead.
+  auto const is_one_type = std::ranges::count(kDocuments, letters, &document_letters::text) == 1;
+  return is_one_type ? no(why_not::foid, *fault, passenger) : no(why_not::foid, passenger);
+}
+
+asked<std::vector<person>> named_people(std::string_view text) {
+  auto people = people_in(text);
+  if (!people) return no(why_not::format);
+  for (auto& each : *people) {
+    auto name = normal_name(each.name, "name");
+    if (!name) return no(why_not::format, row_of(name.error().code));
+    each.name = *std::move(name);
+  }
+  return *std::move(people);
 }
 
 // "CR HK/NI110101199003071234/P1": the carrier and the action say nothing here.
 asked<void> set_document(turn const& t, std::string_view text) {
   auto const number = take_person(text);
   auto const begin = text.rfind('/');
-  auto const typed = trimmed(text.substr(begin == std::string_view::npos ? 0 : begin + 1));
+  auto const typed = normal_number(text.substr(begin == std::string_view::npos ? 0 : begin + 1));
   auto const all = travelling(t.work());
   if (number == 0 && all.size() != 1) return no(why_not::element, "P");
   auto const who = person_called(t, std::max(number, 1));
   if (!who) return std::unexpected{who.error()};
   if (typed.size() < 3) return no(why_not::foid);
-  auto const document = document_in(t, typed.substr(0, 2), typed.substr(2));
-  if (!document) return no(why_not::foid, fmt::format("P{}", std::max(number, 1)));
+  auto const document =
+      document_in(t, typed.substr(0, 2), typed.substr(2), fmt::format("P{}", std::max(number, 1)));
+  if (!document) return std::unexpected{document.error()};
   auto& to = t.work().text.people[*who];
-  to.document = document;
+  to.document = *document;
   to.document_number = typed.substr(2);
   return {};
 }
@@ -172,8 +190,8 @@ answer leaving_page(turn const& t) {
 answer add_names(turn const& t, std::string_view argument) {
   auto& work = t.work();
   if (work.saved) return no(why_not::booked);
-  auto people = people_in(argument);
-  if (!people) return no(why_not::format);
+  auto people = named_people(argument);
+  if (!people) return std::unexpected{people.error()};
   if (work.text.people.size() + people->size() > kPeopleMax) return no(why_not::too_much);
   std::ranges::move(*people, std::back_inserter(work.text.people));
   work.quoted.reset();
@@ -187,8 +205,9 @@ answer add_infant(turn const& t, std::string_view argument) {
   take_person(argument);
   if (!take_word(argument, "IN")) return no(why_not::format);
   auto const people =
-      people_in("1" + std::string{trimmed(argument.substr(0, argument.find("INF")))});
-  if (!people || people->size() != 1) return no(why_not::format);
+      named_people("1" + std::string{trimmed(argument.substr(0, argument.find("INF")))});
+  if (!people) return std::unexpected{people.error()};
+  if (people->size() != 1) return no(why_not::format);
   if (work.text.people.size() >= kPeopleMax) return no(why_not::too_much);
   auto infant = people->front();
   infant.type = passenger_type::child;

@@ -13,7 +13,6 @@ namespace chepiao::host {
 namespace {
 
 constexpr auto kDigits = std::string_view{"0123456789"};
-constexpr auto kNameMax = std::size_t{64};
 
 struct ending {
   std::string_view text;
@@ -46,8 +45,7 @@ std::optional<person> person_in(std::string_view text) {
       break;
     }
   }
-  auto const length = printable_length(text);
-  if (!length || *length == 0 || *length > kNameMax || text.find_first_of(":^|\\@") != text.npos) {
+  if (text.empty() || text.find_first_of(":^|\\@") != text.npos) {
     return std::nullopt;
   }
   out.name = text;

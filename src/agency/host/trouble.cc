@@ -132,6 +132,13 @@ std::unexpected<trouble> no(why_not why, std::string_view detail) {
   return std::unexpected{std::move(out)};
 }
 
+std::unexpected<trouble> no(why_not why, refusal_row const& reason, std::string_view detail) {
+  auto out = no(why, detail);
+  out.error().zh = reason.text_zh;
+  out.error().en = reason.text_en;
+  return out;
+}
+
 std::unexpected<trouble> no(refusal const& why) {
   auto const& row = row_of(why.code);
   auto const* const known = std::ranges::find(kCoreLines, why.code, &core_line::code);

@@ -71,6 +71,8 @@ struct trouble {
 
 // `detail` stands behind the line: which passenger, which office.
 std::unexpected<trouble> no(why_not, std::string_view detail = {});
+// The same with the texts of a more exact reason.
+std::unexpected<trouble> no(why_not, refusal_row const& reason, std::string_view detail = {});
 std::unexpected<trouble> no(refusal const&);
 
 }  // namespace chepiao::host

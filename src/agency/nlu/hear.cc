@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <functional>
+#include <initializer_list>
 #include <utility>
 
 #include "agency/dispatch/ids.h"
@@ -26,7 +27,6 @@ class listener {
  public:
   listener(std::string_view said, surroundings const& around)
       : around_{around},
-        places_{around.schedule},
         classes_{around},
         text_{plain_text(said)},
         small_{lower_case(text_)} {}
@@ -72,6 +72,27 @@ class listener {
     return true;
   }
 
+  // Removes the spaces or dashes from a number that stands next in groups of these sizes.
+  void join_groups(std::initializer_list<std::size_t> sizes) {
+    auto joined = std::string{};
+    auto after = rest();
+    for (auto const size : sizes) {
+      if (!joined.empty()) {
+        if (!after.starts_with(' ') && !after.starts_with('-')) return;
+        after.remove_prefix(1);
+      }
+      // The last character may be an X.
+      if (latin_length(after) != size ||
+          !std::ranges::all_of(after.substr(0, size - 1), is_digit)) {
+        return;
+      }
+      joined += after.substr(0, size);
+      after.remove_prefix(size);
+    }
+    text_.replace(at_, rest().size() - after.size(), joined);
+    small_ = lower_case(text_);
+  }
+
   // Words of letters and digits that mean something by their shape.
   bool take_code() {
     if (!is_alnum(rest().front())) {
@@ -80,6 +101,8 @@ class listener {
     if (auto const spelled = spelled_code(small()); spelled.length > 0) {
       return take_locator(spelled.text, spelled.length);
     }
+    join_groups({6, 8, 4});  // a resident ID number
+    join_groups({3, 4, 4});  // a mobile number
     auto const word = rest().substr(0, latin_length(rest()));
     auto const digits = static_cast<std::size_t>(std::ranges::count_if(word, is_digit));
     auto const is_capitals = std::ranges::none_of(word, is_lower);
@@ -89,7 +112,7 @@ class listener {
     if (word.size() == 11 && digits == 11 && word.front() == '1') return take_contact(word);
     if (digits == 0 && is_capitals && take_stations(word)) return true;
     auto const is_word = digits == 0 && (!is_capitals || read_phrase(small()).length > 0 ||
-                                         places_.read(small(), false).length > 0);
+                                         read_place(around_.schedule, small(), false).length > 0);
     return word.size() == 6 && !is_word && take_locator(upper_case(word), word.size());
   }
 
@@ -162,7 +185,8 @@ class listener {
   }
 
   offer place() {
-    auto const found = places_.read(small(), is_alnum(rest().front()) && place_must_stand_here());
+    auto const found =
+        read_place(around_.schedule, small(), is_alnum(rest().front()) && place_must_stand_here());
     auto const is_inside_run = !run_.empty() && !run_is_latin();
     if (is_inside_run && !mark_follows(found.length)) {
       return {};  // 李长春 is no town
@@ -293,7 +317,6 @@ class listener {
   }
 
   surroundings const& around_;
-  place_words places_;
   class_words classes_;
   std::string text_;
   std::string small_;  // as long as the text

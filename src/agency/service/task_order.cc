@@ -12,8 +12,12 @@
 #include "agency/directory/amount.h"
 #include "agency/directory/task_names.h"
 #include "agency/service/numbers.h"
+#include "identity/accounts/form.h"
+#include "identity/accounts/personal_text.h"
 #include "platform/base/service_day.h"
+#include "platform/text/half_width.h"
 #include "platform/text/json_fields.h"
+#include "platform/text/typed_text.h"
 #include "platform/text/utf8.h"
 
 namespace chepiao::api::cloud {
@@ -25,7 +29,7 @@ constexpr auto kPassengersMax = std::size_t{9};
 constexpr auto kTerminalsMax = std::size_t{1'000};
 constexpr auto kPriorityMax = 5;
 
-enum class shape : std::uint8_t { text, station, day, pnr, office, passengers, amount };
+enum class shape : std::uint8_t { text, station, day, pnr, office, passengers, amount, contact };
 
 struct parameter {
   std::string_view name;
@@ -53,7 +57,7 @@ constexpr auto kBook = std::array{kFrom,
                                   parameter{"train"},
                                   parameter{"class"},
                                   kPassengers,
-                                  parameter{"contact", shape::text, false},
+                                  parameter{"contact", shape::contact, false},
                                   kOffice};
 constexpr auto kOfBooking = std::array{kPnr, kOffice};
 constexpr auto kOfPassengers = std::array{kPnr, kPassengers, kOffice};
@@ -100,6 +104,7 @@ bool fits(shape wanted, std::string_view text) {
     }
     case shape::text:
     case shape::passengers:
+    case shape::contact:
       break;
   }
   return true;
@@ -108,10 +113,13 @@ bool fits(shape wanted, std::string_view text) {
 result<boost::json::value> read_passenger(boost::json::value const& given, std::string path) {
   auto const fields = TRY(json_fields::of(given, std::move(path)));
   TRY(fields.only({"name", "idNo", "idType"}));
-  auto out = boost::json::object{{"name", TRY(fields.text("name", kNameMax))}};
+  auto const name = TRY(personal_text(fields, "name"));
+  auto out = boost::json::object{{"name", TRY(normal_name(name, fields.path_of("name")))}};
   for (auto const* optional : {"idNo", "idType"}) {
     if (fields.has(optional)) {
-      out[optional] = TRY(fields.text(optional, kTextMax));
+      // The host ignores case. Changing it here would change the digest of a repeated request.
+      auto const typed = TRY(personal_text(fields, optional));
+      out[optional] = TRY(normal_line(compact_number(typed), fields.path_of(optional)));
     }
   }
   return out;
@@ -178,6 +186,11 @@ result<task_order> read_parameters(agency::task_type type,
     }
     if (each.is == shape::passengers) {
       written[each.name] = TRY(read_passengers(fields));
+      continue;
+    }
+    if (each.is == shape::contact) {
+      auto const typed = TRY(personal_text(fields, each.name));
+      written[each.name] = TRY(normal_line(half_width(typed), fields.path_of(each.name)));
       continue;
     }
     auto const text = TRY(fields.text(each.name, kTextMax));

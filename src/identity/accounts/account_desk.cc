@@ -6,6 +6,8 @@
 #include <fmt/format.h>
 
 #include "identity/accounts/decision.h"
+#include "identity/accounts/email_address.h"
+#include "identity/accounts/field_reasons.h"
 #include "identity/accounts/form.h"
 #include "identity/accounts/or_refusal.h"
 #include "platform/base/bytes.h"
@@ -287,9 +289,13 @@ void account_desk::welcome(account_id account) {
 void account_desk::ask_confirmation(account_id account,
                                     std::string email,
                                     std::move_only_function<void(result<letter_receipt>)> answer) {
-  if (!email.empty() && !is_email(email)) {
-    answer(refuse(refusal_code::invalid_field, "email"));
-    return;
+  if (!email.empty()) {
+    auto normal = normal_email(email);
+    if (!normal) {
+      answer(std::unexpected{normal.error()});
+      return;
+    }
+    email = *std::move(normal);
   }
   if (!readers_.admit(text_of_id(account), with_.time.now())) {
     answer(refuse(refusal_code::too_many_attempts));
@@ -305,7 +311,7 @@ void account_desk::ask_confirmation(account_id account,
           return refuse(refusal_code::unknown_account);
         }
         if (to->empty()) {
-          return refuse(refusal_code::invalid_field, "email");
+          return refuse_field(field_reason::email_missing, "email");
         }
         auto const said = proofs_.write(db, receipt, proof_purpose::confirm_email, account, *to);
         return letters{
@@ -339,8 +345,11 @@ void account_desk::confirm_email(letter_proof proof,
 
 std::vector<contact_row> account_desk::named(identity_db& db,
                                              std::string_view name_or_email) const {
-  if (name_or_email.find('@') != std::string_view::npos) {
-    return db.contacts.with_email(email_key(with_.keys, name_or_email));
+  auto const normal = normal_email(name_or_email);
+  if (normal || name_or_email.contains('@')) {
+    // Addresses from release 0.1.0 and from identity providers are stored as they were given.
+    auto found = db.contacts.with_email(email_key(with_.keys, name_or_email));
+    return found.empty() && normal ? db.contacts.with_email(email_key(with_.keys, *normal)) : found;
   }
   auto found = db.contacts.find(normal_username(name_or_email));
   return found ? std::vector{*std::move(found)} : std::vector<contact_row>{};

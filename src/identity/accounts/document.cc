@@ -4,7 +4,9 @@
 #include <array>
 #include <utility>
 
+#include "identity/accounts/field_reasons.h"
 #include "platform/text/text.h"
+#include "platform/text/typed_text.h"
 
 namespace chepiao {
 namespace {
@@ -51,10 +53,16 @@ bool is_birth_date(std::string_view yyyymmdd, std::chrono::sys_days today) {
          std::chrono::sys_days{date} <= today;
 }
 
-bool is_resident_id(std::string_view number, std::chrono::sys_days today) {
-  return number.size() == 18 && all_digits(number.substr(0, 17)) &&
-         number.back() == check_character(number.substr(0, 17)) &&
-         is_birth_date(number.substr(6, 8), today);
+refusal_row const* resident_id_fault(std::string_view number, std::chrono::sys_days today) {
+  if (number.size() != 18 || !all_digits(number.substr(0, 17)) ||
+      !(is_digit(number.back()) || number.back() == 'X')) {
+    return &field_reason::resident_id_shape;
+  }
+  if (!is_birth_date(number.substr(6, 8), today)) {
+    return &field_reason::resident_id_birth_date;
+  }
+  return number.back() == check_character(number.substr(0, 17)) ? nullptr
+                                                                : &field_reason::resident_id_check;
 }
 
 bool is_hk_macau_permit(std::string_view number) {
@@ -71,25 +79,44 @@ bool is_taiwan_permit(std::string_view number) {
 }  // namespace
 
 std::string normal_number(std::string_view number) {
-  auto normal = std::string{trimmed(number)};
+  auto normal = compact_number(number);
+  // Chinese input methods offer these for the X at the end of a resident ID number.
+  for (auto const like_x : std::to_array<std::string_view>({"Ⅹ", "ⅹ", "×"})) {
+    if (normal.ends_with(like_x)) {
+      normal.replace(normal.size() - like_x.size(), like_x.size(), "X");
+    }
+  }
   std::ranges::transform(normal, normal.begin(), to_upper);
   return normal;
 }
 
-bool number_fits(document_type type, std::string_view normal, std::chrono::sys_days today) {
+refusal_row const* number_fault(document_type type,
+                                std::string_view normal,
+                                std::chrono::sys_days today) {
+  if (normal.empty()) {
+    return &field_reason::document_number_missing;
+  }
   switch (type) {
     case document_type::resident_id:
-      return is_resident_id(normal, today);
+      return resident_id_fault(normal, today);
     case document_type::passport:
-      return is_between(normal.size(), 5, 17) && all_digits_or_letters(normal);
+      return is_between(normal.size(), 5, 17) && all_digits_or_letters(normal)
+                 ? nullptr
+                 : &field_reason::passport_shape;
     case document_type::hk_macau_permit:
-      return is_hk_macau_permit(normal);
+      return is_hk_macau_permit(normal) ? nullptr : &field_reason::hk_macau_permit_shape;
     case document_type::taiwan_permit:
-      return is_taiwan_permit(normal);
+      return is_taiwan_permit(normal) ? nullptr : &field_reason::taiwan_permit_shape;
     case document_type::foreigner_residence:
-      return (normal.size() == 15 || normal.size() == 18) && all_digits_or_letters(normal);
+      return (normal.size() == 15 || normal.size() == 18) && all_digits_or_letters(normal)
+                 ? nullptr
+                 : &field_reason::foreigner_residence_shape;
   }
-  return false;
+  return &field_reason::document_type_unknown;
+}
+
+bool number_fits(document_type type, std::string_view normal, std::chrono::sys_days today) {
+  return number_fault(type, normal, today) == nullptr;
 }
 
 std::optional<std::chrono::year_month_day> birth_date_in(document_type type,

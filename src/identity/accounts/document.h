@@ -9,12 +9,18 @@
 
 namespace chepiao {
 
-// The form in which numbers are compared and stored: upper case, no blanks at the ends.
+// A document number in the form that is compared and stored: upper-case ASCII without spaces or
+// dashes, however it was typed.
 std::string normal_number(std::string_view);
 
 // Whether a normal number has the shape of its document; for a resident's card also the check
 // character of GB 11643 and a real birth date from 1800 to `today`.
 bool number_fits(document_type, std::string_view normal, std::chrono::sys_days today);
+
+// The reason why it does not fit, from field_reasons.h; null when it fits.
+refusal_row const* number_fault(document_type,
+                                std::string_view normal,
+                                std::chrono::sys_days today);
 
 // The birth date that a resident's card bears; nothing for other documents. Requires number_fits.
 std::optional<std::chrono::year_month_day> birth_date_in(document_type, std::string_view normal);

@@ -4,15 +4,26 @@
 #include <utility>
 
 #include "identity/accounts/document.h"
+#include "identity/accounts/email_address.h"
+#include "identity/accounts/field_reasons.h"
 #include "platform/text/text.h"
+#include "platform/text/typed_text.h"
 
 namespace chepiao {
 namespace {
 
 constexpr auto kPasswordMin = std::size_t{8};
-constexpr auto kPasswordMax = std::size_t{128};
-constexpr auto kEmailMax = std::size_t{254};  // of RFC 5321's path, without its brackets
-constexpr auto kNameMax = std::size_t{64};
+
+struct line_rule {
+  std::size_t length_max;
+  refusal_row const& invisible;
+  refusal_row const& unprintable;
+  refusal_row const& too_long;
+};
+constexpr auto kNameRule = line_rule{64, field_reason::name_invisible,
+                                     field_reason::name_unprintable, field_reason::name_too_long};
+constexpr auto kLineRule = line_rule{200, field_reason::text_invisible,
+                                     field_reason::text_unprintable, field_reason::text_too_long};
 
 bool is_username(std::string_view text) {
   return text.size() >= 3 && text.size() <= 64 && std::ranges::all_of(text, [](char c) {
@@ -20,12 +31,21 @@ bool is_username(std::string_view text) {
          });
 }
 
-bool is_name(std::string_view text) {
-  if (text.size() > kNameMax * 4) {
-    return false;
+refusal_row const* line_fault(std::string_view visible, line_rule const& rule) {
+  if (visible.empty()) return &rule.invisible;
+  auto const length = printable_length(visible);
+  if (!length) return &rule.unprintable;
+  return *length > rule.length_max ? &rule.too_long : nullptr;
+}
+
+result<std::string> checked_line(std::string_view typed,
+                                 line_rule const& rule,
+                                 std::string_view field) {
+  auto text = visible_text(typed);
+  if (auto const* const fault = line_fault(text, rule)) {
+    return refuse_field(*fault, std::string{field});
   }
-  auto const length = printable_length(text);
-  return length && *length >= 1 && *length <= kNameMax;
+  return text;
 }
 
 std::string below(std::string_view prefix, std::string_view field) {
@@ -40,46 +60,45 @@ std::string normal_username(std::string_view username) {
   return normal;
 }
 
-bool is_email(std::string_view text) {
-  auto const at = text.find('@');
-  return text.size() <= kEmailMax && at != std::string_view::npos && at > 0 &&
-         at + 1 < text.size() && text.find('@', at + 1) == std::string_view::npos &&
-         text.find(' ') == std::string_view::npos && printable_length(text).has_value();
+result<std::string> normal_name(std::string_view typed, std::string_view field) {
+  return checked_line(typed, kNameRule, field);
+}
+
+result<std::string> normal_line(std::string_view typed, std::string_view field) {
+  return checked_line(typed, kLineRule, field);
 }
 
 result<void> check_password(std::string_view password) {
-  if (password.size() < kPasswordMin) {
-    return refuse(refusal_code::weak_password, "password");
+  auto const length = character_count(password);
+  if (length > kPasswordLengthMax || password.size() > kStoredPasswordBytesMax) {
+    return refuse_field(field_reason::password_too_long, "password");
   }
-  if (password.size() > kPasswordMax) {
-    return refuse(refusal_code::invalid_field, "password");
+  if (length < kPasswordMin) {
+    return refuse(refusal_code::weak_password, "password");
   }
   return {};
 }
 
 result<void> check(new_account const& account) {
   if (!is_username(account.username)) {
-    return refuse(refusal_code::invalid_field, "username");
+    return refuse_field(field_reason::username_shape, "username");
   }
-  if (!is_email(account.email)) {
-    return refuse(refusal_code::invalid_field, "email");
-  }
+  TRY(normal_email(account.email));
   return check_password(account.password);
 }
 
 result<void> check(traveller const& t, std::string_view prefix, std::chrono::sys_days today) {
-  if (!is_name(trimmed(t.name))) {
-    return refuse(refusal_code::invalid_field, below(prefix, "name"));
+  if (auto const* const fault = line_fault(visible_text(t.name), kNameRule)) {
+    return refuse_field(*fault, below(prefix, "name"));
   }
   if (t.document > document_type::foreigner_residence) {
-    return refuse(refusal_code::invalid_field, below(prefix, "document_type"));
+    return refuse_field(field_reason::document_type_unknown, below(prefix, "document_type"));
   }
-  if (t.document_number.size() > kNameMax ||
-      !number_fits(t.document, normal_number(t.document_number), today)) {
-    return refuse(refusal_code::invalid_field, below(prefix, "document_number"));
+  if (auto const* const fault = number_fault(t.document, normal_number(t.document_number), today)) {
+    return refuse_field(*fault, below(prefix, "document_number"));
   }
   if (t.type > passenger_type::disabled) {
-    return refuse(refusal_code::invalid_field, below(prefix, "type"));
+    return refuse_field(field_reason::passenger_type_unknown, below(prefix, "type"));
   }
   return {};
 }

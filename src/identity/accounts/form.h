@@ -1,6 +1,7 @@
 #pragma once
 
 #include <chrono>
+#include <cstddef>
 #include <string>
 #include <string_view>
 
@@ -12,8 +13,15 @@ namespace chepiao {
 // User names are compared and stored in lower case.
 std::string normal_username(std::string_view);
 
-// Only a letter tells whether an address exists; this keeps out what is none at all.
-bool is_email(std::string_view);
+// A password has 8 to 128 characters, each of at most four bytes.
+inline constexpr auto kPasswordLengthMax = std::size_t{128};
+inline constexpr auto kStoredPasswordBytesMax = 4 * kPasswordLengthMax;
+
+// A person's name as it is stored: 1 to 64 characters of visible text. Refusal: invalid_field.
+result<std::string> normal_name(std::string_view typed, std::string_view field);
+
+// The same for another line of text, such as a company or an address, of up to 200 characters.
+result<std::string> normal_line(std::string_view typed, std::string_view field);
 
 // Refusals: weak_password; invalid_field when it is too long.
 result<void> check_password(std::string_view);

@@ -13,6 +13,7 @@
 #include "identity/accounts/api_clients.h"
 #include "identity/accounts/attempt_limit.h"
 #include "identity/accounts/device_sign_ins.h"
+#include "identity/accounts/email_address.h"
 #include "identity/accounts/form.h"
 #include "identity/accounts/hashing_pool.h"
 #include "identity/accounts/identity_jobs.h"
@@ -39,7 +40,6 @@ constexpr auto kReaders = std::size_t{3};
 constexpr auto kWritesMax = std::size_t{8192};
 constexpr auto kRecentTravellersMax = std::size_t{65'536};
 constexpr auto kTravellersMax = std::size_t{64};  // in one call
-constexpr auto kPasswordBytesMax = std::size_t{128};
 
 // Residents' birth dates are days in China.
 constexpr auto kChinaOffset = std::chrono::hours{8};
@@ -273,6 +273,7 @@ void identity::create_account(new_account account, answer_to<account_id> answer)
     answer(std::unexpected{shape.error()});
     return;
   }
+  account.email = *normal_email(account.email);
   auto request = std::make_shared<sign_up_request>(std::move(account), std::move(answer));
   if (!impl_->hashing.post(hashing_kind::sign_up, [this, request] { impl_->sign_up(*request); })) {
     request->answer(refuse(impl_->why_not_hashed()));
@@ -294,7 +295,7 @@ void identity::sign_in(credentials shown, visitor from, bool renewed, answer_to<
   shown.username = normal_username(shown.username);
   // No password is longer; what is will not match, but it does not hold the memory of a queue
   // either.
-  shown.password.resize(std::min(shown.password.size(), kPasswordBytesMax + 1));
+  shown.password.resize(std::min(shown.password.size(), kStoredPasswordBytesMax + 1));
   auto const attempt = attempt_limit::key_of(shown.username, from.peer);
   auto request = std::make_shared<sign_in_request>(std::move(shown), std::move(from), renewed,
                                                    attempt, std::move(answer));

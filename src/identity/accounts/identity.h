@@ -41,7 +41,7 @@ enum class document_type : std::uint8_t {
 
 struct new_account {
   std::string username;  // 3..64 of letters, digits, . _ - (compared without case)
-  std::string password;  // 8..128 bytes
+  std::string password;  // 8..128 characters
   std::string email;
   outbound::language speaks = outbound::language::zh;  // in letters
 };

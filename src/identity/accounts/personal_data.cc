@@ -1,6 +1,7 @@
 #include "identity/accounts/personal_data.h"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 #include "identity/accounts/decision.h"
@@ -193,7 +194,7 @@ void personal_data::set_phone(account_id account,
                               std::move_only_function<void(result<void>)> tell) {
   auto const normal = normal_phone(typed);
   if (!normal && !typed.empty()) {
-    return tell(refuse(refusal_code::invalid_field, "phone"));
+    return tell(std::unexpected{normal.error()});
   }
   auto row = stored_phone{};
   if (normal) {
@@ -210,12 +211,15 @@ void personal_data::set_phone(account_id account,
 }
 
 std::vector<account_id> personal_data::with_phone(std::string_view typed) const {
-  auto const normal = normal_phone(typed);
-  if (!normal) {
-    return {};
-  }
-  return with_.readers.with(
-      [&](identity_db& db) { return db.persons.with_phone(hash_of(*normal)); });
+  auto const literal = literal_phone(typed);
+  auto const normal = normal_phone(typed).value_or(literal);
+  return with_.readers.with([&](identity_db& db) {
+    auto found = db.persons.with_phone(hash_of(normal));
+    if (literal != normal) {
+      std::ranges::copy(db.persons.with_phone(hash_of(literal)), std::back_inserter(found));
+    }
+    return found;
+  });
 }
 
 void personal_data::erase(account_id account, std::move_only_function<void(result<void>)> tell) {

@@ -1,15 +1,22 @@
 #pragma once
 
-#include <optional>
 #include <string>
 #include <string_view>
 
+#include "platform/base/result.h"
+
 namespace chepiao {
 
-// The one form in which a phone number is compared and stored: E.164, "+8613800138000". Blanks,
-// hyphens, dots and brackets do not matter, 00 stands for +, and a mobile number of China may come
-// without its country. Nothing for what cannot be a number.
-std::optional<std::string> normal_phone(std::string_view);
+// A phone number in the form that is compared and stored: E.164, "+8613800138000". Separators and
+// the width of digits do not matter, 00 stands for +, and a trunk prefix as in "+44 (0)20" is
+// dropped. Only a mobile number of mainland China may come without its country code, since any
+// other could belong to several countries. Refuses, naming `phone` and the reason, a number that
+// cannot exist.
+result<std::string> normal_phone(std::string_view typed);
+
+// The digits as typed, with + for 00, and unchecked. Release 0.1.0 stored numbers this way, trunk
+// prefix included.
+std::string literal_phone(std::string_view typed);
 
 // "**********8000": the last four digits. Requires a normal number.
 std::string masked_phone(std::string_view normal);

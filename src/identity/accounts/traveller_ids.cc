@@ -4,7 +4,7 @@
 
 #include "identity/accounts/document.h"
 #include "platform/base/bytes.h"
-#include "platform/text/text.h"
+#include "platform/text/typed_text.h"
 
 namespace chepiao {
 namespace {
@@ -20,7 +20,7 @@ std::uint64_t id_of(keyed_hash const& hasher, byte_writer const& message) {
 }  // namespace
 
 traveller normal_form(traveller t) {
-  t.name = std::string{trimmed(t.name)};
+  t.name = visible_text(t.name);
   t.document_number = normal_number(t.document_number);
   return t;
 }

@@ -6,8 +6,8 @@
 
 namespace chepiao {
 
-// A traveller in the one form that is hashed and stored: name without blanks at its ends, normal
-// number.
+// A traveller in the one form that is hashed and stored: the visible text of the name, and the
+// normal number.
 traveller normal_form(traveller);
 
 // Keyed hashes of a normal form, never 0. The passenger differs from account to account, the

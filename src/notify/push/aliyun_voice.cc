@@ -13,6 +13,7 @@
 #include "platform/text/byte_view.h"
 #include "platform/text/form.h"
 #include "platform/text/hex.h"
+#include "platform/text/typed_text.h"
 
 // A call that reads a template aloud: https://help.aliyun.com/zh/vms/developer-reference/
 // api-dyvmsapi-2017-05-25-singlecallbytts. Signed as RPC requests are:
@@ -82,8 +83,8 @@ std::string spoken(message const& m, std::string_view names) {
 
 // Aliyun takes digits only, with a country code only for numbers outside mainland China.
 std::string aliyun_phone_number(std::string_view written) {
-  auto number = std::string{written};
-  std::erase_if(number, [](char c) { return std::string_view{" -()"}.contains(c); });
+  auto number = compact_number(written);
+  std::erase_if(number, [](char c) { return std::string_view{".()"}.contains(c); });
   for (auto const prefix : std::to_array<std::string_view>({"+86", "0086", "+"})) {
     if (number.starts_with(prefix)) {
       return number.substr(prefix.size());

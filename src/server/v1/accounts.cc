@@ -4,17 +4,15 @@
 #include <fmt/format.h>
 
 #include "identity/accounts/account_desk.h"
+#include "identity/accounts/personal_text.h"
 #include "platform/text/json_text.h"
 #include "server/common/answers.h"
 #include "server/common/caller.h"
 #include "server/common/json_body.h"
-#include "server/v1/credential_sizes.h"
 #include "server/v1/session_routes.h"
 
 namespace chepiao::api::v1 {
 namespace {
-
-constexpr std::size_t kEmailBytesMax = 254;
 
 struct account_wish {
   std::string key;
@@ -29,9 +27,9 @@ result<account_wish> read_account(http::request& request) {
   auto const body = TRY(parse_body(request, memory));
   auto const fields = json_fields{body, ""};
   TRY(fields.only({"username", "password", "email", "language"}));
-  auto const username = TRY(fields.text("username", kUsernameBytesMax));
-  auto const password = TRY(fields.text("password", kPasswordBytesMax));
-  auto const email = TRY(fields.text("email", kEmailBytesMax));
+  auto const username = TRY(personal_text(fields, "username"));
+  auto const password = TRY(personal_text(fields, "password"));
+  auto const email = TRY(personal_text(fields, "email"));
   auto const speaks = fields.has("language") ? TRY(fields.text("language", 2)) : "zh";
   if (speaks != "zh" && speaks != "en") {
     return refuse(refusal_code::invalid_field, "language");

@@ -7,57 +7,18 @@
 
 #include "identity/accounts/invoice_book.h"
 #include "platform/text/json_text.h"
-#include "platform/text/text.h"
 #include "retail/documents/invoice_pdf.h"
-#include "retail/documents/invoice_rules.h"
 #include "retail/documents/invoice_ubl.h"
 #include "server/common/answers.h"
-#include "server/common/json_body.h"
 #include "server/v1/document_routes.h"
+#include "server/v1/invoice_buyer.h"
 #include "server/v1/invoice_maker.h"
 #include "server/v1/order_answer.h"
 
 namespace chepiao::api::v1 {
 namespace {
 
-constexpr auto kBuyerNameMax = std::size_t{200};
-constexpr auto kTaxNumberBytesMax = std::size_t{32};
-constexpr auto kCountrySize = std::size_t{2};
-
 using invoices = std::vector<paper_invoice>;
-
-// A line of text to be printed.
-result<std::string> line(json_fields const& fields, std::string_view name, std::size_t bytes_max) {
-  auto const text = trimmed(TRY(fields.text(name, bytes_max)));
-  if (text.empty() || !printable_length(text)) {
-    return refuse(refusal_code::invalid_field, fields.path_of(name));
-  }
-  return std::string{text};
-}
-
-result<invoice_party> read_buyer(http::request const& request) {
-  auto memory = json_memory{};
-  auto const body = TRY(parse_body(request, memory));
-  auto const fields = json_fields{body, ""};
-  TRY(fields.only({"name", "tax_number", "address", "country"}));
-  auto out = invoice_party{.name = TRY(line(fields, "name", kBuyerNameMax))};
-  if (fields.has("tax_number")) {
-    out.tax_number = TRY(line(fields, "tax_number", kTaxNumberBytesMax));
-    auto const fits = std::ranges::all_of(
-        out.tax_number, [](char c) { return is_digit(c) || is_upper(c) || c == '-' || c == '.'; });
-    if (!fits) return refuse(refusal_code::invalid_field, "tax_number");
-  }
-  if (fields.has("address")) {
-    out.address = TRY(line(fields, "address", kBuyerNameMax));
-  }
-  if (fields.has("country")) {
-    out.country = TRY(line(fields, "country", kCountrySize));
-    if (!std::ranges::all_of(out.country, is_upper) || !en16931_country(out.country)) {
-      return refuse(refusal_code::invalid_field, "country");
-    }
-  }
-  return out;
-}
 
 invoices read_kept(std::vector<kept_invoice> const& kept) {
   auto out = invoices{};
@@ -167,7 +128,7 @@ void order_invoices::operator()(http::request const& request, reply_to reply) co
   }
   auto buyer = std::optional<invoice_party>{};
   if (shown == form::made_out) {
-    auto read = read_buyer(request);
+    auto read = read_invoice_buyer(request);
     if (!read) {
       return reply->respond(refused(read.error()));
     }

@@ -2,6 +2,7 @@
 #include <utility>
 
 #include "identity/accounts/account_desk.h"
+#include "identity/accounts/personal_text.h"
 #include "identity/accounts/session_book.h"
 #include "platform/text/json_text.h"
 #include "server/common/answers.h"
@@ -15,7 +16,7 @@
 namespace chepiao::api::v1 {
 namespace {
 
-constexpr std::size_t kAddressBytesMax = 254;  // of an address
+constexpr std::size_t kAddressBytesMax = 1024;  // 254 characters, which may be full-width
 constexpr std::size_t kLetterTokenMax = 64;
 
 http::response told(result<letter_receipt> const& receipt) {
@@ -53,7 +54,7 @@ result<recovery> recovery_in(http::request const& request) {
   TRY(fields.only({"token", "receipt", "code", "password"}));
   auto proof = TRY(proof_in(fields));
   return recovery{.proof = std::move(proof),
-                  .password = std::string{TRY(fields.text("password", kPasswordBytesMax))}};
+                  .password = std::string{TRY(personal_text(fields, "password"))}};
 }
 
 result<letter_proof> confirmation_in(http::request const& request) {
@@ -86,7 +87,7 @@ result<address_wish> address_in(http::request const& request) {
   if (!fields.has("email")) {
     return address_wish{};
   }
-  return address_wish{.email = std::string{TRY(fields.text("email", kAddressBytesMax))},
+  return address_wish{.email = std::string{TRY(personal_text(fields, "email"))},
                       .password = std::string{TRY(fields.text("password", kPasswordBytesMax))}};
 }
 

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "identity/accounts/account_desk.h"
+#include "identity/accounts/personal_text.h"
 #include "identity/accounts/second_factors.h"
 #include "identity/accounts/session_book.h"
 #include "platform/text/json_text.h"
@@ -63,7 +64,7 @@ result<passwords> passwords_in(http::request const& request) {
   auto const fields = json_fields{body, ""};
   TRY(fields.only({"old_password", "password"}));
   return passwords{.old_one = std::string{TRY(fields.text("old_password", kPasswordBytesMax))},
-                   .new_one = std::string{TRY(fields.text("password", kPasswordBytesMax))}};
+                   .new_one = std::string{TRY(personal_text(fields, "password"))}};
 }
 
 }  // namespace

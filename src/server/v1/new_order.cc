@@ -7,6 +7,8 @@
 #include <utility>
 
 #include "identity/accounts/document.h"
+#include "identity/accounts/personal_text.h"
+#include "identity/accounts/traveller_ids.h"
 #include "sales/command/refusals.h"
 #include "sales/inventory/relay.h"
 #include "server/common/json_body.h"
@@ -19,7 +21,6 @@ namespace json = boost::json;
 
 constexpr std::size_t kShortBytesMax = 64;
 constexpr std::size_t kPlaceBytesMax = 256;
-constexpr std::size_t kNameBytesMax = 256;
 constexpr std::size_t kPassengersReadMax = 64;  // beyond: not even counted as too many
 
 template <typename Enum>
@@ -126,7 +127,7 @@ result<void> check_age(traveller const& who,
                        std::string const& path) {
   constexpr auto kLapUnder = 6;
   constexpr auto kChildUnder = 14;
-  auto const born = birth_date_in(who.document, normal_number(who.document_number));
+  auto const born = birth_date_in(who.document, who.document_number);
   if (!born || who.type != passenger_type::child) {
     return {};
   }
@@ -157,17 +158,17 @@ result<traveller> read_traveller(identity const& people,
                                  std::string const& path) {
   auto const fields = TRY(json_fields::of(value, path));
   TRY(fields.only({"name", "document_type", "document_number", "type", "on_lap"}));
-  auto const name = TRY(fields.text("name", kNameBytesMax));
-  auto const document = TRY(one_of(fields, "document_type", kDocumentTypes));
-  auto const number = TRY(fields.text("document_number", kShortBytesMax));
-  auto type = passenger_type::adult;
-  if (fields.has("type")) {
-    type = TRY(one_of(fields, "type", kPassengerTypes));
-  }
-  auto who = traveller{.name = std::string{name},
-                       .document = document,
-                       .document_number = std::string{number},
-                       .type = type};
+  auto const name = TRY(personal_text(fields, "name"));
+  auto const document = one_of(fields, "document_type", kDocumentTypes);
+  if (!document) return refuse_field(field_reason::document_type_unknown, document.error().field);
+  auto const number = TRY(personal_text(fields, "document_number"));
+  auto const type =
+      fields.has("type") ? one_of(fields, "type", kPassengerTypes) : passenger_type::adult;
+  if (!type) return refuse_field(field_reason::passenger_type_unknown, type.error().field);
+  auto who = normal_form({.name = std::string{name},
+                          .document = *document,
+                          .document_number = std::string{number},
+                          .type = *type});
   TRY(people.validate(who, path));
   return who;
 }
@@ -191,6 +192,14 @@ result<leg_request> read_leg(timetable const& schedule,
                          .seats = std::move(seats)};
   TRY(read_places(fields, leg));
   return leg;
+}
+
+result<void> check_ages(std::vector<traveller> const& travellers, service_day day) {
+  for (auto i = std::size_t{0}; i < travellers.size(); ++i) {
+    TRY(check_age(travellers[i], false, std::chrono::sys_days{std::chrono::days{day.days}},
+                  path_in("passengers", i)));
+  }
+  return {};
 }
 
 result<std::vector<traveller>> read_travellers(timetable const& schedule,

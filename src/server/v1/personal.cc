@@ -6,6 +6,7 @@
 
 #include "identity/accounts/invoice_book.h"
 #include "identity/accounts/personal_data.h"
+#include "identity/accounts/personal_text.h"
 #include "notify/outbox/outbox.h"
 #include "platform/db/sqlite.h"
 #include "platform/text/json_text.h"
@@ -26,7 +27,6 @@ namespace {
 
 constexpr auto kOrdersPerPage = std::size_t{100};
 constexpr auto kPagesMax = 100;  // of orders in one file
-constexpr auto kPhoneBytesMax = std::size_t{40};
 
 http::response nothing() {
   auto gone = private_json(204, {});
@@ -146,7 +146,7 @@ result<std::string> read_phone(http::request const& request) {
   auto const body = TRY(parse_body(request, memory));
   auto const fields = json_fields{body, ""};
   TRY(fields.only({"phone"}));
-  return std::string{TRY(fields.text("phone", kPhoneBytesMax))};
+  return std::string{TRY(personal_text(fields, "phone"))};
 }
 
 outcome phone_answer(identity const& people, account_id account) {

@@ -127,7 +127,7 @@ TEST(identity, answers_everybody_before_it_goes) {
   for (auto i = 0; i < 30; ++i) {
     who->sign_in("nobody", "wrong password", std::to_string(i),
                  [&](result<session> const&) { ++answers; });
-    who->create_account({"user" + std::to_string(i), "correct horse", "a@b"},
+    who->create_account({"user" + std::to_string(i), "correct horse", "a@example.org"},
                         [&](result<account_id> const&) { ++answers; });
   }
   who.close();
@@ -139,7 +139,7 @@ TEST(identity, finishes_its_work_before_it_stops_and_takes_no_more) {
   auto const account = who.sign_up("wei").value();
   auto made = std::atomic<int>{0};
   for (auto i = 0; i < 20; ++i) {
-    who->create_account({"user" + std::to_string(i), "correct horse", "a@b"},
+    who->create_account({"user" + std::to_string(i), "correct horse", "a@example.org"},
                         [&](result<account_id> const& answer) { made += answer ? 1 : 0; });
   }
   who->stop();
@@ -164,7 +164,7 @@ TEST(sign_up, leaves_half_of_the_places_to_sign_ins) {
   entered.wait();
   auto answered = std::latch{4};
   for (auto i = 0; i < 2; ++i) {
-    who->create_account({"user" + std::to_string(i), "correct horse", "a@b"},
+    who->create_account({"user" + std::to_string(i), "correct horse", "a@example.org"},
                         [&](result<account_id> const&) { answered.count_down(); });
   }
   EXPECT_EQ(who.sign_up("maria").error().code, refusal_code::overloaded);

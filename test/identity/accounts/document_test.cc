@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "identity/accounts/field_reasons.h"
+
 namespace chepiao::document_tests {
 namespace {
 
@@ -25,7 +27,16 @@ TEST(resident_id, needs_its_check_character) {
 TEST(resident_id, fits_however_it_is_typed) {
   EXPECT_TRUE(fits(resident_id, "11010519491231002x"));
   EXPECT_TRUE(fits(resident_id, " 11010519491231002X\xE3\x80\x80"));
-  EXPECT_FALSE(fits(resident_id, "1101051949 1231002X"));
+  EXPECT_TRUE(fits(resident_id, "1101051949 1231002X"));
+  EXPECT_TRUE(fits(resident_id, "１１０１０５－１９４９１２３１－００２×"));
+}
+
+TEST(resident_id, is_refused_with_the_reason) {
+  auto const fault = [](std::string_view n) { return number_fault(resident_id, n, kToday); };
+  EXPECT_EQ(fault(""), &field_reason::document_number_missing);
+  EXPECT_EQ(fault("110105491231002"), &field_reason::resident_id_shape);
+  EXPECT_EQ(fault("11010519491331002X"), &field_reason::resident_id_birth_date);
+  EXPECT_EQ(fault("110105194912310021"), &field_reason::resident_id_check);
 }
 
 TEST(resident_id, has_eighteen_characters) {
@@ -81,7 +92,8 @@ TEST(passport, has_5_to_17_letters_or_digits) {
   EXPECT_TRUE(fits(passport, "ab123456789012345"));
   EXPECT_FALSE(fits(passport, "E123"));
   EXPECT_FALSE(fits(passport, "E12345678901234567"));
-  EXPECT_FALSE(fits(passport, "E1234-5"));
+  EXPECT_TRUE(fits(passport, "E1234-5"));
+  EXPECT_FALSE(fits(passport, "E1234?5"));
   EXPECT_FALSE(fits(passport, "E1234\xC3\xA9"));
 }
 

@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "identity/accounts/field_reasons.h"
 #include "platform/text/text.h"
 #include "test/identity/accounts/people.h"
 
@@ -46,14 +47,17 @@ TEST(account_form, names_the_field_that_is_wrong) {
   EXPECT_EQ(field_of(check(account)), "username");
 }
 
-TEST(account_form, wants_passwords_of_8_to_128_bytes) {
+TEST(account_form, wants_passwords_of_8_to_128_characters) {
   auto account = good_account();
   account.password = "1234567";
   EXPECT_EQ(check(account).error().code, refusal_code::weak_password);
   account.password = std::string(128, 'p');
   EXPECT_TRUE(check(account));
   account.password += 'p';
-  EXPECT_EQ(check(account).error().code, refusal_code::invalid_field);
+  EXPECT_EQ(check(account), refuse_field(field_reason::password_too_long, "password"));
+  EXPECT_EQ(row_of(check(account).error().code).wire_code, "invalid_field");
+  account.password = "七个字不够长度";
+  EXPECT_EQ(check(account).error().code, refusal_code::weak_password);
 }
 
 TEST(traveller_form, names_the_field_below_its_prefix) {

@@ -6,6 +6,7 @@
 #include <gtest/gtest.h>
 
 #include "identity/accounts/access_control.h"
+#include "identity/accounts/field_reasons.h"
 #include "identity/accounts/phone_number.h"
 #include "sales/command/refusals.h"
 #include "test/identity/accounts/people.h"
@@ -37,18 +38,30 @@ bool stands_somewhere(std::filesystem::path const& folder, std::string const& te
 }
 
 TEST(phone, has_one_form_however_it_is_typed) {
-  for (auto const* typed : {"13800138000", "+86 138 0013 8000", "0086-138-0013-8000",
-                            " +86 (138) 0013.8000 ", "8613800138000"}) {
-    EXPECT_EQ(normal_phone(typed),
-              typed[0] == '8' ? std::nullopt : std::optional<std::string>{"+8613800138000"})
-        << typed;
+  for (auto const* typed :
+       {"13800138000", "+86 138 0013 8000", "0086-138-0013-8000", " +86 (138) 0013.8000 ",
+        "8613800138000", "（＋８６）138\u30000013800０"}) {
+    EXPECT_EQ(normal_phone(typed), "+8613800138000") << typed;
   }
   EXPECT_EQ(normal_phone("+41 44 668 18 00"), "+41446681800");
-  for (auto const* typed : {"", "+", "110", "+0441234567", "+12345678901234567", "+49 30 CALL ME",
-                            "12345678901", "+861380013800０"}) {
-    EXPECT_EQ(normal_phone(typed), std::nullopt) << typed;
-  }
+  EXPECT_EQ(normal_phone("+49 (0)30/1234567"), "+49301234567");
+  EXPECT_EQ(normal_phone("+39 06 6988 1234"), "+390669881234");  // this zero is part of the number
+  EXPECT_EQ(normal_phone("194 0000 0000"), "+8619400000000");    // a range newer than the library
   EXPECT_EQ(masked_phone("+8613800138000"), "**********8000");
+}
+
+TEST(phone, is_refused_with_the_reason) {
+  using namespace field_reason;
+  auto const expect = [](refusal_row const& reason, std::vector<std::string> const& numbers) {
+    for (auto const& typed : numbers) {
+      EXPECT_EQ(normal_phone(typed), refuse_field(reason, "phone")) << typed;
+    }
+  };
+  expect(phone_characters, {"+49 30 CALL ME", "13800138000#2", "++8613800138000"});
+  expect(phone_country_missing, {"", "110", "12345678901", "020 7946 0958"});
+  expect(phone_country_unknown, {"+0441234567", "+999 1234 5678"});
+  expect(phone_impossible, {"+", "+12345678901234567", "+86 138 0013 800", "+44 20 7946",
+                            "+1" + std::string(1'000, '2')});
 }
 
 TEST(phone, is_kept_with_the_account_and_finds_it) {

@@ -4,6 +4,7 @@
 
 #include <gtest/gtest.h>
 
+#include "identity/accounts/field_reasons.h"
 #include "identity/accounts/recent_travellers.h"
 #include "platform/db/sqlite.h"
 #include "test/identity/accounts/people.h"
@@ -94,7 +95,7 @@ TEST(travellers, are_refused_by_name_of_the_field) {
   auto const refused = who.remember(kAlice, {wei(), wrong});
   ASSERT_FALSE(refused);
   EXPECT_EQ(refused.error(),
-            (refusal{refusal_code::invalid_field, "passengers[1].document_number"}));
+            (refusal{refusal_id{field_reason::passport_shape}, "passengers[1].document_number"}));
   EXPECT_FALSE(who.remember(kAlice, std::vector(65, wei())));
 }
 

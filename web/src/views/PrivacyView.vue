@@ -35,7 +35,7 @@ const { run: download, pending: downloading, problem: failed } = useAsyncAction(
     <h1 class="text-3xl font-semibold tracking-tight">{{ $t('privacy.heading') }}</h1>
     <section class="card p-5">
       <form class="space-y-4" @submit.prevent="setPhone()">
-        <UiTextField v-model="phone" :label="$t('privacy.phone')" :hint="$t('privacy.phoneHint')" autocomplete="tel" :maxlength="40" />
+        <UiTextField v-model="phone" :label="$t('privacy.phone')" :hint="$t('privacy.phoneHint')" autocomplete="tel" />
         <UiProblem :problem="problem ?? unread" />
         <div class="flex items-center gap-4">
           <UiButton type="submit" :pending="pending">{{ $t('privacy.save') }}</UiButton>

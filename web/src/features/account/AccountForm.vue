@@ -25,11 +25,17 @@ const tried = ref(false)
 const form = reactive({ username: '', password: '', email: '' })
 const code = ref('')
 
+// Existing passwords may be shorter than new ones have to be.
+function passwordError() {
+  if (isNew.value) return passwordOk(form.password) ? undefined : t('account.passwordShort')
+  return form.password ? undefined : t('account.passwordMissing')
+}
+
 const errors = computed(() => {
   if (!tried.value) return {}
   return {
     username: usernameOk(form.username) ? undefined : t('account.usernameInvalid'),
-    password: passwordOk(form.password) ? undefined : t('account.passwordShort'),
+    password: passwordError(),
     email: !isNew.value || emailOk(form.email) ? undefined : t('account.emailInvalid'),
   }
 })

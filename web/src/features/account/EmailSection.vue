@@ -56,7 +56,6 @@ const { run: confirm, pending, problem } = useAsyncAction(async () => {
         :label="$t('profile.newEmail')"
         :error="tried && !emailOk(form.email) ? $t('account.emailInvalid') : undefined"
         autocomplete="email"
-        :maxlength="254"
       />
       <UiTextField v-model="form.password" type="password" :label="$t('account.password')" autocomplete="current-password" :maxlength="128" />
       <UiButton type="submit" variant="primary" :pending="asking">{{ $t('profile.sendLetter') }}</UiButton>

@@ -23,7 +23,7 @@ const { run: recall } = useAsyncAction(async () => {
 void recall()
 
 const { run: save, pending, problem } = useAsyncAction(async (as: 'pdf' | 'xml') => {
-  const taxNumber = form.taxNumber.replace(/\s/g, '').toUpperCase()
+  const taxNumber = form.taxNumber.trim()
   const made = last(await api.makeOutInvoice(orderId, { name: form.name.trim(), ...(taxNumber && { tax_number: taxNumber }) }))
   saveFile(await api.orderFile(orderId, `invoice.${as}`), `${made?.number}.${as}`)
   if (as === 'pdf') emit('close')
@@ -33,8 +33,8 @@ const { run: save, pending, problem } = useAsyncAction(async (as: 'pdf' | 'xml')
 <template>
   <UiDialog :heading="$t('invoice.heading')" @close="$emit('close')">
     <form class="space-y-4" @submit.prevent="save('pdf')">
-      <UiTextField v-model="form.name" :label="$t('invoice.name')" autocomplete="organization" :maxlength="60" />
-      <UiTextField v-model="form.taxNumber" :label="$t('invoice.taxNumber')" :hint="$t('invoice.taxNumberHint')" :maxlength="32" />
+      <UiTextField v-model="form.name" :label="$t('invoice.name')" autocomplete="organization" />
+      <UiTextField v-model="form.taxNumber" :label="$t('invoice.taxNumber')" :hint="$t('invoice.taxNumberHint')" />
       <p class="text-sm text-muted">{{ $t('invoice.text') }}</p>
       <UiProblem :problem="problem" />
       <div class="flex flex-wrap justify-end gap-3">

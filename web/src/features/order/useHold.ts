@@ -40,7 +40,7 @@ export function useHold(
     const found = passengerErrors(draft.passengers)
     const told = passengerField(problem.value?.field)
     const errorsThere = told && found[told.index]
-    if (told?.name === 'name' && errorsThere) errorsThere.name ??= 'nameMissing'
+    if (told?.name === 'name' && errorsThere) errorsThere.name ??= 'nameInvalid'
     if (told?.name === 'document_number' && errorsThere) errorsThere.document_number ??= 'numberInvalid'
     return found
   })

@@ -45,7 +45,6 @@ const documentNumber = field('document_number')
         v-model="name"
         :label="$t('passenger.name')"
         :error="errors.name && $t(`passenger.${errors.name}`)"
-        :maxlength="64"
         autocomplete="off"
       />
       <UiSelect v-model="type" :label="$t('passenger.type')" :options="types" />
@@ -56,7 +55,6 @@ const documentNumber = field('document_number')
         v-model="documentNumber"
         :label="$t('passenger.number')"
         :error="errors.document_number && $t(`passenger.${errors.document_number}`)"
-        :maxlength="18"
         autocomplete="off"
       />
     </div>

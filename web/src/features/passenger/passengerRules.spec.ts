@@ -17,8 +17,20 @@ it('names what is missing', () => {
 
 it('checks a number by its document', () => {
   expect(passengerErrors([{ ...li, document_number: '110105194912310021' }])[0]?.document_number).toBe('numberResident')
-  expect(passengerErrors([{ ...li, document_type: 'hk_macau_permit', document_number: 'X12345678' }])[0]?.document_number).toBe('numberInvalid')
+  expect(passengerErrors([{ ...li, document_type: 'hk_macau_permit', document_number: 'X12345678' }])[0]?.document_number).toBe('numberHkMacau')
   expect(passengerErrors([{ ...li, document_type: 'hk_macau_permit', document_number: 'h12345678' }])).toEqual([{}])
+})
+
+it.each(['１１０１０５１９４９１２３１００２ｘ', '110105 19491231 002X', '110105-19491231-002×', '١١٠١٠٥19491231002Ⅹ'])('takes %s as the same document', (typed) => {
+  expect(passengerErrors([li, { ...li, document_number: typed }])).toEqual([{}, { document_number: 'numberDuplicate' }])
+})
+
+it('wants a visible name of at most 64 characters', () => {
+  const error = (name: string) => passengerErrors([{ ...li, name }])[0]?.name
+  expect(error('\u200b\u3164')).toBe('nameMissing')
+  expect(error('𠀀'.repeat(65))).toBe('nameTooLong')
+  expect(error('𠀀'.repeat(64))).toBeUndefined()
+  expect(error('علی\u200cرضا')).toBeUndefined()
 })
 
 it('takes a document only once', () => {

@@ -7,21 +7,40 @@ export const documentTypes: readonly DocumentType[] = [
 export const passengerTypes: readonly PassengerType[] = ['adult', 'child', 'student', 'disabled']
 
 // Keys of the texts under `passenger`.
-export type NumberError = 'numberMissing' | 'numberResident' | 'numberInvalid' | 'numberDuplicate'
+type ShapeError = 'numberResident' | 'numberPassport' | 'numberHkMacau' | 'numberTaiwan' | 'numberForeigner'
+export type NumberError = ShapeError | 'numberMissing' | 'numberInvalid' | 'numberDuplicate'
 export interface PassengerErrors {
-  name?: 'nameMissing'
+  name?: 'nameMissing' | 'nameTooLong' | 'nameInvalid'
   document_number?: NumberError
 }
 
 // The same shapes as the server checks; the server has the last word.
-const shapes: Record<Exclude<DocumentType, 'resident_id'>, RegExp> = {
-  passport: /^[A-Z0-9]{5,17}$/,
-  hk_macau_permit: /^[HM](\d{8}|\d{10})$/,
-  taiwan_permit: /^\d{8}[A-Z0-9]{0,4}$/,
-  foreigner_residence: /^([A-Z0-9]{15}|[A-Z0-9]{18})$/,
+const shapes: Record<DocumentType, { fits: (number: string) => boolean; error: ShapeError }> = {
+  resident_id: { fits: isResidentId, error: 'numberResident' },
+  passport: { fits: (number) => /^[A-Z0-9]{5,17}$/.test(number), error: 'numberPassport' },
+  hk_macau_permit: { fits: (number) => /^[HM](\d{8}|\d{10})$/.test(number), error: 'numberHkMacau' },
+  taiwan_permit: { fits: (number) => /^\d{8}[A-Z0-9]{0,4}$/.test(number), error: 'numberTaiwan' },
+  foreigner_residence: { fits: (number) => /^([A-Z0-9]{15}|[A-Z0-9]{18})$/.test(number), error: 'numberForeigner' },
+}
+const nameLengthMax = 64
+const visible = /[^\s\p{Default_Ignorable_Code_Point}\p{Mark}\u2800]/u
+
+// Unicode keeps decimal digits in runs of ten that start at zero, some of them back to back.
+function digitValue(digit: string): string {
+  const point = digit.codePointAt(0) ?? 0
+  let first = point
+  while (/\p{Nd}/u.test(String.fromCodePoint(first - 1))) --first
+  return String((point - first) % 10)
 }
 
-export const normalNumber = (number: string) => number.trim().toUpperCase()
+// A document number as the server stores it: upper-case ASCII without spaces or dashes.
+export const normalNumber = (number: string) =>
+  number
+    .normalize('NFKC')
+    .replace(/[\s\p{Dash}\p{Default_Ignorable_Code_Point}ー]/gu, '')
+    .replace(/\p{Nd}/gu, digitValue)
+    .replace(/×$/, 'X')
+    .toUpperCase()
 
 export const isBlank = ({ name, document_number }: NewPassenger) => !name.trim() && !document_number.trim()
 export const isSamePerson = (one: NewPassenger, other: NewPassenger) => documentOf(one) === documentOf(other)
@@ -31,7 +50,8 @@ export function passengerErrors(passengers: readonly NewPassenger[]): PassengerE
   const documents = passengers.map(documentOf)
   return passengers.map((passenger, index) => {
     const errors: PassengerErrors = {}
-    if (!passenger.name.trim()) errors.name = 'nameMissing'
+    if (!visible.test(passenger.name)) errors.name = 'nameMissing'
+    else if ([...passenger.name.trim()].length > nameLengthMax) errors.name = 'nameTooLong'
     const wrong = numberError(passenger) ?? (documents.indexOf(documents[index] ?? '') < index ? 'numberDuplicate' : undefined)
     if (wrong) errors.document_number = wrong
     return errors
@@ -41,8 +61,8 @@ export function passengerErrors(passengers: readonly NewPassenger[]): PassengerE
 function numberError({ document_type, document_number }: NewPassenger): NumberError | undefined {
   const number = normalNumber(document_number)
   if (!number) return 'numberMissing'
-  if (document_type === 'resident_id') return isResidentId(number) ? undefined : 'numberResident'
-  return shapes[document_type].test(number) ? undefined : 'numberInvalid'
+  const { fits, error } = shapes[document_type]
+  return fits(number) ? undefined : error
 }
 
 // The passenger and the field that a problem's `field` such as passengers[1].name points to.
