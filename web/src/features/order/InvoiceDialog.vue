@@ -23,7 +23,7 @@ const { run: recall } = useAsyncAction(async () => {
 void recall()
 
 const { run: save, pending, problem } = useAsyncAction(async (as: 'pdf' | 'xml') => {
-  const taxNumber = form.taxNumber.trim()
+  const taxNumber = form.taxNumber.replace(/\s/g, '').toUpperCase()
   const made = last(await api.makeOutInvoice(orderId, { name: form.name.trim(), ...(taxNumber && { tax_number: taxNumber }) }))
   saveFile(await api.orderFile(orderId, `invoice.${as}`), `${made?.number}.${as}`)
   if (as === 'pdf') emit('close')
