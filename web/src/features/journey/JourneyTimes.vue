@@ -16,10 +16,10 @@ const count = computed(() => trainChanges(journey))
 </script>
 
 <template>
-  <div class="grid grid-cols-[auto_1fr_auto] items-start gap-x-4">
+  <div class="grid grid-cols-[auto_minmax(4.5rem,1fr)_auto] items-start gap-x-4">
     <div>
       <p class="board-time">{{ clockTime(departsAt(journey)) }}</p>
-      <p class="mt-1">{{ from }}</p>
+      <p class="mt-1 wrap-anywhere">{{ from }}</p>
     </div>
     <div class="min-w-0 pt-0.5 text-center text-sm text-muted">
       <p class="font-semibold wrap-break-word text-ink">{{ journey.legs.map((leg) => leg.service).join(' · ') }}</p>
@@ -40,7 +40,7 @@ const count = computed(() => trainChanges(journey))
         {{ clockTime(arrivesAt(journey))
         }}<sup v-if="days" class="ms-1 text-xs font-normal tracking-normal whitespace-nowrap text-warn max-sm:block max-sm:pt-2">{{ $t('journey.nextDay', { days }, days) }}</sup>
       </p>
-      <p class="mt-1">{{ to }}</p>
+      <p class="mt-1 wrap-anywhere">{{ to }}</p>
     </div>
   </div>
 </template>

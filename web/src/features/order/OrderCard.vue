@@ -20,10 +20,10 @@ const people = computed(() => [...new Set(order.tickets.map(({ passenger }) => p
     <div class="flex items-start justify-between gap-3">
       <div class="min-w-0 space-y-1">
         <p v-for="leg in legs" :key="leg.leg" class="text-lg">
-          <span class="font-semibold">{{ placeName(leg.from) }}</span>
+          <span class="inline-block font-semibold">{{ placeName(leg.from) }}</span>
           <span aria-hidden="true" class="mx-2 text-rail">→</span>
-          <span class="font-semibold">{{ placeName(leg.to) }}</span>
-          <span class="ms-3 text-base text-muted">
+          <span class="me-3 inline-block font-semibold">{{ placeName(leg.to) }}</span>
+          <span class="inline-block text-base text-muted">
             {{ leg.service }}
             <template v-if="leg.departs_at"> · {{ dayText(dayOf(leg.departs_at)) }} {{ clockTime(leg.departs_at) }}</template>
           </span>

@@ -23,7 +23,7 @@ const days = computed(() => {
       type="button"
       :aria-pressed="day === date"
       :aria-label="dayText(day, 'long')"
-      class="min-h-14 min-w-0 flex-1 rounded-[10px] border px-1 leading-tight transition-colors sm:px-3"
+      class="min-h-14 min-w-0 flex-1 rounded-[10px] border leading-tight transition-colors sm:px-3"
       :class="[
         day === date ? 'border-rail bg-rail text-white' : 'border-line bg-card hover:border-rail',
         { 'max-sm:hidden': Math.abs(days.indexOf(day) - days.indexOf(date)) > 2 && days.length > 5 },
@@ -33,7 +33,7 @@ const days = computed(() => {
       <span class="block text-xs" :class="day === date ? 'text-white' : 'text-muted'">{{
         day === today ? $t('date.today') : weekdayText(day)
       }}</span>
-      <span class="block font-medium whitespace-nowrap">{{ dayText(day) }}</span>
+      <span class="block font-medium whitespace-nowrap max-sm:text-[0.8125rem]">{{ dayText(day) }}</span>
     </button>
   </div>
 </template>

@@ -131,7 +131,7 @@ function leave() {
           @pointermove="active = index"
           @click="pick(option)"
         >
-          <span class="font-medium">{{ placeName(option) }}</span>
+          <span class="max-w-3/4 shrink-0 font-medium">{{ placeName(option) }}</span>
           <span class="truncate text-sm text-muted">{{ [otherName(option), option.whole && $t('search.wholeCity')].filter(Boolean).join(' · ') }}</span>
         </li>
       </ul>

@@ -14,9 +14,9 @@ const percent = (permille: number) => Math.round(permille / 10)
   <ul class="space-y-3">
     <li v-for="wish in wishes" :key="wish.departure_id + wish.class" class="rounded-[10px] border border-line p-4">
       <p class="text-lg">
-        <span class="font-semibold">{{ placeName(wish.from) }}</span>
+        <span class="inline-block font-semibold">{{ placeName(wish.from) }}</span>
         <span aria-hidden="true" class="mx-2 text-rail">→</span>
-        <span class="font-semibold">{{ placeName(wish.to) }}</span>
+        <span class="inline-block font-semibold">{{ placeName(wish.to) }}</span>
       </p>
       <p class="text-muted">
         {{ wish.service }} · {{ className({ name: wish.class_name, name_en: wish.class_name_en }) }}
