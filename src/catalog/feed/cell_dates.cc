@@ -151,8 +151,13 @@ std::optional<std::int32_t> take_clock_time(cell_scanner& in) {
   auto const digit_follows = [&] { return !in.rest.empty() && is_digit(in.rest.front()); };
   auto has_unit = true;
   if (in.take(":")) {
+    auto const size_before = in.rest.size();
     minute = in.take_number(2);
-    second = in.take(":") ? in.take_number(2) : second;
+    if (in.take(":")) {
+      second = in.take_number(2);
+    } else if (size_before - in.rest.size() < 2) {
+      return std::nullopt;  // "8:5" may be 8:05, or 8:50 cut short
+    }
     if (in.take_any({".0", ",0"})) {
       in.take_while([](char c) { return c == '0'; });
     }

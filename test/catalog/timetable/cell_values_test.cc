@@ -45,8 +45,8 @@ TEST(cell_values, times) {
   EXPECT_EQ(parse_time("110:29:30").value(), at(110, 29) + 30);
   EXPECT_EQ(parse_time("1900/1/1 2:40").value(), at(26, 40));
   EXPECT_EQ(parse_time("1/2/1900 2:40:00 AM").value(), at(50, 40));
-  for (auto const* text : {"", "9", "0910", "9.10", "9:60", "9:10:60", "9:", "-99:00", "13:05 AM",
-                           "1000:00", "9:10:00.5", "2026-12-28 09:10", "上午9:10 PM"}) {
+  for (auto const* text : {"", "9", "0910", "9.10", "9:60", "9:10:60", "9:", "9:1", "-99:00",
+                           "13:05 AM", "1000:00", "9:10:00.5", "2026-12-28 09:10", "上午9:10 PM"}) {
     EXPECT_FALSE(parse_time(text).has_value()) << text;
   }
   EXPECT_TRUE(cause_of(parse_time("0.381944")).contains("format the cell as a time"));
