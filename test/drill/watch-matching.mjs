@@ -62,7 +62,7 @@ async function checkServerJobs(check, client, token) {
   check('a job takes a Chinese class name, and reports a number that matches nothing', made.wish?.classes[0] === 'second_sleeper' && made.unmatched_services?.join() === 'X77', JSON.stringify(made))
   const misspelt = await add({ ways: [{ from: 'Staton S0', to: 'S4' }] })
   check('an unknown station comes with suggestions', misspelt.code === 'unknown_station' && misspelt.suggestions?.[0]?.code === 'S0', JSON.stringify(misspelt))
-  const grownUp = { name: '陈明', document_type: 'resident_id', document_number: '11010519491231002X', type: 'child' }
+  const grownUp = { name: '陈明', document_type: 'resident_id', document_number: '110105199003070017', type: 'child' }
   const tooOld = await add({ classes: ['second'], passengers: [traveller(1), grownUp] })
   check('an adult gets no child ticket through a job', tooOld.code === 'age_does_not_fit', JSON.stringify(tooOld))
 }

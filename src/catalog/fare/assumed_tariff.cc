@@ -16,16 +16,27 @@ struct class_rate {
 // yuan/km, 2016); the steps between classes follow those of the trains that carry them (1 : 1.6
 // : 3.3 on G).
 constexpr auto kRates = std::to_array<class_rate>({
-    {"G", "second", 44'300},        {"G", "first", 70'900},
-    {"G", "premium_first", 88'000}, {"G", "business", 146'000},
-    {"C", "second", 40'100},        {"C", "first", 64'000},
-    {"C", "business", 132'000},     {"", "second", 30'000},
-    {"", "first", 36'000},          {"", "premium_first", 48'000},
-    {"", "business", 99'000},       {"", "deluxe_soft_sleeper", 80'000},
-    {"", "first_sleeper", 47'000},  {"", "second_sleeper", 37'000},
-    {"", "soft_sleeper", 37'000},   {"", "hard_sleeper", 23'000},
-    {"", "soft_seat", 19'000},      {"", "hard_seat", 12'200},
-    {"", "seat", 35'000},           {"", "standard", 30'000},
+    {"G", "second", 44'300},
+    {"G", "first", 70'900},
+    {"G", "premium_first", 88'000},
+    {"G", "business", 146'000},
+    {"C", "second", 40'100},
+    {"C", "first", 64'000},
+    {"C", "business", 132'000},
+    {"", "second", 30'000},
+    {"", "first", 36'000},
+    {"", "premium_first", 48'000},
+    {"", "business", 99'000},
+    {"", "deluxe_soft_sleeper", 80'000},
+    // The berths of slow D trains: estimates, above those of ordinary trains.
+    {"", "first_sleeper", 47'000},
+    {"", "second_sleeper", 37'000},
+    {"", "soft_sleeper", 37'000},
+    {"", "hard_sleeper", 23'000},
+    {"", "soft_seat", 19'000},
+    {"", "hard_seat", 12'200},
+    {"", "seat", 35'000},
+    {"", "standard", 30'000},
 });
 
 // How many minor units of the currency buy what one fen does, times 1,000: coarse, and meant to be.
