@@ -108,7 +108,7 @@ class host_desk {
   static constexpr auto kWang = account_id{11};
   static constexpr auto kLi = account_id{12};
 
-  host_desk() {
+  explicit host_desk(small_world given = agency_world()) : world{std::move(given)} {
     offices.grants = {{kWang, office_called("BJP001", 101)},
                       {kWang, office_called("SHH002", 102)},
                       {kLi, office_called("SHH002", 102)}};
@@ -151,7 +151,7 @@ class host_desk {
                : 4U - counts->free(place_class_id{0}, stop_index{0}, stop_index{2}).value();
   }
 
-  small_world world = agency_world();
+  small_world world;
   manual_clock time;
   seeded_rng chance{5};
   few_offices offices;

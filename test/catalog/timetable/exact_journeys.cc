@@ -4,6 +4,8 @@
 #include <deque>
 #include <utility>
 
+#include "test/catalog/timetable/reference_transfers.h"
+
 namespace chepiao::test {
 namespace {
 
@@ -21,8 +23,8 @@ bool among(std::vector<station_id> const& list, station_id id) {
   return std::ranges::find(list, id) != list.end();
 }
 
-bool leaves_in_time(timetable const& t, journey_question const& q, instant at) {
-  return t.today(at) == q.date && at >= q.not_before;
+bool leaves_in_time(timetable const& t, journey_question const& q, station_id from, instant at) {
+  return t.local_date(from, at) == q.date && at >= q.not_before;
 }
 
 // Tries all legs after what was travelled so far.
@@ -33,13 +35,18 @@ struct attempt {
   leg_filter const& filter;
   std::vector<journey_value>& out;
 
-  bool may_follow(direct_journey const* before, service const& s, std::size_t i, instant at) const {
+  bool may_follow(direct_journey const* before,
+                  train_stop next,
+                  station_id from,
+                  instant at) const {
     if (before == nullptr) {
-      return among(q.from, s.calls[i].at) && leaves_in_time(t, q, at);
+      return among(q.from, from) && leaves_in_time(t, q, from, at);
     }
-    auto const& run = *t.find(before->departure.service);
-    auto const least = rules.least(t, run.calls[std::to_underlying(before->to)].at, s.calls[i].at);
-    return least && at >= before->arrives + *least && at <= before->arrives + rules.wait_max;
+    if (at < before->arrives || at > before->arrives + rules.wait_max) {
+      return false;
+    }
+    auto const least = reference_minimum(t, rules, {before->departure, before->to}, next);
+    return least && at >= before->arrives + *least;
   }
 
   void ride(instant began,
@@ -75,14 +82,15 @@ struct attempt {
 
   void next(direct_journey const* before, instant began, std::size_t changes) const {
     for (auto const& s : t.services) {
-      for (auto day = q.date + -4; day < q.date + 5; day = day + 1) {
+      for (auto day = q.date + -5; day < q.date + 6; day = day + 1) {
         if (!t.runs({s.id, day})) {
           continue;
         }
         for (auto i = std::size_t{0}; i + 1 < s.calls.size(); ++i) {
           auto const at = t.departs_at(s, day, stop_at(i));
           auto const circle = before != nullptr && among(q.from, s.calls[i].at);
-          if (s.calls[i].boards && !circle && may_follow(before, s, i, at)) {
+          if (s.calls[i].boards && !circle &&
+              may_follow(before, {{s.id, day}, stop_at(i)}, s.calls[i].at, at)) {
             ride(before == nullptr ? at : began, changes, s, day, i, before == nullptr);
           }
         }
@@ -223,7 +231,7 @@ void exact_journeys::add_first_legs(times const& after,
   for (auto const& r : runs_) {
     for (auto i = r.first; i < r.end; ++i) {
       if (!events_[i].boards || !is_origin_[events_[i].station] ||
-          !leaves_in_time(schedule_, q, events_[i].departs)) {
+          !leaves_in_time(schedule_, q, station_id(events_[i].station), events_[i].departs)) {
         continue;
       }
       auto best = kNever;
@@ -283,12 +291,12 @@ std::string wrong_with(planned_journey const& j,
     if (filter && !filter(leg.departure, leg.from, leg.to)) return "not to be had";
     if (n == 0) {
       if (!among(q.from, s->calls[from].at)) return "begins elsewhere";
-      if (!leaves_in_time(t, q, leg.departs)) return "leaves at another time";
+      if (!leaves_in_time(t, q, s->calls[from].at, leg.departs)) return "leaves at another time";
       continue;
     }
     auto const& last = j.legs[n - 1];
-    auto const& before = t.find(last.departure.service)->calls[std::to_underlying(last.to)];
-    auto const least = rules.least(t, before.at, s->calls[from].at);
+    auto const least =
+        reference_minimum(t, rules, {last.departure, last.to}, {leg.departure, leg.from});
     if (!least || leg.departs - last.arrives < *least) return "change too short";
     if (leg.departs - last.arrives > rules.wait_max) return "change too long";
     for (auto i = from; i <= to; ++i) {

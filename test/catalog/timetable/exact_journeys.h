@@ -29,6 +29,7 @@ std::vector<journey_value> best_by_trying_all(timetable const&,
 
 // The same for a whole country, slowly: backwards from the destination, the earliest arrival for
 // whoever boards some run at some stop with so many legs left, for every run of every day at hand.
+// Knows only rules for whole stations.
 class exact_journeys {
  public:
   exact_journeys(timetable const&, change_rules const&, service_day date);

@@ -1,11 +1,16 @@
 #include "catalog/routing/planner.h"
 
+#include <array>
+#include <chrono>
+#include <memory>
 #include <string>
 #include <vector>
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "catalog/timetable/position.h"
+#include "catalog/timetable/transfer_table.h"
 #include "test/catalog/timetable/exact_journeys.h"
 #include "test/catalog/timetable/tiny_feed.h"
 #include "test/support/seeded_rng.h"
@@ -255,6 +260,86 @@ struct country {
     test::add(builder, std::move(draft));
   }
 
+  void add_station_zones() {
+    constexpr auto kZones =
+        std::array{"", "America/Vancouver", "Pacific/Kiritimati", "Europe/Berlin"};
+    for (auto& each : schedule.stations) {
+      each.zone = kZones.at(below(kZones.size()));
+    }
+    schedule.build_index();
+  }
+
+  // Each service is two trips, on alternate weekdays.
+  void add_transfers() {
+    auto table = transfer_table{};
+    for (auto const weekdays : {0x55U, 0x2AU, below(128)}) {
+      table.calendars.push_back(
+          {static_cast<std::uint8_t>(weekdays), day("2026-01-01"), day("2027-12-31"), {}, {}});
+    }
+    for (auto const& s : schedule.services) {
+      for (auto const days : {0U, 1U}) {
+        auto trip = transfer_trip{.service = s.id,
+                                  .days = days,
+                                  .trip = static_cast<std::uint32_t>(table.trips.size() + 1),
+                                  .route = 1 + below(3)};
+        while (trip.platforms.size() < s.calls.size()) {
+          trip.platforms.push_back(below(3));
+        }
+        table.trips.push_back(std::move(trip));
+      }
+    }
+    for (auto i = 0; i < 150; ++i) {
+      table.rules.push_back(random_rule(table));
+    }
+    while (table.links.size() < 100) {
+      if (auto link = random_link(table); has_short_wait(table, link)) {
+        table.links.push_back(std::move(link));
+      }
+    }
+    table.sort();
+    schedule.transfers = std::make_shared<transfer_table const>(std::move(table));
+  }
+
+  transfer_rule random_rule(transfer_table const& table) {
+    auto const side = [&](station_id at) {
+      auto const kind = below(3);
+      auto out = transfer_end{.station = at, .platform = below(2) * below(3)};
+      out.route = kind == 1 ? 1 + below(3) : 0;
+      out.trip = kind == 2 ? 1 + below(static_cast<std::uint32_t>(table.trips.size())) : 0;
+      return out;
+    };
+    auto const from = station_id(below(9));
+    auto const to = below(4) == 0 ? station_id(below(9)) : from;
+    auto const times = std::array{0, transfer_rule::kDefaultTime, transfer_rule::kForbidden,
+                                  static_cast<std::int32_t>(below(72)) * 300};
+    return {side(from), side(to), times.at(below(times.size()))};
+  }
+
+  bool has_short_wait(transfer_table const& table, through_link const& link) const {
+    auto const date = day(kDate);
+    auto const wait =
+        schedule.departs_at(*schedule.find(table.trips[link.to].service),
+                            date + (link.next_day ? 1 : 0), link.to_stop) -
+        schedule.arrives_at(*schedule.find(table.trips[link.from].service), date, link.from_stop);
+    return wait >= seconds{0} && wait <= std::chrono::hours{2};
+  }
+
+  through_link random_link(transfer_table const& table) {
+    auto const trips = static_cast<std::uint32_t>(table.trips.size());
+    auto const stop_of = [&](std::uint32_t trip) {
+      auto const& calls = schedule.services[position(table.trips[trip].service)].calls;
+      return static_cast<stop_index>(below(static_cast<std::uint32_t>(calls.size())));
+    };
+    auto out = through_link{.from = below(trips), .to = below(trips)};
+    out.from_stop = stop_of(out.from);
+    out.to_stop = stop_of(out.to);
+    out.next_day = below(3) == 0;
+    if (below(3) == 0) {
+      out.unless = {2};
+    }
+    return out;
+  }
+
   journey_question ask(service_day date) {
     auto out = journey_question{.from = {}, .to = {}, .date = date, .changes_max = below(4)};
     for (auto i = below(2) + 1; i > 0; --i) {
@@ -318,6 +403,38 @@ TEST(planning_by_exact_search, agrees_on_common_days) {
 TEST(planning_by_exact_search, agrees_when_clocks_change) {
   compare_countries("Europe/Berlin", day("2026-03-29"), 60);
   compare_countries("America/Toronto", day("2026-10-31"), 60);
+}
+
+TEST(planning_by_exact_search, agrees_with_transfer_rules_through_trains_and_station_zones) {
+  auto const date = day("2026-10-31");
+  auto on_board = 0;
+  auto changed_by_feed = 0;
+  for (auto seed = std::uint64_t{1}; seed <= 150; ++seed) {
+    auto land = country{seed, "America/Toronto"};
+    land.add_station_zones();
+    auto const plain = land.schedule;
+    land.add_transfers();
+    auto const plan = planner{land.schedule, land.rules};
+    for (auto n = 0; n < 4; ++n) {
+      auto q = land.ask(date);
+      q.changes_max = n == 0 ? 2 : 1;
+      auto const filter = n % 2 == 0 ? leg_filter{} : sold_out(30, seed);
+      auto const got = plan(q, filter);
+      auto const values = test::values_of(got);
+      ASSERT_EQ(values, test::best_by_trying_all(land.schedule, land.rules, q, filter))
+          << "country " << seed << ", question " << n;
+      changed_by_feed += values != test::values_of(planner{plain, land.rules}(q, filter)) ? 1 : 0;
+      for (auto const& [legs] : got) {
+        ASSERT_EQ(test::wrong_with({legs}, land.schedule, land.rules, q, filter), "");
+        if (legs.size() > 1 && stays_on_board(land.schedule, {legs[0].departure, legs[0].to},
+                                              {legs[1].departure, legs[1].from})) {
+          ++on_board;
+        }
+      }
+    }
+  }
+  EXPECT_GT(changed_by_feed, 100);
+  EXPECT_GT(on_board, 10);
 }
 
 }  // namespace
