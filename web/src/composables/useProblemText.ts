@@ -7,6 +7,8 @@ export function useProblemText() {
   return ({ code, text, field }: Problem) => {
     // The API states the rule; for a refund or a change the page also says what to do.
     if (code === 'child_alone' && field === 'ticket_ids') return t('problem.childLeftBehind')
+    // A watch job that matches no train: the field says which criterion is in the way.
+    if (code === 'not_served' && field && te(`watch.noMatch.${field}`)) return t(`watch.noMatch.${field}`)
     if (text) return text[locale.value as 'zh' | 'en']
     const key = `problem.${code}`
     return te(key) ? t(key) : t('problem.unexpected_answer')

@@ -24,6 +24,15 @@ it('shows the order as soon as a job has it', async () => {
   expect(view.text()).not.toContain('Stop')
 })
 
+it('shows a window across midnight and the numbers that match no train', async () => {
+  const wish = { ...sampleWatchJob().wish, leaves_from: '22:00', leaves_until: '02:00' }
+  vi.spyOn(api, 'watchJobs').mockResolvedValue([sampleWatchJob({ wish, unmatched_services: ['G77'] })])
+  const view = mount(WatchJobsView, { global: { stubs: { RouterLink: RouterLinkStub } } })
+  await flushPromises()
+  expect(view.text()).toContain('22:00–02:00 the next day')
+  expect(view.text()).toContain('No train on this route and these dates matches G77')
+})
+
 it('stops a job', async () => {
   vi.spyOn(api, 'watchJobs').mockResolvedValue([sampleWatchJob()])
   const stop = vi.spyOn(api, 'stopWatchJob').mockResolvedValue(undefined)

@@ -9,14 +9,16 @@ import { dayText, instantText } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 import { useSettingsStore } from '@/stores/settings'
 import UiButton from '@/ui/UiButton.vue'
+import UiNotice from '@/ui/UiNotice.vue'
 import UiProblem from '@/ui/UiProblem.vue'
+import { crossesMidnight } from './watchWish'
 
 const { job } = defineProps<{ job: WatchJob }>()
 const emit = defineEmits<{ changed: [] }>()
 
 const store = useSettingsStore()
 const className = useClassName()
-const { locale } = useI18n()
+const { locale, t } = useI18n()
 const classText = (code: string) => {
   const known = store.settings?.place_classes.find((each) => each.class === code)
   return known ? className(known) : code
@@ -24,6 +26,10 @@ const classText = (code: string) => {
 const days = computed(() => {
   const [first = '', last = first] = [job.wish.dates[0], job.wish.dates.at(-1)]
   return first === last ? dayText(first) : `${dayText(first)} – ${dayText(last)}`
+})
+const departureTimes = computed(() => {
+  const { leaves_from: from, leaves_until: until } = job.wish
+  return `${from}–${crossesMidnight(from, until) ? t('watch.nextDay', { time: until }) : until}`
 })
 
 // One seat comes back and many want it: the same refusal again and again is one line, with its latest train.
@@ -52,13 +58,16 @@ const { run: stop, pending, problem } = useAsyncAction(async () => {
           {{ placeName({ name: way.from_name, name_en: way.from_name_en }) }} → {{ placeName({ name: way.to_name, name_en: way.to_name_en }) }}
         </h2>
         <p class="text-muted">
-          {{ days }} · {{ job.wish.leaves_from }}–{{ job.wish.leaves_until }} · {{ job.wish.classes.map(classText).join(' / ') }}
+          {{ days }} · {{ departureTimes }} · {{ job.wish.classes.map(classText).join(' / ') }}
           <template v-if="job.wish.services.length"> · {{ job.wish.services.join(' ') }}</template>
           <template v-if="job.wish.group"> · {{ job.wish.group }}</template>
         </p>
       </div>
       <span class="shrink-0 rounded-full bg-rail-soft px-3 py-1 text-sm font-medium">{{ $t(`watch.status.${job.status}`) }}</span>
     </div>
+    <UiNotice v-if="job.status === 'WATCHING' && job.unmatched_services.length" tone="warn" class="mt-3">
+      {{ $t('watch.unmatched', { trains: job.unmatched_services.join(', ') }) }}
+    </UiNotice>
     <ul class="mt-3 space-y-1 text-sm">
       <li v-for="{ last: each, times } in news" :key="each.at + each.what" class="flex gap-3">
         <time class="shrink-0 text-muted">{{ instantText(each.at, undefined) }}</time>

@@ -2,6 +2,7 @@ import { flushPromises, mount } from '@vue/test-utils'
 import { createPinia, setActivePinia } from 'pinia'
 import { beforeEach, expect, it, vi } from 'vitest'
 import { api } from '@/api/endpoints'
+import { ApiError } from '@/api/problem'
 import type { Settings } from '@/api/types'
 import PassengerSection from '@/features/passenger/PassengerSection.vue'
 import StationBox from '@/features/station/StationBox.vue'
@@ -13,6 +14,17 @@ beforeEach(() => {
   setActivePinia(createPinia())
   const settings = { place_classes: [{ class: 'second', zh: '二等座', en: 'Second class' }], first_date: '2026-12-17', last_date: '2026-12-31', today: '2026-12-17' }
   useSettingsStore().settings = settings as unknown as Settings
+})
+
+it('names the criterion that no train meets', async () => {
+  vi.spyOn(api, 'addWatchJob').mockRejectedValue(new ApiError({ code: 'not_served', status: 409, text: { zh: '不办理', en: 'Not served' }, field: 'leaves_from' }))
+  const form = mount(WatchForm, { global: { stubs: { StationBox: true, PassengerSection: true, DateField: true } } })
+  for (const box of form.findAllComponents(StationBox)) box.vm.$emit('update:modelValue', { code: 'VNP' })
+  form.findComponent(PassengerSection).vm.$emit('update:modelValue', [{ name: 'Li Na', document_type: 'passport', document_number: 'E1234567', type: 'adult' }])
+  await form.find('input[value=second]').setValue(true)
+  await form.trigger('submit')
+  await flushPromises()
+  expect(form.text()).toContain('No matching train leaves between these times')
 })
 
 it('says what else will do', async () => {

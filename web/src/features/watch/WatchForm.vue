@@ -17,7 +17,7 @@ import UiProblem from '@/ui/UiProblem.vue'
 import UiTextField from '@/ui/UiTextField.vue'
 import MoreWishes from './MoreWishes.vue'
 import WaysField from './WaysField.vue'
-import { daysFrom, noMoreWishes, numbersIn, wishesToo, type WishedWay } from './watchWish'
+import { crossesMidnight, daysFrom, noMoreWishes, numbersIn, wishesToo, type WishedWay } from './watchWish'
 
 const emit = defineEmits<{ added: [WatchJob] }>()
 
@@ -104,6 +104,7 @@ const { run: add, pending, problem } = useAsyncAction(async () => {
           <input :id="id" v-model="leavesUntil" type="time" class="control" />
         </UiField>
       </div>
+      <p v-if="crossesMidnight(leavesFrom, leavesUntil)" role="status" class="text-sm text-muted">{{ $t('watch.overnightHint') }}</p>
       <fieldset>
         <legend class="mb-1 font-medium">{{ $t('watch.classes') }}</legend>
         <p class="text-sm text-muted">{{ $t('watch.classesHint') }}</p>

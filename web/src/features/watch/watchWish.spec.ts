@@ -9,6 +9,7 @@ it('counts days over the end of a year', () => {
 
 it('reads train numbers as people type them', () => {
   expect(numbersIn(' g1，K9、 G2;')).toEqual(['G1', 'K9', 'G2'])
+  expect(numbersIn('ｇ＊；ICE 123 K1 / K4')).toEqual(['G*', 'ICE123', 'K1/K4'])
   expect(numbersIn('')).toEqual([])
 })
 

@@ -8,9 +8,15 @@ export function daysFrom(first: string, last: string): string[] {
   return out
 }
 
-// "g1, K9 G2" typed in any way: G1, K9, G2.
+// "g1, K9 G2" typed in any way: G1, K9, G2. A space within "ICE 123" or "K1 / K4" separates nothing.
 export const numbersIn = (typed: string) =>
-  typed.toUpperCase().split(/[\s,，、;；]+/).filter((number) => number)
+  typed.normalize('NFKC').toUpperCase()
+    .replace(/\s*\/\s*/g, '/')
+    .replace(/([A-Z])\s+(?=[\d*])/g, '$1')
+    .split(/[\s,、;]+/).filter((number) => number)
+
+// Whether a window of "HH:MM" times ends on the next day.
+export const crossesMidnight = (from: string, until: string) => until !== '' && until < from
 
 // From where to where; as far as it was chosen.
 export interface WishedWay {
