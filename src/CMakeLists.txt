@@ -6,7 +6,7 @@ chepiao_domain(platform)
 chepiao_library(platform/base)
 chepiao_library(platform/text
   PUBLIC platform/base
-  EXTERNAL Boost::json Boost::url tomlplusplus::tomlplusplus)
+  EXTERNAL Boost::json Boost::url PkgConfig::icu tomlplusplus::tomlplusplus)
 chepiao_library(platform/crypto PUBLIC platform/base PRIVATE platform/text EXTERNAL OpenSSL::Crypto)
 chepiao_library(platform/db PUBLIC platform/base EXTERNAL SQLite::SQLite3)
 chepiao_library(platform/ip PRIVATE platform/text)
@@ -28,11 +28,11 @@ chepiao_library(platform/render
 chepiao_domain(catalog USES platform)
 chepiao_library(catalog/feed
   PUBLIC platform/text
-  EXTERNAL PkgConfig::libzip tomlplusplus::tomlplusplus)
+  EXTERNAL PkgConfig::expat PkgConfig::libzip tomlplusplus::tomlplusplus)
 chepiao_library(catalog/timetable
   PUBLIC catalog/feed
   PRIVATE platform/crypto
-  EXTERNAL date::date-tz proto tomlplusplus::tomlplusplus)
+  EXTERNAL PkgConfig::icu date::date-tz proto tomlplusplus::tomlplusplus)
 chepiao_library(catalog/import
   PUBLIC catalog/timetable
   PRIVATE platform/crypto
@@ -79,13 +79,13 @@ chepiao_library(identity/abuse
   PRIVATE platform/text
   EXTERNAL PkgConfig::pangocairo)
 chepiao_library(identity/accounts
-  PUBLIC notify/outbox platform/crypto sales/event
-  PRIVATE platform/text sales/command
-  EXTERNAL PkgConfig::argon2)
+  PUBLIC notify/outbox platform/crypto platform/text sales/event
+  PRIVATE sales/command
+  EXTERNAL PkgConfig::argon2 PkgConfig::icu phonenumber)
 chepiao_library(identity/audit_log PUBLIC platform/crypto PRIVATE platform/db platform/text)
 chepiao_library(identity/oidc
   PUBLIC platform/http_client platform/runtime
-  PRIVATE identity/accounts platform/text
+  PRIVATE identity/accounts
   EXTERNAL Boost::json OpenSSL::Crypto tomlplusplus::tomlplusplus)
 
 chepiao_domain(retail USES identity)
@@ -93,8 +93,9 @@ chepiao_library(retail/documents
   PUBLIC platform/base
   PRIVATE platform/crypto platform/render platform/text
   EXTERNAL OpenSSL::Crypto PkgConfig::pangocairo spdlog::spdlog tomlplusplus::tomlplusplus)
+chepiao_library(retail/watch_rules PUBLIC sales/command PRIVATE catalog/timetable)
 chepiao_library(retail/watch
-  PUBLIC catalog/routing platform/db sales/availability sales/orders
+  PUBLIC catalog/routing platform/db retail/watch_rules sales/availability sales/orders
   EXTERNAL proto)
 chepiao_library(retail/order_notices
   PUBLIC identity/accounts notify/push retail/watch sales/read_model
@@ -114,9 +115,7 @@ chepiao_library(agency/signing
   PUBLIC platform/base platform/ip
   PRIVATE platform/crypto platform/text
   EXTERNAL Boost::json Boost::url)
-chepiao_library(agency/directory
-  PUBLIC agency/dispatch agency/signing identity/accounts
-  PRIVATE platform/text)
+chepiao_library(agency/directory PUBLIC agency/dispatch agency/signing identity/accounts)
 chepiao_library(agency/host
   PUBLIC agency/dispatch catalog/timetable sales/command
   PRIVATE identity/accounts sales/availability sales/orders sales/read_model
@@ -136,7 +135,7 @@ chepiao_domain(server USES agency retail)
 chepiao_library(server/common
   PUBLIC catalog/routing identity/accounts platform/http_server retail/documents retail/payment
     retail/waiting_room sales/availability sales/orders
-  PRIVATE identity/abuse platform/render
+  PRIVATE identity/abuse platform/render retail/watch
   EXTERNAL Boost::json)
 chepiao_library(server/middleware PUBLIC identity/abuse identity/audit_log server/common)
 chepiao_library(server/v1
@@ -168,7 +167,7 @@ chepiao_library(cli/agent
   PRIVATE agency/dispatch agency/signing platform/crypto platform/text
   EXTERNAL Boost::json tomlplusplus::tomlplusplus)
 chepiao_library(cli/watch
-  PUBLIC notify/push platform/http_server
+  PUBLIC notify/push platform/http_server retail/watch_rules
   PRIVATE server/common
   EXTERNAL Boost::json Boost::url tomlplusplus::tomlplusplus)
 chepiao_library(cli/commands
