@@ -95,7 +95,7 @@ TEST(invoice, is_for_what_was_paid_and_to_somebody) {
            {"{}", "name"},
            {R"({"name":"  "})", "name"},
            {R"({"name":"A\u0007"})", "name"},
-           {R"({"name":"A","tax_number":"91 x"})", "tax_number"},
+           {R"({"name":"A","tax_number":"91?X"})", "tax_number"},
            {R"({"name":"A","country":"China"})", "country"},
            {R"({"name":"A","price":1})", "price"}}) {
     EXPECT_EQ(text_at(t.invoice(buyer), "/field"), field) << buyer;
