@@ -1,6 +1,7 @@
 #include "catalog/fare/fare_table_row.h"
 
 #include <algorithm>
+#include <array>
 #include <span>
 #include <utility>
 #include <vector>
@@ -20,18 +21,34 @@ namespace {
 
 constexpr auto kFareNumberMax = std::int64_t{1'000'000'000};
 
-// An absent column matches everything, so a misspelt one would widen every price.
-void refuse_misspelt_columns(table_reader const& rows, table_columns const& columns) {
-  auto absent = columns.optional;
-  std::erase_if(absent, [&](std::string_view name) { return rows.column(name).has_value(); });
-  for (auto const& name : rows.header()) {
+// An absent condition matches everything and an absent part costs nothing, so a column that is
+// meant as one of them would change every price.
+bool is_meant_as(std::string_view written, std::string_view absent, table_reader const& rows) {
+  constexpr auto kConditions =
+      std::to_array<std::string_view>({"kind", "from", "to", "class", "type", "berth"});
+  auto const name = lower_case(written);
+  auto const is_misspelt = absent.size() > 3 && edit_distance(name, absent, 1) <= 1;
+  if (std::ranges::count(kConditions, absent) == 0) {
+    return is_misspelt && !rows.column("amount");
+  }
+  return is_misspelt || std::ranges::count(split_list(name, " _-."), absent) > 0;
+}
+
+// The unknown columns that are meant as absent ones, with those names.
+std::vector<std::pair<std::size_t, std::string_view>> misnamed_columns(
+    table_reader const& rows, table_columns const& columns) {
+  auto out = std::vector<std::pair<std::size_t, std::string_view>>{};
+  for (auto i = std::size_t{0}; i < rows.header().size(); ++i) {
+    auto const& name = rows.header()[i];
     auto const is_known = std::ranges::count(columns.required, name) > 0 ||
                           std::ranges::count(columns.optional, name) > 0;
-    if (auto const hint = is_known ? "" : did_you_mean(name, absent); !hint.empty()) {
-      throw unusable_feed{"bad_fares",
-                          fmt::format("{}: the column {} is not known{}", rows.name(), name, hint)};
+    for (auto const known : columns.optional) {
+      if (!is_known && !rows.column(known) && is_meant_as(name, known, rows)) {
+        out.emplace_back(i, known);
+      }
     }
   }
+  return out;
 }
 
 }  // namespace
@@ -49,21 +66,27 @@ void fare_table_row::ignore(std::string reason, std::string detail) {
   }
 }
 
+void fare_table_row::note(std::string reason, std::string detail) const {
+  folder_.report.note({table_.rows().name(), line(), std::move(reason), std::move(detail)});
+}
+
 station_id fare_table_row::station(std::string_view column) {
-  auto const id = station_for_code(schedule_, table_[column]);
+  auto const id = station_for_code(folder_.schedule, table_[column]);
   if (!id) {
-    auto const known = std::span{schedule_.stations};
-    reject(
-        "unknown_station",
-        unknown_station_text(worth_suggesting(report_) ? known : known.first(0), table_[column]));
+    auto const known = std::span{folder_.schedule.stations};
+    reject("unknown_station",
+           unknown_station_text(worth_suggesting(folder_.report) ? known : known.first(0),
+                                table_[column]));
   }
   return id.value_or(station_id{});
 }
 
 place_class_id fare_table_row::place_class() {
-  auto const id = class_for_code(schedule_, table_["class"]);
-  if (!id) {
-    reject("unknown_class", unknown_class_text(schedule_.place_classes, table_["class"]));
+  auto const id = class_for_code(folder_.schedule, table_["class"]);
+  if (!id && std::ranges::count(folder_.defined_classes, plain_code(table_["class"])) > 0) {
+    ignore("class_not_in_use", fmt::format("no service has the class {}", table_["class"]));
+  } else if (!id) {
+    reject("unknown_class", unknown_class_text(folder_.schedule.place_classes, table_["class"]));
   }
   return id.value_or(place_class_id{});
 }
@@ -92,16 +115,21 @@ std::int64_t fare_table_row::number(std::string_view column, std::string_view un
 minor_units fare_table_row::amount(std::string_view column) {
   // "553.00" is a whole number, but much more likely 553 yuan than 553 fen.
   auto const written = parse_decimal(table_[column]);
-  auto const exponent = minor_digits(schedule_.money);
+  auto const exponent = minor_digits(folder_.schedule.money);
   if (written && written->units > 0 && written->decimals > 0 &&
       (written->decimals == exponent || !parse_whole(table_[column]))) {
     auto const minor = parse_scaled(table_[column], exponent);
     auto const cause =
         minor && exponent > 0
             ? fmt::format("has decimals, but amounts are in minor units; for that many {} write {}",
-                          schedule_.money.text(), *minor)
-            : "has decimals, but amounts are whole minor units";
-    reject("bad_amount", value_problem(column, table_[column], cause));
+                          folder_.schedule.money.text(), *minor)
+            : "has decimals or a thousands point; write whole minor units with digits only";
+    auto detail = value_problem(column, table_[column], cause);
+    if (!parse_scaled(table_[column], 0)) {
+      throw unusable_feed{"bad_fares",
+                          finding_text({table_.rows().name(), line(), "bad_amount", detail})};
+    }
+    reject("bad_amount", std::move(detail));
     return {};
   }
   return minor_units{number(column)};
@@ -113,28 +141,48 @@ minor_units fare_table_row::optional_amount(std::string_view column) {
 
 void fare_table_folder::read(std::string_view name,
                              table_columns const& columns,
-                             std::function<void(fare_table_row&)> const& take) const {
-  auto const table = folder.open_optional(name, columns);
+                             std::function<void(fare_table_row&)> const& take) {
+  auto table = std::unique_ptr<table_file>{};
+  try {
+    table = folder.open_optional(name, columns);
+  } catch (unusable_feed const& error) {
+    if (folder.has_exact(name)) {
+      throw;
+    }
+    report.note({std::string{name}, 0, error.code(), error.what()});
+    unread = unread.value_or(error);
+  }
   if (!table) {
     return;
   }
-  refuse_misspelt_columns(table->rows(), columns);
+  auto const& rows = table->rows();
+  auto const misnamed = misnamed_columns(rows, columns);
   auto first_rejection = std::optional<import_report::finding>{};
   auto any_usable = false;
   for (auto kind = table->next(); kind != table_row::end; kind = table->next()) {
-    auto row = fare_table_row{*table, schedule, report};
+    for (auto const& [column, meant] : misnamed) {
+      if (!rows[column].empty()) {
+        throw unusable_feed{"bad_fares",
+                            fmt::format("{}:{}: the column {} is not known; did you mean \"{}\"?",
+                                        rows.name(), rows.line(), rows.header()[column], meant)};
+      }
+    }
+    auto row = fare_table_row{*table, *this};
     if (kind == table_row::malformed) {
-      row.reject("malformed_row", table->rows().problem());
+      row.reject("malformed_row", rows.problem());
     } else {
       take(row);
     }
     any_usable = any_usable || row.usable();
     first_rejection = first_rejection ? first_rejection : row.rejection();
   }
-  if (first_rejection && !any_usable) {
-    throw unusable_feed{"bad_fares",
-                        fmt::format("{} has no row that can be used\n  {}", table->rows().name(),
-                                    finding_text(*first_rejection))};
+  if (rows.rows() == 0) {
+    report.note({rows.name(), 0, "empty_file", "the table has no rows"});
+  }
+  // Without a discount, a passenger pays the adult price, which is no other table's.
+  if (first_rejection && !any_usable && name != "passengers.csv") {
+    throw unusable_feed{"bad_fares", fmt::format("{} has no row that can be used\n  {}",
+                                                 rows.name(), finding_text(*first_rejection))};
   }
 }
 

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -12,12 +13,14 @@
 
 namespace chepiao {
 
+struct fare_table_folder;
+
 // One row of a fare table of the native format. A cell that cannot be used rejects the row, once,
 // and reads as a default value: check `usable` before taking the values.
 class fare_table_row {
  public:
-  fare_table_row(table_file const& table, timetable const& schedule, import_report const& report)
-      : table_{table}, schedule_{schedule}, report_{report} {}
+  fare_table_row(table_file const& table, fare_table_folder const& folder)
+      : table_{table}, folder_{folder} {}
 
   std::string_view operator[](std::string_view column) const { return table_[column]; }
   bool has_column(std::string_view name) const { return table_.rows().column(name).has_value(); }
@@ -28,12 +31,14 @@ class fare_table_row {
   passenger_type passenger();
   // A whole number from 0 to 1,000,000,000, which may be followed by `unit`.
   std::int64_t number(std::string_view column, std::string_view unit = {});
+  // Throws unusable_feed "bad_fares" for a fraction: the whole table is then in the wrong unit.
   minor_units amount(std::string_view column);
   // An amount that is empty, "-" or 0 is no price: 0 is returned.
   minor_units optional_amount(std::string_view column);
 
   void reject(std::string reason, std::string detail);
   void ignore(std::string reason, std::string detail);
+  void note(std::string reason, std::string detail) const;
 
   bool usable() const { return !dropped_; }
   // The finding that rejected the row, if one did.
@@ -41,8 +46,7 @@ class fare_table_row {
 
  private:
   table_file const& table_;
-  timetable const& schedule_;
-  import_report const& report_;
+  fare_table_folder const& folder_;
   bool dropped_ = false;
   std::optional<import_report::finding> rejection_;
 };
@@ -52,13 +56,16 @@ struct fare_table_folder {
   table_folder const& folder;
   timetable const& schedule;
   import_report& report;
+  std::span<std::string const> defined_classes;  // a row for one that no service has is ignored
+  // Why the first file that only resembles a table by its name, such as rates.txt, was not read.
+  std::optional<unusable_feed> unread{};
 
-  // Calls `take` for each row; does nothing when the table is absent or empty. Prices would fall
-  // back to another table unnoticed, so this throws unusable_feed "bad_fares" when rows are
-  // rejected and none is usable, or when a column looks like a misspelling of an absent one.
+  // Calls `take` for each row; does nothing when the table is absent. Prices would fall back to
+  // another table unnoticed, so this throws unusable_feed "bad_fares" when rows of prices are
+  // rejected and none is usable, or when a filled column seems to be meant as an absent one.
   void read(std::string_view name,
             table_columns const&,
-            std::function<void(fare_table_row&)> const& take) const;
+            std::function<void(fare_table_row&)> const& take);
 };
 
 }  // namespace chepiao

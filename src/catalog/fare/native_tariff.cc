@@ -49,7 +49,7 @@ class first_fare_rows {
 
 class native_fare_reader {
  public:
-  native_fare_reader(fare_table_folder const& tables, tariff& made) : tables_{tables}, made_{made} {
+  native_fare_reader(fare_table_folder& tables, tariff& made) : tables_{tables}, made_{made} {
     for (auto const& run : tables.schedule.services) {
       kinds_.insert(run.kind);
     }
@@ -180,6 +180,25 @@ class native_fare_reader {
     return kAnyArea;
   }
 
+  // "55,300" without quotes spills into the next column, and would sell at 55.
+  static void compare_with_parts(fare_table_row& row, std::int64_t amount) {
+    auto sum = std::int64_t{0};
+    auto filled = std::vector<std::string_view>{};
+    for (auto const column : kBandPartColumns) {
+      if (auto const part = parse_whole(row[column]); part && std::in_range<std::int32_t>(*part)) {
+        sum += *part;
+        filled.push_back(row[column]);
+      }
+    }
+    auto const may_be_spilled = amount < 1'000 && filled.size() == 1 && filled.front().size() == 3;
+    auto const detail = fmt::format("amount is {}, but its parts add up to {}", amount, sum);
+    if (sum != amount && (sum > amount || may_be_spilled)) {
+      row.reject("bad_amount", detail);
+    } else if (sum != amount && sum != 0) {
+      row.note("bad_amount", detail + "; the amount counts");
+    }
+  }
+
   // The price in one column, or else its parts in theirs.
   static fare_parts parts_of(fare_table_row& row) {
     auto parts = fare_parts{};
@@ -188,6 +207,8 @@ class native_fare_reader {
       for (auto i = std::size_t{0}; i < kFareParts; ++i) {
         parts.amounts[i] = row.optional_amount(kBandPartColumns[i]);
       }
+    } else {
+      compare_with_parts(row, count(parts.total()));
     }
     auto const is_there = [&](std::string_view column) { return row.has_column(column); };
     if (!is_there("amount") && std::ranges::none_of(kBandPartColumns, is_there)) {
@@ -237,7 +258,7 @@ class native_fare_reader {
     }
   }
 
-  fare_table_folder tables_;
+  fare_table_folder& tables_;
   tariff& made_;
   std::set<std::string> kinds_;
   std::map<std::string, std::size_t> area_indices_;
@@ -248,10 +269,12 @@ class native_fare_reader {
 std::optional<tariff> native_tariff(std::filesystem::path const& path,
                                     timetable const& schedule,
                                     import_report& report,
-                                    std::string const& encoding) {
+                                    std::string const& encoding,
+                                    std::span<std::string const> defined_classes) {
   auto const folder = table_folder{path, report, encoding};
   auto t = tariff{};
-  auto reader = native_fare_reader{{folder, schedule, report}, t};
+  auto tables = fare_table_folder{folder, schedule, report, defined_classes};
+  auto reader = native_fare_reader{tables, t};
   reader.read_rates();
   reader.read_pairs();
   reader.read_bands();
@@ -262,6 +285,9 @@ std::optional<tariff> native_tariff(std::filesystem::path const& path,
     read_fare_rules(*rules, schedule, report, t);
   }
   if (t.rates.empty() && t.pairs.empty() && t.bands.empty() && t.areas.fares.empty()) {
+    if (tables.unread) {
+      throw unusable_feed{*tables.unread};
+    }
     if (!t.passengers.empty() || !t.rules.empty() || !t.multipliers.empty()) {
       report.note({t.passengers.empty() ? "fares.toml" : "passengers.csv", 0, "no_price",
                    "discounts and multipliers are not applied, since no table has a price"});

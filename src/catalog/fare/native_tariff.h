@@ -2,6 +2,7 @@
 
 #include <filesystem>
 #include <optional>
+#include <span>
 #include <string>
 
 #include "catalog/fare/tariff.h"
@@ -13,10 +14,12 @@ namespace chepiao {
 // The fare files of our own format (docs/reference/timetable-format.md): rates.csv, fares.csv,
 // bands.csv, areas.csv and area_fares.csv, passengers.csv, fares.toml. Rows that name an unknown
 // station, class, kind of passenger or amount are rejected in the report. Nothing when the folder
-// holds no prices. Throws unusable_feed when a table cannot be read.
+// holds no prices. Throws unusable_feed when a table cannot be read. `defined_classes` are those of
+// `imported`.
 std::optional<tariff> native_tariff(std::filesystem::path const& folder,
                                     timetable const&,
                                     import_report&,
-                                    std::string const& encoding = {});
+                                    std::string const& encoding = {},
+                                    std::span<std::string const> defined_classes = {});
 
 }  // namespace chepiao

@@ -3,12 +3,14 @@
 #include <fmt/format.h>
 
 #include "catalog/feed/remedies.h"
+#include "platform/text/ascii.h"
 
 namespace chepiao {
 
 std::string finding_text(import_report::finding const& finding) {
   auto const line = finding.line == 0 ? std::string{} : fmt::format(":{}", finding.line);
-  return fmt::format("{}{}: {}: {}", finding.file, line, finding.reason, finding.detail);
+  return blank_controls(
+      fmt::format("{}{}: {}: {}", finding.file, line, finding.reason, finding.detail));
 }
 
 std::string remedy_lines(std::string_view code, std::string_view indent) {

@@ -1,5 +1,6 @@
 #include "catalog/feed/table_folder.h"
 
+#include <algorithm>
 #include <utility>
 
 #include <fmt/format.h>
@@ -36,7 +37,20 @@ table_folder::table_folder(std::filesystem::path path, import_report& report, st
       encoding_{std::move(encoding)},
       names_{file_names_in(path_)} {}
 
+bool table_folder::has_exact(std::string_view name) const {
+  return std::ranges::binary_search(names_, name, std::less{});
+}
+
+bool table_folder::has_any(std::string_view name) const {
+  return std::ranges::any_of(names_, [&](std::string const& file) {
+    return find_table(std::span{&file, 1}, name).has_value();
+  });
+}
+
 std::optional<std::filesystem::path> table_folder::find(std::string_view name) const {
+  if (has_exact(name)) {
+    return path_ / name;
+  }
   auto const found = find_table(names_, name);
   return found ? std::optional{path_ / *found} : std::nullopt;
 }
@@ -55,8 +69,7 @@ std::filesystem::path table_folder::require(std::string_view name) const {
 std::unique_ptr<table_file> table_folder::open_optional(std::string_view name,
                                                         table_columns const& columns) const {
   auto const path = find(name);
-  auto table = path ? std::make_unique<table_file>(*path, columns, report_, encoding_) : nullptr;
-  return table && !table->rows().empty() ? std::move(table) : nullptr;
+  return path ? std::make_unique<table_file>(*path, columns, report_, encoding_) : nullptr;
 }
 
 std::unique_ptr<table_file> table_folder::open(std::string_view name,

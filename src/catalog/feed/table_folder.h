@@ -38,18 +38,21 @@ class table_file {
   import_report& report_;
 };
 
-// A folder of tables, which are found as find_table finds them.
+// A folder of tables, which are found as find_table finds them, but a file with the exact name
+// wins over all others.
 class table_folder {
  public:
   // The report must outlive this and its tables. `encoding` is that of table_options. Throws
   // unusable_feed "not_found".
   table_folder(std::filesystem::path, import_report&, std::string encoding);
 
+  bool has_exact(std::string_view name) const;
+  bool has_any(std::string_view name) const;  // under any name; never throws
   std::optional<std::filesystem::path> find(std::string_view name) const;
   // Throws unusable_feed "not_found", with the nearest name in the folder.
   std::filesystem::path require(std::string_view name) const;
 
-  // Null when the file is absent or has no text.
+  // Null when the file is absent. One without text has no columns and no rows.
   std::unique_ptr<table_file> open_optional(std::string_view name, table_columns const&) const;
   // Throws unusable_feed: not_found, and missing_column for a file without text.
   std::unique_ptr<table_file> open(std::string_view name, table_columns const&) const;

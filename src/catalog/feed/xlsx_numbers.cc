@@ -66,6 +66,9 @@ number_format builtin_number_format(int id) {
       (id >= 50 && id <= 58)) {
     return {number_format::kind::date_or_time};
   }
+  if (id == 2 || id == 4 || id == 7 || id == 8 || id == 39 || id == 40 || id == 43 || id == 44) {
+    return {.cents = true};
+  }
   return {id == 9 || id == 10 ? number_format::kind::percent : number_format::kind::plain};
 }
 
@@ -77,7 +80,8 @@ number_format custom_number_format(std::string_view code) {
   if (symbols.contains('%')) {
     return {number_format::kind::percent};
   }
-  return {.digits = trim(symbols, "0").empty() ? std::min<std::size_t>(symbols.size(), 32) : 0};
+  return {.digits = trim(symbols, "0").empty() ? std::min<std::size_t>(symbols.size(), 32) : 0,
+          .cents = symbols.contains(".00") && !symbols.contains(".000")};
 }
 
 std::string number_cell_text(std::string_view stored, number_format format, bool dates_from_1904) {
@@ -97,7 +101,7 @@ std::string number_cell_text(std::string_view stored, number_format format, bool
   if (text.size() < format.digits && is_digits(text)) {
     text.insert(0, format.digits - text.size(), '0');
   }
-  return text;
+  return format.cents && is_digits(text) ? text + ".00" : text;
 }
 
 }  // namespace chepiao

@@ -126,7 +126,7 @@ void cn_stations::read_list(std::filesystem::path const& path, import_report& re
   report.encodings[file] = encoding;
   auto const records = station_records(to_utf8(bytes, encoding));
   auto const list = std::string_view{records};
-  if (list.empty()) {
+  if (list.empty() || (path.extension() == ".csv" && !list.contains('|'))) {
     throw unusable_feed{"not_a_station_list", file + " holds no record that begins with '@'"};
   }
   for (auto const record : split_fields(list.substr(1), '@')) {

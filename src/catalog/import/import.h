@@ -3,6 +3,7 @@
 #include <filesystem>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "catalog/feed/import_report.h"
 #include "catalog/import/sold_departures.h"
@@ -27,6 +28,7 @@ struct import_options {
 struct imported {
   timetable schedule;
   import_report report;
+  std::vector<std::string> defined_classes{};  // native: also those that no service has
 };
 imported import_gtfs(std::filesystem::path const& zip_or_folder,
                      timetable const* previous,

@@ -10,7 +10,6 @@
 #include "catalog/import/import.h"
 #include "catalog/import/run_defect.h"
 #include "catalog/timetable/builder.h"
-#include "platform/text/ascii.h"
 
 namespace chepiao {
 namespace {
@@ -29,17 +28,29 @@ cn_stations stations_for(table_folder const& folder,
                          import_options const& options,
                          import_report& report) {
   auto out = cn_stations{options.encoding};
-  // A stations.csv is some other table: the 12306 list is a script.
-  auto const beside = folder.find("stations.txt");
-  auto const has_list = beside && lower_case(beside->extension().string()) == ".txt";
-  if (options.stations || has_list) {
-    out.read_list(options.stations ? *options.stations : *beside, report);
-  } else if (auto const codes = folder.find("sname.txt")) {
-    out.read_codes(*codes, report);
+  // A file that only resembles an optional table may be something else, so it cannot stop the
+  // import.
+  auto const read = [&](char const* name, auto read_file) {
+    try {
+      auto const path = folder.find(name);
+      if (path) {
+        (out.*read_file)(*path, report);
+      }
+      return path.has_value();
+    } catch (unusable_feed const& error) {
+      if (folder.has_exact(name)) {
+        throw;
+      }
+      report.note({name, 0, error.code(), error.what()});
+      return false;
+    }
+  };
+  if (options.stations) {
+    out.read_list(*options.stations, report);
+  } else if (!read("stations.txt", &cn_stations::read_list)) {
+    read("sname.txt", &cn_stations::read_codes);
   }
-  if (auto const cities = folder.find("sname_city.csv")) {
-    out.read_cities(*cities, report);
-  }
+  read("sname_city.csv", &cn_stations::read_cities);
   return out;
 }
 

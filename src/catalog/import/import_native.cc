@@ -76,6 +76,9 @@ imported import_native(std::filesystem::path const& folder,
   files.report_unknown(kNativeFiles);
   auto const formations =
       formation_catalog::load(options.mapping ? options.mapping : files.find("formations.toml"));
+  for (auto const& defined : formations.classes()) {
+    out.defined_classes.push_back(defined.code);
+  }
   auto builder = timetable_builder{previous, formations, merge_rule::none};
   builder.set_name(about.name);
   builder.set_money(about.money);
@@ -90,8 +93,8 @@ imported import_native(std::filesystem::path const& folder,
   tell(60, "runs");
   tables.add_runs(builder, builder.zone(about.zone));
   out.schedule = builder.finish(out.report, options.today, options.presale_days);
-  out.report.fares_assumed = std::ranges::none_of(
-      kPriceFiles, [&](std::string_view name) { return files.find(name).has_value(); });
+  out.report.fares_assumed =
+      std::ranges::none_of(kPriceFiles, [&](std::string_view name) { return files.has_any(name); });
   tell(100, "done");
   return out;
 }

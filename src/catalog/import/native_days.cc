@@ -68,13 +68,16 @@ std::optional<unsigned> take_weekday(std::string_view& text) {
   return std::nullopt;
 }
 
-// "12345", "1-5", "mon/wed", "周一至周五". A day that comes twice makes the item invalid, since
-// "1111111" is more likely a bit mask than Monday.
+// "12345", "1-5", "mon/wed", "周一至周五". "1111111" is refused: it is more likely a bit mask
+// than Monday.
 std::optional<unsigned> weekday_bits(std::string_view text) {
   for (auto const& [name, bits] : kWeekdaySets) {
     if (text == name) {
       return bits;
     }
+  }
+  if (text.size() > 1 && text.find_first_not_of('1') == std::string_view::npos) {
+    return std::nullopt;
   }
   auto bits = 0U;
   while (!text.empty()) {
@@ -84,11 +87,7 @@ std::optional<unsigned> weekday_bits(std::string_view text) {
       return std::nullopt;
     }
     for (auto offset = 0U; offset <= (*last + 7 - *first) % 7; ++offset) {
-      auto const bit = 1U << ((*first + offset) % 7);
-      if ((bits & bit) != 0) {
-        return std::nullopt;
-      }
-      bits |= bit;
+      bits |= 1U << ((*first + offset) % 7);
     }
     take_any(text, kWeekdayJoins);
   }
@@ -119,7 +118,7 @@ std::vector<std::string> day_items(std::string_view text) {
   }
   auto const words = split_list(text);
   auto items = std::vector<std::string>{};
-  auto const follows_date = [&] { return !items.empty() && parse_date(items.back()); };
+  auto const follows_date = [&] { return !items.empty() && parse_date(trim(items.back(), "+- ")); };
   auto is_open = false;
   for (auto i = std::size_t{0}; i < words.size(); ++i) {
     auto const word = equals_ignoring_case(words[i], "to") ? ".." : lower_case(words[i]);
@@ -129,7 +128,7 @@ std::vector<std::string> day_items(std::string_view text) {
     if (!items.empty() && (is_open || (is_mark && !is_sign))) {
       items.back() += word;
     } else {
-      items.push_back(word);
+      items.push_back(is_sign ? word + ' ' : word);
     }
     is_open = is_mark || is_sign;
   }
@@ -163,7 +162,7 @@ class day_list {
   }
 
   std::string_view finish() {
-    if (days_.weekdays == 0 && (days_.added.empty() || !ranges_.empty())) {
+    if (days_.weekdays == 0 && days_.added.empty()) {
       return "names no day of the week; add daily, or days such as 12345";
     }
     if (ranges_.size() > 1 && weekday_groups_ > 1) {
@@ -208,6 +207,9 @@ class day_list {
     auto const span = day ? date_span{*day, *day} : date_range(text);
     if (!span) {
       return day.error();
+    }
+    if (!day && text.starts_with(' ') && !text.contains("..")) {
+      return "may be a range or two dates; write -DATE..DATE or -DATE -DATE";
     }
     if (span->until < span->from) {
       return kBackwards;

@@ -65,6 +65,16 @@ void native_tables::add_service(table_file const& row) {
   if (!days) {
     return reject("bad_days", days.error());
   }
+  // Dates that are written out are bounded by the size of the file; those of ranges are not.
+  constexpr auto kExpandedDaysMax = std::size_t{2'000'000};
+  if (auto const listed = days->added.size() + days->removed.size(); listed > row["days"].size()) {
+    if (expanded_days_ + listed > kExpandedDaysMax) {
+      return reject("bad_days",
+                    "the file's ranges add or leave out more than 2,000,000 days; write daily "
+                    "FROM..UNTIL instead of +FROM..UNTIL");
+    }
+    expanded_days_ += listed;
+  }
   auto made = read_service{};
   made.line = row.rows().line();
   made.days = row["days"];
@@ -142,7 +152,9 @@ std::optional<native_tables::read_stop> native_tables::stop_from(
 void native_tables::reject_orphan(table_file const& row, table_row kind, std::string const& key) {
   auto const rejected = key.empty() ? rejected_keys_.end() : rejected_keys_.find(key);
   auto const sequence = stop_sequence(row["sequence"]);
-  auto const may_be_stop = kind == table_row::malformed || sequence || !row["station"].empty();
+  // A row of totals or a footnote is no stop.
+  auto const may_be_stop = kind == table_row::malformed || !row["station"].empty() ||
+                           parse_time(row["arrive"]) || parse_time(row["depart"]);
   if (rejected == rejected_keys_.end() && may_be_stop) {
     strays_.add_stray(key, sequence ? std::optional{*sequence} : std::nullopt, row.rows().line());
   }

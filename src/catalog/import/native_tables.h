@@ -62,6 +62,7 @@ class native_tables {
   std::map<std::string, std::size_t, std::less<>> by_key_;           // by plain_code
   std::map<std::string, std::uint64_t, std::less<>> rejected_keys_;  // their lines
   stray_stops strays_;
+  std::size_t expanded_days_ = 0;  // single days that the ranges of all services stand for
 };
 
 }  // namespace chepiao

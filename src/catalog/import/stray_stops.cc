@@ -24,10 +24,11 @@ std::vector<stray_stops::loss> stray_stops::losses() const {
   }
   auto out = std::vector<loss>{};
   for (auto const& [key, sequence, line, before, after] : strays_) {
-    if (!key.empty() && rows_of_key[key] > 1) {
+    auto const lies_within = before && after && before->service == after->service;
+    auto const fills_gap = lies_within && sequence && *sequence < after->sequence;
+    if (!key.empty() && rows_of_key[key] > 1 && !fills_gap) {
       continue;
     }
-    auto const lies_within = before && after && before->service == after->service;
     if (before && (sequence ? *sequence > before->sequence : lies_within)) {
       out.push_back({before->service, line});
     } else if (after && sequence && *sequence < after->sequence) {

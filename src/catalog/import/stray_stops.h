@@ -25,7 +25,7 @@ class stray_stops {
 
   // A stray row belongs to the service before or after it if its sequence number continues that
   // service's, or if it lies within the service. Several rows with one key are a service of their
-  // own.
+  // own, unless they fill a gap in another.
   std::vector<loss> losses() const;
 
  private:

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "catalog/timetable/calendar_math.h"
+#include "catalog/timetable/display_name.h"
 #include "catalog/timetable/position.h"
 #include "catalog/timetable/zone_time.h"
 #include "platform/base/check.h"
@@ -104,6 +105,9 @@ bool timetable_builder::zone_known(std::string const& name) {
 }
 
 station_id timetable_builder::add_station(station s) {
+  for (auto* const name : {&s.name, &s.name_en, &s.city}) {
+    *name = display_name(*name);
+  }
   if (s.pinyin.empty()) {
     s.pinyin = folded(s.name);
   }

@@ -168,6 +168,7 @@ formation_catalog formation_reader::read(std::string_view text) {
   auto const file = source.parse(text);
   auto const whole = toml_reader{source, file, "file"};
   auto notes = check_formation_keys(file, name_);
+  auto replaceable = std::set<std::string>{};
   auto inherited = std::vector<formation_catalog::rule>{};
   if (auto const base = file["extends"].value<std::string>()) {
     if (*base != "built-in") {
@@ -175,6 +176,9 @@ formation_catalog formation_reader::read(std::string_view text) {
     }
     made_ = formation_catalog::built_in();
     inherited = std::exchange(made_.rules_, {});
+    for (auto const& built_in : made_.classes_) {
+      replaceable.insert(built_in.code);
+    }
   }
   auto const each = [&](std::string_view key,
                         void (formation_reader::*read_one)(toml_reader const&)) {
@@ -194,6 +198,21 @@ formation_catalog formation_reader::read(std::string_view text) {
   made_.default_ = file["default"].value_or(made_.default_);
   if (!made_.has(made_.default_)) {
     whole.fail("default names no formation" + did_you_mean(made_.default_, made_.names()));
+  }
+  // A misspelt code defines a new class instead of replacing a built-in one.
+  auto used = replaceable;
+  for (auto const& type : std::views::values(made_.types_)) {
+    for (auto const& block : type.blocks) {
+      used.insert(block.place_class);
+    }
+  }
+  for (auto const& e : whole.subtables("class")) {
+    auto const code = e.required_text("code");
+    if (auto const hint = used.contains(code) ? "" : did_you_mean(code, replaceable);
+        !hint.empty()) {
+      notes.push_back({name_, e.line(), "unknown_class",
+                       fmt::format("no coach has the class {}{}", code, hint)});
+    }
   }
   made_.notes_ = std::move(notes);
   return std::move(made_);

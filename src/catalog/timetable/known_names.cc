@@ -1,20 +1,16 @@
 #include "catalog/timetable/known_names.h"
 
-#include <algorithm>
 #include <vector>
 
 #include <fmt/format.h>
 
 #include "platform/text/ascii.h"
+#include "platform/text/encoding.h"
 #include "platform/text/half_width.h"
 #include "platform/text/nearest_name.h"
 
 namespace chepiao {
 namespace {
-
-bool is_ascii_text(std::string_view text) {
-  return std::ranges::all_of(text, [](char c) { return static_cast<unsigned char>(c) < 0x80; });
-}
 
 // People write the name where the code belongs, so an entry with that name is the best suggestion.
 template <typename Entry>

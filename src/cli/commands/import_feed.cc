@@ -10,7 +10,7 @@
 #include "catalog/fare/gtfs_fares.h"
 #include "catalog/fare/native_tariff.h"
 #include "catalog/fare/rulebook.h"
-#include "catalog/feed/table_files.h"
+#include "catalog/feed/table_folder.h"
 #include "catalog/import/import.h"
 #include "catalog/timetable/toml_names.h"
 #include "cli/commands/import_conflicts.h"
@@ -90,8 +90,8 @@ int refuse_conflicts(std::vector<import_conflict> const& conflicts,
 
 tariff tariff_for(import_arguments const& arguments, imported& feed) {
   if (arguments.feed == format::native) {
-    if (auto own =
-            native_tariff(arguments.source, feed.schedule, feed.report, arguments.encoding)) {
+    if (auto own = native_tariff(arguments.source, feed.schedule, feed.report, arguments.encoding,
+                                 feed.defined_classes)) {
       return *std::move(own);
     }
   }
@@ -112,8 +112,8 @@ std::optional<std::filesystem::path> rules_file(import_arguments const& argument
   if (arguments.rules || !std::filesystem::is_directory(arguments.source)) {
     return arguments.rules;
   }
-  auto const beside = find_table(file_names_in(arguments.source), "rules.toml");
-  return beside ? std::optional{arguments.source / *beside} : std::nullopt;
+  auto unused = import_report{};
+  return table_folder{arguments.source, unused, {}}.find("rules.toml");
 }
 
 // The importers do not know which files of the source folder the options name.

@@ -13,6 +13,7 @@
 
 #include "catalog/feed/finding_text.h"
 #include "catalog/feed/remedies.h"
+#include "platform/render/cell_text.h"
 #include "platform/text/encoding.h"
 
 namespace chepiao::app {
@@ -115,7 +116,7 @@ boost::json::array findings_json(finding_list const& findings) {
 
 std::string csv_quoted(std::string_view text) {
   auto out = std::string{"\""};
-  for (auto const c : text) {
+  for (auto const c : sheets::harmless(std::string{text})) {
     out.append(c == '"' ? 2 : 1, c);
   }
   return out + '"';

@@ -53,6 +53,7 @@ TEST(day_lists, keep_every_weekday) {
   }
   EXPECT_EQ(in_june("Fri-Mon", 7), "1 5 6 7");
   EXPECT_EQ(in_june("周六日", 7), "6 7");
+  EXPECT_EQ(in_june("1123", 7), "1 2 3");
   EXPECT_EQ(in_june("6.7", 7), "6 7");
   EXPECT_EQ(in_june("Daily", 7), "1 2 3 4 5 6 7");
 }
@@ -70,6 +71,9 @@ TEST(day_lists, keep_every_range_and_date) {
   EXPECT_EQ(in_june("daily 2026-06-10..2026-06-11 2026-06-02..2026-06-03"), "2 3 10 11");
   EXPECT_EQ(in_june("daily 2026-06-02..2026-06-05 2026-06-03..2026-06-04"), "2 3 4 5");
   EXPECT_EQ(in_june("daily -2026-06-02..2026-06-13 +2026/6/9"), "1 9 14");
+  EXPECT_EQ(in_june("daily -2026-06-02 - 2026-06-13"), "1 14");
+  EXPECT_EQ(in_june("+2026-06-02 - 2026-06-04"), "2 3 4");
+  EXPECT_EQ(in_june("+2026-06-09 2026-06-01..2026-06-30"), "9");
   EXPECT_EQ(in_june("+2026-06-09，+2026-06-03"), "3 9");
   EXPECT_EQ(in_june("1 - 2026-06-08 + 2026-06-09"), "1 9");
 }
@@ -80,7 +84,8 @@ TEST(day_lists, name_the_item_that_is_ambiguous) {
   EXPECT_THAT(in_june("工作日"), HasSubstr("is no weekday"));
   EXPECT_THAT(in_june("2026/1/5"), HasSubstr("without a sign"));
   EXPECT_THAT(in_june("daily -01/02/2026"), HasSubstr(R"(days "-01/02/2026")"));
-  EXPECT_THAT(in_june("2026-06-02..2026-06-03 +2026-06-09"), HasSubstr("no day of the week"));
+  EXPECT_THAT(in_june("2026-06-02..2026-06-03"), HasSubstr("no day of the week"));
+  EXPECT_THAT(in_june("daily - 2026-06-02 - 2026-06-04"), HasSubstr("a range or two dates"));
   EXPECT_THAT(in_june("12345 2026-06-01..2026-06-07 67 2026-06-08..2026-06-14"),
               HasSubstr("one service for each range"));
   EXPECT_THAT(in_june("daily -1970-01-01..2199-12-31"), HasSubstr("more than 10,000"));

@@ -84,7 +84,7 @@ TEST(xlsx, tells_dates_from_numbers_by_their_format) {
   EXPECT_EQ(shown("0.33680555555555558", "h:mm AM/PM"), "08:05:00");
   EXPECT_EQ(shown("210", "0\" km\""), "210");
   EXPECT_EQ(shown("210", "0\\ \\k\\m;[Red]0"), "210");
-  EXPECT_EQ(shown("553", "[$USD]#,##0.00"), "553");
+  EXPECT_EQ(shown("553", "[$USD]#,##0.00"), "553.00");
   EXPECT_EQ(shown("20261228", "yyyymmdd"), "20261228");
   EXPECT_EQ(shown("2.0261228E7", "General"), "20261228");
   EXPECT_EQ(shown("0.75", "0%"), "75%");
