@@ -51,6 +51,8 @@ async function checkAccounts(check, { client, call }) {
   check('a full-width phone number with a trunk prefix becomes E.164', phone.body.phone === '+442079460958', phone.text)
   const short = await call('PUT', 'me/phone', { phone: '+86 138 0013 800' })
   check('a phone number that lacks a digit is refused', hasReason(short, 'phone', /digits/, /数字/), short.text)
+  const endless = await call('PUT', 'me/phone', { phone: `+${'2'.repeat(60_000)}` })
+  check('and so are 60,000 digits, unparsed', hasReason(endless, 'phone', /too many/, /过多/), endless.text)
 }
 
 async function checkTravellers(check, { client, call }) {

@@ -33,7 +33,7 @@ void check_documents(std::string_view input) {
   for (auto const kind :
        {document_type::resident_id, document_type::passport, document_type::hk_macau_permit,
         document_type::taiwan_permit, document_type::foreigner_residence}) {
-    if (number_fits(kind, normal, today)) {
+    if (number_fault(kind, normal, today) == nullptr) {
       CHECK(masked(normal).size() == normal.size());
     }
   }

@@ -76,6 +76,12 @@ bool is_taiwan_permit(std::string_view number) {
          all_digits_or_letters(number);
 }
 
+// The 9 keeps a resident ID number from passing as a second document of the same person.
+bool is_residence_card(std::string_view number) {
+  return (number.size() == 15 || (number.size() == 18 && number.front() == '9')) &&
+         all_digits_or_letters(number);
+}
+
 }  // namespace
 
 std::string normal_number(std::string_view number) {
@@ -108,15 +114,9 @@ refusal_row const* number_fault(document_type type,
     case document_type::taiwan_permit:
       return is_taiwan_permit(normal) ? nullptr : &field_reason::taiwan_permit_shape;
     case document_type::foreigner_residence:
-      return (normal.size() == 15 || normal.size() == 18) && all_digits_or_letters(normal)
-                 ? nullptr
-                 : &field_reason::foreigner_residence_shape;
+      return is_residence_card(normal) ? nullptr : &field_reason::foreigner_residence_shape;
   }
   return &field_reason::document_type_unknown;
-}
-
-bool number_fits(document_type type, std::string_view normal, std::chrono::sys_days today) {
-  return number_fault(type, normal, today) == nullptr;
 }
 
 std::optional<std::chrono::year_month_day> birth_date_in(document_type type,

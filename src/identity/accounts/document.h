@@ -13,16 +13,14 @@ namespace chepiao {
 // dashes, however it was typed.
 std::string normal_number(std::string_view);
 
-// Whether a normal number has the shape of its document; for a resident's card also the check
-// character of GB 11643 and a real birth date from 1800 to `today`.
-bool number_fits(document_type, std::string_view normal, std::chrono::sys_days today);
-
-// The reason why it does not fit, from field_reasons.h; null when it fits.
+// The reason, from field_reasons.h, why a normal number does not fit its document; null when it
+// fits. A resident's card also needs the check character of GB 11643 and a real birth date from
+// 1800 to `today`.
 refusal_row const* number_fault(document_type,
                                 std::string_view normal,
                                 std::chrono::sys_days today);
 
-// The birth date that a resident's card bears; nothing for other documents. Requires number_fits.
+// The birth date that a resident's card bears; nothing for other documents. The number must fit.
 std::optional<std::chrono::year_month_day> birth_date_in(document_type, std::string_view normal);
 
 // In whole years, which are full on the birthday; who was born on 29 February has it on 1 March

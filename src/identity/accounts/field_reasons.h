@@ -70,8 +70,8 @@ inline constexpr auto taiwan_permit_shape =
     invalid("台湾居民来往大陆通行证号码应为 8 位数字，其后最多 4 位字母或数字",
             "A Taiwan permit number has 8 digits, followed by at most 4 letters or digits");
 inline constexpr auto foreigner_residence_shape =
-    invalid("外国人永久居留身份证号码应为 15 位或 18 位字母或数字",
-            "A permanent residence card number has 15 or 18 letters or digits");
+    invalid("外国人永久居留身份证号码应为 15 位字母或数字，或以 9 开头的 18 位",
+            "A permanent residence card number has 15 letters or digits, or 18 starting with 9");
 
 inline constexpr auto username_shape =
     invalid("用户名应为 3 至 64 位英文字母、数字、点、下划线或连字符",
@@ -102,6 +102,9 @@ inline constexpr auto email_too_long =
 inline constexpr auto phone_characters = invalid(
     "电话号码只能含数字、开头的 + 和分隔符，不能含文字或分机号",
     "A phone number has only digits, separators and a leading +, with no words or extension");
+inline constexpr auto phone_too_long =
+    invalid("电话号码位数过多，请只填写一个号码",
+            "The phone number has too many digits. Enter one number only");
 inline constexpr auto phone_country_missing =
     invalid("请填写 11 位中国大陆手机号；其他号码请加国家代码，如 +86 10 或 +44",
             "Start with the country code, such as +44, unless it is an 11-digit mobile number of "

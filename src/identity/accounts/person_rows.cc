@@ -28,7 +28,6 @@ person_rows::person_rows(sqlite::connection& db)
       set_phone_{
           db.prepare("INSERT OR REPLACE INTO phones (account, number, hash) VALUES (?, ?, ?)")},
       erase_phone_{db.prepare("DELETE FROM phones WHERE account = ?")},
-      with_phone_{db.prepare("SELECT account FROM phones WHERE hash = ? ORDER BY account")},
       erase_travellers_{db.prepare("DELETE FROM travellers WHERE account = ?")},
       erase_factor_{db.prepare("DELETE FROM factors WHERE account = ?")},
       erase_codes_{db.prepare("DELETE FROM factor_codes WHERE account = ?")},
@@ -68,11 +67,6 @@ void person_rows::set_phone(account_id account, stored_phone const& phone) {
 
 void person_rows::erase_phone(account_id account) {
   erase_phone_.bind(1, number(account)).run();
-}
-
-std::vector<account_id> person_rows::with_phone(std::int64_t hash) {
-  auto const reset = reset_after{with_phone_};
-  return ids<account_id>(with_phone_.bind(1, hash));
 }
 
 void person_rows::erase(account_id account) {

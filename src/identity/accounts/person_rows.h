@@ -44,7 +44,6 @@ class person_rows {
   std::optional<std::vector<std::byte>> phone_of(account_id);
   void set_phone(account_id, stored_phone const&);
   void erase_phone(account_id);
-  std::vector<account_id> with_phone(std::int64_t hash);
 
   // The account, its phone and its travellers. Invoices stay: the law wants them.
   void erase(account_id);
@@ -55,7 +54,6 @@ class person_rows {
   sqlite::statement phone_;
   sqlite::statement set_phone_;
   sqlite::statement erase_phone_;
-  sqlite::statement with_phone_;
   sqlite::statement erase_travellers_;
   sqlite::statement erase_factor_;
   sqlite::statement erase_codes_;

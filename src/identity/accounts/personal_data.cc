@@ -1,7 +1,6 @@
 #include "identity/accounts/personal_data.h"
 
 #include <algorithm>
-#include <iterator>
 #include <utility>
 
 #include "identity/accounts/decision.h"
@@ -208,18 +207,6 @@ void personal_data::set_phone(account_id account,
         return {};
       },
       std::move(tell));
-}
-
-std::vector<account_id> personal_data::with_phone(std::string_view typed) const {
-  auto const literal = literal_phone(typed);
-  auto const normal = normal_phone(typed).value_or(literal);
-  return with_.readers.with([&](identity_db& db) {
-    auto found = db.persons.with_phone(hash_of(normal));
-    if (literal != normal) {
-      std::ranges::copy(db.persons.with_phone(hash_of(literal)), std::back_inserter(found));
-    }
-    return found;
-  });
 }
 
 void personal_data::erase(account_id account, std::move_only_function<void(result<void>)> tell) {

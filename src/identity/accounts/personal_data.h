@@ -50,8 +50,6 @@ class personal_data {
   std::optional<std::string> phone_of(account_id) const;
   // An empty text takes it away. Refusals: invalid_field (phone), as identity's other writes.
   void set_phone(account_id, std::string_view typed, std::move_only_function<void(result<void>)>);
-  // Refuses nothing: what is no phone number has no account.
-  std::vector<account_id> with_phone(std::string_view typed) const;
 
   // The account, its travellers, phone and sessions: also from what the database file had of them.
   // Its tokens open nothing once the callback runs. Invoices stay, without the account. Refusals:

@@ -15,15 +15,18 @@ using i18n::phonenumbers::PhoneNumber;
 using i18n::phonenumbers::PhoneNumberUtil;
 
 constexpr auto kChinaCallingCode = 86;
-constexpr auto kShown = std::size_t{4};
+constexpr auto kE164DigitsMax = std::size_t{15};
+// With room for a trunk prefix. The library's parser takes far longer than linear time.
+constexpr auto kTypedDigitsMax = std::size_t{20};
+constexpr auto kAddedDigitsMax = 2;
 
 bool is_chinese_mobile(std::string_view digits) {
   return digits.size() == 11 && digits[0] == '1' && digits[1] >= '3';
 }
 
-// The library's list of ranges is some years old and mobile ranges are added often, so a number of
-// the right length for a mobile passes too.
-bool can_exist(PhoneNumberUtil const& numbers, PhoneNumber const& number) {
+// The library's data is some years old. Mobile ranges are added often and countries lengthen their
+// numbers, so a number also passes with the length of a mobile, or slightly more.
+bool can_exist(PhoneNumberUtil const& numbers, PhoneNumber number, std::size_t digits) {
   if (numbers.IsValidNumber(number)) {
     return true;
   }
@@ -31,13 +34,17 @@ bool can_exist(PhoneNumberUtil const& numbers, PhoneNumber const& number) {
     return !number.italian_leading_zero() &&
            is_chinese_mobile(std::to_string(number.national_number()));
   }
-  return numbers.IsPossibleNumberForTypeWithReason(number, PhoneNumberUtil::MOBILE) ==
-         PhoneNumberUtil::IS_POSSIBLE;
+  for (auto added = 0; added <= kAddedDigitsMax && digits <= kE164DigitsMax; ++added) {
+    if (numbers.IsPossibleNumberForTypeWithReason(number, PhoneNumberUtil::MOBILE) ==
+        PhoneNumberUtil::IS_POSSIBLE) {
+      return true;
+    }
+    number.set_national_number(number.national_number() / 10);
+  }
+  return false;
 }
 
-}  // namespace
-
-std::string literal_phone(std::string_view typed) {
+std::string without_separators(std::string_view typed) {
   auto text = compact_number(typed);
   std::erase_if(text, [](char c) { return std::string_view{"./()"}.contains(c); });
   if (text.starts_with("00")) {
@@ -46,14 +53,17 @@ std::string literal_phone(std::string_view typed) {
   return text;
 }
 
+}  // namespace
+
 result<std::string> normal_phone(std::string_view typed) {
   auto const wrong = [](refusal_row const& reason) { return refuse_field(reason, "phone"); };
-  auto text = literal_phone(typed);
+  auto text = without_separators(typed);
   auto const has_plus = text.starts_with('+');
   // The library would turn letters into the digits of their keys.
   if (!std::ranges::all_of(std::string_view{text}.substr(has_plus ? 1 : 0), is_digit)) {
     return wrong(field_reason::phone_characters);
   }
+  if (text.size() > kTypedDigitsMax + 1) return wrong(field_reason::phone_too_long);
   if (!has_plus) {
     auto const national = text.substr(text.starts_with("86") ? 2 : 0);
     if (!is_chinese_mobile(national)) return wrong(field_reason::phone_country_missing);
@@ -65,17 +75,13 @@ result<std::string> normal_phone(std::string_view typed) {
   if (parsed == PhoneNumberUtil::INVALID_COUNTRY_CODE_ERROR) {
     return wrong(field_reason::phone_country_unknown);
   }
-  if (parsed != PhoneNumberUtil::NO_PARSING_ERROR || !can_exist(numbers, number)) {
+  if (parsed != PhoneNumberUtil::NO_PARSING_ERROR) {
     return wrong(field_reason::phone_impossible);
   }
   auto normal = std::string{};
   numbers.Format(number, PhoneNumberUtil::E164, &normal);
+  if (!can_exist(numbers, number, normal.size() - 1)) return wrong(field_reason::phone_impossible);
   return normal;
-}
-
-std::string masked_phone(std::string_view normal) {
-  auto out = std::string(normal.size() - kShown, '*');
-  return out.append(normal.substr(normal.size() - kShown));
 }
 
 }  // namespace chepiao

@@ -14,11 +14,4 @@ namespace chepiao {
 // cannot exist.
 result<std::string> normal_phone(std::string_view typed);
 
-// The digits as typed, with + for 00, and unchecked. Release 0.1.0 stored numbers this way, trunk
-// prefix included.
-std::string literal_phone(std::string_view typed);
-
-// "**********8000": the last four digits. Requires a normal number.
-std::string masked_phone(std::string_view normal);
-
 }  // namespace chepiao

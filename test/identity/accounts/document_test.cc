@@ -13,7 +13,7 @@ using namespace std::chrono_literals;
 constexpr auto kToday = std::chrono::sys_days{2026y / 11 / 22};
 
 bool fits(document_type type, std::string_view number) {
-  return number_fits(type, normal_number(number), kToday);
+  return number_fault(type, normal_number(number), kToday) == nullptr;
 }
 
 TEST(resident_id, needs_its_check_character) {
@@ -117,6 +117,7 @@ TEST(taiwan_permit, starts_with_8_digits) {
 TEST(foreigner_residence, has_15_or_18_letters_or_digits) {
   EXPECT_TRUE(fits(foreigner_residence, "USA110057060701"));
   EXPECT_TRUE(fits(foreigner_residence, "911124198108030024"));
+  EXPECT_FALSE(fits(foreigner_residence, "11010519491231002X"));
   EXPECT_FALSE(fits(foreigner_residence, "USA1100570607012"));
   EXPECT_FALSE(fits(foreigner_residence, "USA11005706070-"));
 }

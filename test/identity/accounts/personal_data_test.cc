@@ -47,7 +47,7 @@ TEST(phone, has_one_form_however_it_is_typed) {
   EXPECT_EQ(normal_phone("+49 (0)30/1234567"), "+49301234567");
   EXPECT_EQ(normal_phone("+39 06 6988 1234"), "+390669881234");  // this zero is part of the number
   EXPECT_EQ(normal_phone("194 0000 0000"), "+8619400000000");    // a range newer than the library
-  EXPECT_EQ(masked_phone("+8613800138000"), "**********8000");
+  EXPECT_EQ(normal_phone("+229 01 97 12 34 56"), "+2290197123456");  // lengthened in 2024
 }
 
 TEST(phone, is_refused_with_the_reason) {
@@ -61,10 +61,11 @@ TEST(phone, is_refused_with_the_reason) {
   expect(phone_country_missing, {"", "110", "12345678901", "020 7946 0958"});
   expect(phone_country_unknown, {"+0441234567", "+999 1234 5678"});
   expect(phone_impossible, {"+", "+12345678901234567", "+86 138 0013 800", "+44 20 7946",
-                            "+1" + std::string(1'000, '2')});
+                            "+86 138 0013 80000", "+229 01 97 12 34 567"});
+  expect(phone_too_long, {"+" + std::string(60'000, '2')});
 }
 
-TEST(phone, is_kept_with_the_account_and_finds_it) {
+TEST(phone, is_kept_with_the_account) {
   auto who = people{};
   auto const wei = who.sign_up("wei").value();
   auto const li = who.sign_up("lina").value();
@@ -73,11 +74,9 @@ TEST(phone, is_kept_with_the_account_and_finds_it) {
   EXPECT_FALSE(set_phone(who, li, "call me"));
   who.open_again();
   EXPECT_EQ(who->personal().phone_of(wei), "+8613800138000");
-  EXPECT_EQ(who->personal().with_phone("+86 138 0013 8000"), std::vector{wei});
   EXPECT_FALSE(stands_somewhere(who.folder(), "13800138000"));
   ASSERT_TRUE(set_phone(who, wei, ""));
   EXPECT_EQ(who->personal().phone_of(wei), std::nullopt);
-  EXPECT_TRUE(who->personal().with_phone("+8613800138000").empty());
 }
 
 TEST(personal_data, is_told_whole_to_whom_it_concerns) {

@@ -285,7 +285,7 @@ export const en: typeof zh = {
     nth: 'Passenger {n}',
     number: 'Document number',
     numberDuplicate: 'Another passenger has the same document',
-    numberForeigner: 'This number has 15 or 18 letters or digits',
+    numberForeigner: 'This number has 15 letters or digits, or 18 starting with 9',
     numberHkMacau: 'This number is H or M followed by 8 or 10 digits',
     numberInvalid: 'Please check the document number',
     numberMissing: 'Please enter the document number',

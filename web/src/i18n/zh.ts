@@ -283,7 +283,7 @@ export const zh = {
     nth: '乘车人 {n}',
     number: '证件号码',
     numberDuplicate: '与另一位乘车人的证件相同',
-    numberForeigner: '号码应为 15 位或 18 位字母或数字',
+    numberForeigner: '号码应为 15 位字母或数字，或以 9 开头的 18 位',
     numberHkMacau: '号码应为 H 或 M 加 8 位或 10 位数字',
     numberInvalid: '请核对证件号码',
     numberMissing: '请填写证件号码',

@@ -16,6 +16,7 @@ it('names what is missing', () => {
 })
 
 it('checks a number by its document', () => {
+  expect(passengerErrors([{ ...li, document_type: 'foreigner_residence' }])[0]?.document_number).toBe('numberForeigner')
   expect(passengerErrors([{ ...li, document_number: '110105194912310021' }])[0]?.document_number).toBe('numberResident')
   expect(passengerErrors([{ ...li, document_type: 'hk_macau_permit', document_number: 'X12345678' }])[0]?.document_number).toBe('numberHkMacau')
   expect(passengerErrors([{ ...li, document_type: 'hk_macau_permit', document_number: 'h12345678' }])).toEqual([{}])

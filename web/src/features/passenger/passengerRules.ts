@@ -20,7 +20,7 @@ const shapes: Record<DocumentType, { fits: (number: string) => boolean; error: S
   passport: { fits: (number) => /^[A-Z0-9]{5,17}$/.test(number), error: 'numberPassport' },
   hk_macau_permit: { fits: (number) => /^[HM](\d{8}|\d{10})$/.test(number), error: 'numberHkMacau' },
   taiwan_permit: { fits: (number) => /^\d{8}[A-Z0-9]{0,4}$/.test(number), error: 'numberTaiwan' },
-  foreigner_residence: { fits: (number) => /^([A-Z0-9]{15}|[A-Z0-9]{18})$/.test(number), error: 'numberForeigner' },
+  foreigner_residence: { fits: (number) => /^([A-Z0-9]{15}|9[A-Z0-9]{17})$/.test(number), error: 'numberForeigner' },
 }
 const nameLengthMax = 64
 const visible = /[^\s\p{Default_Ignorable_Code_Point}\p{Mark}\u2800]/u
