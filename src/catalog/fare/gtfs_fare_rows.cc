@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <array>
 #include <cstdlib>
 
 #include <fmt/format.h>
@@ -7,14 +8,32 @@
 #include "catalog/import/gtfs_schema.h"
 #include "catalog/import/gtfs_value.h"
 #include "platform/base/currency_digits.h"
+#include "platform/text/ascii.h"
 #include "platform/text/nearest_name.h"
 
 // What the readers of Fares v1 and v2 do alike.
 
 namespace chepiao {
+namespace {
+
+bool may_name_an_end(std::string_view column) {
+  auto const name = lower_case(column);
+  return name == "to" || name.starts_with("to_") ||
+         std::ranges::any_of(std::array{"from", "origin", "dest", "zone", "area"},
+                             [&](char const* word) { return name.contains(word); });
+}
+
+}  // namespace
 
 cell_value<minor_units> parse_gtfs_price(std::string_view text, currency money, comma_use commas) {
   constexpr auto kAmountMax = std::int64_t{999'999'999'999};
+  // Files with decimal commas come from spreadsheets, which write 2000 as "2.000" or "2,000".
+  auto const mark = text.find_first_of(".,");
+  if (commas == comma_use::decimal && minor_digits(money) < 3 && mark != std::string_view::npos &&
+      mark == text.find_last_of(".,") && mark + 4 == text.size() && !text.starts_with('0')) {
+    return std::unexpected{
+        std::string_view{"may have thousands or decimals; write it as 2000 or 2.00"}};
+  }
   auto const amount = parse_scaled(text, minor_digits(money), commas);
   if (!amount) {
     return std::unexpected{amount.error()};
@@ -77,11 +96,17 @@ std::optional<gtfs_price> read_gtfs_price(gtfs_table& table,
   return price;
 }
 
-void require_known_conditions(gtfs_table const& rows, std::string_view table) {
+unknown_conditions::unknown_conditions(gtfs_table const& rows, std::string_view table)
+    : rows_{rows} {
   auto const known = gtfs_columns(table);
   auto absent = known.optional;
   std::erase_if(absent, [&](std::string_view name) { return rows.optional(name).has_value(); });
-  for (auto const& name : rows.reader().header()) {
+  auto const lacks_an_end = std::ranges::any_of(absent, [](std::string_view name) {
+    return name == "origin_id" || name == "destination_id" || name.ends_with("_area_id");
+  });
+  auto const& header = rows.reader().header();
+  for (auto column = std::size_t{0}; column < header.size(); ++column) {
+    auto const& name = header[column];
     if (name.empty() || std::ranges::find(known.required, name) != known.required.end() ||
         std::ranges::find(known.optional, name) != known.optional.end()) {
       continue;
@@ -90,10 +115,19 @@ void require_known_conditions(gtfs_table const& rows, std::string_view table) {
     if (auto const id = name + "_id"; !meant && std::ranges::find(absent, id) != absent.end()) {
       meant = id;
     }
-    if (meant || absent.size() == known.optional.size()) {
+    if (meant || absent.size() == known.optional.size() ||
+        (lacks_an_end && may_name_an_end(name))) {
+      suspects_.emplace_back(column, meant ? fmt::format("; did you mean \"{}\"?", *meant) : "");
+    }
+  }
+}
+
+void unknown_conditions::refuse_if_filled() const {
+  for (auto const& [column, hint] : suspects_) {
+    if (!rows_[column].empty()) {
       throw unusable_feed{"unreadable_fares",
-                          fmt::format("{}: the column \"{}\" is not known{}", rows.location(), name,
-                                      meant ? fmt::format("; did you mean \"{}\"?", *meant) : "")};
+                          fmt::format("{}: the column \"{}\" is not known{}", rows_.location(),
+                                      rows_.reader().header()[column], hint)};
     }
   }
 }

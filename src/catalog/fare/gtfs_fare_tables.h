@@ -68,9 +68,20 @@ std::optional<gtfs_price> read_gtfs_price(gtfs_table&,
                                           gtfs_price_columns const&,
                                           gtfs_fare_job const&);
 
-// Throws unusable_feed "unreadable_fares" when an unknown column of a table of rules looks like a
-// condition that the table lacks. Without the condition, its fares would apply too widely.
-void require_known_conditions(gtfs_table const&, std::string_view table);
+// The unknown columns of a table of rules that look like a condition which the table lacks. Without
+// the condition, its fares would apply too widely.
+class unknown_conditions {
+ public:
+  // `rows` must outlive this.
+  unknown_conditions(gtfs_table const& rows, std::string_view table);
+
+  // Throws unusable_feed "unreadable_fares" when the current row has a value in one of them.
+  void refuse_if_filled() const;
+
+ private:
+  gtfs_table const& rows_;
+  std::vector<std::pair<std::size_t, std::string>> suspects_;  // each column with its suggestion
+};
 
 // "3.75" as minor units of the currency.
 cell_value<minor_units> parse_gtfs_price(std::string_view,

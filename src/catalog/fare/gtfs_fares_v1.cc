@@ -99,7 +99,7 @@ class v1_reader {
   }
 
   void read_rules(gtfs_table& table) {
-    require_known_conditions(table, "fare_rules.txt");
+    auto const unknown = unknown_conditions{table, "fare_rules.txt"};
     auto const id = table.required("fare_id");
     auto const at = rule_columns{table.optional("route_id"), table.optional("origin_id"),
                                  table.optional("destination_id"), table.optional("contains_id")};
@@ -109,6 +109,7 @@ class v1_reader {
                           fmt::format("{}: {}", table.location(), table.reader().problem())};
     }};
     while (table.next(refuse)) {
+      unknown.refuse_if_filled();
       if (auto const found = fares_.find(table[id])) {
         auto& ruled = fares_[*found];
         ruled.ruled = true;

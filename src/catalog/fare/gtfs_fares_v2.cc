@@ -249,7 +249,7 @@ class v2_reader {
   }
 
   void read_leg_rules(gtfs_table& t) {
-    require_known_conditions(t, "fare_leg_rules.txt");
+    auto const unknown = unknown_conditions{t, "fare_leg_rules.txt"};
     auto const at = leg_columns{t.optional("network_id"),
                                 t.optional("from_area_id"),
                                 t.optional("to_area_id"),
@@ -260,6 +260,7 @@ class v2_reader {
     auto const id = t.required("fare_product_id");
     auto const only = t.optional("transfer_only");
     while (t.next()) {
+      unknown.refuse_if_filled();
       auto const transfer_only = t.whole(only, 0, 1, 0, "bad_transfer");
       if (transfer_only == 1) {
         t.ignore("transfer_only", "the rule is for no journey of its own");

@@ -1,13 +1,16 @@
 #include <algorithm>
 #include <limits>
+#include <map>
 #include <string>
 #include <tuple>
+#include <utility>
 
 #include <fmt/format.h>
 
 #include "catalog/import/gtfs_feed.h"
 #include "catalog/import/gtfs_input.h"
 #include "catalog/import/gtfs_value.h"
+#include "catalog/import/stray_stops.h"
 
 namespace chepiao {
 namespace {
@@ -101,11 +104,47 @@ bool add_call(gtfs_table& table, column_set const& at, std::uint32_t trip, gtfs_
   return !call.rejected;
 }
 
-void read_call_rows(gtfs_table& table, gtfs_feed& feed) {
+// The rows whose trip_id names no trip.
+struct stray_calls {
+  stray_stops rows;
+  std::map<std::uint64_t, std::int64_t> sequences;  // by line, where readable
+
+  void add(gtfs_table const& table, column_set const& at) {
+    auto const sequence = parse_whole(table[at.sequence]);
+    rows.add_stray(table[at.trip], sequence ? std::optional{*sequence} : std::nullopt,
+                   table.line());
+    if (sequence) {
+      sequences.emplace(table.line(), *sequence);
+    }
+  }
+};
+
+// Requires sorted calls. A feed need not group its rows by trip, so a neighbour that has a stop of
+// that number has lost nothing.
+void lose_stray_calls(stray_calls const& strays, std::string const& file, gtfs_feed& feed) {
+  auto const key = [](gtfs_call const& c) {
+    return std::pair<std::size_t, std::int64_t>{c.trip, c.sequence};
+  };
+  for (auto const& [trip, line] : strays.rows.losses()) {
+    auto const sequence = strays.sequences.find(line);
+    auto const has_it =
+        sequence != strays.sequences.end() &&
+        std::ranges::binary_search(feed.calls, std::pair{trip, sequence->second}, {}, key);
+    if (auto& lost = feed.trips[static_cast<std::uint32_t>(trip)].lost_row;
+        !has_it && lost.empty()) {
+      lost = fmt::format("{}:{}", file, line);
+    }
+  }
+}
+
+stray_calls read_call_rows(gtfs_table& table, gtfs_feed& feed) {
   auto const at = column_set{table};
+  auto strays = stray_calls{};
   auto const lose_stop = [&] {
     auto const trip = feed.trips.find(table[at.trip]);
-    if (trip && feed.trips[*trip].lost_row.empty()) {
+    if (!trip) {
+      strays.add(table, at);
+    } else if (feed.trips[*trip].lost_row.empty()) {
       feed.trips[*trip].lost_row = table.location();
     }
   };
@@ -116,13 +155,17 @@ void read_call_rows(gtfs_table& table, gtfs_feed& feed) {
       table.ignore("pseudo_trip", std::string{table[at.trip]});
     } else if (!trip) {
       table.reject("orphan_trip", table.problem(at.trip, "is not a usable trip of trips.txt"));
+      lose_stop();
     } else if (!table[at.window].empty() && table[at.arrival].empty() &&
                table[at.departure].empty()) {
       table.ignore("on_demand_call", "a pickup window is not a scheduled stop");
-    } else if (!add_call(table, at, *trip, feed)) {
+    } else if (add_call(table, at, *trip, feed)) {
+      strays.rows.add_known(*trip, feed.calls.back().sequence);
+    } else {
       lose_stop();
     }
   }
+  return strays;
 }
 
 bool is_same_call(gtfs_call const& a, gtfs_call const& b) {
@@ -157,10 +200,11 @@ void drop_doubles(gtfs_table& table, std::vector<gtfs_call>& calls) {
 
 void read_gtfs_calls(gtfs_input& input, gtfs_feed& feed) {
   input.read("stop_times.txt", kCallsMax, [&](auto& table) {
-    read_call_rows(table, feed);
+    auto const strays = read_call_rows(table, feed);
     std::ranges::sort(feed.calls, [](gtfs_call const& a, gtfs_call const& b) {
       return std::tie(a.trip, a.sequence, a.line) < std::tie(b.trip, b.sequence, b.line);
     });
+    lose_stray_calls(strays, table.reader().name(), feed);
     drop_doubles(table, feed.calls);
   });
 }

@@ -117,7 +117,10 @@ std::vector<removal> read_exceptions(gtfs_table& table, gtfs_feed& feed) {
   return removals;
 }
 
-void apply_removals(gtfs_table& table, std::vector<removal> const& removals, gtfs_feed& feed) {
+void apply_removals(gtfs_table& table,
+                    std::vector<removal> const& removals,
+                    gtfs_feed& feed,
+                    import_report& report) {
   for (auto i = std::uint32_t{0}; i < feed.services.size(); ++i) {
     std::ranges::sort(feed.services[i].added);
   }
@@ -131,6 +134,11 @@ void apply_removals(gtfs_table& table, std::vector<removal> const& removals, gtf
     } else if (in_pattern) {
       days.removed.push_back(r.day);
     } else {
+      // Perhaps a mistyped id, which leaves the day on sale.
+      if (days.until == service_day{} && days.added.empty()) {
+        report.note({table.reader().name(), r.line, "orphan_service",
+                     "the service is not in calendar.txt and has no added date"});
+      }
       table.ignore_line(r.line, "removal_without_effect",
                         fmt::format("the service does not run on {}", to_text(r.day)));
     }
@@ -144,8 +152,9 @@ void read_gtfs_services(gtfs_input& input, gtfs_feed& feed) {
     throw input.missing_file("calendar.txt");
   }
   input.read("calendar.txt", kCalendarsMax, [&](auto& table) { read_calendar(table, feed); });
-  input.read("calendar_dates.txt", kDatesMax,
-             [&](auto& table) { apply_removals(table, read_exceptions(table, feed), feed); });
+  input.read("calendar_dates.txt", kDatesMax, [&](auto& table) {
+    apply_removals(table, read_exceptions(table, feed), feed, input.report());
+  });
   for (auto i = std::uint32_t{0}; i < feed.services.size(); ++i) {
     feed.services[i] = normalized(std::move(feed.services[i]));
   }

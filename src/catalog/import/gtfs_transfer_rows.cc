@@ -32,7 +32,7 @@ class transfer_row_reader {
         feed_{feed},
         from_{table, "from"},
         to_{table, "to"},
-        type_{table.required("transfer_type")},
+        type_{table.optional("transfer_type")},
         time_{table.optional("min_transfer_time")} {}
 
   // Nothing when the current row was rejected.
@@ -121,7 +121,7 @@ class transfer_row_reader {
   gtfs_feed const& feed_;
   transfer_side_columns from_;
   transfer_side_columns to_;
-  std::size_t type_;
+  gtfs_table::column type_;
   gtfs_table::column time_;
 };
 

@@ -137,7 +137,9 @@ std::vector<place_match> place_index::misspelled(std::string_view text) const {
       for (auto const& each : keys_) {
         auto const differing =
             static_cast<std::size_t>(std::popcount(each.characters ^ characters));
+        // A character has at most four bytes.
         if (each.kind == kind && differing <= 2 * errors &&
+            typed.size() <= each.text.size() + 4 * errors &&
             edit_distance(each.text, typed, errors) <= errors) {
           found.push_back(&each);
         }

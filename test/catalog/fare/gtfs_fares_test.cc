@@ -284,6 +284,7 @@ TEST(fare_tables, that_cannot_be_read_stop_the_import) {
       {"# fare_attributes.txt\nfare_id,price\nf,three\ng,-1\n", "fare_attributes.txt:2: bad_price"},
       {flat + "# fare_rules.txt\nfare_id,origin_id\nf,z1,z2\n", "fare_rules.txt:2"},
       {flat + "# fare_rules.txt\nfare_id,route_id,origin\nf,,z1\n", "\"origin_id\""},
+      {flat + "# fare_rules.txt\nfare_id,from_zone,to_zone,route_id\nf,z1,z2,\n", "\"from_zone\""},
       {flat + "# fare_rules.txt\nfare_id,von,nach\nf,z1,z2\n", "\"von\""},
       {flat + "# fare_rules.txt\nfare_id,origin_id\nf,z8\n", "unknown_zone_id"},
       {"# fare_attribute.txt\nfare_id,price\nf,3\n# fare_rules.txt\nfare_id\nf\n",
@@ -512,6 +513,9 @@ TEST(gtfs_price, is_exact_in_the_currency) {
   EXPECT_EQ(parse_gtfs_price("320", jpy), minor_units{320});
   EXPECT_EQ(parse_gtfs_price("320.00", jpy), minor_units{320});
   EXPECT_EQ(parse_gtfs_price("1,50", usd), minor_units{150});
+  EXPECT_EQ(parse_gtfs_price("1.200,50", usd, comma_use::decimal), minor_units{120'050});
+  EXPECT_FALSE(parse_gtfs_price("2,000", jpy, comma_use::decimal).has_value());
+  EXPECT_FALSE(parse_gtfs_price("1.200", usd, comma_use::decimal).has_value());
   for (auto const* text : {"", "1.234", "1,500", "x", "1.5.", "9999999999999"}) {
     EXPECT_FALSE(parse_gtfs_price(text, usd).has_value()) << text;
   }

@@ -78,6 +78,32 @@ TEST_F(gtfs_reading, finds_ids_that_a_data_frame_wrote_as_decimals) {
   EXPECT_EQ(made.schedule.find(made.schedule.services[0].calls[0].at)->name, "Ahausen");
 }
 
+TEST_F(gtfs_reading, leaves_out_a_trip_whose_stop_has_a_wrong_trip_id) {
+  for (std::string const id : {"", "tl"}) {
+    put_calls("t1,8:00,8:00,A,1\n" + id + ",9:00,9:05,B,2\nt1,10:00,10:00,C,3\n");
+    EXPECT_THAT(numbers(import().schedule), ElementsAre("200")) << id;
+  }
+}
+
+TEST_F(gtfs_reading, keeps_a_trip_whose_rows_alternate_with_those_of_an_unknown_one) {
+  put_calls(
+      "t1,8:00,8:00,A,1\nx,8:30,8:30,A,1\nt1,9:00,9:05,B,2\nx,9:30,9:30,B,2\nt1,10:00,,C,3\n");
+  EXPECT_THAT(numbers(import().schedule), ElementsAre("100", "200"));
+}
+
+TEST_F(gtfs_reading, notes_a_removal_for_a_service_that_does_not_exist) {
+  put("calendar_dates.txt", "service_id,date,exception_type\ndayly,20261123,2\n");
+  EXPECT_THAT(listed(import().report.notes),
+              testing::Contains("calendar_dates.txt:2 orphan_service"));
+}
+
+TEST_F(gtfs_reading, takes_transfers_without_a_type_as_recommended) {
+  put("transfers.txt", "from_stop_id,to_stop_id\nA,B\n");
+  auto const made = import();
+  EXPECT_THAT(found(made.report), IsEmpty());
+  EXPECT_NE(made.schedule.transfers, nullptr);
+}
+
 TEST_F(gtfs_reading, leaves_out_a_trip_that_loses_a_stop) {
   auto const rows =
       std::map<std::string, std::string>{{"t1,nine,9:05,B,2", "bad_time"},
