@@ -38,7 +38,8 @@ struct train_criteria {
   }
 
   watch_criterion first_failed(train_row const& journey) const {
-    if (job.only_these_stations && (journey.from != codes.from || journey.to != codes.to)) {
+    if (((job.only_these_stations || codes.is_from_exact) && journey.from != codes.from) ||
+        ((job.only_these_stations || codes.is_to_exact) && journey.to != codes.to)) {
       return watch_criterion::route;
     }
     if (!wanted.empty() && rank_of(journey) == job.trains.size()) {

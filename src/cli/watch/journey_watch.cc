@@ -1,6 +1,7 @@
 #include "cli/watch/journey_watch.h"
 
 #include <algorithm>
+#include <tuple>
 
 #include "cli/watch/mismatch_message.h"
 #include "cli/watch/passenger_choice.h"
@@ -93,7 +94,14 @@ bool journey_watch::look() {
 
 // A job that matches nothing goes on, because hosts add trains and put more days on sale.
 void journey_watch::finish_round() {
-  if (!has_good_search_ || !with_.is_looking()) {
+  if (!has_good_search_) {
+    return;
+  }
+  // Also after an order, which may be for a train that was meant to be excluded.
+  if (auto message = exclusions_message(tally_)) {
+    exclusions_.add({trouble::kind::no_match, *std::move(message)});
+  }
+  if (!with_.is_looking()) {
     return;
   }
   if (!has_failed_search_) {
@@ -171,8 +179,9 @@ bool journey_watch::are_students() const {
 
 std::optional<wanted_way> journey_watch::codes_of(wanted_way const& way) {
   auto out = wanted_way{};
-  for (auto const& [name, code] : {std::pair{&way.from, &out.from}, {&way.to, &out.to}}) {
-    auto found = search_.station_code(*name, with_.waiting);
+  for (auto const& [name, code, is_exact] : {std::tuple{&way.from, &out.from, &out.is_from_exact},
+                                             {&way.to, &out.to, &out.is_to_exact}}) {
+    auto found = search_.find_station(*name, with_.waiting);
     if (!found) {
       if (found.error().what == trouble::kind::impossible) {
         with_.stop(found.error().said);
@@ -181,7 +190,8 @@ std::optional<wanted_way> journey_watch::codes_of(wanted_way const& way) {
       }
       return std::nullopt;
     }
-    *code = *std::move(found);
+    *code = std::move(found->code);
+    *is_exact = found->is_exact;
     names_[*name] = search_.name_of(*code);
   }
   return out;

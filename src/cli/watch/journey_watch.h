@@ -22,8 +22,9 @@ class journey_watch {
         transfers_{with_.line},
         troubles_{with_},
         mismatches_{with_},
+        exclusions_{with_},
         orders_{with_},
-        tally_{with_.wish.trains} {
+        tally_{with_.wish.trains, with_.wish.not_trains} {
     with_.records.take_up(with_.wish.name, with_.wish.group);
   }
   journey_watch(journey_watch const&) = delete;
@@ -61,6 +62,7 @@ class journey_watch {
   transfer_search transfers_;
   complaints troubles_;
   complaints mismatches_;
+  complaints exclusions_;
   order_once orders_;
   match_tally tally_;  // of all searches so far
   bool has_searched_changes_ = false;

@@ -54,4 +54,15 @@ std::optional<std::string> mismatch_message(match_tally const& tally) {
   std::unreachable();
 }
 
+std::optional<std::string> exclusions_message(match_tally const& tally) {
+  auto const entries = fmt::format("{}", fmt::join(tally.unmatched_exclusions(), ", "));
+  if (entries.empty()) {
+    return std::nullopt;
+  }
+  return coded_message(
+      "not_trains", fmt::format("“{}”不是车次号，没有排除任何列车，请改写为 G1 或 G*", entries),
+      fmt::format("'{}' is not a train number and excludes nothing; write it as G1 or G*",
+                  entries));
+}
+
 }  // namespace chepiao::upstream

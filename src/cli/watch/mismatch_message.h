@@ -11,4 +11,7 @@ namespace chepiao::upstream {
 // are not listed. Nothing when all is well.
 std::optional<std::string> mismatch_message(match_tally const&);
 
+// The message about entries of not_trains that are no train numbers and exclude nothing.
+std::optional<std::string> exclusions_message(match_tally const&);
+
 }  // namespace chepiao::upstream

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "platform/text/ascii.h"
 #include "platform/text/scan.h"
 
 namespace chepiao::upstream {
@@ -57,7 +58,7 @@ std::string unresolved_station_message(place_index const& index, std::string con
 
 station_list::station_list(std::string_view script) : stations_{stations_in_script(script)} {}
 
-or_trouble<std::string> station_list::code_of(std::string const& text) const {
+or_trouble<searched_station> station_list::find(std::string const& text) const {
   auto const place = index_.resolve(text);
   if (!place) {
     return in_trouble(trouble::kind::impossible, unresolved_station_message(index_, text));
@@ -67,7 +68,11 @@ or_trouble<std::string> station_list::code_of(std::string const& text) const {
   };
   auto const main = std::ranges::find_if(
       place->stations, [&](station_id id) { return station_at(id).name == place->name; });
-  return station_at(main == place->stations.end() ? place->stations.front() : *main).code;
+  auto const& found = station_at(main == place->stations.end() ? place->stations.front() : *main);
+  // A code stands for its whole city in this protocol.
+  auto const is_exact =
+      !place->is_city && found.name == found.city && !equals_ignoring_case(text, found.code);
+  return searched_station{found.code, is_exact};
 }
 
 std::string station_list::name_of(std::string const& code) const {

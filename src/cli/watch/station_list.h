@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "catalog/timetable/place_index.h"
+#include "cli/watch/ticket_search.h"
 #include "cli/watch/trouble.h"
 
 namespace chepiao::upstream {
@@ -16,9 +17,8 @@ class station_list {
   explicit station_list(std::string_view script);
 
   bool empty() const { return stations_.empty(); }
-  // The code to search with. Hosts add the other stations of its city themselves. Fails as
-  // `impossible`, with suggestions, for a text that is unknown or ambiguous.
-  or_trouble<std::string> code_of(std::string const& text) const;
+  // Fails as `impossible`, with suggestions, for a text that is unknown or ambiguous.
+  or_trouble<searched_station> find(std::string const& text) const;
   // The code itself when it is not listed.
   std::string name_of(std::string const& code) const;
 

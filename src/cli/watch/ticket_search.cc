@@ -97,11 +97,11 @@ or_trouble<std::vector<std::string>> ticket_search::stops(train_row const& train
   }
   auto out = std::vector<std::string>{};
   for (auto const& each : array_at(*told, "data")) {
-    auto code = station_code(stringified_at(each, "station_name"), waiting);
-    if (!code) {
-      return std::unexpected{std::move(code).error()};
+    auto found = find_station(stringified_at(each, "station_name"), waiting);
+    if (!found) {
+      return std::unexpected{std::move(found).error()};
     }
-    out.push_back(*std::move(code));
+    out.push_back(std::move(found->code));
   }
   return out;
 }
@@ -121,13 +121,14 @@ or_trouble<void> ticket_search::read_stations(patience& waiting) {
   return {};
 }
 
-or_trouble<std::string> ticket_search::station_code(std::string const& name, patience& waiting) {
+or_trouble<searched_station> ticket_search::find_station(std::string const& name,
+                                                         patience& waiting) {
   if (!stations_) {
     if (auto read = read_stations(waiting); !read) {
       return std::unexpected{std::move(read).error()};
     }
   }
-  return stations_->code_of(name);
+  return stations_->find(name);
 }
 
 std::string ticket_search::name_of(std::string const& station_code) const {

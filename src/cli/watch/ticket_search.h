@@ -14,6 +14,12 @@ namespace chepiao::upstream {
 
 class station_list;
 
+// The station to search with. Hosts add the other stations of its city themselves.
+struct searched_station {
+  std::string code;
+  bool is_exact = false;  // the text rules those out: 北京站, as opposed to 北京
+};
+
 // Looks for trains, as nobody in particular. One thread at a time.
 class ticket_search {
  public:
@@ -32,8 +38,8 @@ class ticket_search {
                                             patience&);
   // Codes of all stations where the train calls.
   or_trouble<std::vector<std::string>> stops(train_row const&, service_day, patience&);
-  // See station_list::code_of.
-  or_trouble<std::string> station_code(std::string const& name, patience&);
+  // See station_list::find.
+  or_trouble<searched_station> find_station(std::string const& name, patience&);
   std::string name_of(std::string const& station_code) const;
 
  private:

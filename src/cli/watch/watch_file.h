@@ -29,6 +29,9 @@ struct account_settings {
 struct wanted_way {
   std::string from;  // names of stations, or their codes
   std::string to;
+  // Set once the names are resolved: no other station of the city will do at that end.
+  bool is_from_exact = false;
+  bool is_to_exact = false;
 };
 
 struct wanted_person {

@@ -64,7 +64,7 @@ result<void> check_watch_party(watch_wish const& wish, sale_limits const& limits
 }
 
 match_tally tally_trains(timetable const& schedule, watch_wish const& wish, instant now) {
-  auto tally = match_tally{wish.services};
+  auto tally = match_tally{wish.services, wish.not_services};
   auto const trains = train_wish{schedule, wish};
   auto const days = wish.boarding_days();
   for (auto const& route : wish.ways) {

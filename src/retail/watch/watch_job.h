@@ -66,7 +66,7 @@ struct watch_wish {
   instant begins{};                      // nothing is looked for before
   // Under whose key the job asks: that of the first of its group. 0: its own.
   watch_id asks_as{};
-  // The entries of `services` that matched no train when the job was created.
+  // The match_tally's unmatched trains and exclusions when the job was created.
   std::vector<std::string> unmatched_services = {};
 
   departure_window window() const { return {leaves_from_minute, leaves_until_minute}; }

@@ -27,8 +27,7 @@ inline constexpr auto kWatchLegsMax = std::size_t{2};
 struct watch_option {
   boost::container::static_vector<watch_leg, kWatchLegsMax> legs;  // in order of travel, never none
   bool is_longer = false;                                          // than the way that was wished
-  // When it goes on sale, or the wish begins; later where a refusal will last, and instant::max()
-  // after one that holds for its whole day.
+  // When it goes on sale, or the wish begins; later where a refusal will last.
   instant not_before{};
   std::optional<refusal_id> refused{};  // what was told of it last
   std::uint64_t refused_at = 0;  // one more than the counts' version when it was not to be had

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <iterator>
 
 #include "retail/watch/watch_checks.h"
 #include "retail/watch/watch_order.h"
@@ -197,10 +198,11 @@ result<watch_job> watchman::add(account_id account, watch_id id, watch_wish wish
                        .created_at = now,
                        .news = {{.at = now, .what = watch_news::step::begun}}};
   auto options = options_of(with_.schedule, with_.limits, job.wish, now);  // may take a while
-  auto const tally = options.empty() || !job.wish.services.empty()
+  auto const tally = options.empty() || !job.wish.services.empty() || !job.wish.not_services.empty()
                          ? tally_trains(with_.schedule, job.wish, now)
-                         : match_tally{{}};
+                         : match_tally{};
   job.wish.unmatched_services = tally.unmatched_trains();
+  std::ranges::copy(tally.unmatched_exclusions(), std::back_inserter(job.wish.unmatched_services));
   auto const lock = std::lock_guard{mutex_};
   if (auto const known = with_.records.find(id)) {
     return known->account == account ? result<watch_job>{*known}
@@ -462,11 +464,9 @@ void watchman::take_refusal(live_job& job, watch_chance const& to, refusal const
     return;
   }
   auto& option = job.options[to.option];
-  auto const scope = lasting_scope(why.code, to.people == job.what.wish.passengers.size());
-  if (scope == refusal_scope::job) {
+  auto const is_whole_party = to.people == job.what.wish.passengers.size();
+  if (lasting_scope(why.code, is_whole_party) == refusal_scope::job) {
     job.failure = why.code;
-  } else if (scope == refusal_scope::date) {
-    rule_out_day(job, option, why.code);
   } else if (is_in(kNoRoom, why.code)) {
     option.refused_at = to.version + 1;
   } else if (is_in(kOfAllTrains, why.code)) {
@@ -480,21 +480,6 @@ void watchman::take_refusal(live_job& job, watch_chance const& to, refusal const
          .state = watch_state::watching,
          .order = {},
          .news = news(watch_news::step::refused, option, std::string{row_of(why.code).wire_code})});
-  }
-}
-
-void watchman::rule_out_day(live_job& job, watch_option const& refused, refusal_id why) const {
-  auto const now = with_.time.now();
-  auto const day = with_.schedule.today(refused.departs());
-  auto has_other_day = false;
-  for (auto& each : job.options) {
-    if (with_.schedule.today(each.departs()) == day) {
-      each.not_before = instant::max();
-    }
-    has_other_day = has_other_day || (each.not_before != instant::max() && each.departs() > now);
-  }
-  if (!has_other_day) {
-    job.failure = why;
   }
 }
 

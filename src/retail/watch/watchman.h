@@ -127,7 +127,6 @@ class watchman final : public durable_listener {
   void take_answers();
   void take_order(place_in_line, live_job&, watch_chance const&, order_view const&);
   void take_refusal(live_job&, watch_chance const&, refusal const&);
-  void rule_out_day(live_job&, watch_option const&, refusal_id) const;
   void stop_failed(place_in_line, live_job&);
   void look_after(place_in_line, live_job&);
   sales::order_request order_for(watch_job const&, watch_option const&, watch_chance const&) const;

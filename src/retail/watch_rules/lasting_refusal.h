@@ -20,12 +20,12 @@ struct lasting_refusal {
   refusal_scope scope{};
 };
 
+// student_trips_used_up is not among them: an expired hold or a refund gives a trip back.
 inline constexpr auto kLastingRefusals = std::to_array<lasting_refusal>({
     {refusal_code::duplicate_passenger, refusal_scope::job},
     {refusal_code::too_many_passengers, refusal_scope::job},
     {refusal_code::child_alone, refusal_scope::job},
     {refusal_code::age_does_not_fit, refusal_scope::date},
-    {refusal_code::student_trips_used_up, refusal_scope::date},
 });
 
 // Nothing when another train may succeed. That includes children who were refused only because the

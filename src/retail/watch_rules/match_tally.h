@@ -25,7 +25,8 @@ enum class watch_criterion : std::uint8_t {
 // A record of how far a job's trains got through its criteria. It explains why nothing matches.
 class match_tally {
  public:
-  explicit match_tally(std::vector<std::string> wanted_trains);
+  match_tally() = default;
+  match_tally(std::vector<std::string> const& wanted, std::vector<std::string> const& excluded);
 
   void add_result(watch_criterion first_failed);
   void add_numbers(std::span<std::string const> run_numbers);
@@ -33,12 +34,17 @@ class match_tally {
   // The criterion that stopped the train that got furthest; `route` when there was no train.
   watch_criterion obstacle() const { return obstacle_; }
   // The wanted trains, as typed, that none of the added numbers matches.
-  std::vector<std::string> unmatched_trains() const;
+  std::vector<std::string> const& unmatched_trains() const { return trains_; }
+  // Likewise the exclusions that do not read as train numbers. They are probably mistyped, whereas
+  // excluding a number that does not run there is harmless.
+  std::vector<std::string> const& unmatched_exclusions() const { return exclusions_; }
 
  private:
-  std::vector<std::string> typed_;
-  train_numbers wanted_;
-  std::vector<bool> is_matched_;
+  void parse_pending();
+
+  std::vector<std::string> trains_;
+  std::vector<std::string> exclusions_;
+  train_numbers pending_;  // both lists, parsed
   watch_criterion obstacle_ = watch_criterion::route;
 };
 

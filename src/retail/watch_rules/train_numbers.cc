@@ -10,7 +10,8 @@
 namespace chepiao {
 namespace {
 
-constexpr auto kTrainSeparators = std::string_view{"/,; "};
+constexpr auto kTrainSeparators = std::string_view{"/,;"};
+constexpr auto kTrainDigits = std::string_view{"0123456789*?#"};  // or wildcards
 
 std::string normal_train_number(std::string_view text) {
   constexpr auto kSuffix = std::string_view{"次"};
@@ -25,7 +26,7 @@ std::string normal_train_number(std::string_view text) {
 // Letters, then digits or wildcards.
 bool looks_like_train_number(std::string_view text) {
   auto const rest = std::string_view{std::ranges::find_if_not(text, is_letter), text.end()};
-  return !rest.empty() && rest.find_first_not_of("0123456789*?#") == std::string_view::npos;
+  return !rest.empty() && rest.find_first_not_of(kTrainDigits) == std::string_view::npos;
 }
 
 // Timetables shorten a run's second number to the digits that differ: K101/4 is K101/K104.
@@ -36,24 +37,41 @@ std::string completed_train_number(std::string const& digits, std::string const&
   return previous.substr(0, kept) + digits;
 }
 
-// The trains of an entry that lists several; none if it may be one name, such as "ICE 123" or
-// "RE1 4711".
-std::vector<std::string> listed_train_numbers(std::string_view text) {
+// The text in half-width upper case, with a comma wherever one train ends and the next begins. A
+// space does so only between a number and a letter, so that "ICE 123" and "RE1 4711" stay whole.
+std::string with_train_separators(std::string_view typed) {
+  auto text = upper_case(half_width(typed));
+  for (std::string_view const word : {"次", "和", "与", "及", "或"}) {
+    for (auto at = text.find(word); at != std::string::npos; at = text.find(word, at)) {
+      text.replace(at, word.size(), word == "次" ? " " : ",");
+    }
+  }
+  auto out = std::string{};
+  auto follows_space = false;
+  for (auto const c : text) {
+    if (follows_space && is_letter(c) && !out.empty() && kTrainDigits.contains(out.back())) {
+      out += ',';
+    }
+    follows_space = kWhitespace.contains(c);
+    if (!follows_space) {
+      out += c;
+    }
+  }
+  return out;
+}
+
+// The trains that an entry lists; none unless each part looks like a train number.
+std::vector<std::string> listed_train_numbers(std::string_view typed) {
+  auto const text = with_train_separators(typed);
   auto out = std::vector<std::string>{};
-  for (auto at = text.find_first_not_of(kTrainSeparators); at != std::string_view::npos;) {
+  for (auto at = text.find_first_not_of(kTrainSeparators); at != std::string::npos;) {
     auto const end = std::min(text.find_first_of(kTrainSeparators, at), text.size());
-    auto number = normal_train_number(text.substr(at, end - at));
+    auto number = text.substr(at, end - at);
     if (!looks_like_train_number(number)) {
       return {};
     }
-    if (!out.empty() && std::ranges::all_of(number, is_digit)) {
-      auto const separator = trim_end(text.substr(0, at), " ").back();
-      if (!kTrainSeparators.contains(separator)) {
-        return {};
-      }
-      if (separator == '/') {
-        number = completed_train_number(number, out.back());
-      }
+    if (!out.empty() && text[at - 1] == '/' && std::ranges::all_of(number, is_digit)) {
+      number = completed_train_number(number, out.back());
     }
     out.push_back(std::move(number));
     at = text.find_first_not_of(kTrainSeparators, end);
@@ -68,9 +86,13 @@ bool fits_any_pattern(std::vector<std::string> const& patterns, std::string cons
 
 }  // namespace
 
+bool is_train_number_entry(std::string const& typed) {
+  return !listed_train_numbers(typed).empty() || typed.contains('*');
+}
+
 train_numbers::train_numbers(std::span<std::string const> typed) {
   for (auto const& each : typed) {
-    auto& patterns = entries_.emplace_back(listed_train_numbers(half_width(each)));
+    auto& patterns = entries_.emplace_back(listed_train_numbers(each));
     // An empty pattern would fit every train.
     auto whole = normal_train_number(each);
     if (!whole.empty() && std::ranges::find(patterns, whole) == patterns.end()) {
@@ -92,12 +114,6 @@ std::size_t train_numbers::rank_of(std::span<std::string const> run_numbers) con
 
 bool train_numbers::contains(std::span<std::string const> run_numbers) const {
   return rank_of(run_numbers) < entries_.size();
-}
-
-bool train_numbers::matches(std::size_t entry, std::span<std::string const> run_numbers) const {
-  return std::ranges::any_of(run_numbers, [&](std::string const& each) {
-    return fits_any_pattern(entries_.at(entry), normal_train_number(each));
-  });
 }
 
 }  // namespace chepiao

@@ -211,6 +211,35 @@ TEST_F(watched_journey, is_found_by_station_names_and_train_numbers_as_typed) {
   EXPECT_EQ(host.orders.size(), 1);
 }
 
+TEST_F(watched_journey, takes_no_other_station_of_the_city_for_its_main_station) {
+  wish.ways = {{"北京站", "深圳"}};
+  host.station = "清河";
+  host.seats = 1;
+  EXPECT_TRUE(looks(2));
+  EXPECT_TRUE(has_logged("[ways]"));
+  wish.ways = {{"BJP", "深圳"}};
+  EXPECT_FALSE(looks());
+  EXPECT_EQ(host.orders.size(), 1);
+}
+
+TEST_F(watched_journey, reports_an_exclusion_that_is_no_train_number) {
+  wish.not_trains = {"G77", "the early one"};
+  host.seats = 1;
+  start();
+  EXPECT_FALSE(looks());
+  EXPECT_TRUE(has_logged("'the early one' is not a train number"));
+}
+
+TEST_F(watched_journey, goes_on_while_a_student_has_no_trips_left) {
+  host.seats = 1;
+  host.refusal = "本学年学生优惠次数已用完";
+  EXPECT_TRUE(looks(2));
+  EXPECT_TRUE(has_logged(host.refusal));
+  host.refusal.clear();
+  EXPECT_FALSE(looks(20));
+  EXPECT_EQ(host.orders.size(), 1);
+}
+
 TEST_F(watched_journey, stops_at_an_unknown_station_before_anybody_signs_in) {
   wish.ways = {{"北京", "shenzen"}};
   EXPECT_FALSE(job->look());

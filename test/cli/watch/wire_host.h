@@ -208,8 +208,9 @@ class wire_host final : public outbound::caller {
     if (path == "/otn/resources/js/framework/station_name.js") {
       return plain(
           "var station_names "
-          "='@bjb|北京|BJP|beijing|bj|0@szq|深圳|SZQ|shenzhen|sz|1@xg|香港|XJA|xianggang|xg|2@wh|"
-          "武汉|WHN|wuhan|wh|3@qhe|清河|QIP|qinghe|qh|4';");
+          "='@bjb|北京|BJP|beijing|bj|0||北京@szq|深圳|SZQ|shenzhen|sz|1@xg|香港|XJA|xianggang|xg|"
+          "2@wh|"
+          "武汉|WHN|wuhan|wh|3@qhe|清河|QIP|qinghe|qh|4||北京';");
     }
     if (path == "/otn/lcQuery/init" && knows_changes) {
       return plain("<script>\n var lc_search_url = '/lcquery/queryG';\n</script>");

@@ -38,10 +38,10 @@ TEST_F(watch_letter, says_why_a_job_was_stopped) {
   wish.days = {kToday + 1};
   wish.ways = {{.from = "Aton", .to = "Gone"}};
   auto const about = letter_about(
-      world.schedule, watch_failure{account_id{1}, wish, refusal_code::student_trips_used_up}, to);
+      world.schedule, watch_failure{account_id{1}, wish, refusal_code::child_alone}, to);
   EXPECT_EQ(about.kind, outbound::letter_kind::watch_stopped);
   EXPECT_EQ(about.facts.at("journey"), "Aton – Gone, 2026-11-23");
-  EXPECT_EQ(about.facts.at("why"), row_of(refusal_code::student_trips_used_up).text_en);
+  EXPECT_EQ(about.facts.at("why"), row_of(refusal_code::child_alone).text_en);
 }
 
 TEST_F(watch_letter, says_that_there_are_seats) {

@@ -99,8 +99,9 @@ TEST_F(watch_matching, names_the_criterion_that_no_train_meets) {
 TEST_F(watch_matching, stores_the_numbers_that_match_no_train) {
   auto wanted = wish();
   wanted.services = {"G77", "g2"};
+  wanted.not_services = {"G88", "the early one"};
   add(1, wanted);
-  EXPECT_EQ(job(1).wish.unmatched_services, std::vector<std::string>{"G77"});
+  EXPECT_EQ(job(1).wish.unmatched_services, (std::vector<std::string>{"G77", "the early one"}));
 }
 
 TEST_F(watch_matching, refuses_a_party_that_no_train_takes) {
@@ -153,7 +154,7 @@ TEST_F(watch_matching, ends_a_job_as_over_when_its_trains_left_during_a_restart)
   EXPECT_TRUE(failures.empty());
 }
 
-TEST_F(watch_matching, stops_when_a_student_has_no_trips_left_on_any_day) {
+TEST_F(watch_matching, goes_on_until_a_student_gets_a_trip_back) {
   restart([&] {
     world.limits.student_trips_per_year = 1;
     world.limits.student_trip_days = 0;
@@ -171,7 +172,12 @@ TEST_F(watch_matching, stops_when_a_student_has_no_trips_left_on_any_day) {
   auto wanted = wish();
   wanted.passengers = {student};
   add(1, wanted);
-  expect_stopped(refusal_code::student_trips_used_up);
+  ASSERT_TRUE(works_until([&] { return job(1).news.back().why == "student_trips_used_up"; }));
+  works();
+  EXPECT_EQ(job(1).state, watch_state::watching);
+  give_back({7, 7}, 9);
+  time.advance(seconds{31});
+  EXPECT_TRUE(works_until([&] { return is_ordered(1); }));
 }
 
 }  // namespace

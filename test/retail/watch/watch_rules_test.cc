@@ -45,7 +45,8 @@ TEST(train_numbers, match_patterns) {
 }
 
 TEST(train_numbers, split_a_list_but_not_a_name) {
-  for (auto const* const typed : {"G1,G3", "G1， G3", "G1、G3", "G1 G3"}) {
+  for (auto const* const typed :
+       {"G1,G3", "G1， G3", "G1、G3", "G1 G3", "G 1, G 3", "G 1 G 3", "G1次和G3次", "G1次G3次"}) {
     EXPECT_TRUE(matches(typed, {"G1"}) && matches(typed, {"G3"})) << typed;
   }
   EXPECT_TRUE(matches("RE1 4711", {"RE1 4711"}));
@@ -81,11 +82,13 @@ TEST(departure_window, within_a_day_adds_no_date) {
 }
 
 TEST(match_tally, names_the_last_obstacle_and_the_unmatched_trains) {
-  auto tally = match_tally{{"g1", "G*", "G99"}};
+  auto tally = match_tally{{"g1", "G*", "G99"}, {"G5", "Alpine Express", "the early one"}};
   EXPECT_EQ(tally.obstacle(), watch_criterion::route);
   tally.add_result(watch_criterion::window);
   tally.add_result(watch_criterion::trains);
   tally.add_numbers(texts{"G1"});
+  tally.add_numbers(texts{"Alpine Express"});
+  EXPECT_EQ(tally.unmatched_exclusions(), texts{"the early one"});
   EXPECT_EQ(tally.obstacle(), watch_criterion::window);
   EXPECT_EQ(tally.unmatched_trains(), texts{"G99"});
 }

@@ -6422,7 +6422,7 @@ export interface components {
              * @enum {string}
              */
             status: "WATCHING" | "ORDERED" | "TOLD" | "STOPPED" | "OVER";
-            /** @description The entries of `services` that matched no train when the job was created. */
+            /** @description The entries of `services` that matched no train when the job was created, and those of `not_services` that are no train numbers and matched none. */
             unmatched_services: string[];
             /** @description What it has on the waitlist: to be paid, or in the queue. */
             waitlist_order_id: string | null;

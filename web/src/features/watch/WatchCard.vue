@@ -65,7 +65,7 @@ const { run: stop, pending, problem } = useAsyncAction(async () => {
       </div>
       <span class="shrink-0 rounded-full bg-rail-soft px-3 py-1 text-sm font-medium">{{ $t(`watch.status.${job.status}`) }}</span>
     </div>
-    <UiNotice v-if="job.status === 'WATCHING' && job.unmatched_services.length" tone="warn" class="mt-3">
+    <UiNotice v-if="job.unmatched_services.length" tone="warn" class="mt-3">
       {{ $t('watch.unmatched', { trains: job.unmatched_services.join(', ') }) }}
     </UiNotice>
     <ul class="mt-3 space-y-1 text-sm">
