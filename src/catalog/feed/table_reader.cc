@@ -154,7 +154,8 @@ class table_reader::state {
       if (!row_.problem.empty() || !std::ranges::all_of(row_.fields, &std::string_view::empty)) {
         return true;
       }
-      if (++blank_rows_ > kBlankRowsAllowed && blank_rows_ > options_.limits.rows) {
+      ++blank_rows_;
+      if (blank_rows_ > kBlankRowsAllowed && blank_rows_ > options_.limits.rows) {
         refuse_many_rows();
       }
     }

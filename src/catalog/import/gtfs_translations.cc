@@ -81,7 +81,9 @@ class translation_reader {
   void read_row() {
     if (!is_about_stop_names() || table_[text_].empty()) {
       ignore_row();
-    } else if (table_[text_].size() > kTranslationBytesMax) {
+      return;
+    }
+    if (table_[text_].size() > kTranslationBytesMax) {
       // The older form does not say what it translates, and descriptions are long.
       older_form_ ? ignore_row()
                   : table_.reject("name_too_long", fmt::format("the translation has more than {} "

@@ -78,13 +78,14 @@ instant reversal_scan::next() const {
 void reversal_scan::list(provider& from, instant since) {
   from.list_reversals(since, [by = by_, state = progress_](
                                  std::expected<std::vector<reversal_report>, trouble> listed) {
+    auto const has_failed = !listed;
     if (listed) {
       auto const lock = std::lock_guard{state->mutex};
       state->reports = *std::move(listed);
     } else if (listed.error().is == trouble::kind::refusal) {
       spdlog::warn("{} refuses to list refunds and disputes: {}", name_of(by), listed.error().said);
     }
-    state->resume(!listed.has_value());
+    state->resume(has_failed);
   });
 }
 

@@ -1,10 +1,10 @@
 #include "server/admin/reversal_page.h"
 
 #include <algorithm>
-#include <charconv>
 #include <limits>
 
 #include "platform/text/json_text.h"
+#include "platform/text/scan.h"
 #include "retail/payment/reversal_names.h"
 #include "server/common/payment_names.h"
 
@@ -38,15 +38,15 @@ void append_reversal(std::string& out, timetable const& schedule, stored_reversa
 }  // namespace
 
 result<std::int64_t> read_reversals_cursor(http::request const& request) {
-  auto number = std::numeric_limits<std::int64_t>::max();
-  if (auto const text = request.query_value("reversals_cursor")) {
-    auto const* const end = text->data() + text->size();
-    auto const [stop, error] = std::from_chars(text->data(), end, number);
-    if (error != std::errc{} || stop != end || number < 1) {
-      return refuse(refusal_code::invalid_field, "reversals_cursor");
-    }
+  auto const text = request.query_value("reversals_cursor");
+  if (!text) {
+    return std::numeric_limits<std::int64_t>::max();
   }
-  return number;
+  auto const number = parse_integer<std::int64_t>(*text);
+  if (!number || *number < 1) {
+    return refuse(refusal_code::invalid_field, "reversals_cursor");
+  }
+  return *number;
 }
 
 void append_reversal_page(std::string& out,

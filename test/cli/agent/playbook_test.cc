@@ -35,7 +35,7 @@ TEST(playbook, change_without_a_look_is_refused) {
 }
 
 TEST(playbook, slips_of_the_pen_are_told_with_their_line) {
-  EXPECT_EQ("mine.toml:2: 'step' is not known",
+  EXPECT_EQ("mine.toml:2: 'step' is not known; did you mean \"steps\"?",
             complaint_about("[query_av]\nstep = [{ type = \"AV\" }]\n"));
   EXPECT_EQ("mine.toml:2: this says nothing: code, shows, or field with is, above or passengers",
             complaint_about("[query_av]\nsteps = [{ type = \"AV\", stop = [{ why = \"x\" }] }]\n"));
