@@ -287,7 +287,8 @@ void planner_search::alight(ride const& r, std::uint16_t stop, std::size_t leg) 
 
 // Does it last too long for who left at that rank, or is nobody at the destination sooner by it?
 bool planner_search::useless(std::uint32_t rank, std::int32_t ends_s) const {
-  return ends_s - departures_[rank] > duration_max_s_ || front_->beats(rank, ends_s);
+  // ends_s may be kNever, and a departure east of the operator is negative.
+  return std::int64_t{ends_s} - departures_[rank] > duration_max_s_ || front_->beats(rank, ends_s);
 }
 
 std::vector<planned_journey> planner_search::best() {

@@ -47,7 +47,8 @@ TEST(settings, are_read_from_a_file) {
 
 TEST(settings, say_what_is_wrong_with_them) {
   EXPECT_EQ(flaw_of("signed_with = \"none\""), "signed_with is neither RS256 nor ES256");
-  EXPECT_EQ(flaw_of("may_signup = true"), "line 6: unknown name may_signup");
+  EXPECT_EQ(flaw_of("may_signup = true"),
+            R"(line 6: unknown name may_signup; did you mean "may_sign_up"?)");
   EXPECT_EQ(flaw_of("scope = ").substr(0, 7), "line 6:");
 }
 

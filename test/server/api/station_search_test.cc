@@ -4,6 +4,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "catalog/timetable/place_index.h"
 #include "test/server/api/shop.h"
 
 namespace chepiao::test::station_search_tests {
@@ -22,6 +23,8 @@ small_world chinese_world() {
     each.pinyin = pinyin;
   }
   world.schedule.build_index();
+  // Loading ICU's tables within a request can take long enough for the server to shed the next one.
+  (void)place_index_of(world.schedule);
   return world;
 }
 
