@@ -85,7 +85,7 @@ struct payout {
   // The rest matters only to providers that report reversals.
   std::vector<reversal> reversals{};  // of the payment, as far as they are recorded
   minor_units credit{};               // what the buyer has from them: not to be sent again
-  bool is_held = false;               // no new refund may be sent for now
+  bool is_held = false;               // a dispute or an earlier refund must end first
   bool is_staff_retry = false;        // staff want a new refund although one has failed
   std::uint32_t refusals = 0;         // of this payout, since the server started
 };
