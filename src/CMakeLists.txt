@@ -42,6 +42,7 @@ chepiao_library(catalog/fare
   PRIVATE catalog/import platform/crypto
   EXTERNAL proto tomlplusplus::tomlplusplus)
 chepiao_library(catalog/routing PUBLIC catalog/timetable)
+chepiao_library(catalog/bundle PUBLIC catalog/fare)
 
 chepiao_domain(sales USES catalog)
 chepiao_library(sales/event PUBLIC platform/base EXTERNAL proto)
@@ -51,11 +52,12 @@ chepiao_library(sales/quota
   PUBLIC catalog/timetable sales/event sales/inventory
   PRIVATE catalog/fare
   EXTERNAL tomlplusplus::tomlplusplus)
+chepiao_library(sales/live_catalog PUBLIC catalog/bundle catalog/routing sales/command sales/quota)
 chepiao_library(sales/availability PUBLIC catalog/fare sales/command sales/quota)
-chepiao_library(sales/booking PUBLIC catalog/fare sales/command sales/quota PRIVATE platform/crypto)
+chepiao_library(sales/booking PUBLIC sales/live_catalog PRIVATE platform/crypto)
 chepiao_library(sales/engine PUBLIC sales/booking PRIVATE platform/crypto)
 chepiao_library(sales/pipeline
-  PUBLIC catalog/fare platform/journal platform/runtime sales/command sales/quota
+  PUBLIC platform/journal platform/runtime sales/live_catalog
   PRIVATE platform/crypto sales/engine)
 chepiao_library(sales/orders PUBLIC sales/pipeline PRIVATE platform/crypto)
 chepiao_library(sales/read_model PUBLIC platform/db sales/pipeline)

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <deque>
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -14,17 +15,20 @@
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
 #include "platform/base/money.h"
+#include "sales/booking/catalog_state.h"
 #include "sales/booking/conduct.h"
 #include "sales/booking/disruptions.h"
 #include "sales/booking/exchanges.h"
 #include "sales/booking/halls.h"
 #include "sales/booking/hashes.h"
 #include "sales/booking/hold_queue.h"
+#include "sales/booking/itinerary_pool.h"
 #include "sales/booking/ledger.h"
 #include "sales/booking/order_row.h"
 #include "sales/booking/printed_seats.h"
 #include "sales/booking/slot_index.h"
 #include "sales/booking/slot_pool.h"
+#include "sales/booking/ticket_history.h"
 #include "sales/booking/ticket_row.h"
 #include "sales/booking/ticket_runs.h"
 #include "sales/booking/till.h"
@@ -50,6 +54,11 @@ struct departure_row {
   std::optional<departure_stock> stock;  // nothing once it is closed
   // Slots of the orders with tickets for it, each at least once, and some of orders that left.
   std::vector<std::uint32_t> orders;
+
+  shared_route route{};                              // empty until a 0.1.0 departure is described
+  std::shared_ptr<departure_status const> status{};  // null: nothing was announced
+  std::vector<seat_block> blocks{};                  // they are taken in the stock
+  bool withdrawn = false;                            // cancelled by a catalog version
 
   bool is_cancelled() const { return runs_from == runs_to; }
   bool carries(stop_index from, stop_index to) const { return runs_from <= from && to <= runs_to; }
@@ -114,6 +123,21 @@ class book {
   // When money first moved since the books were closed; nothing when it did not.
   std::optional<instant> unclosed_since() const { return unclosed_since_; }
   class halls const& halls() const { return halls_; }
+  catalog_state const& catalog() const { return catalog_; }
+  // What ticket `index` of the order was sold as, and what has become of that.
+  ticket_route route_of(order_row const&, std::size_t index) const;
+  bool is_fee_free(order_row const&, std::size_t index) const;
+  // The delay of which the buyer was last notified for this ticket; 0 if none.
+  seconds notified_delay(order_row const&, std::size_t index) const;
+  // Whether the buyer was notified that this ticket's train will be missed.
+  bool notified_missed(order_row const&, std::size_t index) const;
+  // The tickets that are held or sold, by order slot and index. The order of slots is arbitrary,
+  // but the same in every replay.
+  struct ticket_ref {
+    std::uint32_t order = 0;
+    std::uint8_t index = 0;
+  };
+  std::vector<ticket_ref> live_tickets_on(departure_row const&) const;
 
   // Calls visit(ticket's slot, ticket) for the tickets that are live or travelled, and whose orders
   // are in the book, of whoever has this document, as long as it returns true.
@@ -184,6 +208,13 @@ class book {
   void apply(hall_opened const&, instant at);
   void apply(hall_closed const&, instant at);
   void apply(day_closed const&, instant at);
+  void apply(catalog_activated const&, instant at);
+  void apply(catalog_followed const&, instant at);
+  void apply(departure_described const&, instant at);
+  void apply(departure_revised const&, instant at);
+  void apply(departure_status_set const&, instant at);
+  void apply(seats_blocked const&, instant at);
+  void apply(order_affected const&, instant at);
   // After each record: did money move?
   void note_transfers(instant at);
 
@@ -199,6 +230,10 @@ class book {
   void save_added(byte_writer&) const;
   void load_added(byte_reader&);
   void load_reversals(byte_reader& in) { till_.load_reversals(in); }
+  // Since snapshot version 9: the catalog version, routes, statuses, blocks and ticket histories.
+  bool has_route_state() const;
+  void save_routes(byte_writer&) const;
+  void load_routes(byte_reader&);
   bool is_order(std::uint32_t slot) const { return slot < orders_.slots() && orders_[slot].used; }
   void seek_over();
 
@@ -210,6 +245,10 @@ class book {
   static departure_row row_of(departure_opened const&, std::string formation = {});
   std::vector<std::uint32_t> tickets_on(std::uint32_t departure) const;
   void set_place(departure_restocked::new_place const&, std::uint32_t departure);
+  void keep_history(std::uint32_t departure);
+  void update_ticket(departure_revised::ticket_update const&, std::uint32_t departure);
+  void restore_stock(std::uint32_t departure);
+  static void take_blocks(departure_row&);
   void index_departure(std::uint32_t slot);
   void run_only(departure_id, stop_index from, stop_index to);
   void index_order(std::uint32_t slot);
@@ -262,7 +301,10 @@ class book {
   till till_;
   class halls halls_;
   std::optional<instant> unclosed_since_;
+  catalog_state catalog_;
+  std::map<std::uint32_t, ticket_history> histories_;  // by ticket slot
   // These follow from the rows above.
+  itinerary_pool itineraries_;
   slot_index documents_;  // of tickets, many with the same document
   hold_queue unpaid_;
   std::set<std::pair<instant, std::uint32_t>> closings_;  // departures that are to be closed

@@ -65,6 +65,10 @@ class waiting_orders {
   // It waits for these, too, and likes them least; requires that it waits for what is added to the
   // timetable.
   void widen(std::uint32_t order, std::uint32_t known, std::vector<waiting_wish> const&);
+  // One of its wishes follows a changed departure. The order keeps its rank.
+  void replace_wish(std::uint32_t order, std::size_t index, waiting_wish);
+  // Gives the wishes for a departure that have no leg the one in this route.
+  void describe(departure_id, dated_itinerary const&);
   // It waits no longer; what it waited for is kept until it is forgotten.
   void dequeue(std::uint32_t order);
   void forget(std::uint32_t order);
@@ -108,6 +112,13 @@ class waiting_orders {
   void visit_departures(Visit const& visit) const {
     for (auto const& [departure, queue] : queues_) {
       visit(departure);
+    }
+  }
+  // Calls visit(order, row) for every order that waits, has waited, or has a deposit to pay.
+  template <typename Visit>
+  void visit_rows(Visit const& visit) const {
+    for (auto const& [order, row] : rows_) {
+      visit(order, row);
     }
   }
   // Requests for the departure, and how many of those for seats of the class have a lower rank.

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <type_traits>
@@ -17,6 +18,21 @@
 // booking.
 
 namespace chepiao {
+
+struct catalog_snapshot;  // sales/live_catalog
+
+// The stations that a pair of stop indices meant to the caller. The catalog may change while a
+// command is on its way, so the engine finds the stops again if the stations are not there.
+struct station_pair {
+  station_id from{};
+  station_id to{};
+};
+
+// A stop, likewise: the one with this index if it is at the station, else the first that is.
+struct stop_ref {
+  station_id station{};
+  stop_index index{};
+};
 
 // A seat by its printed name.
 struct named_seat {
@@ -42,6 +58,7 @@ struct leg_request {
   standing_choice standing{};
   // Where no seats are free all the way, they may be changed on the way: in at most so many parts.
   std::uint8_t relay_parts_max = 1;
+  std::optional<station_pair> stations{};
 };
 
 struct passenger_ref {
@@ -90,6 +107,7 @@ struct wish_request {
   stop_index to{};
   place_class_id place_class{};
   bool standing = false;  // a standing place will do where no seat is left
+  std::optional<station_pair> stations{};
 };
 
 // Wait for seats for all passengers on one of the wished stretches (候补). The caller draws the new
@@ -214,6 +232,7 @@ struct shorten_departure {
   stop_index from{};  // what is still run
   stop_index to{};
   std::vector<departure_id> replacements;
+  std::optional<station_pair> stations{};
 };
 // Run it with the coaches of another formation of the timetable, by its name.
 struct restock_departure {
@@ -222,6 +241,48 @@ struct restock_departure {
   std::vector<departure_id> replacements;
 };
 constexpr auto kReplacementsMax = std::size_t{16};
+
+// The commands below set a state, so repeating one changes nothing and is not refused.
+
+// Each delay applies from its stop to that of the next one. Earlier stops keep their delays.
+struct delay_departure {
+  struct from_stop {
+    stop_ref stop;
+    seconds delay{};
+  };
+  departure_id departure;
+  std::vector<from_stop> delays;  // in order of travel
+};
+struct set_platform {
+  departure_id departure;
+  stop_ref stop;
+  std::string platform;  // empty: unknown
+};
+struct block_seats {
+  departure_id departure;
+  std::vector<named_seat> seats;   // an empty label means the whole coach
+  std::optional<stop_ref> from{};  // none: the first stop
+  std::optional<stop_ref> to{};    // none: the last
+  bool blocked = true;             // false: release them
+};
+struct set_sales_closed {
+  departure_id departure;
+  bool closed = true;
+};
+
+// Puts a catalog version in force. Refusals: catalog_outdated if `parent` is not in force, and
+// catalog_conflict.
+struct activate_catalog {
+  std::shared_ptr<catalog_snapshot const> next;
+  catalog_version parent{};
+  conflict_policy on_conflict{};
+};
+
+// Records the routes of departures that release 0.1.0 sold, from the timetable in force.
+struct describe_departures {
+  static constexpr auto kAtOnceMax = std::size_t{256};
+  std::vector<departure_id> departures;
+};
 
 // From now on the departures of these days are sold to those only who were let in to this sale.
 struct open_hall {
@@ -254,6 +315,9 @@ struct serve_waitlist {
 // The timetable has more services than when somebody who waits for added ones was looked at.
 struct widen_waitlist {};
 
+// Goes before all other timers and commands: adjusts open departures to the version just activated.
+struct follow_catalog {};
+
 using command_body = std::variant<hold_seats,
                                   pay_order,
                                   cancel_order,
@@ -281,7 +345,14 @@ using command_body = std::variant<hold_seats,
                                   close_hall,
                                   forget_payments,
                                   end_halls,
-                                  close_day>;
+                                  close_day,
+                                  delay_departure,
+                                  set_platform,
+                                  block_seats,
+                                  set_sales_closed,
+                                  activate_catalog,
+                                  describe_departures,
+                                  follow_catalog>;
 
 template <typename Body>
 constexpr auto kIsTimer =
@@ -289,7 +360,8 @@ constexpr auto kIsTimer =
     std::is_same_v<Body, close_departures> || std::is_same_v<Body, settle_orders> ||
     std::is_same_v<Body, serve_waitlist> || std::is_same_v<Body, serve_disruptions> ||
     std::is_same_v<Body, widen_waitlist> || std::is_same_v<Body, forget_payments> ||
-    std::is_same_v<Body, end_halls> || std::is_same_v<Body, close_day>;
+    std::is_same_v<Body, end_halls> || std::is_same_v<Body, close_day> ||
+    std::is_same_v<Body, follow_catalog>;
 
 struct command {
   std::optional<command_identity> identity;  // none for timers

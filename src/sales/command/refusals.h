@@ -72,6 +72,12 @@ inline constexpr auto kSales = std::to_array<refusal_row>({
     {"unknown_payout", 404, "没有这笔退款", "There is no such payout"},
     {"already_checked_in", 409, "该车票已检票", "The ticket has been used at a gate already"},
     {"check_in_closed", 409, "当前不在检票时间内", "The ticket cannot be checked in at this time"},
+    {"sales_closed", 409, "该车次已暂停售票", "Sales for this departure are closed"},
+    {"catalog_outdated", 409, "当前生效的版本已变化，请检查后重试",
+     "Another catalog version has come into force; review the change and try again"},
+    {"catalog_conflict", 409, "已售车票或候补订单将失去车次、停站或座位；请选择改乘或退票",
+     "Tickets or waitlist requests would lose their train, stop or seat; choose to move or refund "
+     "them"},
 });
 
 inline constexpr auto waiting_room = refusal_id{kSales, "waiting_room"};
@@ -123,5 +129,8 @@ inline constexpr auto insufficient_balance = refusal_id{kSales, "insufficient_ba
 inline constexpr auto unknown_payout = refusal_id{kSales, "unknown_payout"};
 inline constexpr auto already_checked_in = refusal_id{kSales, "already_checked_in"};
 inline constexpr auto check_in_closed = refusal_id{kSales, "check_in_closed"};
+inline constexpr auto sales_closed = refusal_id{kSales, "sales_closed"};
+inline constexpr auto catalog_outdated = refusal_id{kSales, "catalog_outdated"};
+inline constexpr auto catalog_conflict = refusal_id{kSales, "catalog_conflict"};
 
 }  // namespace chepiao::refusal_code

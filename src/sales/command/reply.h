@@ -39,6 +39,29 @@ struct wish_outlook {
   std::uint16_t permille = 0;  // an estimate
 };
 
+// How a leg runs on the day.
+struct leg_status {
+  bool cancelled = false;  // the train does not run, or not between these stations
+  seconds departure_delay{};
+  seconds arrival_delay{};
+  std::string departure_platform{};
+  std::string arrival_platform{};
+  friend bool operator==(leg_status const&, leg_status const&) = default;
+};
+
+// The train, stations and times of a ticket. Show these, and never look the ticket's stop indices
+// up in the timetable, which may have changed.
+struct ticket_route {
+  leg_facts sold;                      // never changes
+  std::optional<leg_facts> changed{};  // as it runs now, unless is_same_journey as `sold`
+  leg_status status{};    // for a ticket that is gone: only `cancelled`, if it is so now
+  bool fee_free = false;  // may be refunded or changed without a fee
+  std::optional<leg_facts> alternative{};  // offered because this leg will be missed
+
+  leg_facts const& current() const { return changed ? *changed : sold; }
+  friend bool operator==(ticket_route const&, ticket_route const&) = default;
+};
+
 // An order as its owner may see it, at one moment.
 struct order_view {
   order_id order;
@@ -60,6 +83,9 @@ struct order_view {
   // For each wish; only of an order that is read while it is in the queue.
   std::vector<wish_outlook> outlook{};
   bool is_test = false;  // paid through the sandbox, or changed from such an order
+  // One for each ticket. `sold.numbers` is empty if the route is unknown: the ticket is from
+  // release 0.1.0, and its service had left the timetable before the upgrade.
+  std::vector<ticket_route> routes{};
 };
 
 // What a refund or a change would cost if it were asked for at this moment.
@@ -169,6 +195,9 @@ struct departure_view {
   bool is_settled = true;     // whoever lost something of it was moved or refunded
   // Who may board, by seat, if that was asked for.
   std::vector<boarding_view> boarding{};
+  departure_status status{};
+  std::vector<seat_block> blocks{};
+  std::optional<dated_itinerary> route{};  // what the stop indices here refer to; none if unknown
 };
 
 // Free and taken seats of one class on a stretch: bit i of `taken` is seat_index i.

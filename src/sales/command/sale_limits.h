@@ -71,6 +71,13 @@ struct sale_limits {
   int student_trip_days = 5;      // tickets for so many days after a trip's first belong to it
   int standing_percent_max = 20;  // of a class's seats, whatever the timetable says
   waitlist_limits waitlist{};
+
+  // A ticket is refunded or changed without a fee once its scheduled times have moved this far from
+  // those sold, or its train is this late.
+  seconds fee_free_shift{30 * 60};
+  seconds fee_free_delay{60 * 60};
+  seconds delay_notice{5 * 60};    // shorter delays are shown, but nobody is notified
+  seconds connection_min{5 * 60};  // with less time to change trains, a connection is missed
 };
 
 inline seconds sale_time(sale_limits const& limits, station_id at) {

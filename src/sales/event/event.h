@@ -10,6 +10,9 @@
 #include "platform/base/instant.h"
 #include "platform/base/money.h"
 #include "platform/base/passenger_type.h"
+#include "sales/event/catalog_version.h"
+#include "sales/event/departure_status.h"
+#include "sales/event/itinerary.h"
 #include "sales/event/reversal.h"
 
 // What has happened. An event is a complete fact: the fold looks nothing up and decides nothing.
@@ -80,6 +83,7 @@ struct departure_opened {
   std::uint64_t layout = 0;  // fingerprint of calls and seats, see timetable/layout_hash.h
   std::vector<class_stock> classes;
   instant closes_at{};  // its run is over for good; 1970 where an older release did not say
+  std::optional<dated_itinerary> route{};  // none in release 0.1.0: see departure_described
   friend bool operator==(departure_opened const&, departure_opened const&) = default;
 };
 
@@ -219,6 +223,7 @@ struct waiting_wish {
   rule_set_id rules{};               // as in held_ticket
   minor_units public_price{};        // as in held_ticket
   std::vector<berth_fare> berths{};  // where they differ
+  std::optional<leg_facts> leg{};    // none in release 0.1.0
   friend bool operator==(waiting_wish const&, waiting_wish const&) = default;
 };
 
@@ -273,6 +278,7 @@ struct waitlist_served {
 struct departure_cancelled {
   departure_id departure;
   std::vector<departure_id> replacements;
+  bool withdrawn = false;  // by a catalog version, so a later version may bring it back
   friend bool operator==(departure_cancelled const&, departure_cancelled const&) = default;
 };
 
@@ -303,6 +309,7 @@ struct departure_restocked {
   std::vector<departure_opened::class_stock> classes;
   std::vector<new_place> places;
   std::vector<departure_id> replacements;
+  std::vector<seat_block> blocks{};  // all that remain, in the new coaches
   friend bool operator==(departure_restocked const&, departure_restocked const&) = default;
 };
 
@@ -427,6 +434,103 @@ struct hall_closed {
   friend bool operator==(hall_closed const&, hall_closed const&) = default;
 };
 
+// A catalog version is in force. The records up to catalog_followed adjust the open departures to
+// it, and no command is decided in between.
+struct catalog_activated {
+  catalog_version version{};
+  digest256 digest{};
+  conflict_policy on_conflict{};
+  friend bool operator==(catalog_activated const&, catalog_activated const&) = default;
+};
+
+// Every open departure has been adjusted to this version.
+struct catalog_followed {
+  catalog_version version{};
+  friend bool operator==(catalog_followed const&, catalog_followed const&) = default;
+};
+
+// The route of a departure that release 0.1.0 sold without recording one, from the catalog in force
+// at the upgrade. It has no effect on a departure that has a route.
+struct departure_described {
+  departure_id departure;
+  dated_itinerary route;
+  friend bool operator==(departure_described const&, departure_described const&) = default;
+};
+
+// An open departure follows a change of the catalog. Its stock is rebuilt from the fields below,
+// and the stops in all of them are those of the new route.
+struct departure_revised {
+  struct ticket_update {
+    order_id order;
+    std::uint8_t ticket = 0;  // index
+    // As before, or none: then the ticket keeps its old stops, and is about to be moved or
+    // refunded.
+    ticket_place place{};
+    stop_index from{};
+    stop_index to{};
+    std::uint8_t boards_after = 0;
+    seat_index seat{};
+    std::string coach;
+    std::string label;
+    friend bool operator==(ticket_update const&, ticket_update const&) = default;
+  };
+  struct wish_update {
+    order_id order;
+    std::uint16_t wish = 0;  // index
+    waiting_wish becomes;    // closed at the record's time if it can no longer be served
+    friend bool operator==(wish_update const&, wish_update const&) = default;
+  };
+  departure_id departure;
+  departure_id successor;  // its id from now on: the same, or that of another service on that day
+  dated_itinerary route;
+  std::uint64_t layout = 0;  // as in departure_opened, like the classes and the closing time
+  std::vector<departure_opened::class_stock> classes;
+  instant closes_at{};
+  std::string formation;   // as in departure_restocked; empty: that of the service
+  stop_index runs_from{};  // equal to runs_to: it stays cancelled
+  stop_index runs_to{};
+  departure_status status;
+  std::vector<seat_block> blocks;
+  std::vector<ticket_update> tickets;      // every ticket that is held or sold
+  std::vector<wish_update> wishes;         // every wish for it of an order that is INIT or PAID
+  std::vector<departure_id> replacements;  // for tickets without a place
+  friend bool operator==(departure_revised const&, departure_revised const&) = default;
+};
+
+// The whole new status of an open departure.
+struct departure_status_set {
+  departure_id departure;
+  departure_status status;
+  friend bool operator==(departure_status_set const&, departure_status_set const&) = default;
+};
+
+// All seats of an open departure that are blocked from now on.
+struct seats_blocked {
+  departure_id departure;
+  std::vector<seat_block> blocks;
+  friend bool operator==(seats_blocked const&, seats_blocked const&) = default;
+};
+
+enum class order_change : std::uint8_t {
+  schedule_changed,  // by a catalog version: times, train number or seats
+  delayed,
+  platform_changed,
+  connection_missed,  // `tickets` are those of the leg that can no longer be reached
+};
+
+// A change of a departure affects tickets of an order. It follows the event of that change in the
+// same record.
+struct order_affected {
+  order_id order;
+  order_change change{};
+  std::vector<std::uint8_t> tickets;       // indices, rising
+  std::vector<std::uint8_t> fee_free;      // may be refunded or changed without a fee from now on
+  bool notifies = true;                    // false: the buyer already has a notice of this change
+  seconds delay{};                         // of `delayed` and `connection_missed`
+  std::optional<leg_facts> alternative{};  // a train that is offered for `tickets`; nothing is held
+  friend bool operator==(order_affected const&, order_affected const&) = default;
+};
+
 using event = std::variant<departure_opened,
                            order_reserved,
                            order_cancelled,
@@ -456,6 +560,13 @@ using event = std::variant<departure_opened,
                            hall_opened,
                            hall_closed,
                            day_closed,
-                           reversal_recorded>;
+                           reversal_recorded,
+                           catalog_activated,
+                           catalog_followed,
+                           departure_described,
+                           departure_revised,
+                           departure_status_set,
+                           seats_blocked,
+                           order_affected>;
 
 }  // namespace chepiao

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <deque>
 #include <memory>
+#include <mutex>
 #include <optional>
 #include <span>
 #include <string>
@@ -17,6 +18,8 @@
 // lock.
 
 namespace chepiao {
+
+struct departure_status;  // sales/event/departure_status.h
 
 class free_counts {
  public:
@@ -63,6 +66,11 @@ class free_counts {
   // Any thread. May change with the version.
   stretch runs() const;
 
+  // Writer only. Null: on time, no platforms, on sale.
+  void set_status(std::shared_ptr<departure_status const>);
+  // Any thread. May change with the version. Closed sales do not change the counts.
+  std::shared_ptr<departure_status const> status() const;
+
   service_day day() const { return day_; }
   std::uint16_t segments() const { return segments_; }
   // Of the class, whether free or not; nothing when the departure has no such class.
@@ -85,11 +93,14 @@ class free_counts {
   std::atomic<std::uint32_t> runs_;  // from, and to in the upper half
   std::vector<class_shape> classes_;
   std::string formation_;
+  std::atomic<bool> has_status_ = false;  // spares most readers the mutex
+  mutable std::mutex status_mutex_;
+  std::shared_ptr<departure_status const> status_;
   std::unique_ptr<std::atomic<std::uint16_t>[]>
       cells_;  // a triangle from < to for each class, then one for each with standing
 };
 
-// Where readers find them. Fixed in size: services x 64 days.
+// Where readers find them: 64 days for each service. It grows when a catalog version adds services.
 class availability {
  public:
   explicit availability(std::size_t services);
@@ -110,10 +121,18 @@ class availability {
   // two days later are withdrawn; nobody reads for so long.
   void withdraw(departure_id);
 
+  // Any thread. The departures of that day that have counts.
+  std::vector<departure_id> published_on(service_day) const;
+
  private:
   struct slot;
-  std::size_t services_;
-  std::unique_ptr<slot[]> slots_;
+  struct table;
+  slot* slot_of(departure_id) const;  // null: nothing was published for the service
+  slot& make_slot(departure_id);
+
+  std::atomic<table const*> table_;
+  std::vector<std::unique_ptr<table>> tables_;  // readers may still use the smaller ones
+  std::vector<std::unique_ptr<slot[]>> services_;
   std::deque<std::shared_ptr<free_counts const>> withdrawn_;
   std::deque<std::shared_ptr<free_counts const>> replaced_;
 };

@@ -38,6 +38,8 @@ struct timetable;
 struct tariff;
 struct rulebook;
 class io;
+struct activation_result;  // sales/command/catalog_impact.h
+struct catalog_impact;
 
 // Durable records, handed on in order: every row of the journal once, rows without records with
 // none (never null). Called on the flush thread (what is already in the journal: within start()),
@@ -87,6 +89,8 @@ struct recovery_report {
   std::uint64_t records_folded = 0;
   std::uint64_t epoch = 0;         // the one begun
   digest256 state_root{};          // of the recovered state
+  catalog_version catalog{};       // in force at the journal's end; 0: none was ever activated
+  digest256 catalog_digest{};
   std::vector<std::string> notes;  // snapshots passed over, and why; for the log
 };
 
@@ -112,6 +116,12 @@ class pipeline {
 
   // Before start(). The listener outlives the pipeline and sees every row after `after_seq`.
   void add_listener(durable_listener&, std::uint64_t after_seq);
+  // Before start(). Sells from this catalog instead of the one in `parts`, and with its limits,
+  // without writing an event: for the version that recovered() names.
+  void use_catalog(std::shared_ptr<catalog_snapshot const>);
+  // Before start(). The departures that the journal names without a route, for describe_departures.
+  // Reads the whole journal.
+  std::vector<departure_id> departures_without_route() const;
   // Tells the listeners what is already in the journal, then starts the threads. Throws
   // journal::corrupt_journal, also when a listener has seen more than the journal holds.
   void start();
@@ -137,6 +147,14 @@ class pipeline {
   // it answers with no order.
   using on_done = std::move_only_function<void(result<void>)>;
   void submit_operation(command_body, on_done);
+  // Activates a catalog version. Once the open departures have followed it, and before any other
+  // command is decided, `switch_readers` runs on the deciding thread; the callback runs when all of
+  // that is durable. Conflicts are a result, not a refusal.
+  using on_activation = std::move_only_function<void(result<activation_result>)>;
+  void activate(activate_catalog, std::function<void()> switch_readers, on_activation);
+  // What activating it now would do. Changes nothing.
+  using on_impact = std::move_only_function<void(result<catalog_impact>)>;
+  void preview(std::shared_ptr<catalog_snapshot const>, on_impact);
   // The order as last decided; `unknown_order` when it is not this account's.
   void find_order(order_id, account_id, on_order);
   // For staff: whosever it is.

@@ -1,0 +1,29 @@
+#pragma once
+
+#include <memory>
+#include <string>
+
+#include "catalog/fare/rulebook.h"
+#include "catalog/fare/tariff.h"
+#include "catalog/timetable/timetable.h"
+
+namespace chepiao {
+
+// The content of a catalog version, as it is stored, edited and exported. Copies are cheap, because
+// they share the three large parts, which are never null. An empty text means the default.
+struct catalog_bundle {
+  std::shared_ptr<timetable const> schedule;
+  std::shared_ptr<tariff const> prices;
+  std::shared_ptr<rulebook const> rules;  // bound to the schedule
+
+  // UTF-8 texts, each in the format of the file that it is named after.
+  std::string formations{};      // formations.toml: the source of the schedule's formations
+  std::string quotas{};          // quotas.toml
+  std::string forecasts{};       // forecasts.csv: expected demand, for bid prices
+  std::string transfer_times{};  // transfer_times.csv, as --changes-table
+  std::string sale_times{};      // sale_times.csv, as --sale-times
+  std::string invoice_terms{};   // invoices.toml
+  std::string settings{};        // selling.toml: the selling flags of `chepiao serve`, by name
+};
+
+}  // namespace chepiao
