@@ -5,8 +5,8 @@
 #include "sales/command/command.h"
 #include "sales/event/event.h"
 
-// Money of real providers and waiting rooms: nobody asks for them in a seed, and nothing of them
-// may happen there. sim/money plays them.
+// The commands and events that never occur on the fixed railway. sim/money covers real providers
+// and waiting rooms, and sim/catalog covers catalog versions and operations on the day.
 
 namespace chepiao::sim {
 
@@ -23,7 +23,14 @@ constexpr auto kPlayedElsewhere = kOneOf<Body,
                                          open_hall,
                                          close_hall,
                                          forget_payments,
-                                         end_halls>;
+                                         end_halls,
+                                         delay_departure,
+                                         set_platform,
+                                         block_seats,
+                                         set_sales_closed,
+                                         activate_catalog,
+                                         describe_departures,
+                                         follow_catalog>;
 template <typename Event>
 constexpr auto kHappensElsewhere = kOneOf<Event,
                                           payment_begun,
@@ -34,6 +41,13 @@ constexpr auto kHappensElsewhere = kOneOf<Event,
                                           payments_forgotten,
                                           balance_changed,
                                           hall_opened,
-                                          hall_closed>;
+                                          hall_closed,
+                                          catalog_activated,
+                                          catalog_followed,
+                                          departure_described,
+                                          departure_revised,
+                                          departure_status_set,
+                                          seats_blocked,
+                                          order_affected>;
 
 }  // namespace chepiao::sim

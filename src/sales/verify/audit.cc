@@ -2,6 +2,7 @@
 
 #include "platform/base/bytes.h"
 #include "sales/event/record.h"
+#include "sales/verify/catalog_check.h"
 #include "sales/verify/hall_check.h"
 #include "sales/verify/key_check.h"
 #include "sales/verify/money_check.h"
@@ -33,7 +34,10 @@ class auditor {
   void fold(order_ticketed const& e, instant) { orders_.ticketed(e, found_); }
   void fold(tickets_refunded const& e, instant) { orders_.refunded(e, seats_, found_); }
   void fold(keys_forgotten const& e, instant at) { keys_.forget(e, at, found_); }
-  void fold(departure_closed const& e, instant at) { seats_.close(e, at, found_); }
+  void fold(departure_closed const& e, instant at) {
+    seats_.close(e, at, found_);
+    orders_.closed(e);
+  }
   void fold(orders_settled const& e, instant) { orders_.settled(e, keys_, seats_, found_); }
   void fold(tickets_changed const& e, instant) {
     orders_.changed(e, seats_, found_);
@@ -46,7 +50,10 @@ class auditor {
   void fold(order_granted const& e, instant at) { orders_.granted(e, at, seats_, found_); }
   void fold(waitlist_served const&, instant) {}
   void fold(order_widened const& e, instant) { orders_.widened(e, found_); }
-  void fold(departure_cancelled const& e, instant) { seats_.cancel(e, found_); }
+  void fold(departure_cancelled const& e, instant) {
+    catalog_.cancelled(e, found_);
+    seats_.cancel(e, found_);
+  }
   void fold(departure_shortened const& e, instant) {
     seats_.run_only(e.departure, e.from, e.to, found_);
   }
@@ -66,6 +73,19 @@ class auditor {
   void fold(day_closed const& e, instant) { money_.closed(e, found_); }
   void fold(hall_opened const& e, instant) { halls_.opened(e, found_); }
   void fold(hall_closed const& e, instant) { halls_.closed(e, found_); }
+  void fold(catalog_activated const& e, instant) { catalog_.activated(e, found_); }
+  void fold(catalog_followed const& e, instant) { catalog_.followed(e, found_); }
+  void fold(departure_described const& e, instant) { seats_.describe(e); }
+  void fold(departure_revised const& e, instant) {
+    catalog_.revised(e, found_);
+    orders_.revised(e, seats_, found_);
+  }
+  void fold(departure_status_set const& e, instant) { seats_.set_status(e, found_); }
+  void fold(seats_blocked const& e, instant) { seats_.block(e, found_); }
+  void fold(order_affected const& e, instant) {
+    catalog_.affected(e, found_);
+    orders_.affected(e, found_);
+  }
 
   audit_report report_;
   findings found_;
@@ -74,6 +94,7 @@ class auditor {
   key_check keys_;
   money_check money_;
   hall_check halls_;
+  catalog_check catalog_;
   instant last_{instant::min()};
 };
 
@@ -103,6 +124,7 @@ void auditor::fold(record const& r) {
   ++report_.records;
   report_.events += r.events.size();
   found_.demand(!r.events.empty(), "record_without_events", "");
+  catalog_.record_begins(r, found_);
   for (auto const& one : r.events) {
     std::visit([&](auto const& e) { fold(e, r.at); }, one);
   }

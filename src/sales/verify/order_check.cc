@@ -54,6 +54,7 @@ void order_check::reserved(order_reserved const& e, instant at, seat_check& seat
   }
   for (auto i = std::size_t{0}; i < e.tickets.size(); ++i) {
     seats.take(e.tickets[i], ticket_of(e.order, i), out);
+    index_order(e.tickets[i].departure, e.order);
   }
 }
 
@@ -78,6 +79,9 @@ void order_check::begin_change(order_reserved const& e, order& fresh, findings& 
     auto const there = index < old->tickets.size() && (old->refunded >> index & 1U) == 0;
     out.demand(there, "ticket_unknown", name);
   }
+  out.demand(!are_fee_free(*old, e.replaces->tickets) ||
+                 e.replaces->fee + e.replaces->difference_fee == minor_units{},
+             "fee_on_a_free_ticket", name);
   old->changing_to = e.order;
   fresh.replaces = e.replaces;
 }
@@ -234,6 +238,9 @@ void order_check::waitlisted(order_waitlisted const& e, instant at, findings& ou
                      .waits_for = e,
                      .changing_to = {}};
   out.demand(orders_.emplace(e.order, std::move(fresh)).second, "order_made_twice", name);
+  for (auto const& wish : e.wishes) {
+    index_order(wish.departure, e.order);
+  }
 }
 
 void order_check::widened(order_widened const& e, findings& out) {
@@ -255,6 +262,7 @@ void order_check::widened(order_widened const& e, findings& out) {
     out.demand(wish.prices.size() == o->waits_for->passengers.size(), "wish_malformed", name);
     out.demand(sum <= count(o->waits_for->deposit), "wish_beyond_the_deposit", name);
     o->waits_for->wishes.push_back(wish);
+    index_order(wish.departure, e.order);
   }
 }
 
@@ -305,11 +313,7 @@ void order_check::restocked(departure_restocked const& e, seat_check& seats, fin
     if (o == nullptr) {
       continue;
     }
-    auto const live =
-        to.ticket < o->tickets.size() && (o->refunded >> to.ticket & 1U) == 0 &&
-        (o->status == order_status::reserved || o->status == order_status::ticketed) &&
-        o->tickets[to.ticket].departure == e.departure;
-    if (!live) {
+    if (!is_live(*o, to.ticket) || o->tickets[to.ticket].departure != e.departure) {
       out.add("place_of_no_ticket", to_text(to.order));
       continue;
     }
@@ -389,6 +393,7 @@ void order_check::refunded(tickets_refunded const& e, seat_check& seats, finding
   out.demand(count(e.amount) >= 0 && count(e.fee) >= 0 && back == price, "refund_of_another_amount",
              name + ": " + amounts(back, "for", price));
   out.demand(e.cause == refund_cause::asked || e.fee == minor_units{}, "fee_without_cause", name);
+  out.demand(!are_fee_free(*o, e.tickets) || e.fee == minor_units{}, "fee_on_a_free_ticket", name);
   o->given_back += back;
   returned_ += count(e.amount);
   out.demand(o->given_back <= o->paid, "refunds_exceed_captures",

@@ -29,6 +29,11 @@ class order_check {
   void checked_in(ticket_checked_in const&, instant at, findings&);
   // Tickets get other places: all of them leave the old ones before any takes a new one.
   void restocked(departure_restocked const&, seat_check&, findings&);
+  // Likewise, and every live ticket and wish is listed; a ticket keeps its stations or loses its
+  // place.
+  void revised(departure_revised const&, seat_check&, findings&);
+  void affected(order_affected const&, findings&);
+  void closed(departure_closed const&);
   // Nothing may happen to them any more; the keys that answered with them are gone.
   void settled(orders_settled const&, key_check const&, seat_check&, findings&);
   // After all events of the record.
@@ -51,6 +56,7 @@ class order_check {
     std::uint64_t refunded = 0;   // bit i: ticket i is gone
     std::uint64_t changed = 0;    // changed for another order's
     std::uint64_t checked_in = 0;
+    std::uint64_t fee_free = 0;
     bool settled = false;
     account_id account{};
     std::vector<held_ticket> tickets;
@@ -65,12 +71,19 @@ class order_check {
   void give_up(order&, order_id, order_status, seat_check&, findings&);
   // Counts the tickets as gone; their price.
   std::int64_t lose(order&, order_id, std::vector<std::uint8_t> const&, seat_check&, findings&);
+  void index_order(departure_id, order_id);
+  void revise_wishes(departure_revised const&, findings&);
+  void rename_departure(departure_id from, departure_id to);
+  static bool is_live(order const&, std::size_t ticket);
+  static bool are_fee_free(order const&, std::vector<std::uint8_t> const&);
   static bool is_used(order const&, std::vector<std::uint8_t> const&);
   static void note_gone(order&);
   static std::int64_t worth(order const&, std::vector<std::uint8_t> const&);
   static bool is_over(order const&, seat_check const&);
 
   std::unordered_map<order_id, order> orders_;
+  // The orders that have had a ticket or a wish for a departure, until it closes.
+  std::unordered_map<departure_id, std::vector<order_id>> orders_on_;
   std::vector<order_id> paid_in_record_;
   std::int64_t captured_ = 0;
   std::int64_t returned_ = 0;

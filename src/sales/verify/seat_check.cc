@@ -14,7 +14,32 @@ std::string seat_text(held_ticket const& t) {
          std::to_string(std::to_underlying(t.to));
 }
 
+std::vector<station_id> stations_of(itinerary const& route) {
+  auto stations = std::vector<station_id>{};
+  stations.reserve(route.stops.size());
+  for (auto const& stop : route.stops) {
+    stations.push_back(stop.station.id);
+  }
+  return stations;
+}
+
+bool is_in_use(auto const& uses, auto const& wanted) {
+  auto const seat = uses.find({wanted.place_class, wanted.seat});
+  return seat != uses.end() && std::ranges::any_of(seat->second, [&](auto const& other) {
+           return other.from < wanted.to && wanted.from < other.to;
+         });
+}
+
 }  // namespace
+
+seat_check::opened* seat_check::find_open(departure_id id, findings& out) {
+  auto const found = departures_.find(id);
+  if (found == departures_.end() || found->second.closed) {
+    out.add("departure_not_open", "departure " + to_text(id));
+    return nullptr;
+  }
+  return &found->second;
+}
 
 void seat_check::open(departure_opened const& e, findings& out) {
   auto const name = "departure " + to_text(e.departure);
@@ -30,6 +55,10 @@ void seat_check::open(departure_opened const& e, findings& out) {
   for (auto const& c : e.classes) {
     out.demand(fresh.classes.emplace(c.place_class, c).second, "class_opened_twice", name);
   }
+  if (e.route) {
+    fresh.stations = stations_of(e.route->run);
+    out.demand(fresh.stations.size() == e.stops, "route_malformed", name);
+  }
   auto& there = departures_[e.departure];
   out.demand(!there.closed, "departure_opened_after_its_end", name);
   if (!there.uses.empty() || !there.seatless.empty()) {
@@ -39,38 +68,132 @@ void seat_check::open(departure_opened const& e, findings& out) {
   if (there.stops == fresh.stops) {
     fresh.runs_from = there.runs_from;
     fresh.runs_to = there.runs_to;
+    fresh.withdrawn = there.withdrawn;
   }
   there = std::move(fresh);
 }
 
 void seat_check::run_only(departure_id id, stop_index from, stop_index to, findings& out) {
-  auto const name = "departure " + to_text(id);
-  auto const found = departures_.find(id);
-  if (found == departures_.end() || found->second.closed) {
-    out.add("departure_not_open", name);
-    return;
+  if (auto* const there = find_open(id, out)) {
+    out.demand(there->runs_from <= from && from <= to && to <= there->runs_to,
+               "departure_runs_further_again", "departure " + to_text(id));
+    there->runs_from = from;
+    there->runs_to = to;
   }
-  auto& there = found->second;
-  out.demand(there.runs_from <= from && from <= to && to <= there.runs_to,
-             "departure_runs_further_again", name);
-  there.runs_from = from;
-  there.runs_to = to;
 }
 
 void seat_check::cancel(departure_cancelled const& e, findings& out) {
+  if (auto* const there = find_open(e.departure, out)) {
+    // A version cannot make the operator's cancellation its own, and then undo it.
+    there->withdrawn = e.withdrawn && (there->withdrawn || there->runs_from != there->runs_to);
+    there->runs_to = there->runs_from;
+  }
+}
+
+void seat_check::describe(departure_described const& e) {
   auto const found = departures_.find(e.departure);
-  auto const nowhere = found == departures_.end() ? stop_index{} : found->second.runs_from;
-  run_only(e.departure, nowhere, nowhere, out);
+  if (found != departures_.end() && found->second.stations.empty() &&
+      found->second.stops == e.route.run.stops.size()) {
+    found->second.stations = stations_of(e.route.run);
+  }
+}
+
+bool seat_check::keeps_stations(held_ticket const& t,
+                                departure_revised::ticket_update const& update,
+                                itinerary const& new_route) const {
+  auto const found = departures_.find(t.departure);
+  if (found == departures_.end() || found->second.stations.empty()) {
+    return true;
+  }
+  auto const& old_route = found->second.stations;
+  auto const same = [&](stop_index old_stop, stop_index new_stop) {
+    auto const was = std::size_t{std::to_underlying(old_stop)};
+    auto const is = std::size_t{std::to_underlying(new_stop)};
+    return was < old_route.size() && is < new_route.stops.size() &&
+           old_route[was] == new_route.stops[is].station.id;
+  };
+  return same(t.from, update.from) && same(t.to, update.to);
+}
+
+void seat_check::revise(departure_revised const& e, findings& out) {
+  auto const* const old = find_open(e.departure, out);
+  if (old == nullptr) {
+    return;
+  }
+  auto const name = "departure " + to_text(e.departure);
+  out.demand(old->uses.empty() && old->seatless.empty(), "ticket_not_revised", name);
+  out.demand(old->runs_from != old->runs_to || old->withdrawn || e.runs_from == e.runs_to,
+             "departure_runs_further_again", name);
+  out.demand(e.successor.day == e.departure.day, "successor_on_another_day", name);
+  auto const stays_withdrawn = old->withdrawn && e.runs_from == e.runs_to;
+  departures_.erase(e.departure);
+  open({.departure = e.successor,
+        .stops = static_cast<std::uint16_t>(e.route.run.stops.size()),
+        .layout = e.layout,
+        .classes = e.classes,
+        .closes_at = e.closes_at,
+        .route = e.route},
+       out);
+  auto& there = departures_.at(e.successor);
+  out.demand(e.runs_from <= e.runs_to && std::to_underlying(e.runs_to) < there.stops,
+             "route_malformed", name);
+  there.runs_from = e.runs_from;
+  there.runs_to = e.runs_to;
+  there.withdrawn = stays_withdrawn;
+  set_status(there, e.successor, e.status, out);
+  set_blocks(there, e.successor, e.blocks, out);
+}
+
+void seat_check::set_status(departure_status_set const& e, findings& out) {
+  if (auto* const there = find_open(e.departure, out)) {
+    set_status(*there, e.departure, e.status, out);
+  }
+}
+
+void seat_check::set_status(opened& there,
+                            departure_id id,
+                            departure_status const& status,
+                            findings& out) {
+  auto const is_delay = [](std::int32_t s) {
+    return s >= 0 && seconds{s} <= departure_status::kDelayMax;
+  };
+  out.demand(status.delays_s.size() <= there.stops && status.platforms.size() <= there.stops &&
+                 std::ranges::all_of(status.delays_s, is_delay),
+             "status_malformed", "departure " + to_text(id));
+  there.sales_closed = status.sales_closed;
+}
+
+void seat_check::block(seats_blocked const& e, findings& out) {
+  if (auto* const there = find_open(e.departure, out)) {
+    set_blocks(*there, e.departure, e.blocks, out);
+  }
+}
+
+void seat_check::set_blocks(opened& there,
+                            departure_id id,
+                            std::vector<seat_block> const& blocks,
+                            findings& out) {
+  there.blocks.clear();
+  for (auto const& b : blocks) {
+    auto const name = "departure " + to_text(id) + " coach " + b.coach + " seat " + b.label;
+    auto const of_class = there.classes.find(b.place_class);
+    out.demand(of_class != there.classes.end() &&
+                   std::to_underlying(b.seat) < of_class->second.seats && b.from < b.to &&
+                   std::to_underlying(b.to) < there.stops,
+               "seat_out_of_bounds", name);
+    out.demand(!is_in_use(there.uses, b), "blocked_seat_sold", name);
+    out.demand(!is_in_use(there.blocks, b), "seat_blocked_twice", name);
+    there.blocks[{b.place_class, b.seat}].push_back({.from = b.from, .to = b.to, .by = {}});
+  }
 }
 
 void seat_check::restock(departure_restocked const& e, findings& out) {
   auto const name = "departure " + to_text(e.departure);
-  auto const found = departures_.find(e.departure);
-  if (found == departures_.end() || found->second.closed) {
-    out.add("departure_not_open", name);
+  auto* const found = find_open(e.departure, out);
+  if (found == nullptr) {
     return;
   }
-  auto& there = found->second;
+  auto& there = *found;
   there.classes.clear();
   for (auto const& c : e.classes) {
     out.demand(there.classes.emplace(c.place_class, c).second, "class_opened_twice", name);
@@ -88,6 +211,7 @@ void seat_check::restock(departure_restocked const& e, findings& out) {
     out.demand(std::ranges::all_of(standing, [&](auto people) { return people <= most; }),
                "too_many_stand", name);
   }
+  set_blocks(there, e.departure, e.blocks, out);
 }
 
 void seat_check::served(disruption_served const& e, findings& out) {
@@ -113,15 +237,11 @@ void seat_check::served(disruption_served const& e, findings& out) {
 }
 
 void seat_check::close(departure_closed const& e, instant at, findings& out) {
-  auto const found = departures_.find(e.departure);
-  auto const name = "departure " + to_text(e.departure);
-  if (found == departures_.end() || found->second.closed) {
-    out.add("departure_not_open", name);
-    return;
+  if (auto* const there = find_open(e.departure, out)) {
+    out.demand(there->closes_at != instant{} && at >= there->closes_at, "departure_closed_early",
+               "departure " + to_text(e.departure));
+    there->closed = true;
   }
-  out.demand(found->second.closes_at != instant{} && at >= found->second.closes_at,
-             "departure_closed_early", name);
-  found->second.closed = true;
 }
 
 bool seat_check::is_closed(departure_id id) const {
@@ -137,10 +257,11 @@ seat_check::opened* seat_check::fitting(held_ticket const& t, ticket_id id, find
   }
   auto& there = departure->second;
   auto const found = there.classes.find(t.place_class);
+  // A ticket without a place may have the stops of an earlier route.
   auto const fits =
-      (found != there.classes.end() || t.place == ticket_place::none) && t.from < t.to &&
-      std::to_underlying(t.to) < there.stops &&
-      (t.place != ticket_place::seat || std::to_underlying(t.seat) < found->second.seats);
+      t.place == ticket_place::none ||
+      (found != there.classes.end() && t.from < t.to && std::to_underlying(t.to) < there.stops &&
+       (t.place != ticket_place::seat || std::to_underlying(t.seat) < found->second.seats));
   if (!fits) {
     out.add("seat_out_of_bounds", to_text(id) + ": " + seat_text(t));
     return nullptr;
@@ -152,6 +273,7 @@ void seat_check::take(held_ticket const& t, ticket_id id, findings& out) {
   if (auto* const there = fitting(t, id, out)) {
     out.demand(there->runs_from <= t.from && t.to <= there->runs_to, "sold_where_it_does_not_run",
                to_text(id) + ": " + seat_text(t));
+    out.demand(!there->sales_closed, "sold_while_sales_closed", to_text(id));
     put(*there, t, id, out);
   }
 }
@@ -168,6 +290,9 @@ void seat_check::put(opened& there, held_ticket const& t, ticket_id id, findings
   if (t.place != ticket_place::seat) {
     stand(there, t, id, out);
     return;
+  }
+  if (is_in_use(there.blocks, t)) {
+    out.add("blocked_seat_sold", to_text(id) + ": " + seat_text(t));
   }
   auto& uses = there.uses[{t.place_class, t.seat}];
   for (auto const& other : uses) {

@@ -24,6 +24,16 @@ class seat_check {
   void cancel(departure_cancelled const&, findings&);
   // Other coaches: whoever still sits or stands there must do so in them, too.
   void restock(departure_restocked const&, findings&);
+  void describe(departure_described const&);
+  // Other stops, coaches or id. Requires that the listed tickets were given back: any that is still
+  // there was not listed.
+  void revise(departure_revised const&, findings&);
+  // Whether the update is for the ticket's two stations. True if the departure has no route.
+  bool keeps_stations(held_ticket const&,
+                      departure_revised::ticket_update const&,
+                      itinerary const& new_route) const;
+  void set_status(departure_status_set const&, findings&);
+  void block(seats_blocked const&, findings&);
   // Nobody is left who travels beyond what is run, or without a place.
   void served(disruption_served const&, findings&);
   // Requires nothing; what does not fit is a finding and is not taken.
@@ -52,7 +62,14 @@ class seat_check {
     std::map<place_class_id, std::vector<std::uint16_t>> standing;
     std::map<ticket_id, held_ticket> seatless;
     std::map<std::pair<place_class_id, seat_index>, std::vector<use>> uses;
+    std::vector<station_id> stations{};  // by stop; empty: unknown
+    std::map<std::pair<place_class_id, seat_index>, std::vector<use>> blocks{};
+    bool withdrawn = false;  // cancelled by a catalog version, which a later one may undo
+    bool sales_closed = false;
   };
+  opened* find_open(departure_id, findings&);
+  static void set_blocks(opened&, departure_id, std::vector<seat_block> const&, findings&);
+  static void set_status(opened&, departure_id, departure_status const&, findings&);
   opened* fitting(held_ticket const&, ticket_id, findings&);
   void put(opened&, held_ticket const&, ticket_id, findings&);
   static void stand(opened&, held_ticket const&, ticket_id, findings&);

@@ -1,0 +1,29 @@
+#pragma once
+
+#include <optional>
+#include <set>
+
+#include "sales/event/record.h"
+#include "sales/verify/findings.h"
+
+namespace chepiao {
+
+// Checks catalog activations: versions rise, each is followed to its end before anything else is
+// decided, and an order gets at most one notice of each.
+class catalog_check {
+ public:
+  // Before the record's events are folded.
+  void record_begins(record const&, findings&);
+  void activated(catalog_activated const&, findings&);
+  void followed(catalog_followed const&, findings&);
+  void revised(departure_revised const&, findings&);
+  void cancelled(departure_cancelled const&, findings&) const;
+  void affected(order_affected const&, findings&);
+
+ private:
+  catalog_version version_{};
+  std::optional<conflict_policy> following_;  // between catalog_activated and catalog_followed
+  std::set<order_id> notified_;               // of the version that is being followed
+};
+
+}  // namespace chepiao
