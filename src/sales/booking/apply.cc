@@ -90,6 +90,9 @@ void book::unsell(std::uint32_t ticket) {
   if (t.type == passenger_type::student) {
     conduct_.remove_student_day(t.document, departures_[t.departure].id.day + t.boards_after);
   }
+  if (departures_[t.departure].route.run && is_not_run(ticket)) {
+    history_of(ticket).cancelled = true;
+  }
   give(ticket);
 }
 

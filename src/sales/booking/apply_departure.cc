@@ -39,6 +39,9 @@ void book::apply(departure_opened const& e, instant) {
     auto& there = departures_[slot];
     CHECK(there.stock && there.live_tickets == 0);
     closings_.erase({there.closes_at, slot});
+    if (there.route.run || e.route) {
+      keep_history(slot);
+    }
     auto fresh = row_of(e);
     fresh.tickets = there.tickets;
     fresh.orders = std::move(there.orders);
@@ -46,8 +49,16 @@ void book::apply(departure_opened const& e, instant) {
       fresh.runs_from = there.runs_from;
       fresh.runs_to = there.runs_to;
       fresh.stock->run_only({there.runs_from, there.runs_to});
+      fresh.withdrawn = there.withdrawn;
+      fresh.withdrawn_to = there.withdrawn_to;
+      fresh.status = there.status;
+      fresh.stock->set_status(fresh.status);
     }
     there = std::move(fresh);
+  }
+  if (e.route) {
+    CHECK(e.route->run.stops.size() == e.stops);
+    departures_[slot].route = itineraries_.intern(*e.route);
   }
   if (e.closes_at != instant{}) {
     closings_.emplace(e.closes_at, slot);
@@ -60,6 +71,7 @@ void book::apply(departure_closed const& e, instant at) {
   auto& there = departures_[slot];
   CHECK(there.stock.has_value());
   there.stock.reset();
+  there.blocks.clear();
   closings_.erase({there.closes_at, slot});
   for (auto const order : std::exchange(there.orders, {})) {
     note_if_over(order, at);
@@ -82,6 +94,9 @@ void book::run_only(departure_id id, stop_index from, stop_index to) {
 void book::apply(departure_cancelled const& e, instant) {
   auto const* const there = find(e.departure);
   CHECK(there != nullptr);
+  auto& row = open_row(e.departure);
+  row.withdrawn = e.withdrawn;
+  row.withdrawn_to = e.withdrawn ? row.runs_to : stop_index{};
   run_only(e.departure, there->runs_from, there->runs_from);  // perhaps it was cut short before
   disruptions_.begin(e.departure, e.replacements);
 }
@@ -92,24 +107,43 @@ void book::apply(departure_shortened const& e, instant) {
   disruptions_.begin(e.departure, e.replacements);
 }
 
-// Slots of those that somebody holds or travels with.
-std::vector<std::uint32_t> book::tickets_on(std::uint32_t departure) const {
-  auto orders = departures_[departure].orders;
+std::vector<book::ticket_ref> book::live_tickets_on(departure_row const& row) const {
+  auto orders = row.orders;
   std::ranges::sort(orders);
   orders.erase(std::ranges::unique(orders).begin(), orders.end());
-  auto out = std::vector<std::uint32_t>{};
+  auto out = std::vector<ticket_ref>{};
   for (auto const slot : orders) {
     auto const& o = orders_[slot];
     auto const live =
         o.used && (o.status == order_status::reserved || o.status == order_status::ticketed);
     auto const gone = live ? refunded(slot) : 0;
-    for (auto i = std::uint32_t{0}; live && i < o.tickets; ++i) {
-      if ((gone >> i & 1U) == 0 && ticket(o, i).departure == departure) {
-        out.push_back(o.first_ticket + i);
+    for (auto i = std::uint8_t{0}; live && i < o.tickets; ++i) {
+      if ((gone >> i & 1U) == 0 && &departure(ticket(o, i)) == &row) {
+        out.push_back({.order = slot, .index = i});
       }
     }
   }
   return out;
+}
+
+void book::take_blocks(departure_row& row) {
+  for (auto const& each : row.blocks) {
+    auto const position = row.stock->class_position(each.place_class);
+    CHECK(position.has_value());
+    row.stock->take(*position, each.seat, {each.from, each.to});
+  }
+}
+
+// Fills a new, empty stock with all that the row and its tickets say.
+void book::restore_stock(std::uint32_t departure) {
+  auto& row = departures_[departure];
+  row.stock->run_only({row.runs_from, row.runs_to});
+  row.stock->set_status(row.status);
+  for (auto const each : live_tickets_on(row)) {
+    occupy(ticket(orders_[each.order], each.index));
+  }
+  take_blocks(row);
+  waiting_.seat_came_back(row.id);
 }
 
 void book::set_place(departure_restocked::new_place const& to, std::uint32_t departure) {
@@ -136,12 +170,9 @@ void book::apply(departure_restocked const& e, instant) {
                                        .classes = e.classes,
                                        .closes_at = there.closes_at};
   there.stock = row_of(opened, e.formation).stock;
-  there.stock->run_only({there.runs_from, there.runs_to});
   there.layout = e.layout;
-  for (auto const ticket : tickets_on(slot)) {
-    occupy(tickets_[ticket]);
-  }
-  waiting_.seat_came_back(e.departure);
+  there.blocks = e.blocks;
+  restore_stock(slot);
   disruptions_.begin(e.departure, e.replacements);
 }
 

@@ -267,9 +267,13 @@ order_view book::view(std::uint32_t slot, order_status status, std::uint64_t ref
     }
   }
   out.tickets.reserve(o.tickets);
-  for (auto i = std::size_t{0}; i < o.tickets; ++i) {
+  out.routes.reserve(o.tickets);
+  for (auto i = std::uint32_t{0}; i < o.tickets; ++i) {
     auto const& t = ticket(o, i);
-    out.tickets.push_back(told(t, departure(t).id, printed_[t.printed()]));
+    auto const* const history = find_history(o.first_ticket + i);
+    auto const id = history != nullptr ? history->latest.departure : departure(t).id;
+    out.tickets.push_back(told(t, id, printed_[t.printed()]));
+    out.routes.push_back(route_of(o, i));
   }
   return out;
 }

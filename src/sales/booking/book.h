@@ -59,6 +59,7 @@ struct departure_row {
   std::shared_ptr<departure_status const> status{};  // null: nothing was announced
   std::vector<seat_block> blocks{};                  // they are taken in the stock
   bool withdrawn = false;                            // cancelled by a catalog version
+  stop_index withdrawn_to{};  // while it is withdrawn: runs_to as it was before
 
   bool is_cancelled() const { return runs_from == runs_to; }
   bool carries(stop_index from, stop_index to) const { return runs_from <= from && to <= runs_to; }
@@ -243,9 +244,15 @@ class book {
   std::uint32_t account_slot(account_id);
   std::uint8_t money_slot(currency);
   static departure_row row_of(departure_opened const&, std::string formation = {});
-  std::vector<std::uint32_t> tickets_on(std::uint32_t departure) const;
   void set_place(departure_restocked::new_place const&, std::uint32_t departure);
+  route_part present_part(ticket_row const&) const;
+  bool is_not_run(std::uint32_t ticket) const;
+  ticket_history const* find_history(std::uint32_t ticket) const;
+  ticket_history& history_of(std::uint32_t ticket);
   void keep_history(std::uint32_t departure);
+  departure_row& open_row(departure_id);  // CHECKs that it has stock
+  void rename_departure(std::uint32_t slot, departure_id);
+  ticket_route route_of(std::uint32_t ticket, bool is_live) const;
   void update_ticket(departure_revised::ticket_update const&, std::uint32_t departure);
   void restore_stock(std::uint32_t departure);
   static void take_blocks(departure_row&);
@@ -279,6 +286,8 @@ class book {
   void load_orders(byte_reader&);
   void load_tickets(byte_reader&, std::uint32_t slot, std::vector<bool>& used);
   void load_side_tables(byte_reader&);
+  void load_departure_routes(byte_reader&, std::vector<std::shared_ptr<itinerary const>> const&);
+  void load_histories(byte_reader&, std::vector<std::shared_ptr<itinerary const>> const&);
   void load_refunds(byte_reader&);
   ticket_row load_ticket(byte_reader&) const;
   bool fits(ticket_row const&) const;

@@ -51,6 +51,7 @@ void book::remove(std::uint32_t slot) {
     if (travelled && ((gone >> i) & 1U) == 0) {
       give(o.first_ticket + i);
     }
+    histories_.erase(o.first_ticket + i);
     remove_ticket(ticket(o, i));
   }
   if (o.tickets > 0) {
@@ -58,6 +59,7 @@ void book::remove(std::uint32_t slot) {
   }
   refunds_.erase(slot);
   waiting_.forget(slot);
+  catalog_.notified.erase(slot);
   till_.release(o.id);
   exchanges_.forget(slot);
   order_slots_.erase(slot, [this](std::uint32_t s) { return hash_of(orders_[s].id); });

@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "sales/live_catalog/itinerary_of.h"
+
 namespace chepiao {
 
 std::uint16_t standing_places(selling_rules const& rules, class_seats const& of) {
@@ -29,8 +31,9 @@ departure_opened opening_of(selling_rules const& rules, leg_place const& place) 
           .stops = static_cast<std::uint16_t>(place.train->calls.size()),
           .layout = schedule.layout_hash(*place.train),
           .classes = stock_of(rules, schedule.formation_of(*place.train)),
-          .closes_at = schedule.arrives_at(*place.train, place.id.day, last_stop) +
-                       rules.limits.close_after};
+          .closes_at =
+              schedule.arrives_at(*place.train, place.id.day, last_stop) + rules.limits.close_after,
+          .route = itinerary_of(schedule, *place.train, place.id.day)};
 }
 
 }  // namespace chepiao

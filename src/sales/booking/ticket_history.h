@@ -19,7 +19,8 @@ struct route_part {
 // was sold, on the present route of its departure.
 struct ticket_history {
   route_part sold;
-  route_part latest;  // stays as it is once the ticket is gone or has lost its place
+  route_part latest;       // stays as it is once the ticket is gone or has lost its place
+  bool cancelled = false;  // its train did not run when the ticket ended
   bool fee_free = false;
   bool notified_missed = false;
   seconds notified_delay{};

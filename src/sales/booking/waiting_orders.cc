@@ -223,6 +223,41 @@ void waiting_orders::widen(std::uint32_t order,
   by_end_.emplace(row.ends_at, order);
 }
 
+void waiting_orders::replace_wish(std::uint32_t order, std::size_t index, waiting_wish wish) {
+  auto const at = rows_.find(order);
+  CHECK(at != rows_.end() && index < at->second.wishes.size());
+  auto& row = at->second;
+  CHECK(wish.prices.size() == row.passengers.size());
+  auto const was_queued = row.queued;
+  if (was_queued) {
+    dequeue(order);
+  }
+  row.wishes[index] = std::move(wish);
+  row.ends_at = std::ranges::max_element(row.wishes, {}, &waiting_wish::closes_at)->closes_at;
+  if (was_queued) {
+    row.queued = true;
+    list(order, row);
+    for (auto const& each : row.wishes) {
+      to_serve_.insert(each.departure);
+    }
+  }
+}
+
+void waiting_orders::set_leg(std::uint32_t order, std::size_t index, leg_facts leg) {
+  rows_.at(order).wishes.at(index).leg = std::move(leg);
+}
+
+void waiting_orders::describe(departure_id id, dated_itinerary const& route) {
+  for (auto& [order, row] : rows_) {
+    for (auto& wish : row.wishes) {
+      if (wish.departure == id && !wish.leg && wish.from < wish.to &&
+          std::to_underlying(wish.to) < route.run.stops.size()) {
+        wish.leg = leg_of(id, route.run, route.day_start, wish.from, wish.to);
+      }
+    }
+  }
+}
+
 void waiting_orders::enqueue(std::uint32_t order) {
   auto const at = rows_.find(order);
   CHECK(at != rows_.end() && at->second.rank == 0);

@@ -67,6 +67,7 @@ class waiting_orders {
   void widen(std::uint32_t order, std::uint32_t known, std::vector<waiting_wish> const&);
   // One of its wishes follows a changed departure. The order keeps its rank.
   void replace_wish(std::uint32_t order, std::size_t index, waiting_wish);
+  void set_leg(std::uint32_t order, std::size_t index, leg_facts);  // requires that wish
   // Gives the wishes for a departure that have no leg the one in this route.
   void describe(departure_id, dated_itinerary const&);
   // It waits no longer; what it waited for is kept until it is forgotten.

@@ -61,7 +61,9 @@ void decode_event(std::string_view bytes, std::vector<event>& out) {
           [&](auto group) { decode_departure_changed(group, out); }),
       nested<w::kMoneyMovedFieldNumber>([&](auto group) { decode_money_moved(group, out); }),
       nested<w::kHallChangedFieldNumber>([&](auto group) { decode_hall_changed(group, out); }),
-      other_kinds{});
+      nested<w::kCatalogChangedFieldNumber>(
+          [&](auto group) { decode_catalog_changed(group, out); }),
+      repeated<w::kOrderAffectedFieldNumber, decode_order_affected>(out), other_kinds{});
 }
 
 record decode_record(std::string_view bytes) {

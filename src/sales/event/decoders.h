@@ -15,6 +15,11 @@ order_id decode_order_id(std::string_view);
 departure_id decode_departure_id(std::string_view);
 held_ticket decode_ticket(std::string_view);
 hall_admission decode_admission(std::string_view);
+waiting_wish decode_waitlist_option(std::string_view);
+dated_itinerary decode_route(std::string_view);
+leg_facts decode_leg(std::string_view);
+departure_status decode_status(std::string_view);
+seat_block decode_seat_block(std::string_view);
 
 departure_opened decode_departure_opened(std::string_view);
 order_reserved decode_order_reserved(std::string_view);
@@ -28,12 +33,14 @@ orders_settled decode_orders_settled(std::string_view);
 tickets_changed decode_tickets_changed(std::string_view);
 order_waitlisted decode_order_waitlisted(std::string_view);
 order_granted decode_order_granted(std::string_view);
+order_affected decode_order_affected(std::string_view);
 
 // Messages that are a choice between kinds of event. Each appends one.
 void decode_waitlist_changed(std::string_view, std::vector<event>&);
 void decode_departure_changed(std::string_view, std::vector<event>&);
 void decode_money_moved(std::string_view, std::vector<event>&);
 void decode_hall_changed(std::string_view, std::vector<event>&);
+void decode_catalog_changed(std::string_view, std::vector<event>&);
 
 template <typename Event>
 Event decode_empty(std::string_view bytes) {

@@ -197,6 +197,27 @@ constexpr int field_of(disruption_served const&) {
 constexpr int field_of(ticket_checked_in const&) {
   return wire::Event::kDepartureChangedFieldNumber;
 }
+constexpr int field_of(departure_described const&) {
+  return wire::Event::kDepartureChangedFieldNumber;
+}
+constexpr int field_of(departure_revised const&) {
+  return wire::Event::kDepartureChangedFieldNumber;
+}
+constexpr int field_of(departure_status_set const&) {
+  return wire::Event::kDepartureChangedFieldNumber;
+}
+constexpr int field_of(seats_blocked const&) {
+  return wire::Event::kDepartureChangedFieldNumber;
+}
+constexpr int field_of(catalog_activated const&) {
+  return wire::Event::kCatalogChangedFieldNumber;
+}
+constexpr int field_of(catalog_followed const&) {
+  return wire::Event::kCatalogChangedFieldNumber;
+}
+constexpr int field_of(order_affected const&) {
+  return wire::Event::kOrderAffectedFieldNumber;
+}
 
 void put(wire_writer& out, int field, event const& in) {
   out.message(field, [&] {

@@ -27,6 +27,37 @@ void put(wire_writer& out, int field, departure_restocked::new_place const& in) 
   });
 }
 
+void put(wire_writer& out, int field, departure_revised::ticket_update const& in) {
+  using w = wire::TicketUpdate;
+  out.message(field, [&] {
+    put(out, w::kOrderFieldNumber, in.order);
+    out.uint32(w::kTicketFieldNumber, in.ticket);
+    out.uint32(w::kPlaceFieldNumber, std::to_underlying(in.place));
+    out.uint32(w::kFromFieldNumber, std::to_underlying(in.from));
+    out.uint32(w::kToFieldNumber, std::to_underlying(in.to));
+    out.uint32(w::kBoardsAfterFieldNumber, in.boards_after);
+    out.uint32(w::kSeatFieldNumber, std::to_underlying(in.seat));
+    out.bytes(w::kCoachFieldNumber, in.coach);
+    out.bytes(w::kLabelFieldNumber, in.label);
+  });
+}
+
+void put(wire_writer& out, int field, departure_revised::wish_update const& in) {
+  using w = wire::WishUpdate;
+  out.message(field, [&] {
+    put(out, w::kOrderFieldNumber, in.order);
+    out.uint32(w::kWishFieldNumber, in.wish);
+    put(out, w::kBecomesFieldNumber, in.becomes);
+  });
+}
+
+template <typename Item>
+void put_each(wire_writer& out, int field, std::vector<Item> const& items) {
+  for (auto const& each : items) {
+    put(out, field, each);
+  }
+}
+
 }  // namespace
 
 // The fields of each kind's message; put_event wraps them.
@@ -39,6 +70,9 @@ void put_fields(wire_writer& out, departure_opened const& in) {
     put(out, w::kClassesFieldNumber, stock);
   }
   out.int64(w::kClosesAtMsFieldNumber, to_ms(in.closes_at));
+  if (in.route) {
+    put(out, w::kRouteFieldNumber, *in.route);
+  }
 }
 
 void put_fields(wire_writer& out, departure_closed const& in) {
@@ -52,6 +86,7 @@ void put_fields(wire_writer& out, departure_cancelled const& in) {
     for (auto const& other : in.replacements) {
       put(out, wire::Cancelled::kReplacementsFieldNumber, other);
     }
+    out.uint32(wire::Cancelled::kWithdrawnFieldNumber, in.withdrawn ? 1 : 0);
   });
 }
 
@@ -83,7 +118,44 @@ void put_fields(wire_writer& out, departure_restocked const& in) {
     for (auto const& other : in.replacements) {
       put(out, r::kReplacementsFieldNumber, other);
     }
+    put_each(out, r::kBlocksFieldNumber, in.blocks);
   });
+}
+
+void put_fields(wire_writer& out, departure_described const& in) {
+  put(out, wire::DepartureChanged::kDepartureFieldNumber, in.departure);
+  put(out, wire::DepartureChanged::kDescribedFieldNumber, in.route);
+}
+
+void put_fields(wire_writer& out, departure_revised const& in) {
+  put(out, wire::DepartureChanged::kDepartureFieldNumber, in.departure);
+  out.message(wire::DepartureChanged::kRevisedFieldNumber, [&] {
+    using w = wire::Revised;
+    put(out, w::kSuccessorFieldNumber, in.successor);
+    put(out, w::kRouteFieldNumber, in.route);
+    out.fixed64(w::kLayoutFieldNumber, in.layout);
+    put_each(out, w::kClassesFieldNumber, in.classes);
+    out.int64(w::kClosesAtMsFieldNumber, to_ms(in.closes_at));
+    out.bytes(w::kFormationFieldNumber, in.formation);
+    out.uint32(w::kRunsFromFieldNumber, std::to_underlying(in.runs_from));
+    out.uint32(w::kRunsToFieldNumber, std::to_underlying(in.runs_to));
+    put(out, w::kStatusFieldNumber, in.status);
+    put_each(out, w::kBlocksFieldNumber, in.blocks);
+    put_each(out, w::kTicketsFieldNumber, in.tickets);
+    put_each(out, w::kWishesFieldNumber, in.wishes);
+    put_each(out, w::kReplacementsFieldNumber, in.replacements);
+  });
+}
+
+void put_fields(wire_writer& out, departure_status_set const& in) {
+  put(out, wire::DepartureChanged::kDepartureFieldNumber, in.departure);
+  put(out, wire::DepartureChanged::kStatusFieldNumber, in.status);
+}
+
+void put_fields(wire_writer& out, seats_blocked const& in) {
+  put(out, wire::DepartureChanged::kDepartureFieldNumber, in.departure);
+  out.message(wire::DepartureChanged::kBlockedFieldNumber,
+              [&] { put_each(out, wire::SeatsBlocked::kBlocksFieldNumber, in.blocks); });
 }
 
 void put_fields(wire_writer& out, disruption_served const& in) {

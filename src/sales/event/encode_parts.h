@@ -24,6 +24,11 @@ void put(wire_writer&, int field, minor_units);
 void put(wire_writer&, int field, hall_admission const&);
 void put(wire_writer&, int field, payment_id const&);
 void put(wire_writer&, int field, currency const&);
+void put(wire_writer&, int field, waiting_wish const&);
+void put(wire_writer&, int field, dated_itinerary const&);
+void put(wire_writer&, int field, leg_facts const&);
+void put(wire_writer&, int field, departure_status const&);
+void put(wire_writer&, int field, seat_block const&);
 
 // The fields of an event's own message.
 void put_fields(wire_writer&, departure_opened const&);
@@ -47,5 +52,12 @@ void put_fields(wire_writer&, reversal_recorded const&);
 void put_fields(wire_writer&, payments_forgotten const&);
 void put_fields(wire_writer&, balance_changed const&);
 void put_fields(wire_writer&, day_closed const&);
+void put_fields(wire_writer&, catalog_activated const&);
+void put_fields(wire_writer&, catalog_followed const&);
+void put_fields(wire_writer&, departure_described const&);
+void put_fields(wire_writer&, departure_revised const&);
+void put_fields(wire_writer&, departure_status_set const&);
+void put_fields(wire_writer&, seats_blocked const&);
+void put_fields(wire_writer&, order_affected const&);
 
 }  // namespace chepiao

@@ -35,6 +35,8 @@ void put(wire_writer& out, int field, added_trains const& in) {
   });
 }
 
+}  // namespace
+
 void put(wire_writer& out, int field, waiting_wish const& in) {
   using w = wire::WaitingWish;
   out.message(field, [&] {
@@ -53,10 +55,11 @@ void put(wire_writer& out, int field, waiting_wish const& in) {
     for (auto const& berth : in.berths) {
       put(out, w::kBerthsFieldNumber, berth);
     }
+    if (in.leg) {
+      put(out, w::kLegFieldNumber, *in.leg);
+    }
   });
 }
-
-}  // namespace
 
 void put_fields(wire_writer& out, order_waitlisted const& in) {
   using w = wire::OrderWaitlisted;

@@ -95,6 +95,11 @@ auto varint(Value& out) {
   }
 }
 
+template <int Number>
+auto sint32(std::int32_t& out) {
+  return scalar<varint_tag<Number>, &wire_reader::sint32>([&out](auto value) { out = value; });
+}
+
 template <int Number, typename Value>
 auto fixed64(Value& out) {
   return scalar<fixed64_tag<Number>, &wire_reader::fixed64>([&out](auto v) { out = Value{v}; });

@@ -39,21 +39,6 @@ added_trains decode_added_trains(std::string_view bytes) {
   return out;
 }
 
-waiting_wish decode_waitlist_option(std::string_view bytes) {
-  using w = wire::WaitingWish;
-  auto out = waiting_wish{};
-  read_message(
-      bytes, departure<w::kDepartureFieldNumber>(out.departure),
-      varint<w::kPlaceClassFieldNumber>(out.place_class), varint<w::kFromFieldNumber>(out.from),
-      varint<w::kToFieldNumber>(out.to), varint<w::kStandingFieldNumber>(out.standing),
-      varint<w::kClosesAtMsFieldNumber>(out.closes_at),
-      repeated<w::kPricesFieldNumber, decode_amount>(out.prices),
-      varint<w::kBoardsAfterFieldNumber>(out.boards_after), varint<w::kRulesFieldNumber>(out.rules),
-      varint<w::kPublicPriceFieldNumber>(out.public_price),
-      repeated<w::kBerthsFieldNumber, decode_berth_fare>(out.berths));
-  return out;
-}
-
 order_widened decode_order_widened(std::string_view bytes) {
   using w = wire::OrderWidened;
   auto out = order_widened{};
@@ -85,6 +70,22 @@ hall_opened decode_hall_opened(std::string_view bytes) {
 }
 
 }  // namespace
+
+waiting_wish decode_waitlist_option(std::string_view bytes) {
+  using w = wire::WaitingWish;
+  auto out = waiting_wish{};
+  read_message(
+      bytes, departure<w::kDepartureFieldNumber>(out.departure),
+      varint<w::kPlaceClassFieldNumber>(out.place_class), varint<w::kFromFieldNumber>(out.from),
+      varint<w::kToFieldNumber>(out.to), varint<w::kStandingFieldNumber>(out.standing),
+      varint<w::kClosesAtMsFieldNumber>(out.closes_at),
+      repeated<w::kPricesFieldNumber, decode_amount>(out.prices),
+      varint<w::kBoardsAfterFieldNumber>(out.boards_after), varint<w::kRulesFieldNumber>(out.rules),
+      varint<w::kPublicPriceFieldNumber>(out.public_price),
+      repeated<w::kBerthsFieldNumber, decode_berth_fare>(out.berths),
+      single<w::kLegFieldNumber, decode_leg>(out.leg));
+  return out;
+}
 
 order_waitlisted decode_order_waitlisted(std::string_view bytes) {
   using w = wire::OrderWaitlisted;

@@ -1,5 +1,6 @@
 #include "sales/inventory/availability.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "platform/base/check.h"
@@ -8,29 +9,63 @@ namespace chepiao {
 namespace {
 
 constexpr auto kDays = std::size_t{64};
-constexpr auto kReplacedKept = std::size_t{1000};
+// Readers use counts for the length of a request without owning them. Retired counts therefore stay
+// for a time, since a catalog version can retire thousands at once, and up to a number, since log
+// time can jump.
+constexpr auto kRetiredFor = seconds{30};
+constexpr auto kRetiredKept = std::size_t{1000};
+
+std::size_t day_position(service_day day) {
+  return std::size_t{static_cast<std::uint32_t>(day.days)} % kDays;
+}
 
 }  // namespace
 
 struct availability::slot {
   std::atomic<free_counts const*> current{nullptr};
   std::shared_ptr<free_counts const> owner;
-  // Readers may still look at what was replaced; 64 days are grace enough.
-  std::shared_ptr<free_counts const> retired;
 };
 
-availability::availability(std::size_t services)
-    : services_{services}, slots_{std::make_unique<slot[]>(services * kDays)} {}
+struct availability::table {
+  explicit table(std::size_t services) : by_service(services) {}
+  std::vector<std::atomic<slot*>> by_service;
+};
+
+availability::availability(std::size_t services) {
+  table_.store(tables_.emplace_back(std::make_unique<table>(services)).get());
+}
 
 availability::~availability() = default;
 
-free_counts const* availability::find(departure_id id) const {
-  auto const service = static_cast<std::size_t>(std::to_underlying(id.service));
-  if (service >= services_) {
-    return nullptr;
+availability::slot* availability::slot_of(departure_id id) const {
+  auto const& services = table_.load(std::memory_order_acquire)->by_service;
+  auto const service = std::size_t{std::to_underlying(id.service)};
+  auto* const days =
+      service < services.size() ? services[service].load(std::memory_order_acquire) : nullptr;
+  return days != nullptr ? days + day_position(id.day) : nullptr;
+}
+
+availability::slot& availability::make_slot(departure_id id) {
+  if (auto* const there = slot_of(id)) {
+    return *there;
   }
-  auto const day = static_cast<std::size_t>(static_cast<std::uint32_t>(id.day.days)) % kDays;
-  auto const* counts = slots_[service * kDays + day].current.load(std::memory_order_acquire);
+  auto const service = std::size_t{std::to_underlying(id.service)};
+  if (auto const& old = tables_.back()->by_service; service >= old.size()) {
+    auto larger = std::make_unique<table>(std::max(2 * old.size(), service + 1));
+    for (auto i = std::size_t{0}; i < old.size(); ++i) {
+      larger->by_service[i].store(old[i].load(std::memory_order_relaxed),
+                                  std::memory_order_relaxed);
+    }
+    table_.store(tables_.emplace_back(std::move(larger)).get(), std::memory_order_release);
+  }
+  auto* const days = services_.emplace_back(std::make_unique<slot[]>(kDays)).get();
+  tables_.back()->by_service[service].store(days, std::memory_order_release);
+  return days[day_position(id.day)];
+}
+
+free_counts const* availability::find(departure_id id) const {
+  auto const* const place = slot_of(id);
+  auto const* counts = place != nullptr ? place->current.load(std::memory_order_acquire) : nullptr;
   return counts != nullptr && counts->day() == id.day ? counts : nullptr;
 }
 
@@ -39,44 +74,44 @@ std::uint64_t availability::version(departure_id id) const {
   return counts != nullptr ? counts->version() : 0;
 }
 
+std::vector<departure_id> availability::published_on(service_day day) const {
+  auto out = std::vector<departure_id>{};
+  auto const services = table_.load(std::memory_order_acquire)->by_service.size();
+  for (auto service = std::uint32_t{0}; service < services; ++service) {
+    if (auto const id = departure_id{service_id{service}, day}; find(id) != nullptr) {
+      out.push_back(id);
+    }
+  }
+  return out;
+}
+
 void availability::publish(departure_id id, std::shared_ptr<free_counts const> counts) {
-  auto const service = static_cast<std::size_t>(std::to_underlying(id.service));
-  // A departure of a service that this timetable no longer knows is never searched for.
-  if (service >= services_) {
-    return;
-  }
   CHECK(counts != nullptr && counts->day() == id.day);
-  auto const day = static_cast<std::size_t>(static_cast<std::uint32_t>(id.day.days)) % kDays;
-  auto& place = slots_[service * kDays + day];
-  if (place.owner != nullptr && place.owner->day() > id.day) {
-    return;  // recovery may fold an older departure after a newer one
-  }
-  auto before = std::exchange(place.owner, std::move(counts));
-  place.current.store(place.owner.get(), std::memory_order_release);
-  if (before == nullptr || before->day() != id.day) {
-    place.retired = std::move(before);
+  auto& place = make_slot(id);
+  // Recovery may fold an older departure after a newer one.
+  if (place.owner == counts || (place.owner != nullptr && place.owner->day() > id.day)) {
     return;
   }
-  replaced_.push_back(std::move(before));
-  if (replaced_.size() > kReplacedKept) {
-    replaced_.pop_front();
+  place.current.store(counts.get(), std::memory_order_release);
+  if (auto before = std::exchange(place.owner, std::move(counts))) {
+    retired_.push_back({.counts = std::move(before)});
   }
 }
 
 void availability::withdraw(departure_id id) {
-  auto const service = static_cast<std::size_t>(std::to_underlying(id.service));
-  if (service >= services_) {
-    return;
+  auto* const place = slot_of(id);
+  if (place != nullptr && place->owner != nullptr && place->owner->day() == id.day) {
+    place->current.store(nullptr, std::memory_order_release);
+    retired_.push_back({.counts = std::exchange(place->owner, nullptr)});
   }
-  auto const day = static_cast<std::size_t>(static_cast<std::uint32_t>(id.day.days)) % kDays;
-  auto& place = slots_[service * kDays + day];
-  if (place.owner == nullptr || place.owner->day() != id.day) {
-    return;
+}
+
+void availability::release_retired(instant now) {
+  for (auto at = retired_.rbegin(); at != retired_.rend() && !at->since; ++at) {
+    at->since = now;
   }
-  place.current.store(nullptr, std::memory_order_release);
-  withdrawn_.push_back(std::exchange(place.owner, nullptr));
-  while (id.day - withdrawn_.front()->day() >= 2) {
-    withdrawn_.pop_front();
+  while (retired_.size() > kRetiredKept && now - *retired_.front().since >= kRetiredFor) {
+    retired_.pop_front();
   }
 }
 

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "platform/base/ids.h"
+#include "platform/base/instant.h"
 #include "sales/inventory/stretch.h"
 
 // What readers see of the stock: for each departure that was ever held from, a matrix of free
@@ -113,13 +114,12 @@ class availability {
   // Any thread. The version of its counts; 0 while find() gives null.
   std::uint64_t version(departure_id) const;
 
-  // Writer only. Replaces what a departure 64 days earlier may have left; that one's counts stay
-  // readable until the slot is replaced once more, 64 days later. Those of the same departure, when
-  // it gets other coaches, stay until a thousand others got some.
+  // Writer only. Replaces the departure's earlier counts, or those of one 64 days earlier.
   void publish(departure_id, std::shared_ptr<free_counts const>);
-  // Writer only. The departure is closed: its counts are found no more, and go when departures of
-  // two days later are withdrawn; nobody reads for so long.
+  // Writer only. Its counts are found no more.
   void withdraw(departure_id);
+  // Writer only, after each record. Frees replaced and withdrawn counts that no reader can have.
+  void release_retired(instant now);
 
   // Any thread. The departures of that day that have counts.
   std::vector<departure_id> published_on(service_day) const;
@@ -127,14 +127,17 @@ class availability {
  private:
   struct slot;
   struct table;
+  struct retired_counts {
+    std::shared_ptr<free_counts const> counts;
+    std::optional<instant> since{};
+  };
   slot* slot_of(departure_id) const;  // null: nothing was published for the service
   slot& make_slot(departure_id);
 
   std::atomic<table const*> table_;
   std::vector<std::unique_ptr<table>> tables_;  // readers may still use the smaller ones
   std::vector<std::unique_ptr<slot[]>> services_;
-  std::deque<std::shared_ptr<free_counts const>> withdrawn_;
-  std::deque<std::shared_ptr<free_counts const>> replaced_;
+  std::deque<retired_counts> retired_;
 };
 
 }  // namespace chepiao

@@ -5,6 +5,7 @@
 #include <optional>
 #include <span>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "platform/base/ids.h"
@@ -81,6 +82,10 @@ class departure_stock {
   // Only this part of the run is sold from now on, nothing when it is empty: readers see no free
   // seat beyond it. What is taken stays taken.
   void run_only(stretch part) { counts_->run_only(part); }
+
+  void set_status(std::shared_ptr<departure_status const> status) {
+    counts_->set_status(std::move(status));
+  }
 
   std::string const& formation() const { return counts_->formation(); }
 

@@ -85,6 +85,23 @@ void free_counts::run_only(stretch part) {
   count_change();
 }
 
+void free_counts::set_status(std::shared_ptr<departure_status const> status) {
+  {
+    auto const lock = std::scoped_lock{status_mutex_};
+    status_ = std::move(status);
+    has_status_.store(status_ != nullptr, std::memory_order_relaxed);
+  }
+  count_change();
+}
+
+std::shared_ptr<departure_status const> free_counts::status() const {
+  if (!has_status_.load(std::memory_order_relaxed)) {
+    return nullptr;
+  }
+  auto const lock = std::scoped_lock{status_mutex_};
+  return status_;
+}
+
 stretch free_counts::runs() const {
   auto const both = runs_.load(std::memory_order_relaxed);
   return {stop_index{static_cast<std::uint16_t>(both & 0xFFFFU)},

@@ -308,4 +308,56 @@ inline std::vector<record> reversal_events() {
                                            .outside_provider = true}}}};
 }
 
+// Routes, a catalog version, and operations on the day.
+inline std::vector<record> catalog_events() {
+  auto const id = departure_id{service_id{7}, service_day{20'779}};
+  auto const east = station_facts{station_id{1}, "AAA", "东湖", "Donghu"};
+  auto const west = station_facts{station_id{2}, "CCC", "西港", "Xigang"};
+  auto const route = dated_itinerary{instant{milliseconds{1'795'276'800'000}},
+                                     {{"D48", "D49"},
+                                      "D",
+                                      {{east, 28'800, 28'800, 28'800, 28'800, true, false},
+                                       {west, 36'000, 36'120, -18'000, -14'400, false, true}}}};
+  auto const leg = leg_of(id, route.run, route.day_start, stop_index{0}, stop_index{1});
+  auto const status = departure_status{{0, 900}, {"", "3A"}, true};
+  auto const block =
+      seat_block{place_class_id{1}, seat_index{4}, stop_index{0}, stop_index{1}, "05", "12F"};
+  auto const revised = departure_revised{
+      .departure = id,
+      .successor = {service_id{8}, id.day},
+      .route = route,
+      .layout = 99,
+      .classes = {{place_class_id{1}, 40, 4}},
+      .closes_at = route.day_start,
+      .formation = "CRH2A",
+      .runs_from = stop_index{0},
+      .runs_to = stop_index{1},
+      .status = status,
+      .blocks = {block},
+      .tickets = {{{5, 6},
+                   1,
+                   ticket_place::standing,
+                   stop_index{0},
+                   stop_index{1},
+                   1,
+                   seat_index{3},
+                   "04",
+                   "01A"}},
+      .wishes = {{{7, 8}, 300, {.departure = id, .prices = {minor_units{100}}, .leg = leg}}},
+      .replacements = {id}};
+  return {record{
+      .at = instant{milliseconds{2}},
+      .identity = {},
+      .result = {},
+      .events = {departure_opened{.departure = id, .stops = 2, .classes = {}, .route = route},
+                 departure_described{id, route},
+                 catalog_activated{catalog_version{3}, {std::byte{0xAB}}, conflict_policy::move},
+                 revised, departure_cancelled{id, {}, true},
+                 departure_restocked{id, "CRH2A", 99, {}, {}, {}, {block}},
+                 order_affected{
+                     {5, 6}, order_change::connection_missed, {1, 2}, {2}, true, seconds{900}, leg},
+                 catalog_followed{catalog_version{3}}, departure_status_set{id, status},
+                 seats_blocked{id, {block}}}}};
+}
+
 }  // namespace chepiao::test

@@ -51,5 +51,10 @@ TEST(golden_journal, reversals_decode_for_ever) {
   EXPECT_EQ(encode(test::reversal_events()), golden("journal-v1-reversals"));
 }
 
+TEST(golden_journal, catalog_versions_and_operations_decode_for_ever) {
+  EXPECT_EQ(decode(golden("journal-v1-catalog")), test::catalog_events());
+  EXPECT_EQ(encode(test::catalog_events()), golden("journal-v1-catalog"));
+}
+
 }  // namespace
 }  // namespace chepiao

@@ -1,4 +1,5 @@
 #include <bit>
+#include <cstring>
 #include <limits>
 #include <utility>
 
@@ -119,6 +120,68 @@ departure_opened::class_stock take(wire::ClassStock const& in) {
           narrow<std::uint16_t>(in.standing())};
 }
 
+template <typename Texts>
+std::vector<std::string> take_texts(Texts const& in) {
+  auto out = std::vector<std::string>{};
+  for (auto const& each : in) {
+    out.push_back(known(each).text());
+  }
+  return out;
+}
+
+station_facts take(bool present, wire::Station const& in) {
+  require(present, "event: no station");
+  return {station_id{known(in).id()}, in.code(), in.name(), in.name_en()};
+}
+
+dated_itinerary take(bool present, wire::Route const& in) {
+  require(present, "event: no route");
+  auto out =
+      dated_itinerary{from_ms(known(in).day_start_ms()), {take_texts(in.numbers()), in.kind(), {}}};
+  for (auto const& stop : in.stops()) {
+    out.run.stops.push_back({take(known(stop).has_station(), stop.station()), stop.arrives_s(),
+                             stop.departs_s(), stop.arrival_offset_s(), stop.departure_offset_s(),
+                             !narrow<bool>(stop.no_boarding()),
+                             !narrow<bool>(stop.no_alighting())});
+  }
+  return out;
+}
+
+leg_end take(bool present, wire::LegEnd const& in) {
+  require(present, "event: a leg without an end");
+  return {take(known(in).has_station(), in.station()), from_ms(in.at_ms()),
+          seconds{in.utc_offset_s()}};
+}
+
+std::optional<leg_facts> take_leg(bool present, wire::Leg const& in) {
+  if (!present) {
+    return std::nullopt;
+  }
+  return leg_facts{take(known(in).has_departure(), in.departure()), take_texts(in.numbers()),
+                   in.kind(), take(in.has_from(), in.from()), take(in.has_to(), in.to())};
+}
+
+departure_status take(bool present, wire::DepartureStatus const& in) {
+  require(present, "event: no status");
+  auto out =
+      departure_status{{}, take_texts(known(in).platforms()), narrow<bool>(in.sales_closed())};
+  for (auto const& delay : in.delays()) {
+    out.delays_s.push_back(known(delay).seconds());
+  }
+  return out;
+}
+
+template <typename Wire>
+std::vector<seat_block> take_blocks(Wire const& in) {
+  auto out = std::vector<seat_block>{};
+  for (auto const& each : in.blocks()) {
+    out.push_back({narrow_id<place_class_id>(known(each).place_class()),
+                   narrow_id<seat_index>(each.seat()), narrow_id<stop_index>(each.from()),
+                   narrow_id<stop_index>(each.to()), each.coach(), each.label()});
+  }
+  return out;
+}
+
 departure_opened take(wire::DepartureOpened const& in) {
   known(in);
   auto out = departure_opened{
@@ -128,6 +191,9 @@ departure_opened take(wire::DepartureOpened const& in) {
       .classes = {},
       .closes_at = from_ms(in.closes_at_ms()),
   };
+  if (in.has_route()) {
+    out.route = take(true, in.route());
+  }
   for (auto const& stock : in.classes()) {
     out.classes.push_back(take(stock));
   }
@@ -203,6 +269,7 @@ waiting_wish take(wire::WaitingWish const& in) {
       .rules = narrow_id<rule_set_id>(in.rules()),
       .public_price = minor_units{in.public_price()},
       .berths = {},
+      .leg = take_leg(in.has_leg(), in.leg()),
   };
   for (auto const& price : in.prices()) {
     out.prices.push_back(minor_units{known(price).minor()});
@@ -278,7 +345,8 @@ event take(departure_id departure, wire::Restocked const& in) {
                                  .layout = in.layout(),
                                  .classes = {},
                                  .places = {},
-                                 .replacements = take_replacements(in)};
+                                 .replacements = take_replacements(in),
+                                 .blocks = take_blocks(in)};
   for (auto const& stock : in.classes()) {
     out.classes.push_back(take(stock));
   }
@@ -294,13 +362,80 @@ event take(departure_id departure, wire::Restocked const& in) {
   return out;
 }
 
+event take(departure_id departure, wire::Revised const& in) {
+  auto out = departure_revised{.departure = departure,
+                               .successor = take(known(in).has_successor(), in.successor()),
+                               .route = take(in.has_route(), in.route()),
+                               .layout = in.layout(),
+                               .classes = {},
+                               .closes_at = from_ms(in.closes_at_ms()),
+                               .formation = in.formation(),
+                               .runs_from = narrow_id<stop_index>(in.runs_from()),
+                               .runs_to = narrow_id<stop_index>(in.runs_to()),
+                               .status = take(in.has_status(), in.status()),
+                               .blocks = take_blocks(in),
+                               .tickets = {},
+                               .wishes = {},
+                               .replacements = take_replacements(in)};
+  for (auto const& stock : in.classes()) {
+    out.classes.push_back(take(stock));
+  }
+  for (auto const& t : in.tickets()) {
+    out.tickets.push_back({take(known(t).has_order(), t.order()), narrow<std::uint8_t>(t.ticket()),
+                           from_wire_or_first(t.place(), ticket_place::none),
+                           narrow_id<stop_index>(t.from()), narrow_id<stop_index>(t.to()),
+                           narrow<std::uint8_t>(t.boards_after()), narrow_id<seat_index>(t.seat()),
+                           t.coach(), t.label()});
+  }
+  for (auto const& w : in.wishes()) {
+    require(known(w).has_becomes(), "event: no wish");
+    out.wishes.push_back(
+        {take(w.has_order(), w.order()), narrow<std::uint16_t>(w.wish()), take(w.becomes())});
+  }
+  return out;
+}
+
+event take(wire::CatalogChanged const& in) {
+  auto const version = catalog_version{known(in).version()};
+  if (in.has_followed()) {
+    known(in.followed());
+    return catalog_followed{version};
+  }
+  require(in.has_activated(), "event: a kind that this release does not know");
+  auto const& one = known(in.activated());
+  auto out = catalog_activated{
+      version, {}, from_wire_or_first(one.on_conflict(), conflict_policy::refund)};
+  require(one.digest().size() == out.digest.size(), "event: a digest is 32 bytes");
+  std::memcpy(out.digest.data(), one.digest().data(), out.digest.size());
+  return out;
+}
+
+order_affected take(wire::OrderAffected const& in) {
+  return {.order = take(known(in).has_order(), in.order()),
+          .change = from_wire_or_first(in.change(), order_change::connection_missed),
+          .tickets = {in.tickets().begin(), in.tickets().end()},
+          .fee_free = {in.fee_free().begin(), in.fee_free().end()},
+          .notifies = narrow<bool>(in.notifies()),
+          .delay = seconds{in.delay_s()},
+          .alternative = take_leg(in.has_alternative(), in.alternative())};
+}
+
 event take(wire::DepartureChanged const& in) {
   known(in);
   auto const departure = take(in.has_departure(), in.departure());
   switch (in.how_case()) {
     case wire::DepartureChanged::kCancelled:
       known(in.cancelled());
-      return departure_cancelled{departure, take_replacements(in.cancelled())};
+      return departure_cancelled{departure, take_replacements(in.cancelled()),
+                                 narrow<bool>(in.cancelled().withdrawn())};
+    case wire::DepartureChanged::kDescribed:
+      return departure_described{departure, take(true, in.described())};
+    case wire::DepartureChanged::kRevised:
+      return take(departure, in.revised());
+    case wire::DepartureChanged::kStatus:
+      return departure_status_set{departure, take(true, in.status())};
+    case wire::DepartureChanged::kBlocked:
+      return seats_blocked{departure, take_blocks(known(in.blocked()))};
     case wire::DepartureChanged::kShortened:
       known(in.shortened());
       return departure_shortened{departure, narrow_id<stop_index>(in.shortened().from()),
@@ -540,6 +675,10 @@ event take(wire::Event const& in) {
       return take(in.money_moved());
     case wire::Event::kHallChanged:
       return take(in.hall_changed());
+    case wire::Event::kCatalogChanged:
+      return take(in.catalog_changed());
+    case wire::Event::kOrderAffected:
+      return take(in.order_affected());
     case wire::Event::KIND_NOT_SET:
       break;
   }

@@ -65,6 +65,70 @@ void put(wire::HeldTicket* out, held_ticket const& in) {
   }
 }
 
+void put(wire::Station* out, station_facts const& in) {
+  out->set_id(std::to_underlying(in.id));
+  out->set_code(in.code);
+  out->set_name(in.name);
+  out->set_name_en(in.name_en);
+}
+
+void put(wire::Route* out, dated_itinerary const& in) {
+  out->set_day_start_ms(in.day_start.time_since_epoch().count());
+  for (auto const& number : in.run.numbers) {
+    out->add_numbers()->set_text(number);
+  }
+  out->set_kind(in.run.kind);
+  for (auto const& stop : in.run.stops) {
+    auto* const to = out->add_stops();
+    put(to->mutable_station(), stop.station);
+    to->set_arrives_s(stop.arrives_s);
+    to->set_departs_s(stop.departs_s);
+    to->set_arrival_offset_s(stop.arrival_offset_s);
+    to->set_departure_offset_s(stop.departure_offset_s);
+    to->set_no_boarding(stop.boards ? 0 : 1);
+    to->set_no_alighting(stop.alights ? 0 : 1);
+  }
+}
+
+void put(wire::LegEnd* out, leg_end const& in) {
+  put(out->mutable_station(), in.station);
+  out->set_at_ms(in.at.time_since_epoch().count());
+  out->set_utc_offset_s(in.utc_offset.count());
+}
+
+void put(wire::Leg* out, leg_facts const& in) {
+  put(out->mutable_departure(), in.departure);
+  for (auto const& number : in.numbers) {
+    out->add_numbers()->set_text(number);
+  }
+  out->set_kind(in.kind);
+  put(out->mutable_from(), in.from);
+  put(out->mutable_to(), in.to);
+}
+
+void put(wire::DepartureStatus* out, departure_status const& in) {
+  for (auto const delay : in.delays_s) {
+    out->add_delays()->set_seconds(delay);
+  }
+  for (auto const& platform : in.platforms) {
+    out->add_platforms()->set_text(platform);
+  }
+  out->set_sales_closed(in.sales_closed ? 1 : 0);
+}
+
+template <typename Wire>
+void put_blocks(Wire* out, std::vector<seat_block> const& blocks) {
+  for (auto const& in : blocks) {
+    auto* const to = out->add_blocks();
+    to->set_place_class(std::to_underlying(in.place_class));
+    to->set_seat(std::to_underlying(in.seat));
+    to->set_from(std::to_underlying(in.from));
+    to->set_to(std::to_underlying(in.to));
+    to->set_coach(in.coach);
+    to->set_label(in.label);
+  }
+}
+
 void put(wire::WaitingWish* out, waiting_wish const& in) {
   put(out->mutable_departure(), in.departure);
   out->set_place_class(std::to_underlying(in.place_class));
@@ -85,6 +149,9 @@ void put(wire::WaitingWish* out, waiting_wish const& in) {
     for (auto const price : berth.prices) {
       part->add_prices()->set_minor(count(price));
     }
+  }
+  if (in.leg) {
+    put(out->mutable_leg(), *in.leg);
   }
 }
 
@@ -115,6 +182,80 @@ struct put_event {
       put(to->add_classes(), stock);
     }
     to->set_closes_at_ms(in.closes_at.time_since_epoch().count());
+    if (in.route) {
+      put(to->mutable_route(), *in.route);
+    }
+  }
+  wire::DepartureChanged* change_of(departure_id id) const {
+    put(out->mutable_departure_changed()->mutable_departure(), id);
+    return out->mutable_departure_changed();
+  }
+  void operator()(departure_described const& in) const {
+    put(change_of(in.departure)->mutable_described(), in.route);
+  }
+  void operator()(departure_status_set const& in) const {
+    put(change_of(in.departure)->mutable_status(), in.status);
+  }
+  void operator()(seats_blocked const& in) const {
+    put_blocks(change_of(in.departure)->mutable_blocked(), in.blocks);
+  }
+  void operator()(departure_revised const& in) const {
+    auto* const to = change_of(in.departure)->mutable_revised();
+    put(to->mutable_successor(), in.successor);
+    put(to->mutable_route(), in.route);
+    to->set_layout(in.layout);
+    for (auto const& stock : in.classes) {
+      put(to->add_classes(), stock);
+    }
+    to->set_closes_at_ms(in.closes_at.time_since_epoch().count());
+    to->set_formation(in.formation);
+    to->set_runs_from(std::to_underlying(in.runs_from));
+    to->set_runs_to(std::to_underlying(in.runs_to));
+    put(to->mutable_status(), in.status);
+    put_blocks(to, in.blocks);
+    for (auto const& ticket : in.tickets) {
+      auto* const part = to->add_tickets();
+      put(part->mutable_order(), ticket.order);
+      part->set_ticket(ticket.ticket);
+      part->set_place(static_cast<wire::TicketPlace>(ticket.place));
+      part->set_from(std::to_underlying(ticket.from));
+      part->set_to(std::to_underlying(ticket.to));
+      part->set_boards_after(ticket.boards_after);
+      part->set_seat(std::to_underlying(ticket.seat));
+      part->set_coach(ticket.coach);
+      part->set_label(ticket.label);
+    }
+    for (auto const& wish : in.wishes) {
+      auto* const part = to->add_wishes();
+      put(part->mutable_order(), wish.order);
+      part->set_wish(wish.wish);
+      put(part->mutable_becomes(), wish.becomes);
+    }
+    for (auto const& other : in.replacements) {
+      put(to->add_replacements(), other);
+    }
+  }
+  void operator()(catalog_activated const& in) const {
+    out->mutable_catalog_changed()->set_version(std::to_underlying(in.version));
+    auto* const to = out->mutable_catalog_changed()->mutable_activated();
+    to->set_digest(in.digest.data(), in.digest.size());
+    to->set_on_conflict(static_cast<wire::ConflictPolicy>(in.on_conflict));
+  }
+  void operator()(catalog_followed const& in) const {
+    out->mutable_catalog_changed()->set_version(std::to_underlying(in.version));
+    out->mutable_catalog_changed()->mutable_followed();
+  }
+  void operator()(order_affected const& in) const {
+    auto* const to = out->mutable_order_affected();
+    put(to->mutable_order(), in.order);
+    to->set_change(static_cast<wire::OrderChange>(in.change));
+    to->set_tickets(in.tickets.data(), in.tickets.size());
+    to->set_fee_free(in.fee_free.data(), in.fee_free.size());
+    to->set_notifies(in.notifies ? 1 : 0);
+    to->set_delay_s(in.delay.count());
+    if (in.alternative) {
+      put(to->mutable_alternative(), *in.alternative);
+    }
   }
   void operator()(order_reserved const& in) const {
     auto* const to = out->mutable_order_reserved();
@@ -223,7 +364,7 @@ struct put_event {
   void operator()(departure_cancelled const& in) const {
     auto* const to = out->mutable_departure_changed();
     put(to->mutable_departure(), in.departure);
-    to->mutable_cancelled();
+    to->mutable_cancelled()->set_withdrawn(in.withdrawn ? 1 : 0);
     for (auto const& other : in.replacements) {
       put(to->mutable_cancelled()->add_replacements(), other);
     }
@@ -241,6 +382,7 @@ struct put_event {
     auto* const changed = out->mutable_departure_changed();
     put(changed->mutable_departure(), in.departure);
     auto* const to = changed->mutable_restocked();
+    put_blocks(to, in.blocks);
     to->set_formation(in.formation);
     to->set_layout(in.layout);
     for (auto const& stock : in.classes) {

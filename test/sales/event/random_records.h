@@ -87,6 +87,52 @@ class random_events {
   }
   refund_cause cause() { return static_cast<refund_cause>(chance_.below(3)); }
   exchange old_tickets() { return {order(), indices(), amount(), amount()}; }
+  bool flag() { return chance_.below(2) == 1; }
+  std::int32_t small() { return static_cast<std::int32_t>(number()); }
+  stop_index stop() { return stop_index{static_cast<std::uint16_t>(number())}; }
+  seat_index seat() { return seat_index{static_cast<std::uint16_t>(number())}; }
+  seconds span() { return seconds{static_cast<std::int64_t>(number())}; }
+  template <typename Item>
+  std::vector<Item> some(Item const& item) {
+    return std::vector<Item>(chance_.below(3), item);
+  }
+  station_facts station() {
+    return {station_id{static_cast<std::uint32_t>(number())}, text(), text(), text()};
+  }
+  dated_itinerary route() {
+    return {moment(),
+            {some(text()), text(),
+             some(itinerary_stop{station(), small(), small(), small(), small(), flag(), flag()})}};
+  }
+  std::optional<leg_facts> leg() {
+    auto const end = [&] { return leg_end{station(), moment(), span()}; };
+    return flag() ? std::optional{leg_facts{departure(), some(text()), text(), end(), end()}}
+                  : std::nullopt;
+  }
+  departure_status status() { return {some(small()), some(text()), flag()}; }
+  std::vector<seat_block> blocks() {
+    return some(seat_block{place_class_id{2}, seat(), stop(), stop(), text(), text()});
+  }
+  departure_revised revised() {
+    return {
+        departure(),
+        departure(),
+        route(),
+        number(),
+        some(departure_opened::class_stock{place_class_id{3}, 40, 2}),
+        moment(),
+        text(),
+        stop(),
+        stop(),
+        status(),
+        blocks(),
+        some(departure_revised::ticket_update{order(), static_cast<std::uint8_t>(number()),
+                                              static_cast<ticket_place>(chance_.below(4)), stop(),
+                                              stop(), static_cast<std::uint8_t>(number()), seat(),
+                                              text(), text()}),
+        some(departure_revised::wish_update{order(), static_cast<std::uint16_t>(number()), wish()}),
+        some(departure())};
+  }
   waiting_wish wish() {
     return {.departure = departure(),
             .place_class = place_class_id{static_cast<std::uint8_t>(number())},
@@ -100,7 +146,8 @@ class random_events {
             .public_price = amount(),
             .berths = std::vector<berth_fare>(
                 chance_.below(3), {static_cast<berth_level>(chance_.below(3)), amount(),
-                                   std::vector<minor_units>(chance_.below(3), amount())})};
+                                   std::vector<minor_units>(chance_.below(3), amount())}),
+            .leg = leg()};
   }
   std::optional<added_trains> added() {
     if (chance_.below(2) == 0) {
@@ -137,7 +184,7 @@ class random_events {
     return out;
   }
   departure_restocked restocked() {
-    auto out = departure_restocked{departure(), text(), number(), {}, {}, {departure()}};
+    auto out = departure_restocked{departure(), text(), number(), {}, {}, {departure()}, blocks()};
     out.classes.resize(chance_.below(4), {place_class_id{3}, static_cast<std::uint16_t>(number()),
                                           static_cast<std::uint16_t>(number())});
     out.places.resize(chance_.below(4));
@@ -162,6 +209,9 @@ class random_events {
       case 0: {
         auto out = departure_opened{
             departure(), static_cast<std::uint16_t>(number()), number(), {}, moment()};
+        if (flag()) {
+          out.route = route();
+        }
         out.classes.resize(chance_.below(4),
                            {place_class_id{3}, static_cast<std::uint16_t>(number()),
                             static_cast<std::uint16_t>(number())});
@@ -214,7 +264,7 @@ class random_events {
       case 12:
         return waitlist_served{departure()};
       case 13:
-        return departure_cancelled{departure(), {departure(), departure()}};
+        return departure_cancelled{departure(), {departure(), departure()}, flag()};
       case 14:
         return departure_shortened{departure(),
                                    stop_index{static_cast<std::uint16_t>(number())},
@@ -280,6 +330,24 @@ class random_events {
                               {{{'E', 'U', 'R'}}, static_cast<std::uint8_t>(number()), amount()})};
       case 26:
         return hall_closed{number()};
+      case 30:
+        return catalog_activated{catalog_version{static_cast<std::uint32_t>(number())},
+                                 any<digest256>(), static_cast<conflict_policy>(chance_.below(3))};
+      case 31:
+        return catalog_followed{catalog_version{static_cast<std::uint32_t>(number())}};
+      case 32:
+        return departure_described{departure(), route()};
+      case 33:
+        return revised();
+      case 34:
+        return departure_status_set{departure(), status()};
+      case 35:
+        return seats_blocked{departure(), blocks()};
+      case 36:
+        return order_affected{order(),   static_cast<order_change>(chance_.below(4)),
+                              indices(), indices(),
+                              flag(),    span(),
+                              leg()};
       default:
         return keys_forgotten{moment()};
     }

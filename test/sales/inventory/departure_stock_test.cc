@@ -205,5 +205,32 @@ TEST(availability, knows_a_departure_only_on_its_own_day) {
   EXPECT_EQ(seats.find({service_id{30}, service_day{20'000}}), nullptr);
 }
 
+TEST(availability, grows_for_added_services) {
+  auto seats = availability{0};
+  auto const stock = stock_of(2, 5);
+  auto const early = departure_id{service_id{1}, service_day{20'000}};
+  auto const added = departure_id{service_id{500}, early.day};
+  seats.publish(early, stock.counts());
+  seats.publish(added, stock.counts());
+  EXPECT_EQ(seats.published_on(early.day), (std::vector{early, added}));
+}
+
+TEST(availability, keeps_counts_that_a_reader_may_hold_when_thousands_are_replaced_at_once) {
+  auto seats = availability{1};
+  auto const id = departure_id{service_id{0}, service_day{20'000}};
+  auto const held = [&] {
+    auto const first = stock_of(2, 5).counts();
+    seats.publish(id, first);
+    return std::weak_ptr{first};
+  }();
+  for (auto i = 0; i < 2000; ++i) {
+    seats.publish(id, stock_of(2, 5).counts());
+    seats.release_retired(instant{milliseconds{i}});
+  }
+  EXPECT_FALSE(held.expired());
+  seats.release_retired(instant{seconds{60}});
+  EXPECT_TRUE(held.expired());
+}
+
 }  // namespace
 }  // namespace chepiao::departure_stock_tests
