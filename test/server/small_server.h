@@ -2,9 +2,10 @@
 
 #include <filesystem>
 #include <memory>
+#include <utility>
 
 #include "server/wiring/server_config.h"
-#include "test/support/small_world.h"
+#include "test/support/world_catalog.h"
 
 namespace chepiao::test {
 
@@ -13,16 +14,14 @@ namespace chepiao::test {
 inline app::server_config small_server_config(std::filesystem::path const& folder,
                                               small_world const& world,
                                               sale_limits const& limits) {
+  auto first = snapshot_of(world);
+  first.limits = limits;
   auto config = app::server_config{
       .folder = folder,
-      .catalog = {.schedule = std::make_shared<timetable const>(world.schedule),
-                  .prices = std::make_shared<tariff const>(world.prices),
-                  .rules = world.after_sale ? std::make_shared<rulebook const>(*world.after_sale)
-                                            : nullptr},
+      .catalog = std::make_shared<catalog_snapshot const>(std::move(first)),
       .abuse_rules = no_rules(),
       .facts = {.operator_name = "Test railway", .version = "0.0.0", .demo_accounts = {}},
       .site = "https://tickets.example"};
-  config.sales.limits = limits;
   config.accounts.argon2_memory_kib = 64;
   config.accounts.argon2_passes = 1;
   return config;

@@ -54,7 +54,8 @@ sales::order_request order_request_of(draft const& work,
                         .to = leg.way.to,
                         .place_class = leg.place_class,
                         .seats = {},
-                        .standing = leg.stands ? standing_choice::only : standing_choice::never});
+                        .standing = leg.stands ? standing_choice::only : standing_choice::never,
+                        .stations = leg.stations});
   }
   return out;
 }

@@ -122,7 +122,8 @@ result<reply> submit_booking(turn const& t,
                                             .from = leg.way.from,
                                             .to = leg.way.to,
                                             .place_class = leg.place_class,
-                                            .standing = leg.stands}},
+                                            .standing = leg.stands,
+                                            .stations = leg.stations}},
                                 .passengers = std::move(people)});
   }
   auto request = order_request_of(work, p.order, p.account, std::move(people));
@@ -181,6 +182,7 @@ answer told_again(turn const& t) {
 
 answer book(turn const& t) {
   auto& work = t.work();
+  if (std::exchange(work.is_rescheduled, false)) return no(why_not::schedule_change);
   if (work.is_empty()) return told_again(t);
   if (auto fits = check_complete(t, work); !fits) return std::unexpected{fits.error()};
   auto people = known_people(t, work.text);

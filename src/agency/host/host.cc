@@ -9,6 +9,7 @@
 
 #include "agency/host/core.h"
 #include "agency/host/pages.h"
+#include "agency/host/rides.h"
 #include "agency/host/verbs.h"
 #include "identity/accounts/identity.h"
 #include "identity/accounts/key_keeper.h"
@@ -51,7 +52,6 @@ struct sessions::impl {
         records{file, key_for(with.people, "host.db"), with.chance,
                 with.people.keys().rotations_at_start()},
         queues{file},
-        letters{with.schedule},
         names{key_for(with.people, "names of bookings and tickets")} {}
 
   // One session: used by one command at a time.
@@ -95,7 +95,6 @@ struct sessions::impl {
   host_file file;
   pnr_records records;
   queue_records queues;
-  class_letters const letters;
   numbers const names;
   under_way doing;
 
@@ -157,7 +156,9 @@ asked<screen> sessions::impl::run_one(session_state& state,
   auto const found = recognise(command);
   if (!found) return std::unexpected{found.error()};
   if (turns_pages(found->what->word)) return turned(state, found->what->word, found->argument);
-  auto t = turn{.with = with,
+  auto const current = turn_parts{with};
+  auto const letters = class_letters{current.schedule};
+  auto t = turn{.with = current,
                 .doing = doing,
                 .records = records,
                 .queues = queues,
@@ -172,6 +173,7 @@ asked<screen> sessions::impl::run_one(session_state& state,
   if (found->what->who == wants::office && !t.office) {
     return no(t.area().office ? why_not::office : why_not::sign_in_first);
   }
+  follow_timetable(t);
   auto answered = found->what->run(t, found->argument);
   if (!answered) return std::unexpected{std::move(answered).error()};
   state.shown = answered->lines;
@@ -255,14 +257,15 @@ void sessions::impl::look_for(pnr const& what) {
 void sessions::tidy() {
   constexpr auto kAtOnce = std::size_t{100};
   auto const now = impl_->with.time.now();
-  auto const before = now - impl_->with.limits.key_lifetime;
+  auto const version = impl_->with.catalog.current();
+  auto const before = now - version->limits.key_lifetime;
   for (auto last = std::int64_t{0};;) {
     auto const some = impl_->records.unproven(before, kAtOnce);
     if (some.empty() || some.front().number == last) break;  // the core does not answer now
     last = some.front().number;
     std::ranges::for_each(some, [&](pnr const& each) { impl_->look_for(each); });
   }
-  impl_->records.forget_travelled(impl_->with.schedule.today(now) + -kKeptDays);
+  impl_->records.forget_travelled(version->schedule().today(now) + -kKeptDays);
   auto const lock = std::lock_guard{impl_->mutex};
   impl_->make_room();
 }

@@ -16,7 +16,6 @@
 #include "platform/base/money.h"
 #include "platform/base/result.h"
 #include "platform/base/rng.h"
-#include "sales/command/sale_limits.h"
 
 // The host session: a desk of a travel agency, worked by short typed commands
 // (docs/agencies/host-commands.md). It sells by the same commands as /api/v1 does; what only
@@ -29,11 +28,9 @@
 namespace chepiao {
 
 class identity;
+class live_catalog;
 class order_store;
 class pipeline;
-class quota_policies;
-struct tariff;
-struct timetable;
 
 namespace host {
 
@@ -81,11 +78,8 @@ struct task_payment {
 
 struct parts {
   std::filesystem::path data_folder;
-  timetable const& schedule;
-  tariff const& prices;
-  sale_limits const& limits;
-  quota_policies const* quotas = nullptr;  // null: whoever comes first has what is free
-  pipeline& sales;                         // lives longer; so do all others here
+  live_catalog const& catalog;
+  pipeline& sales;  // lives longer; so do all others here
   identity& people;
   office_desk const& offices;
   clock const& time;

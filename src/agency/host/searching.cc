@@ -8,6 +8,7 @@
 #include "agency/host/commands.h"
 #include "agency/host/journey_line.h"
 #include "agency/host/place.h"
+#include "agency/host/rides.h"
 #include "agency/host/seats_left.h"
 #include "agency/host/words.h"
 #include "catalog/fare/refusals.h"
@@ -79,19 +80,23 @@ std::vector<direct_journey> find_train(turn const& t, std::string_view number, s
   return out;
 }
 
-std::string classes_text(turn const& t, std::vector<class_left> const& all) {
+// Every class of a cancelled train shows X, and of one whose sales are closed C.
+std::string classes_text(turn const& t,
+                         std::vector<class_left> const& all,
+                         result<void> const& sold) {
+  auto const closed = !sold && sold.error().code == refusal_code::departure_cancelled ? 'X' : 'C';
   auto out = std::string{};
   auto standing = std::uint16_t{0};
   auto lets_stand = false;
   for (auto const& each : all) {
-    out +=
-        fmt::format("{}{} ", t.letters.of(each.seats->place_class), availability_sign(each.free));
+    out += fmt::format("{}{} ", t.letters.of(each.seats->place_class),
+                       sold ? availability_sign(each.free) : closed);
     standing = std::max(standing, each.standing);
     lets_stand = lets_stand || each.lets_stand;
   }
   if (lets_stand) {
     out += fmt::format("{}{} ", class_letters::kStanding,
-                       standing == 0 ? 'C' : availability_sign(standing));
+                       standing == 0 ? closed : availability_sign(standing));
   }
   return out;
 }
@@ -126,7 +131,7 @@ void add_journey(turn const& t,
   auto const minutes = duration_of(way).count() / 60;
   out.lines.push_back(fmt::format("{:<4}{:<8}DS# {:<32}{}{} {}   {:<6} {} {}^  E",
                                   fmt::format("{}{}", number, number == 1 ? "-" : ""), shown->train,
-                                  classes_text(t, left), shown->from, shown->to,
+                                  classes_text(t, left, check_sold(t, way)), shown->from, shown->to,
                                   in_digits(shown->departs.minutes), shown->arrival_text(),
                                   equipment(schedule, run), stops));
   out.lines.push_back(fmt::format(">               {:02}H{:02}M  ALL STOPS: FF:{}", minutes / 60,
@@ -162,13 +167,13 @@ answer show_question(turn const& t, availability_question const& q) {
     out.lines.emplace_back("MORE TRAINS NOT SHOWN - ADD A TIME OR A KIND OF TRAIN");
     out.data["more"] = true;
   }
-  t.area().journeys = std::move(found);
+  keep_lines(t, found);
   t.area().question = q;
   return out;
 }
 
 answer show_one_train(turn const& t, std::string_view number, service_day day) {
-  auto found = find_train(t, number, day);
+  auto const found = find_train(t, number, day);
   if (found.empty()) return no(why_not::no_routing);
   auto out =
       page{.lines = {fmt::format(" {}({}) {}", long_date(day), weekday_in_three(day), number)}};
@@ -177,7 +182,7 @@ answer show_one_train(turn const& t, std::string_view number, service_day day) {
     add_journey(t, found[i], i + 1, out, lines);
   }
   out.data = {{"date", to_text(day)}, {"lines", std::move(lines)}};
-  t.area().journeys = std::move(found);
+  keep_lines(t, found);
   t.area().question.reset();
   return out;
 }
@@ -248,10 +253,8 @@ asked<availability_question> question_in(turn const& t, std::string_view argumen
 
 // "1" is a line that was shown; "G1/25NOV" a train.
 asked<direct_journey> journey_in(turn const& t, std::string_view argument) {
-  auto const& shown = t.area().journeys;
   if (auto const line = number_in(argument)) {
-    if (*line < 1 || std::cmp_greater(*line, shown.size())) return no(why_not::element);
-    return shown[static_cast<std::size_t>(*line) - 1];
+    return journey_on_line(t, *line);
   }
   auto const words = pieces(argument, '/');
   auto const day = words.size() > 1 ? date_in(words[1], t.today()) : std::optional{t.today()};
@@ -298,7 +301,7 @@ answer show_timetable(turn const& t, std::string_view argument) {
     lines.push_back(shown->as_json());
   }
   out.data = {{"date", to_text(q->day)}, {"lines", std::move(lines)}};
-  t.area().journeys = found;
+  keep_lines(t, found);
   t.area().question = *q;
   return out;
 }

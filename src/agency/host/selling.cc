@@ -7,6 +7,7 @@
 #include "agency/host/commands.h"
 #include "agency/host/place.h"
 #include "agency/host/pnr_lines.h"
+#include "agency/host/rides.h"
 #include "agency/host/seats_left.h"
 #include "agency/host/words.h"
 #include "platform/text/text.h"
@@ -41,6 +42,7 @@ asked<wanted_seats> seats_in(std::string_view text) {
 
 // A place to stand is sold in the class that has most of them.
 asked<wanted_leg> leg_of(turn const& t, direct_journey const& way, wanted_seats const& wanted) {
+  if (auto const sold = check_sold(t, way); !sold) return no(sold.error());
   auto const all = seats_left(t, way);
   auto const stands = wanted.letter == class_letters::kStanding;
   auto const* found = static_cast<class_left const*>(nullptr);
@@ -54,11 +56,8 @@ asked<wanted_leg> leg_of(turn const& t, direct_journey const& way, wanted_seats 
   auto const left = stands ? found->standing : found->free;
   if (!wanted.waits && std::cmp_less(left, wanted.seats))
     return no(refusal{refusal_code::sold_out});
-  return wanted_leg{.way = way,
-                    .place_class = found->seats->place_class,
-                    .seats = wanted.seats,
-                    .stands = stands,
-                    .waits = wanted.waits};
+  return wanted_leg{ride_of(t.with.schedule, way), found->seats->place_class, wanted.seats, stands,
+                    wanted.waits};
 }
 
 asked<void> check_beside(wanted_leg const& leg, std::vector<wanted_leg> const& others) {
@@ -109,11 +108,11 @@ answer sell_line(turn const& t, std::string_view argument) {
     digits -= digits > 2 && digits == argument.size() ? 2 : 1;
   }
   auto const line = number_in(argument.substr(0, digits));
-  auto const& shown = t.area().journeys;
-  if (!line || *line < 1 || std::cmp_greater(*line, shown.size())) return no(why_not::element);
+  auto const way = journey_on_line(t, line.value_or(0));
+  if (!way) return std::unexpected{way.error()};
   auto const wanted = seats_in(argument.substr(digits));
   if (!wanted) return std::unexpected{wanted.error()};
-  return sell(t, shown[static_cast<std::size_t>(*line) - 1], *wanted);
+  return sell(t, *way, *wanted);
 }
 
 // "G1/O/25NOV/BJPSHH NN1", or "/1" at the end.

@@ -37,6 +37,7 @@ enum class why_not : std::uint8_t {
   place_class,
   city_pair,
   no_routing,
+  schedule_change,
   no_fare,
   ticketed,
   ticketed_already,

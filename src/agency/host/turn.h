@@ -25,6 +25,8 @@
 #include "platform/base/instant.h"
 #include "sales/command/command.h"
 #include "sales/command/reply.h"
+#include "sales/live_catalog/live_catalog.h"
+#include "sales/live_catalog/ride.h"
 
 // What commands work on: a session's areas, and one turn of it.
 
@@ -40,8 +42,7 @@ template <typename T>
 using asked = std::expected<T, trouble>;
 
 // Seats that were sold from the availability, and are asked of the core at the end.
-struct wanted_leg {
-  direct_journey way;
+struct wanted_leg : ride {
   place_class_id place_class{};
   int seats = 1;
   bool stands = false;
@@ -57,6 +58,7 @@ struct draft {
   std::vector<std::size_t> leaving = {};  // people whose tickets go back at the end
   std::vector<std::size_t> parting = {};  // people who get a PNR of their own at the end
   std::optional<quoted_cost> quoted = {};
+  bool is_rescheduled = false;  // a leg was retimed or dropped, and the agent has not been warned
 
   bool is_empty() const { return !saved && legs.empty() && text == pnr_text{}; }
   bool is_changed() const {
@@ -78,7 +80,7 @@ struct availability_question {
 struct work_area {
   std::optional<agency::office_no> office = {};  // signed in for
   std::optional<availability_question> question = {};
-  std::vector<direct_journey> journeys = {};  // the lines that were shown last
+  std::vector<ride> lines = {};  // of the last display
   draft work = {};
   std::optional<minor_units> priced = {};  // by PAT: what the party pays
   instant priced_at{};
@@ -131,9 +133,20 @@ class under_way {
   std::set<digest128> what_;
 };
 
+// The parts, with the catalog version that serves one command.
+struct turn_parts : parts {
+  explicit turn_parts(parts const& all) : parts{all} {}
+
+  shared_catalog const version = catalog.current();
+  timetable const& schedule = version->schedule();
+  tariff const& prices = version->prices();
+  sale_limits const& limits = version->limits;
+  quota_policies const* const quotas = version->quotas.get();  // null: first come, first served
+};
+
 // One command of somebody.
 struct turn {
-  parts const& with;
+  turn_parts const& with;
   under_way& doing;
   pnr_records& records;
   queue_records& queues;

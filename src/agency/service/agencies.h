@@ -5,8 +5,6 @@
 #include <memory>
 #include <string>
 
-#include "catalog/fare/tariff.h"
-#include "catalog/timetable/timetable.h"
 #include "identity/accounts/identity.h"
 #include "identity/audit_log/logbook.h"
 #include "platform/base/clock.h"
@@ -15,9 +13,8 @@
 #include "platform/base/rng.h"
 #include "platform/http_client/caller.h"
 #include "platform/http_client/egress_rules.h"
-#include "sales/command/sale_limits.h"
+#include "sales/live_catalog/live_catalog.h"
 #include "sales/pipeline/pipeline.h"
-#include "sales/quota/quota_policies.h"
 #include "sales/read_model/order_store.h"
 #include "sales/read_model/projector.h"
 
@@ -30,9 +27,7 @@ struct agency_cloud;
 
 struct agency_parts {
   std::filesystem::path data_folder;
-  timetable const& schedule;
-  tariff const& prices;
-  sale_limits const& limits;
+  live_catalog const& catalog;
   pipeline& sales;
   projector& projected;
   order_store& orders;
@@ -41,8 +36,7 @@ struct agency_parts {
   io& files;
   rng& chance;
   logbook& book;
-  outbound::caller& way_out;  // to addresses that strangers gave
-  quota_policies const* quotas = nullptr;
+  outbound::caller& way_out;                // to addresses that strangers gave
   outbound::egress_rules callback_rules{};  // those of way_out
 };
 

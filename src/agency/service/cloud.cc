@@ -47,10 +47,7 @@ signing::verifier_terms terms_of(offices::back_office const& back,
 host::parts host_parts(agency_cloud& all) {
   auto const& with = all.with;
   return {.data_folder = with.data_folder,
-          .schedule = with.schedule,
-          .prices = with.prices,
-          .limits = with.limits,
-          .quotas = with.quotas,
+          .catalog = with.catalog,
           .sales = with.sales,
           .people = with.people,
           .offices = all.host_offices,

@@ -102,7 +102,7 @@ result<agency::task_target> target_of(offices::records const& now,
 
 // Tasks of the user that ended since the first of the month.
 std::uint64_t volume_of(agency_cloud& all, account_id user, instant now) {
-  auto const offset = all.with.schedule.operator_offset(now);
+  auto const offset = all.with.catalog.current()->schedule().operator_offset(now);
   auto const today =
       std::chrono::year_month_day{std::chrono::floor<std::chrono::days>(now + offset)};
   auto const first = std::chrono::sys_days{today.year() / today.month() / 1} - offset;

@@ -81,7 +81,7 @@ result<std::optional<host::task_payment>> task_fares::paying_task(host::fare_req
   if (!hold) {
     return std::nullopt;
   }
-  if (TRY(to_task_units(asked.due, all_.with.schedule.money)) > hold->limit) {
+  if (TRY(to_task_units(asked.due, all_.with.catalog.current()->schedule().money)) > hold->limit) {
     return refuse(refusal_code::quote_outdated);
   }
   return host::task_payment{.payment = payment_of_task(hold->user, hold->task),

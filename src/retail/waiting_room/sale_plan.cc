@@ -4,6 +4,8 @@
 #include <chrono>
 #include <iterator>
 
+#include "catalog/timetable/replacement.h"
+
 namespace chepiao {
 namespace {
 
@@ -45,9 +47,10 @@ result<void> check(sale_plan const& p, instant now) {
   return {};
 }
 
-bool covers(sale_plan const& p, departure_id id) {
+bool covers(sale_plan const& p, timetable const& schedule, departure_id id) {
   return p.first_day <= id.day && id.day <= p.last_day &&
-         (p.services.empty() || std::ranges::binary_search(p.services, id.service));
+         (p.services.empty() || std::ranges::binary_search(p.services, id.service) ||
+          replaces_one_of(schedule, id, p.services));
 }
 
 bool overlap(sale_plan const& a, sale_plan const& b) {

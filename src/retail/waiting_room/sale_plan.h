@@ -11,6 +11,8 @@
 
 namespace chepiao {
 
+struct timetable;
+
 // A sale that begins with a waiting room. Rising, never 0, never given twice.
 enum class sale_id : std::uint64_t {};
 
@@ -38,7 +40,8 @@ constexpr auto kEntriesMax = std::uint32_t{2'000'000};
 // Refusal: invalid_field, naming what contradicts the rest or is out of range.
 result<void> check(sale_plan const&, instant now);
 
-bool covers(sale_plan const&, departure_id);
+// A train stays in the sale when a later catalog version runs it as another service for a day.
+bool covers(sale_plan const&, timetable const&, departure_id);
 // Is there a departure that both cover?
 bool overlap(sale_plan const&, sale_plan const&);
 

@@ -189,14 +189,15 @@ result<known_sale> waiting_hall::find(sale_id id) const {
                     .line = s->line.figures()};
 }
 
-std::optional<sale_id> waiting_hall::sale_of(departure_id id) const {
+std::optional<sale_id> waiting_hall::sale_of(timetable const& schedule, departure_id id) const {
   auto const lock = std::shared_lock{list_mutex_};
   if (list_.empty()) {
     return std::nullopt;
   }
   auto const now = time_.now();
-  auto const found = std::ranges::find_if(
-      list_, [&](auto const& s) { return covers(s->line.plan(), id) && !s->line.is_over(now); });
+  auto const found = std::ranges::find_if(list_, [&](auto const& s) {
+    return covers(s->line.plan(), schedule, id) && !s->line.is_over(now);
+  });
   return found == list_.end() ? std::nullopt : std::optional{(*found)->line.id()};
 }
 

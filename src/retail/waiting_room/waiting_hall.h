@@ -83,7 +83,7 @@ class waiting_hall {
   std::vector<known_sale> sales() const;
   result<known_sale> find(sale_id) const;
   // The sale whose waiting room stands before this departure now.
-  std::optional<sale_id> sale_of(departure_id) const;
+  std::optional<sale_id> sale_of(timetable const&, departure_id) const;
   hall_figures figures() const;
 
   // ---- one thread at a time

@@ -6,7 +6,9 @@
 
 #include "sales/availability/coaches_run.h"
 #include "sales/availability/live_fare.h"
+#include "sales/availability/live_status.h"
 #include "sales/inventory/relay.h"
+#include "sales/live_catalog/ride.h"
 
 namespace chepiao {
 namespace {
@@ -25,7 +27,9 @@ class leg_room {
         way_{leg.way},
         run_{*by.places.schedule.find(way_.departure.service)},
         counts_{by.seats.find(way_.departure)},
-        of_{coaches_run(by.places.schedule, run_, counts_).find(leg.place_class)},
+        of_{status_of(counts_, run_, way_.from, way_.to).is_sold()
+                ? coaches_run(by.places.schedule, run_, counts_).find(leg.place_class)
+                : nullptr},
         left_{by.places.of(run_, way_.departure, counts_)},
         may_relay_{wish.relay && counts_ != nullptr && counts_->segments() == run_.segments()} {
     if (of_ != nullptr) {
@@ -41,11 +45,9 @@ class leg_room {
     return of_ == nullptr ? 0 : may_relay_ ? people : std::min(people, seated_ + standing_);
   }
 
-  // None left for all, and it runs there.
+  // None left for all, and it is sold.
   bool may_be_waited_for(std::size_t people, minor_units price_max) const {
-    auto const runs = counts_ == nullptr || (counts_->runs().from <= way_.from &&  //
-                                             way_.to <= counts_->runs().to);
-    if (!runs || of_ == nullptr || seated_ + standing_ >= people || of_->seats.size() < people) {
+    if (of_ == nullptr || seated_ + standing_ >= people || of_->seats.size() < people) {
       return false;
     }
     auto const price = price_of({way_.from, way_.to});
@@ -100,7 +102,7 @@ class leg_room {
   direct_journey const& way_;
   service const& run_;
   free_counts const* counts_;
-  class_seats const* of_;  // null: it runs without the class
+  class_seats const* of_;  // null: it is not sold, or runs without the class
   place_counts left_;
   bool may_relay_;
   std::size_t seated_ = 0;
@@ -215,7 +217,8 @@ std::vector<wish_request> seat_finder::to_wait_for(watch_wish const& wish,
                                     .from = way.from,
                                     .to = way.to,
                                     .place_class = place_class,
-                                    .standing = wish.standing};
+                                    .standing = wish.standing,
+                                    .stations = stations_of(places.schedule, way)};
     if (is_exact && is_open && out.has_room_for(asked) &&
         leg_room{*this, wish, option.legs.front()}.may_be_waited_for(wish.passengers.size(),
                                                                      wish.price_max)) {

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "retail/watch/train_wish.h"
+#include "sales/live_catalog/ride.h"
 
 namespace chepiao {
 namespace {
@@ -49,10 +50,11 @@ bool is_wanted(watch_wish const& wish, planned_journey const& way) {
 }
 
 watched_leg leg_of(timetable const& schedule, direct_journey const& way) {
-  auto const& calls = schedule.find(way.departure.service)->calls;
+  auto taken = ride_of(schedule, way);
   return {.departure = way.departure,
-          .from = schedule.find(calls[std::to_underlying(way.from)].at)->code,
-          .to = schedule.find(calls[std::to_underlying(way.to)].at)->code};
+          .from = schedule.find(taken.stations.from)->code,
+          .to = schedule.find(taken.stations.to)->code,
+          .number = std::move(taken.number)};
 }
 
 }  // namespace

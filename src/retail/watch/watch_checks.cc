@@ -1,7 +1,6 @@
 #include "retail/watch/watch_checks.h"
 
 #include <algorithm>
-#include <array>
 #include <utility>
 
 #include <fmt/format.h>
@@ -10,6 +9,7 @@
 #include "catalog/timetable/search.h"
 #include "retail/watch/refusals.h"
 #include "retail/watch/train_wish.h"
+#include "retail/watch/watch_options.h"
 #include "sales/command/refusals.h"
 #include "sales/inventory/refusals.h"
 
@@ -105,9 +105,7 @@ std::optional<refusal_id> timetable_failure(timetable const& schedule,
     return refusal_code::watched_station_unknown;
   }
   auto const still_runs = [&](watched_trip const& trip) {
-    return std::ranges::all_of(std::array{trip.first.departure, trip.then.departure}, [&](auto id) {
-      return schedule.find(id.service) != nullptr && schedule.runs(id);
-    });
+    return way_of(schedule, trip.first) && way_of(schedule, trip.then);
   };
   auto const has_trains =
       std::ranges::any_of(wish.trips, still_runs) ||

@@ -30,6 +30,7 @@ struct watched_leg {
   departure_id departure;
   std::string from;
   std::string to;
+  std::string number = {};  // to find the train under another service id; empty in release 0.1.0
   friend bool operator==(watched_leg const&, watched_leg const&) = default;
 };
 // A journey with one change of train.

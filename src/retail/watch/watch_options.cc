@@ -7,6 +7,7 @@
 
 #include "catalog/timetable/boarding_day.h"
 #include "retail/watch/train_wish.h"
+#include "sales/live_catalog/ride.h"
 
 namespace chepiao {
 namespace {
@@ -40,28 +41,6 @@ direct_journey way_on(timetable const& schedule,
           .to = to,
           .departs = schedule.departs_at(run, id.day, from),
           .arrives = schedule.arrives_at(run, id.day, to)};
-}
-
-// Nothing when the timetable has it no longer.
-std::optional<direct_journey> way_of(timetable const& schedule, watched_leg const& leg) {
-  auto const* const run = schedule.find(leg.departure.service);
-  auto const from = schedule.station_by_code(leg.from);
-  auto const to = schedule.station_by_code(leg.to);
-  if (run == nullptr || !from || !to || !schedule.runs(leg.departure)) {
-    return std::nullopt;
-  }
-  auto gets_on = std::optional<stop_index>{};
-  for (auto i = std::size_t{0}; i < run->calls.size(); ++i) {
-    auto const& stop = run->calls[i];
-    auto const here = stop_index{static_cast<std::uint16_t>(i)};
-    if (gets_on && stop.at == *to && stop.alights) {
-      return way_on(schedule, *run, leg.departure, *gets_on, here);
-    }
-    if (stop.at == *from && stop.boards) {
-      gets_on = here;
-    }
-  }
-  return std::nullopt;
 }
 
 class option_search {
@@ -212,6 +191,17 @@ class option_search {
 };
 
 }  // namespace
+
+std::optional<direct_journey> way_of(timetable const& schedule, watched_leg const& leg) {
+  auto const from = schedule.station_by_code(leg.from);
+  auto const to = schedule.station_by_code(leg.to);
+  if (!from || !to) {
+    return std::nullopt;
+  }
+  return find_ride(
+      schedule,
+      {.way = {.departure = leg.departure}, .number = leg.number, .stations = {*from, *to}});
+}
 
 std::vector<watch_option> options_of(timetable const& schedule,
                                      sale_limits const& limits,

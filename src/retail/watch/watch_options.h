@@ -35,6 +35,9 @@ struct watch_option {
   instant departs() const { return legs.front().way.departs; }
 };
 
+// A leg of a trip as it runs now; nothing when the timetable has it no longer.
+std::optional<direct_journey> way_of(timetable const&, watched_leg const&);
+
 // All of them, best liked first: trains that go just as wished, then tickets for a longer way on
 // these, then trips with a change. At most kWatchOptionsMax. None where no train runs so, or it has
 // left.

@@ -8,6 +8,7 @@
 #include "retail/watch/watch_order.h"
 #include "retail/watch_rules/lasting_refusal.h"
 #include "sales/inventory/seat_wish.h"
+#include "sales/live_catalog/ride.h"
 
 namespace chepiao {
 namespace {
@@ -74,7 +75,8 @@ watch_find find_of(watch_job const& job, watch_option const& option) {
   return out;
 }
 
-std::vector<leg_request> legs_of(watch_option const& option,
+std::vector<leg_request> legs_of(timetable const& schedule,
+                                 watch_option const& option,
                                  watch_chance const& chance,
                                  watch_wish const& wish) {
   auto const liked = parse_seat_wish(wish.seats).value_or(seat_wish{});  // read when it was made
@@ -85,7 +87,8 @@ std::vector<leg_request> legs_of(watch_option const& option,
                                                .to = leg.way.to,
                                                .place_class = leg.place_class,
                                                .seats = {},
-                                               .wish = liked});
+                                               .wish = liked,
+                                               .stations = stations_of(schedule, leg.way)});
     asked.standing = wish.standing ? standing_choice::if_no_seat : standing_choice::never;
     asked.relay_parts_max = chance.relay[out.size() - 1] ? kWatchRelayParts : std::uint8_t{1};
   }
@@ -100,6 +103,7 @@ watchman::watchman(parts with)
 void watchman::begin(std::function<found_out(account_id, watch_id)> const& find_out) {
   auto left = with_.records.watching();
   auto const lock = std::lock_guard{mutex_};
+  follow_catalog();
   auto ordered = std::vector<order_step>{};
   auto waiting = std::vector<std::pair<place_in_line, std::optional<order_view>>>{};
   for (auto const& each : left) {  // what is ordered elsewhere while it asks is heard of
@@ -112,16 +116,9 @@ void watchman::begin(std::function<found_out(account_id, watch_id)> const& find_
       inbox_.ignore(each.id);
       continue;
     }
-    auto options = options_of(with_.schedule, with_.limits, each.wish, with_.time.now());
-    waiting.emplace_back(place_of(each), std::move(now.waiting));
-    // The timetable or the sale's rules may have changed since the job was created.
-    auto const party = check_watch_party(each.wish, with_.limits);
-    auto const failure = !party ? party.error().code
-                         : options.empty()
-                             ? timetable_failure(with_.schedule, each, with_.time.now())
-                             : std::nullopt;
-    take_in(std::move(each), std::move(options));
-    jobs_.at(waiting.back().first).failure = failure;
+    auto const place = place_of(each);
+    waiting.emplace_back(place, std::move(now.waiting));
+    find_options(place, take_in(std::move(each), {}));
     if (now.order) {
       ordered.push_back({*now.order, order_status::reserved});
     }
@@ -131,6 +128,33 @@ void watchman::begin(std::function<found_out(account_id, watch_id)> const& find_
     find_again(place, order);
   }
   write_changes();
+}
+
+void watchman::follow_catalog() {
+  auto current = with_.catalog.current();
+  if (current == catalog_) {
+    return;
+  }
+  catalog_ = std::move(current);
+  for (auto& [place, job] : jobs_) {
+    job.is_outdated = true;
+    to_look_after_.insert(place);
+  }
+}
+
+// Not while the job is asking: the answer refers to an option by its position.
+void watchman::find_options(place_in_line place, live_job& job) {
+  auto const now = with_.time.now();
+  auto const& schedule = catalog_->schedule();
+  departures_.erase(place, job.options);
+  job.options = options_of(schedule, catalog_->limits, job.what.wish, now);
+  job.is_outdated = false;
+  departures_.insert(place, job.options);
+  if (auto const party = check_watch_party(job.what.wish, catalog_->limits); !party) {
+    job.failure = party.error().code;
+  } else if (job.options.empty()) {
+    job.failure = timetable_failure(schedule, job.what, now);
+  }
 }
 
 bool watchman::waits_for_its_group(watch_job const& job) const {
@@ -146,15 +170,16 @@ void watchman::look_after_all_of(place_in_line place, live_job const& job) {
   to_look_after_.insert(others.begin(), others.end());
 }
 
-void watchman::take_in(watch_job job, std::vector<watch_option> options) {
+watchman::live_job& watchman::take_in(watch_job job, std::vector<watch_option> options) {
   auto const place = place_of(job);
   inbox_.listen_for(job.id);
   departures_.insert(place, options);
   groups_.insert(job);
-  job.wish.trips = std::vector<watched_trip>{};  // they are among the options
   places_.insert_or_assign(place.second, place);
-  jobs_.insert_or_assign(place, live_job{.what = std::move(job), .options = std::move(options)});
   to_look_after_.insert(place);
+  return jobs_
+      .insert_or_assign(place, live_job{.what = std::move(job), .options = std::move(options)})
+      .first->second;
 }
 
 void watchman::take_out(place_in_line place) {
@@ -197,9 +222,11 @@ result<watch_job> watchman::add(account_id account, watch_id id, watch_wish wish
                        .wish = std::move(wish),
                        .created_at = now,
                        .news = {{.at = now, .what = watch_news::step::begun}}};
-  auto options = options_of(with_.schedule, with_.limits, job.wish, now);  // may take a while
+  auto const version = with_.catalog.current();
+  auto options =
+      options_of(version->schedule(), version->limits, job.wish, now);  // may take a while
   auto const tally = options.empty() || !job.wish.services.empty() || !job.wish.not_services.empty()
-                         ? tally_trains(with_.schedule, job.wish, now)
+                         ? tally_trains(version->schedule(), job.wish, now)
                          : match_tally{};
   job.wish.unmatched_services = tally.unmatched_trains();
   std::ranges::copy(tally.unmatched_exclusions(), std::back_inserter(job.wish.unmatched_services));
@@ -208,7 +235,7 @@ result<watch_job> watchman::add(account_id account, watch_id id, watch_wish wish
     return known->account == account ? result<watch_job>{*known}
                                      : refuse(refusal_code::idempotency_key_reused);
   }
-  TRY(check_watch_party(job.wish, with_.limits));
+  TRY(check_watch_party(job.wish, version->limits));
   if (options.empty()) {
     return std::unexpected{no_train_refusal(tally.obstacle())};
   }
@@ -221,7 +248,8 @@ result<watch_job> watchman::add(account_id account, watch_id id, watch_wish wish
     job.wish.asks_as = asks_as(jobs_.at(others.front()).what);
   }
   with_.records.add(job);
-  take_in(job, std::move(options));
+  follow_catalog();
+  take_in(job, std::move(options)).is_outdated = version != catalog_;
   wake_();
   return job;
 }
@@ -275,6 +303,7 @@ void watchman::on_durable(std::uint64_t, shared_records const& records) {
 
 milliseconds watchman::work() {
   auto const lock = std::lock_guard{mutex_};
+  follow_catalog();
   take_answers();
   departures_.add_changed(with_.sales.seats(), to_look_after_);
   auto const now = with_.time.now();
@@ -305,6 +334,9 @@ void watchman::look_after(place_in_line place, live_job& job) {
   if (job.is_asking || job.is_deposit_paid || waits_for_its_group(job.what)) {
     return;  // what comes of it is looked after
   }
+  if (job.is_outdated && !job.failure) {
+    find_options(place, job);
+  }
   if (job.failure) {
     return stop_failed(place, job);
   }
@@ -313,11 +345,14 @@ void watchman::look_after(place_in_line place, live_job& job) {
     return end(place, {.at = now, .what = watch_news::step::over});
   }
   if (job.rests_until <= now) {
-    auto const find = seat_finder{
-        {with_.schedule, with_.limits, with_.quotas, now}, with_.prices, with_.sales.seats()};
+    auto const find =
+        seat_finder{{catalog_->schedule(), catalog_->limits, catalog_->quotas.get(), now},
+                    catalog_->prices(),
+                    with_.sales.seats()};
     if (auto const chance = find(job.what.wish, job.options)) {
       if (job.what.wish.only_tell) {
-        if (with_.tell && !with_.tell(find_of(job.what, job.options[chance->option]))) {
+        if (with_.tell &&
+            !with_.tell(catalog_->schedule(), find_of(job.what, job.options[chance->option]))) {
           job.rests_until = now + kShortRest;
           return remember_when_due(place, job);
         }
@@ -338,7 +373,8 @@ void watchman::look_after(place_in_line place, live_job& job) {
 void watchman::stop_failed(place_in_line place, live_job& job) {
   auto const now = with_.time.now();
   if (with_.notify_failure &&
-      !with_.notify_failure({job.what.account, job.what.wish, *job.failure})) {
+      !with_.notify_failure(catalog_->schedule(),
+                            {job.what.account, job.what.wish, *job.failure})) {
     job.rests_until = now + kShortRest;
     remember_when_due(place, job);
     return;
@@ -371,7 +407,7 @@ sales::order_request watchman::order_for(watch_job const& job,
   return {
       .order = order_id_for(job.id, with_.time.now()),
       .account = job.account,
-      .legs = legs_of(option, chance, job.wish),
+      .legs = legs_of(catalog_->schedule(), option, chance, job.wish),
       .passengers = {people.begin(), people.begin() + static_cast<std::ptrdiff_t>(chance.people)},
       .instead_of = waiting_order_of(job)};
 }
@@ -489,7 +525,8 @@ watch_news watchman::news(watch_news::step what, watch_option const& of, std::st
           .what = what,
           .why = std::move(why),
           .departure = first.way.departure,
-          .place_class = with_.schedule.place_classes[std::to_underlying(first.place_class)].code};
+          .place_class =
+              catalog_->schedule().place_classes[std::to_underlying(first.place_class)].code};
 }
 
 void watchman::write_changes() {

@@ -12,8 +12,6 @@
 #include <utility>
 #include <vector>
 
-#include "catalog/fare/tariff.h"
-#include "catalog/timetable/timetable.h"
 #include "platform/base/clock.h"
 #include "platform/base/result.h"
 #include "retail/watch/seat_finder.h"
@@ -23,9 +21,9 @@
 #include "retail/watch/watch_options.h"
 #include "retail/watch/watch_records.h"
 #include "retail/watch/watched_departures.h"
+#include "sales/live_catalog/live_catalog.h"
 #include "sales/orders/order_service.h"
 #include "sales/pipeline/pipeline.h"
-#include "sales/quota/quota_policies.h"
 
 namespace chepiao {
 
@@ -53,6 +51,8 @@ struct watch_failure {
 // when the engine has forgotten the key: whatever another node orders is heard of through the
 // journal. Letters about orders follow from the journal, too, and are none of its affair.
 //
+// After a change of the catalog each job searches its trains again, in its turn.
+//
 // Of a group of jobs one orders. They share the key of the first of them and ask one at a time.
 //
 // A job may join the waitlist where nothing is to be had, and looks on until the deposit is paid:
@@ -61,18 +61,15 @@ struct watch_failure {
 class watchman final : public durable_listener {
  public:
   struct parts {
-    timetable const& schedule;
-    tariff const& prices;
-    sale_limits const& limits;
-    quota_policies const* quotas = nullptr;  // null: whoever comes first has what is free
-    pipeline& sales;                         // stops before this ends
+    live_catalog const& catalog;
+    pipeline& sales;  // stops before this ends
     watch_records& records;
     clock const& time;
     // Seats were seen. Called by work(), which waits for it; must not throw. False: it could not be
     // written down, so it is said again a little later. Empty: nobody is told.
-    std::function<bool(watch_find const&)> tell = {};
+    std::function<bool(timetable const&, watch_find const&)> tell = {};
     // Notifies the owner of a job that cannot succeed. Same contract as `tell`.
-    std::function<bool(watch_failure const&)> notify_failure = {};
+    std::function<bool(timetable const&, watch_failure const&)> notify_failure = {};
   };
   explicit watchman(parts);
 
@@ -110,16 +107,19 @@ class watchman final : public durable_listener {
   struct live_job {
     watch_job what;
     std::vector<watch_option> options;
-    instant rests_until{};                        // after a refusal that is no train's fault
-    instant due{};                                // when it is looked after though nothing changes
-    bool is_asking = false;                       // an order is under way
-    bool is_deposit_paid = false;                 // of its order on the waitlist
-    std::optional<refusal_id> not_joined = {};    // why it was not let on it last
-    std::optional<refusal_id> failure = {};       // why it is about to be stopped
+    instant rests_until{};         // after a refusal that is no train's fault
+    instant due{};                 // when it is looked after though nothing changes
+    bool is_outdated = false;      // the options are those of an earlier catalog version
+    bool is_asking = false;        // an order is under way
+    bool is_deposit_paid = false;  // of its order on the waitlist
+    std::optional<refusal_id> not_joined = {};  // why it was not let on it last
+    std::optional<refusal_id> failure = {};     // why it is about to be stopped
   };
 
+  void follow_catalog();
+  void find_options(place_in_line, live_job&);
   bool waits_for_its_group(watch_job const&) const;
-  void take_in(watch_job, std::vector<watch_option>);
+  live_job& take_in(watch_job, std::vector<watch_option>);
   void take_out(place_in_line);
   // With its group, if it has what was wanted.
   void end(place_in_line, watch_news, std::optional<order_id> = {});
@@ -156,6 +156,7 @@ class watchman final : public durable_listener {
   sales::order_service orders_;
   std::function<void()> wake_;
   mutable std::mutex mutex_;
+  shared_catalog catalog_;  // the version that work() saw last
   std::map<place_in_line, live_job> jobs_;
   std::unordered_map<watch_id, place_in_line> places_;  // of all jobs_
   watch_groups groups_;                                 // likewise

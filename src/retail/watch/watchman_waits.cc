@@ -52,12 +52,12 @@ void watchman::join(place_in_line place, live_job& job, std::vector<wish_request
   ++asking_;
   job.what.waits.order = id;
   write_down(job);
-  joining_.emplace_back(place,
-                        join_waitlist{.order = id,
-                                      .account = job.what.account,
-                                      .wishes = std::move(wishes),
-                                      .passengers = job.what.wish.passengers,
-                                      .until = {.before = with_.limits.waitlist.cut_offs.front()}});
+  joining_.emplace_back(
+      place, join_waitlist{.order = id,
+                           .account = job.what.account,
+                           .wishes = std::move(wishes),
+                           .passengers = job.what.wish.passengers,
+                           .until = {.before = catalog_->limits.waitlist.cut_offs.front()}});
 }
 
 void watchman::ask_to_join() {
@@ -85,11 +85,12 @@ void watchman::take_joined(live_job& job, order_view const& made, bool is_news) 
   }
   auto const& best = made.waits_for->wishes.front();
   write_down(
-      job, watch_news{.at = with_.time.now(),
-                      .what = watch_news::step::joined,
-                      .departure = best.departure,
-                      .place_class =
-                          with_.schedule.place_classes[std::to_underlying(best.place_class)].code});
+      job, watch_news{
+               .at = with_.time.now(),
+               .what = watch_news::step::joined,
+               .departure = best.departure,
+               .place_class =
+                   catalog_->schedule().place_classes[std::to_underlying(best.place_class)].code});
 }
 
 void watchman::take_not_joined(live_job& job, refusal const& why) {

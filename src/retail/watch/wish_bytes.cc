@@ -18,10 +18,14 @@ void write(wire::Leg& out, watched_leg const& leg) {
   out.set_day(leg.departure.day.days);
   out.set_from(leg.from);
   out.set_to(leg.to);
+  out.set_number(leg.number);
 }
 
 watched_leg read(wire::Leg const& in) {
-  return {.departure = {service_id{in.service()}, {in.day()}}, .from = in.from(), .to = in.to()};
+  return {.departure = {service_id{in.service()}, {in.day()}},
+          .from = in.from(),
+          .to = in.to(),
+          .number = in.number()};
 }
 
 }  // namespace

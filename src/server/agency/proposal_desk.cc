@@ -33,7 +33,8 @@ result<told> propose_tasks(asking const& a) {
   auto const fields = json_fields{body, ""};
   TRY(fields.only({"text"}));
   auto const said = TRY(fields.text("text", intents::kSaidMax));
-  auto const& schedule = a.all.with.schedule;
+  auto const version = a.all.with.catalog.current();
+  auto const& schedule = version->schedule();
   auto const letters = host::class_letters{schedule};
   auto const sign_of = [&](place_class_id id) {
     auto const letter = letters.of(id);

@@ -115,7 +115,9 @@ json::array all_of(agency_cloud const& all, Rows const& rows) {
 }  // namespace
 
 json::value time_text(agency_cloud const& all, std::optional<instant> at) {
-  return at ? json::value(to_rfc3339(*at, all.with.schedule.operator_offset(*at))) : json::value{};
+  return at ? json::value(
+                  to_rfc3339(*at, all.with.catalog.current()->schedule().operator_offset(*at)))
+            : json::value{};
 }
 
 json::object wire_text_of(agency_cloud& all, bureau::task_row const& task) {

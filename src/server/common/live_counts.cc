@@ -34,12 +34,7 @@ struct live_counts::mailbox {
   bell_thread worker{"live", {.pause = kPause, .sleep_max = kLookAround}};
 };
 
-live_counts::live_counts(live_feed& feed) : feed_{feed}, mailbox_{std::make_shared<mailbox>()} {
-  mailbox_->worker.start([this] {
-    send_changes();
-    return milliseconds::max();
-  });
-}
+live_counts::live_counts(live_feed& feed) : feed_{feed}, mailbox_{std::make_shared<mailbox>()} {}
 
 live_counts::~live_counts() {
   mailbox_->worker.stop();
@@ -50,6 +45,13 @@ live_counts::~live_counts() {
 bool live_counts::follow(departure_id departure,
                          std::shared_ptr<http::event_stream> stream,
                          std::function<std::string()> render) {
+  // Not in the constructor: a thread inherits the low priority of the one that prepares a version.
+  std::call_once(started_, [this] {
+    mailbox_->worker.start([this] {
+      send_changes();
+      return milliseconds::max();
+    });
+  });
   auto joined = std::make_shared<follower>();
   joined->stream = std::move(stream);
   joined->render = std::move(render);
@@ -70,6 +72,11 @@ bool live_counts::follow(departure_id departure,
   return true;
 }
 
+void live_counts::end_streams() {
+  has_ended_ = true;
+  mailbox_->worker.ring();
+}
+
 void live_counts::send_changes() {
   auto due = std::vector<std::pair<std::shared_ptr<follower>, std::uint64_t>>{};
   {
@@ -82,7 +89,14 @@ void live_counts::send_changes() {
     }
   }
   for (auto const& [each, seq] : due) {
-    each->stream->send("availability", each->render(), std::to_string(seq));
+    if (!has_ended_) {
+      each->stream->send("availability", each->render(), std::to_string(seq));
+    }
+  }
+  if (has_ended_) {
+    for (auto const& each : std::exchange(followers_, {})) {
+      each->stream->close();
+    }
   }
   std::erase_if(followers_, [](auto const& each) { return !each->stream->open(); });
 }

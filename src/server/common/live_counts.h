@@ -1,8 +1,10 @@
 #pragma once
 
+#include <atomic>
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <mutex>
 #include <string>
 #include <vector>
 
@@ -26,6 +28,9 @@ class live_counts {
               std::shared_ptr<http::event_stream>,
               std::function<std::string()> render);
 
+  // Closes all streams, and any that follow later. Does not wait for that.
+  void end_streams();
+
  private:
   struct flag;
   struct follower;
@@ -34,6 +39,8 @@ class live_counts {
 
   live_feed& feed_;
   std::shared_ptr<mailbox> mailbox_;
+  std::once_flag started_;
+  std::atomic<bool> has_ended_{false};
   std::vector<std::shared_ptr<follower>> followers_;  // of the worker only
 };
 

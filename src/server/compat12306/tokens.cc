@@ -30,6 +30,28 @@ std::string subject_of(timetable const& schedule, service const& run, ticket_str
   return "stretch " + code(s.from) + ' ' + code(s.to);
 }
 
+// The low bits of a station's id. They only guide the search: the signature names the stations.
+std::uint64_t hint_of(service const& run, stop_index at) {
+  return static_cast<std::uint16_t>(std::to_underlying(run.calls[std::to_underlying(at)].at));
+}
+
+// The stops with these hints, for a token that was made before stops were added or removed.
+std::optional<ticket_stretch> stretch_by_hints(service const& run,
+                                               departure_id departure,
+                                               std::uint64_t stops) {
+  auto from = std::optional<stop_index>{};
+  for (auto i = std::size_t{0}; i < run.calls.size(); ++i) {
+    auto const here = stop_index{static_cast<std::uint16_t>(i)};
+    if (from && hint_of(run, here) == static_cast<std::uint16_t>(stops >> 32U)) {
+      return ticket_stretch{.departure = departure, .from = *from, .to = here};
+    }
+    if (hint_of(run, here) == stops >> 48U) {
+      from = here;
+    }
+  }
+  return std::nullopt;
+}
+
 std::string subject_of(account_id account) {
   auto out = std::string{"traveller "};
   append_hex(out, std::to_underlying(account));
@@ -42,8 +64,11 @@ std::string token_of(keyed_hash const& key, timetable const& schedule, ticket_st
   auto digits = std::string{};
   append_hex(digits, std::uint64_t{std::to_underlying(s.departure.service)} << 32U |
                          static_cast<std::uint32_t>(s.departure.day.days));
-  append_hex(digits, std::uint64_t{std::to_underlying(s.from)} << 16U | std::to_underlying(s.to));
-  return signed_digits(key, subject_of(schedule, *schedule.find(s.departure.service), s), digits);
+  auto const& run = *schedule.find(s.departure.service);
+  append_hex(digits, hint_of(run, s.from) << 48U | hint_of(run, s.to) << 32U |
+                         std::uint64_t{std::to_underlying(s.from)} << 16U |
+                         std::to_underlying(s.to));
+  return signed_digits(key, subject_of(schedule, run, s), digits);
 }
 
 std::optional<ticket_stretch> stretch_in(keyed_hash const& key,
@@ -60,12 +85,18 @@ std::optional<ticket_stretch> stretch_in(keyed_hash const& key,
       .from = stop_index{static_cast<std::uint16_t>(stops >> 16U)},
       .to = stop_index{static_cast<std::uint16_t>(stops)}};
   auto const* const run = schedule.find(out.departure.service);
-  if (run == nullptr || out.from >= out.to || std::to_underlying(out.to) >= run->calls.size() ||
-      !schedule.runs(out.departure) ||
-      !digits_in(key, subject_of(schedule, *run, out), token, 2 * kNumberDigits)) {
+  if (run == nullptr || !schedule.runs(out.departure)) {
     return std::nullopt;
   }
-  return out;
+  auto const is_signed = [&](ticket_stretch const& s) {
+    return s.from < s.to && std::to_underlying(s.to) < run->calls.size() &&
+           digits_in(key, subject_of(schedule, *run, s), token, 2 * kNumberDigits);
+  };
+  if (is_signed(out)) {
+    return out;
+  }
+  auto const moved = stretch_by_hints(*run, out.departure, stops);
+  return moved && is_signed(*moved) ? moved : std::nullopt;
 }
 
 std::string token_of(keyed_hash const& key, account_id account, passenger_id who) {

@@ -22,7 +22,7 @@ struct ticket_stretch {
 };
 // Requires stops of the departure.
 std::string token_of(keyed_hash const&, timetable const&, ticket_stretch const&);
-// Nothing for what was not made here, or before the departure ran otherwise.
+// Nothing for what was not made here, or if the departure no longer calls at both stations.
 std::optional<ticket_stretch> stretch_in(keyed_hash const&,
                                          timetable const&,
                                          std::string_view token);

@@ -245,7 +245,8 @@ void abuse_filter::hear(event const& happened, instant at) {
   if (auto const* const held = std::get_if<order_reserved>(&happened);
       held && !held->tickets.empty()) {
     auto const departure = held->tickets.front().departure;
-    auto const* const train = parts_.schedule.find(departure.service);
+    auto const version = parts_.catalog.current();
+    auto const* const train = version->schedule().find(departure.service);
     auto taken = seat_circles::seats_held{.order = held->order,
                                           .account = held->account,
                                           .departure = departure,
@@ -256,7 +257,7 @@ void abuse_filter::hear(event const& happened, instant at) {
       taken.documents.push_back(ticket.document);
     }
     if (train != nullptr) {
-      watch_.held(taken, seats_of(parts_.schedule.formation_of(*train)), at);
+      watch_.held(taken, seats_of(version->schedule().formation_of(*train)), at);
     }
   } else if (auto const* const paid = std::get_if<payment_captured>(&happened)) {
     watch_.paid(paid->order, at);

@@ -4,7 +4,6 @@
 #include <memory>
 #include <string>
 
-#include "catalog/timetable/timetable.h"
 #include "identity/abuse/challenge_desk.h"
 #include "identity/abuse/device_names.h"
 #include "identity/abuse/sentry.h"
@@ -13,6 +12,7 @@
 #include "platform/base/rng.h"
 #include "platform/http_server/server.h"
 #include "platform/runtime/worker_pool.h"
+#include "sales/live_catalog/live_catalog.h"
 #include "sales/pipeline/pipeline.h"
 #include "server/middleware/slow_lane.h"
 
@@ -29,7 +29,7 @@ struct abuse_filter_settings {
 class abuse_filter final : public durable_listener {
  public:
   struct parts {
-    timetable const& schedule;
+    live_catalog const& catalog;
     identity const& people;
     clock const& time;
     rng& chance;

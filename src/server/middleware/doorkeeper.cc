@@ -12,7 +12,7 @@ result<std::optional<hall_admission>> doorkeeper::check(
     std::vector<departure_id> const& wanted) const {
   auto out = std::optional<hall_admission>{};
   for (auto const id : wanted) {
-    auto const sale = hall.sale_of(id);
+    auto const sale = hall.sale_of(schedule, id);
     if (!sale) {
       continue;
     }

@@ -16,6 +16,7 @@ namespace chepiao::api {
 // Stands before what a sale with a waiting room sells, and turns away who was not let in before
 // that costs anything.
 struct doorkeeper {
+  timetable const& schedule;
   waiting_hall const& hall;
   admission_seal const& seal;
   clock const& time;

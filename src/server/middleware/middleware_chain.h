@@ -15,7 +15,7 @@ namespace chepiao::api {
 //
 //   metrics -> load shedding -> authentication -> abuse filter -> authorization -> audit -> handler
 //
-// Use it before the HTTP server starts. The stages outlive the routes.
+// The stages outlive the routes.
 struct middleware_chain {
   identity const& accounts;
   request_metrics& metrics;
@@ -23,9 +23,9 @@ struct middleware_chain {
   abuse_filter& abuse;
   audit_recorder audit;
 
-  // Throws std::logic_error for a permission that does not exist.
+  // Before the HTTP server starts. Throws std::logic_error for a permission that does not exist.
   http::route build(route_row) const;
-  // For adapters whose requests are measured by the routes that they call.
+  // At any time, for routes whose requests are measured elsewhere.
   http::route build_without_metrics(route_row) const;
 };
 

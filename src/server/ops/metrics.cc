@@ -270,6 +270,8 @@ outcome get_metrics::operator()(http::request const&) const {
   list.counter("chepiao_clock_jumps_total", "Times that the machine's clock was set meanwhile.",
                time.jumps());
   add_pipeline(list, sales);
+  list.gauge("chepiao_catalog_version", "The number of the catalog version in force.",
+             std::uint64_t{std::to_underlying(catalog.current()->version)});
   add_shed(list, sales, entrance);
   add_projection(list, projected, readers);
   add_people(list, people);

@@ -12,6 +12,7 @@
 #include "platform/runtime/service_failures.h"
 #include "platform/runtime/worker_pool.h"
 #include "retail/waiting_room/waiting_hall.h"
+#include "sales/live_catalog/live_catalog.h"
 #include "sales/pipeline/pipeline.h"
 #include "sales/read_model/projector.h"
 #include "server/middleware/load_shedder.h"
@@ -41,6 +42,7 @@ struct get_metrics {
   outbound::outbox const* letters;
   agency_cloud const* agencies;
   service_failures const& failures;
+  live_catalog const& catalog;
   outcome operator()(http::request const&) const;
 };
 

@@ -11,6 +11,7 @@
 #include "identity/accounts/traveller_ids.h"
 #include "sales/command/refusals.h"
 #include "sales/inventory/relay.h"
+#include "sales/live_catalog/ride.h"
 #include "server/common/json_body.h"
 #include "server/common/stretch.h"
 
@@ -189,7 +190,8 @@ result<leg_request> read_leg(timetable const& schedule,
                          .from = stretch.from,
                          .to = stretch.to,
                          .place_class = place_class,
-                         .seats = std::move(seats)};
+                         .seats = std::move(seats),
+                         .stations = stations_of(*departure.run, stretch.from, stretch.to)};
   TRY(read_places(fields, leg));
   return leg;
 }

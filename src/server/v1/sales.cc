@@ -125,7 +125,7 @@ result<http::response> list_sales::operator()(http::request const& request) cons
   if (auto const text = request.query_value("departure_id")) {
     auto const departure = parse_departure_id(*text);
     if (!departure) return refuse(refusal_code::unknown_departure, "departure_id");
-    std::erase_if(all, [&](auto const& each) { return !covers(each.plan, *departure); });
+    std::erase_if(all, [&](auto const& each) { return !covers(each.plan, schedule, *departure); });
   }
   auto const now = time.now();
   auto out = std::string{"{\"sales\":["};

@@ -110,6 +110,9 @@ outcome get_settings::operator()(http::request const&) const {
     out += '}';
   }
   out += ']';
+  append_flag(out, "has_trains", std::ranges::any_of(schedule.services, [](service const& each) {
+                return !each.calls.empty();
+              }));
   append_flag(out, "sample_data", facts.sample_data);
   append_flag(out, "fares_assumed", prices.assumed);
   append_flag(out, "demo", facts.demo);

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "sales/command/refusals.h"
+#include "sales/live_catalog/ride.h"
 #include "server/common/json_body.h"
 #include "server/common/stretch.h"
 #include "server/v1/new_order.h"
@@ -36,7 +37,8 @@ result<wish_request> read_wish(timetable const& schedule,
                       .from = stretch.from,
                       .to = stretch.to,
                       .place_class = place_class,
-                      .standing = standing};
+                      .standing = standing,
+                      .stations = stations_of(*departure.run, stretch.from, stretch.to)};
 }
 
 std::vector<leg_request> journeys_of(std::vector<wish_request> const& wishes) {

@@ -11,9 +11,7 @@ agency_module::agency_module(module_environment const& env,
                              outbound::caller& callback_client)
     : overrides_{env.overrides},
       dependencies_{.data_folder = env.config.folder,
-                    .schedule = *env.config.catalog.schedule,
-                    .prices = *env.config.catalog.prices,
-                    .limits = env.config.sales.limits,
+                    .catalog = env.catalog,
                     .sales = sales,
                     .projected = read_model.projection,
                     .orders = *read_model.orders,
@@ -23,7 +21,6 @@ agency_module::agency_module(module_environment const& env,
                     .chance = env.random,
                     .book = accounts.audit_log,
                     .way_out = callback_client,
-                    .quotas = env.config.quotas.get(),
                     .callback_rules = {.ports = env.config.callback_ports,
                                        .networks = env.config.callback_networks}} {}
 

@@ -3,33 +3,27 @@
 #include <functional>
 #include <memory>
 
-#include "catalog/routing/planner.h"
 #include "platform/runtime/worker_pool.h"
 #include "retail/documents/rail_seal.h"
 #include "retail/documents/ticket_seal.h"
 #include "retail/waiting_room/admission_seal.h"
 #include "sales/read_model/live_feed.h"
 #include "server/common/account_keys.h"
-#include "server/common/live_counts.h"
-#include "server/common/search_answers.h"
-#include "server/common/wire_names.h"
 #include "server/middleware/load_shedder.h"
 #include "server/wiring/identity_modules.h"
+#include "server/wiring/route_generations.h"
 #include "server/wiring/server_module.h"
 
 namespace chepiao::app {
 
-// The caches, signing keys and thread pools that HTTP handlers share. Only routes.cc
-// sees them all; a handler gets the ones it uses.
+// The signing keys and thread pools that HTTP handlers share across catalog versions. Only
+// routes.cc sees them all; a handler gets the ones it uses.
 struct api_resources {
   api_resources(
       module_environment const&, pipeline&, live_feed&, identity const&, oidc::sign_on const*);
 
-  api::public_facts facts;
-  api::wire_names names;
+  route_generations generations;
   api::account_keys keys;
-  api::search_answers searches;
-  planner plan;
   api::load_shedder shedder;
   std::function<http::server_figures()> http_figures;  // for /metrics; may be empty
   ticket_seal ticket_signer;
@@ -41,10 +35,10 @@ struct api_resources {
   api::worker_pool printers{{.threads = 1, .queue_max = 32}};  // a page takes some milliseconds
   api::worker_pool signers{{.threads = 1, .queue_max = 256}};  // of requests to payment providers
   api::worker_pool audit_writer{{.threads = 1, .queue_max = 64}};
-  api::live_counts live;
 };
 
-// Owns the handlers' resources. Threads: the five pools and the live availability feed.
+// Owns the handlers' resources. Threads: the five pools, the live availability feed, and the one
+// that frees old catalog versions.
 class api_module final : public server_module {
  public:
   api_module(module_environment const& env,

@@ -37,7 +37,7 @@ void sign_in_module::start() {
 abuse_module::abuse_module(module_environment const& env,
                            identity const& accounts,
                            pipeline const& sales)
-    : filter{{.schedule = *env.config.catalog.schedule,
+    : filter{{.catalog = env.catalog,
               .people = accounts,
               .time = env.time,
               .chance = env.random,

@@ -3,10 +3,11 @@
 namespace chepiao::app {
 
 void jobs_module::start() {
-  auto const& schedule = *env_.config.catalog.schedule;
   board_.emplace(env_.overrides.daily_jobs ? *env_.overrides.daily_jobs : list_jobs_(),
                  env_.config.folder / "jobs", env_.files, env_.time,
-                 [&schedule](instant now, int days) {
+                 [&catalog = env_.catalog](instant now, int days) {
+                   auto const version = catalog.current();
+                   auto const& schedule = version->schedule();
                    return schedule.day_start(schedule.today(now) + days);
                  });
   if (env_.overrides.with_timers) {

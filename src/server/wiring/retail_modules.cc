@@ -29,20 +29,17 @@ watch_module::watch_module(module_environment const& env,
                            identity& accounts,
                            notify_module& notifications)
     : records{env.config.folder},
-      scheduler{{.schedule = *env.config.catalog.schedule,
-                 .prices = *env.config.catalog.prices,
-                 .limits = env.config.sales.limits,
-                 .quotas = env.config.quotas.get(),
+      scheduler{{.catalog = env.catalog,
                  .sales = sales,
                  .records = records,
                  .time = env.time,
                  .tell =
-                     [this](watch_find const& found) {
-                       return notify(found, outbound::letter_kind::seats_seen);
+                     [this](timetable const& schedule, watch_find const& found) {
+                       return notify(schedule, found, outbound::letter_kind::seats_seen);
                      },
                  .notify_failure =
-                     [this](watch_failure const& failure) {
-                       return notify(failure, outbound::letter_kind::watch_stopped);
+                     [this](timetable const& schedule, watch_failure const& failure) {
+                       return notify(schedule, failure, outbound::letter_kind::watch_stopped);
                      }}},
       env_{env},
       sales_{sales},
@@ -78,15 +75,14 @@ watchman::found_out watch_module::recover(account_id account, watch_id job) {
 
 // True once every message is durable in the outbox.
 template <typename News>
-bool watch_module::notify(News const& news, outbound::letter_kind kind) {
+bool watch_module::notify(timetable const& schedule, News const& news, outbound::letter_kind kind) {
   try {
     auto all_stored = true;
     for (auto const& to : notify_.recipients(news.account, kind)) {
       auto stored = std::promise<bool>{};
-      notify_.post.box().post(
-          letter_about(*env_.config.catalog.schedule, news, to), [&](result<void> const& done) {
-            stored.set_value(done || done.error().code == refusal_code::invalid_field);
-          });
+      notify_.post.box().post(letter_about(schedule, news, to), [&](result<void> const& done) {
+        stored.set_value(done || done.error().code == refusal_code::invalid_field);
+      });
       all_stored = stored.get_future().get() && all_stored;
     }
     return all_stored;
@@ -102,7 +98,7 @@ order_notices_module::order_notices_module(module_environment const& env,
                                            watch_records& watch_jobs,
                                            notify_module& notify)
     : resumes_after{notify.post.letters_end(journal_end)},
-      writer{{.schedule = *env.config.catalog.schedule,
+      writer{{.catalog = env.catalog,
               .projected = read_model.projection,
               .orders = *read_model.orders,
               .data_folder = env.config.folder,
@@ -110,7 +106,7 @@ order_notices_module::order_notices_module(module_environment const& env,
               .time = env.time,
               .box = notify.post.box(),
               .who = std::bind_front(&notify_module::recipients, &notify),
-              .only_of_jobs = !notify.post.has_mail(),
+              .only_pushed = !notify.post.has_mail(),
               .on_given_up = log_notices_given_up},
              resumes_after} {}
 

@@ -35,7 +35,7 @@ class watch_module final : public server_module {
  private:
   watchman::found_out recover(account_id, watch_id);
   template <typename News>
-  bool notify(News const&, outbound::letter_kind);
+  bool notify(timetable const&, News const&, outbound::letter_kind);
 
   module_environment const& env_;
   pipeline& sales_;

@@ -12,9 +12,11 @@ namespace chepiao::app {
 
 class server;
 
-// Every operation in openapi/chepiao.json.
+// Every operation in openapi/chepiao.json. The handlers are those of the current catalog version,
+// and must not be called after it is replaced.
 api::route_table api_route_table(server&);
-// The same rows behind the middleware chain. Once for each server: it registers their metrics.
+// The same rows behind the middleware chain, following the catalog from version to version. Once
+// for each server: it registers their metrics.
 std::vector<http::route> api_routes(server&);
 // The 12306 interface, which calls `api`.
 std::vector<http::route> compat_routes(server&,

@@ -34,18 +34,28 @@ std::unique_ptr<order_store> open_order_store(std::filesystem::path const& folde
   return std::make_unique<order_store>(folder);
 }
 
+pipeline_options with_limits(pipeline_options options, sale_limits const& limits) {
+  options.limits = limits;
+  return options;
+}
+
 }  // namespace
 
 sales_module::sales_module(module_environment const& env, journal::log& log)
-    : writer{{.schedule = env.config.catalog.schedule,
-              .prices = env.config.catalog.prices,
-              .rules = env.config.catalog.rules,
+    : sales_module{env, log, *env.catalog.current()} {}
+
+sales_module::sales_module(module_environment const& env,
+                           journal::log& log,
+                           catalog_snapshot const& first)
+    : writer{{.schedule = first.content.schedule,
+              .prices = first.content.prices,
+              .rules = first.content.rules,
               .log = log,
               .time = env.time,
               .files = env.files,
               .snapshot_folder = (env.config.folder / "snapshots").string(),
-              .quotas = env.config.quotas},
-             env.config.sales} {}
+              .quotas = first.quotas},
+             with_limits(env.config.sales, first.limits)} {}
 
 void sales_module::backup(std::filesystem::path const& folder) {
   auto done = std::promise<void>{};

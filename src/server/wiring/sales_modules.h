@@ -22,6 +22,9 @@ class sales_module final : public server_module {
   void backup(std::filesystem::path const&) override;
 
   pipeline writer;
+
+ private:
+  sales_module(module_environment const&, journal::log&, catalog_snapshot const& first);
 };
 
 // The order store and the live feed. Both derive from the journal, so they have no backup. Thread:

@@ -8,6 +8,7 @@
 #include "platform/base/io.h"
 #include "platform/base/rng.h"
 #include "platform/runtime/job.h"
+#include "sales/live_catalog/live_catalog.h"
 #include "server/wiring/server_config.h"
 
 namespace chepiao::journal {
@@ -42,6 +43,7 @@ struct server_overrides {
 struct module_environment {
   server_config const& config;
   server_overrides const& overrides;
+  live_catalog& catalog;
   io& files;
   clock& time;
   rng& random;

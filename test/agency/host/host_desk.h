@@ -15,6 +15,7 @@
 #include "platform/base/check.h"
 #include "platform/base/io.h"
 #include "platform/journal/memory_log.h"
+#include "sales/live_catalog/live_catalog.h"
 #include "sales/pipeline/pipeline.h"
 #include "sales/read_model/order_store.h"
 #include "sales/read_model/projector.h"
@@ -22,6 +23,7 @@
 #include "test/support/seeded_rng.h"
 #include "test/support/small_world.h"
 #include "test/support/temporary_folder.h"
+#include "test/support/world_catalog.h"
 
 namespace chepiao::test {
 
@@ -155,6 +157,7 @@ class host_desk {
   manual_clock time;
   seeded_rng chance{5};
   few_offices offices;
+  std::optional<live_catalog> catalog;
   std::unique_ptr<pipeline> sales;
   std::unique_ptr<host::sessions> desk;
   enum class pace { at_once, later, never } works = pace::at_once;
@@ -186,11 +189,10 @@ class host_desk {
         options);
     sales->add_listener(*projected_, orders_->applied_seq());
     sales->start();
+    catalog.emplace(catalog_of(world));
     desk = std::make_unique<host::sessions>(
         host::parts{.data_folder = folder_.path(),
-                    .schedule = world.schedule,
-                    .prices = world.prices,
-                    .limits = world.limits,
+                    .catalog = *catalog,
                     .sales = *sales,
                     .people = *people_,
                     .offices = offices,

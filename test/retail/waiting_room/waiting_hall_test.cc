@@ -7,6 +7,7 @@
 
 #include <gtest/gtest.h>
 
+#include "catalog/timetable/timetable.h"
 #include "sales/command/refusals.h"
 #include "test/retail/waiting_room/some_sale.h"
 
@@ -150,13 +151,13 @@ TEST_F(waiting_room, stands_still_and_goes_on_as_staff_says) {
 TEST_F(waiting_room, stands_before_its_departures_until_it_ends) {
   auto const covered = departure_id{.service = service_id{3}, .day = service_day{20'801}};
   auto const other = departure_id{.service = service_id{3}, .day = service_day{20'802}};
-  EXPECT_EQ(world.hall->sale_of(covered), sale);
-  EXPECT_EQ(world.hall->sale_of(other), std::nullopt);
+  EXPECT_EQ(world.hall->sale_of(timetable{}, covered), sale);
+  EXPECT_EQ(world.hall->sale_of(timetable{}, other), std::nullopt);
   EXPECT_EQ(world.announce(world.plan()).error(),
             (refusal{refusal_code::invalid_field, "services"}));
   world.hall->end(sale, [](result<void> const& r) { EXPECT_TRUE(r); });
   world.hall->work();
-  EXPECT_EQ(world.hall->sale_of(covered), std::nullopt);
+  EXPECT_EQ(world.hall->sale_of(timetable{}, covered), std::nullopt);
   EXPECT_EQ(world.enter(sale, 1).error().code, refusal_code::unknown_sale);
   EXPECT_GT(world.announce(world.plan()).value(), sale);
 }

@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "retail/watch/trip_search.h"
+#include "retail/watch/wish_bytes.h"
 #include "sales/quota/quota_policies.h"
 #include "test/retail/watch/watched_sale.h"
 
@@ -186,6 +187,27 @@ TEST_F(watch_choices, a_change_is_ordered_when_the_second_train_has_a_seat_again
   EXPECT_FALSE(is_ordered(1));
   give_back(last, others_);
   EXPECT_TRUE(works_until([&] { return is_ordered(1); }));
+}
+
+TEST_F(watch_choices, a_change_follows_its_train_to_another_service) {
+  auto const trip = with_change(1).trips.at(0);
+  auto& services = world.schedule.services;
+  auto successor = services[std::to_underlying(trip.then.departure.service)];
+  services[std::to_underlying(successor.id)].calls.clear();
+  successor.id = service_id{2};
+  successor.key = "new";
+  services.push_back(successor);
+  world.schedule.build_index();
+  auto const stored = wish_of_bytes(bytes_of(watch_wish{.days = {},
+                                                        .ways = {},
+                                                        .classes = {},
+                                                        .services = {},
+                                                        .not_services = {},
+                                                        .passengers = {},
+                                                        .trips = {trip}}));
+  auto const way = way_of(world.schedule, stored.trips.at(0).then);
+  ASSERT_TRUE(way);
+  EXPECT_EQ(way->departure, (departure_id{successor.id, trip.then.departure.day}));
 }
 
 TEST_F(watch_choices, a_train_all_the_way_is_liked_better_than_a_change) {

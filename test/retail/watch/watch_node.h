@@ -9,6 +9,7 @@
 #include "retail/watch/watchman.h"
 #include "test/sales/pipeline/rig.h"
 #include "test/support/temporary_folder.h"
+#include "test/support/world_catalog.h"
 
 namespace chepiao::test {
 
@@ -23,12 +24,9 @@ class watch_node final : public durable_listener {
 
   void start(durable_things& things, pipeline& sales, question const& find_out) {
     records_ = std::make_unique<watch_records>(disk_);
-    watch_ = std::make_unique<watchman>(watchman::parts{.schedule = things.world->schedule,
-                                                        .prices = things.world->prices,
-                                                        .limits = things.world->limits,
-                                                        .sales = sales,
-                                                        .records = *records_,
-                                                        .time = things.time});
+    catalog_.emplace(catalog_of(*things.world));
+    watch_ = std::make_unique<watchman>(watchman::parts{
+        .catalog = *catalog_, .sales = sales, .records = *records_, .time = things.time});
     watch_->on_work([] {});  // it works when the test says so
     watch_->begin(find_out);
   }
@@ -57,6 +55,7 @@ class watch_node final : public durable_listener {
   std::filesystem::path disk_ = folder_.path() / "disk";
   std::filesystem::path left_ = folder_.path() / "left";
   std::unique_ptr<watch_records> records_;
+  std::optional<live_catalog> catalog_;
   std::unique_ptr<watchman> watch_;
 };
 

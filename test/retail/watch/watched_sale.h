@@ -18,6 +18,7 @@
 #include "test/support/manual_clock.h"
 #include "test/support/small_world.h"
 #include "test/support/temporary_folder.h"
+#include "test/support/world_catalog.h"
 
 namespace chepiao::test {
 
@@ -64,27 +65,26 @@ class watched_sale : public testing::Test {
                         .quotas = quotas},
         options);
     records = std::make_unique<watch_records>(folder_.path());
-    watch = std::make_unique<watchman>(watchman::parts{.schedule = world.schedule,
-                                                       .prices = world.prices,
-                                                       .limits = world.limits,
-                                                       .quotas = quotas.get(),
-                                                       .sales = *sales,
-                                                       .records = *records,
-                                                       .time = time,
-                                                       .tell =
-                                                           [this](watch_find const& what) {
-                                                             if (has_post) {
-                                                               letters.push_back(what);
-                                                             }
-                                                             return has_post;
-                                                           },
-                                                       .notify_failure =
-                                                           [this](watch_failure const& what) {
-                                                             if (has_post) {
-                                                               failures.push_back(what.why);
-                                                             }
-                                                             return has_post;
-                                                           }});
+    catalog.emplace(catalog_of(world, quotas));
+    watch = std::make_unique<watchman>(
+        watchman::parts{.catalog = *catalog,
+                        .sales = *sales,
+                        .records = *records,
+                        .time = time,
+                        .tell =
+                            [this](timetable const&, watch_find const& what) {
+                              if (has_post) {
+                                letters.push_back(what);
+                              }
+                              return has_post;
+                            },
+                        .notify_failure =
+                            [this](timetable const&, watch_failure const& what) {
+                              if (has_post) {
+                                failures.push_back(what.why);
+                              }
+                              return has_post;
+                            }});
     watch->on_work([this] { ring(); });
     sales->add_listener(*watch, 0);
     sales->start();
@@ -211,6 +211,7 @@ class watched_sale : public testing::Test {
   std::shared_ptr<quota_policies const> quotas;
   std::unique_ptr<pipeline> sales;
   std::unique_ptr<watch_records> records;
+  std::optional<live_catalog> catalog;
   std::unique_ptr<watchman> watch;
   std::vector<watch_find> letters;
   std::vector<refusal_id> failures;

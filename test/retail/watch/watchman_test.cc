@@ -155,12 +155,7 @@ TEST_F(watched_sale, knows_its_order_when_the_engine_has_forgotten_the_key) {
   EXPECT_TRUE(is_order_of(order, job(1).id));
   auto const back = watch_records::change{.job = job(1).id, .state = watch_state::watching};
   records->write(std::span{&back, 1});
-  auto again = watchman{{.schedule = world.schedule,
-                         .prices = world.prices,
-                         .limits = world.limits,
-                         .sales = *sales,
-                         .records = *records,
-                         .time = time}};
+  auto again = watchman{{.catalog = *catalog, .sales = *sales, .records = *records, .time = time}};
   again.begin([&](account_id, watch_id id) {
     return watchman::found_out{.order =
                                    is_order_of(order, id) ? std::optional{order} : std::nullopt};

@@ -55,6 +55,14 @@ TEST_F(wire12306_parts, a_token_ends_when_the_train_runs_otherwise) {
   EXPECT_EQ(stretch_in(kKey, elsewhere.schedule, token), std::nullopt);
 }
 
+TEST_F(wire12306_parts, a_token_keeps_its_stations_when_a_stop_is_added) {
+  auto longer = shop_world();
+  auto& calls = longer.schedule.services[0].calls;
+  calls.insert(calls.begin(), longer.schedule.services[2].calls[1]);
+  EXPECT_EQ(stretch_in(kKey, longer.schedule, token_of(kKey, schedule, way)),
+            (ticket_stretch{way.departure, stop_index{1}, stop_index{3}}));
+}
+
 TEST_F(wire12306_parts, a_passenger_is_known_to_one_account_only) {
   auto const token = token_of(kKey, account_id{7}, passenger_id{99});
   EXPECT_EQ(passenger_in(kKey, account_id{7}, token), passenger_id{99});

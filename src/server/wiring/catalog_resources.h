@@ -1,0 +1,29 @@
+#pragma once
+
+#include "catalog/routing/planner.h"
+#include "platform/base/rng.h"
+#include "retail/documents/invoice_terms.h"
+#include "sales/live_catalog/catalog_snapshot.h"
+#include "sales/read_model/live_feed.h"
+#include "server/common/live_counts.h"
+#include "server/common/public_facts.h"
+#include "server/common/search_answers.h"
+#include "server/common/wire_names.h"
+
+namespace chepiao::app {
+
+// A catalog version and what HTTP handlers derive from it. Building it is slow.
+struct catalog_resources {
+  // Throws std::runtime_error if the version's invoice terms are invalid.
+  catalog_resources(shared_catalog, api::public_facts, live_feed&, rng&);
+
+  shared_catalog const catalog;
+  api::public_facts const facts;  // with this version's operator name
+  invoice_terms const invoicing;
+  api::wire_names const names;
+  planner const plan;
+  api::search_answers searches;
+  api::live_counts live;  // last, because its thread renders from the members above
+};
+
+}  // namespace chepiao::app
