@@ -6,6 +6,7 @@
 #include "platform/base/bytes.h"
 #include "platform/crypto/hash.h"
 #include "sales/booking/decide.h"
+#include "sales/live_catalog/itinerary_of.h"
 
 namespace chepiao {
 namespace {
@@ -61,6 +62,21 @@ std::optional<hold_seats> same_wish(order_view const& old) {
   return all == old.tickets.size() ? std::optional{std::move(wish)} : std::nullopt;
 }
 
+// The catalog may have changed since the hold expired, and the buyer paid for what was offered.
+bool is_still_offered(timetable const& schedule, order_view const& old) {
+  for (auto i = std::size_t{0}; i < old.tickets.size(); ++i) {
+    auto const& t = old.tickets[i];
+    auto const& leg = old.routes[i].current();
+    auto const* const train = schedule.find(t.departure.service);
+    if (train == nullptr || std::to_underlying(t.to) >= train->calls.size() ||
+        (!leg.numbers.empty() &&
+         !is_same_journey(leg, leg_of(schedule, *train, t.departure.day, t.from, t.to)))) {
+      return false;
+    }
+  }
+  return old.money == schedule.money;
+}
+
 }  // namespace
 
 std::optional<second_purchase> bought_again(book const& b,
@@ -73,8 +89,9 @@ std::optional<second_purchase> bought_again(book const& b,
   if (o.status != order_status::expired || o.tickets == 0 || b.changes().find(slot) != nullptr) {
     return std::nullopt;
   }
-  auto wish = same_wish(b.view(slot, order_status{o.status}, 0));
-  if (!wish) {
+  auto const old = b.view(slot, order_status{o.status}, 0);
+  auto wish = same_wish(old);
+  if (!wish || !is_still_offered(s.rules.schedule, old)) {
     return std::nullopt;
   }
   wish->order = second_id(o.id, payment);

@@ -21,7 +21,26 @@ struct replaced {
   passenger_ref who;
   ticket_terms terms;
   after_sale_rules const* rules = nullptr;
+  place_class_id place_class{};
+  instant fee_free_until{};
 };
+
+// A change that the operator caused costs nothing, and leaves no mark on the new ticket.
+result<change_cost> cost_of_replacing(replaced const& old, ticket_terms const& fresh, instant now) {
+  if (now < old.fee_free_until) {
+    return change_cost{.marks = old.terms.marks};
+  }
+  return cost_of_change(*old.rules, old.terms, fresh, now);
+}
+
+// Nor is a higher fare asked for the same journey.
+void keep_fare(replaced const& old, ticket_terms const& fresh, held_ticket& ticket, instant now) {
+  if (now < old.fee_free_until && fresh.from == old.terms.from && fresh.to == old.terms.to &&
+      ticket.place_class == old.place_class &&
+      old.who.on_lap == (ticket.place == ticket_place::lap)) {
+    ticket.price = std::min(ticket.price, old.terms.price);
+  }
+}
 
 void join(ticket_terms& whole, ticket_terms const& part) {
   whole.price += part.price;
@@ -50,25 +69,31 @@ result<void> check_belong_together(book const& b, std::uint32_t slot, std::uint6
   return {};
 }
 
-result<std::vector<replaced>> replaced_by(book const& b,
-                                          sale const& s,
-                                          std::uint32_t slot,
-                                          std::uint64_t wanted) {
+result<std::vector<replaced>> replaced_by(
+    book const& b, sale const& s, std::uint32_t slot, std::uint64_t wanted, instant now) {
   TRY(check_belong_together(b, slot, wanted));
   auto const& o = b.order(slot);
   auto out = std::vector<replaced>{};
   visit_tickets(wanted, [&](std::uint8_t index) {
     auto const& t = b.ticket(o, index);
-    auto const terms = terms_of(s.rules.schedule, b, t);
+    auto const terms = terms_of(s.rules.schedule, b, o, index);
+    auto const free_until = fee_free_until(b, o, index);
     auto const same =
         std::ranges::find(out, t.document, [](replaced const& r) { return r.who.document; });
     if (same == out.end()) {
       out.push_back({.tickets = std::uint64_t{1} << index,
                      .who = {t.passenger, t.document, t.type, t.place == ticket_place::lap},
                      .terms = terms,
-                     .rules = rules_of(s.rules, t)});
+                     .rules = rules_of(s.rules, t),
+                     .place_class = t.place_class,
+                     .fee_free_until = free_until});
     } else {
       same->tickets |= std::uint64_t{1} << index;
+      // The right ends when the first part that has it leaves.
+      if (same->fee_free_until == instant{} ||
+          (free_until != instant{} && free_until < same->fee_free_until)) {
+        same->fee_free_until = free_until;
+      }
       join(same->terms, terms);
     }
   });
@@ -77,7 +102,9 @@ result<std::vector<replaced>> replaced_by(book const& b,
     closed = closed || !b.departure(b.ticket(o, index)).stock;
   });
   if (closed) return refuse(refusal_code::change_too_late);
-  auto const lawless = [](replaced const& r) { return r.rules == nullptr; };
+  auto const lawless = [&](replaced const& r) {
+    return r.rules == nullptr && now >= r.fee_free_until;
+  };
   if (std::ranges::any_of(out, lawless)) return refuse(refusal_code::not_changeable);
   return out;
 }
@@ -106,8 +133,8 @@ instant pay_by(sale const& s,
                instant now) {
   auto until = std::min(now + s.rules.limits.hold_time, fresh.departs);
   for (auto const& one : old) {
-    until =
-        std::min(until, now < one.terms.departs ? one.terms.departs : one.terms.travel_day_ends);
+    auto const by_rules = now < one.terms.departs ? one.terms.departs : one.terms.travel_day_ends;
+    until = std::min(until, now < one.fee_free_until ? one.fee_free_until : by_rules);
   }
   return until;
 }
@@ -155,12 +182,12 @@ result<change_plan> plan_change(book const& b,
   out.old_tickets = TRY(wanted_tickets(b, slot, asked.tickets, asked.quoted, now));
   if (b.changes().is_changing(slot)) return refuse(refusal_code::change_pending);
   if ((out.old_tickets & b.checked_in(slot)) != 0) return refuse(refusal_code::already_checked_in);
-  auto const old = TRY(replaced_by(b, s, slot, out.old_tickets));
+  auto const old = TRY(replaced_by(b, s, slot, out.old_tickets, now));
 
   out.place = TRY(check_leg(b, s, asked.leg.departure, {asked.leg.from, asked.leg.to},
                             asked.leg.place_class, now, {}));
   for (auto const& one : old) {  // whether it may be changed does not depend on the new price
-    TRY(cost_of_change(*one.rules, one.terms, fresh_terms(s, out.place, {}, now), now));
+    TRY(cost_of_replacing(one, fresh_terms(s, out.place, {}, now), now));
   }
   if (b.slot_of(asked.new_order) != book::kNone)
     return refuse(refusal_code::invalid_field, "order");
@@ -175,8 +202,8 @@ result<change_plan> plan_change(book const& b,
       b, s.rules.limits, {.order = slot, .tickets = out.old_tickets, .replacements = out.tickets}));
   for (auto i = std::size_t{0}; i < old.size(); ++i) {
     auto const fresh = fresh_terms(s, out.place, out.tickets[i].price, now);
-    add_cost(out, old[i], out.tickets[i],
-             TRY(cost_of_change(*old[i].rules, old[i].terms, fresh, now)));
+    keep_fare(old[i], fresh, out.tickets[i], now);
+    add_cost(out, old[i], out.tickets[i], TRY(cost_of_replacing(old[i], fresh, now)));
   }
   out.cost.order = o.id;
   out.cost.money = b.money(o);

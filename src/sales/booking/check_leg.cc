@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "sales/booking/recorded_route.h"
+
 namespace chepiao {
 namespace {
 
@@ -10,6 +12,21 @@ bool carries(service const& train, stretch s) {
   auto const to = std::to_underlying(s.to);
   return from < to && to < train.calls.size() && train.calls[from].boards &&
          train.calls[to].alights;
+}
+
+// A train that has set out does not follow every catalog version, and the timetable would then
+// promise other times or seats than it has.
+bool keeps_an_older_run(timetable const& schedule,
+                        service const& train,
+                        departure_row const& row,
+                        bool is_stale,
+                        instant now) {
+  if (recorded_route(row) == nullptr) {
+    return false;
+  }
+  auto const has_left =
+      recorded_departure(row, {}) <= now || schedule.departs_at(train, row.id.day, {}) <= now;
+  return has_left && (is_stale || !has_recorded_times(schedule, train, row));
 }
 
 }  // namespace
@@ -70,6 +87,13 @@ result<leg_place> check_leg(book const& b,
   }
   if (opened != nullptr && opened->is_cancelled()) {
     return refuse(refusal_code::departure_cancelled, field("departure_id"));
+  }
+  if (opened != nullptr && keeps_an_older_run(schedule, *train, *opened, is_stale, now)) {
+    return refuse(has_finished(*opened, now) ? refusal_code::departed : refusal_code::not_on_sale,
+                  field("departure_id"));
+  }
+  if (opened != nullptr && opened->status && opened->status->sales_closed) {
+    return refuse(refusal_code::sales_closed, field("departure_id"));
   }
   if (is_stale) {
     // A seat's number may mean another printed seat by now, even where the counts are the same.

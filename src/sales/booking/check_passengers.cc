@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "sales/booking/recorded_route.h"
 #include "sales/booking/student_trips.h"
 
 namespace chepiao {
@@ -18,8 +19,8 @@ bool is_shared(sale const& s, place_class_id place_class) {
          std::ranges::count(s.rules.limits.shared_document_classes, classes[n].code) > 0;
 }
 
-// What keeps somebody with this ticket from the leg. A ticket that the timetable does not know any
-// more keeps nobody from another train: nobody knows when it runs.
+// What keeps somebody with this ticket from the leg. A ticket whose times are unknown keeps nobody
+// from another train.
 std::optional<refusal_id> conflict(book const& b,
                                    sale const& s,
                                    ticket_row const& t,
@@ -30,14 +31,10 @@ std::optional<refusal_id> conflict(book const& b,
     return shared ? std::nullopt : std::optional{refusal_code::ticket_exists};
   }
   auto const& schedule = s.rules.schedule;
-  auto const* const train = schedule.find(id.service);
-  if (train == nullptr || std::to_underlying(t.to) >= train->calls.size()) {
-    return std::nullopt;
-  }
-  auto const overlap = schedule.departs_at(*train, id.day, t.from) <
-                           schedule.arrives_at(*leg.train, leg.id.day, leg.stops.to) &&
-                       schedule.departs_at(*leg.train, leg.id.day, leg.stops.from) <
-                           schedule.arrives_at(*train, id.day, t.to);
+  auto const held = times_of(schedule, b, t);
+  auto const overlap =
+      held && held->overlaps({schedule.departs_at(*leg.train, leg.id.day, leg.stops.from),
+                              schedule.arrives_at(*leg.train, leg.id.day, leg.stops.to)});
   return overlap ? std::optional{refusal_code::journey_conflict} : std::nullopt;
 }
 

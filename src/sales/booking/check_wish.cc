@@ -10,6 +10,7 @@
 #include "sales/booking/check_passengers.h"
 #include "sales/booking/leg_fares.h"
 #include "sales/booking/ticket_terms.h"
+#include "sales/live_catalog/itinerary_of.h"
 
 namespace chepiao {
 namespace {
@@ -123,7 +124,9 @@ result<checked_wish> check_wish(book const& b,
                                .boards_after = terms.boards_after,
                                .rules = terms.rules,
                                .public_price = fare.public_price,
-                               .berths = std::move(berths)}};
+                               .berths = std::move(berths),
+                               .leg = leg_of(s.rules.schedule, *place.train, wanted.departure.day,
+                                             wanted.from, wanted.to)}};
 }
 
 minor_units price_of_party(waiting_wish const& wish) {

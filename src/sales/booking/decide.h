@@ -83,6 +83,16 @@ result<outcome> decide(book const&, sale const&, check_in const&, instant now);
 // class. Also unknown_formation, same_formation.
 result<outcome> decide(book const&, sale const&, restock_departure const&, instant now);
 
+// Operations on the day. Each sets a state; no events when it is so already.
+result<outcome> decide(book const&, sale const&, delay_departure const&, instant now);
+result<outcome> decide(book const&, sale const&, set_platform const&, instant now);
+result<outcome> decide(book const&, sale const&, block_seats const&, instant now);
+result<outcome> decide(book const&, sale const&, set_sales_closed const&, instant now);
+
+// No events for departures that have a route, or that the timetable does not know. Refusal:
+// invalid_field (too many).
+result<outcome> decide(book const&, sale const&, describe_departures const&, instant now);
+
 // Moves or refunds what was sold of departures that are not run, who bought first first: one order
 // that is moved, or some that are refunded.
 constexpr auto kRefundedPerRecordMax = std::size_t{64};

@@ -15,7 +15,7 @@ result<quote_view> quote(book const& b, sale const& s, change_tickets const& ask
 // is paid for; until then the old tickets are good and the new seats are held.
 result<outcome> decide(book const& b, sale const& s, change_tickets const& asked, instant now) {
   auto planned = TRY(plan_change(b, s, asked, now));
-  TRY(b.halls().admits(asked.leg.departure, asked.admitted, now));
+  TRY(b.halls().admits(s.rules.schedule, asked.leg.departure, asked.admitted, now));
   auto replaces = exchange{.order = asked.order,
                            .tickets = {},
                            .fee = planned.change_fee,

@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <bit>
+#include <numeric>
 #include <utility>
 #include <vector>
 
@@ -9,47 +10,15 @@
 #include "sales/booking/check_operation.h"
 #include "sales/booking/decide.h"
 #include "sales/booking/find_seats.h"
-#include "sales/booking/linked_tickets.h"
+#include "sales/booking/find_stops.h"
+#include "sales/booking/lost_tickets.h"
 #include "sales/booking/opening.h"
+#include "sales/booking/recorded_route.h"
+#include "sales/booking/schedule_notices.h"
+#include "sales/live_catalog/itinerary_of.h"
 
 namespace chepiao {
 namespace {
-
-std::uint64_t bit(std::size_t index) {
-  return std::uint64_t{1} << index;
-}
-
-// Do all grown-ups of the leg lose their places, of those who still travel?
-bool is_left_by_all(book const& b, std::uint32_t slot, std::uint8_t leg, std::uint64_t lost) {
-  auto const& o = b.order(slot);
-  auto const gone = b.refunded(slot);
-  auto leaves = false;
-  for (auto i = std::size_t{0}; i < o.tickets; ++i) {
-    auto const& t = b.ticket(o, i);
-    if ((gone & bit(i)) == 0 && t.leg == leg && t.type != passenger_type::child) {
-      if ((lost & bit(i)) == 0) {
-        return false;
-      }
-      leaves = true;
-    }
-  }
-  return leaves;
-}
-
-// Children go with those who bring them: none travels on alone.
-std::uint64_t with_children(book const& b, std::uint32_t slot, std::uint64_t lost) {
-  auto const& o = b.order(slot);
-  auto const gone = b.refunded(slot);
-  auto all = lost;
-  for (auto i = std::size_t{0}; lost != 0 && i < o.tickets; ++i) {
-    auto const& t = b.ticket(o, i);
-    if (t.type == passenger_type::child && ((gone | all) & bit(i)) == 0 &&
-        is_left_by_all(b, slot, t.leg, lost)) {
-      all |= bit(i);
-    }
-  }
-  return all;
-}
 
 // Tickets of the order that are there and cannot be travelled with.
 std::uint64_t affected(book const& b, std::uint32_t slot, departure_row const& row) {
@@ -60,11 +29,11 @@ std::uint64_t affected(book const& b, std::uint32_t slot, departure_row const& r
   for (auto i = std::size_t{0}; live && i < o.tickets; ++i) {
     auto const& t = b.ticket(o, i);
     auto const kept = t.place != ticket_place::none && row.carries(t.from, t.to);
-    if ((gone & bit(i)) == 0 && b.departure(t).id == row.id && !kept) {
-      mask |= bit(i);
+    if ((gone & ticket_bit(i)) == 0 && b.departure(t).id == row.id && !kept) {
+      mask |= ticket_bit(i);
     }
   }
-  return with_children(b, slot, with_linked(b, o, mask));
+  return with_companions(b, slot, mask);
 }
 
 // The orders with such tickets: who bought first comes first.
@@ -97,27 +66,43 @@ order_id moved_id(order_id old, std::uint64_t tickets, departure_id to) {
   return {high, in.get<std::uint64_t>()};
 }
 
-// Where the other departure calls at these stations, in this order.
-std::optional<stretch> same_way(timetable const& schedule,
-                                departure_id old,
-                                stretch way,
-                                departure_id other) {
-  auto const* const from = schedule.find(old.service);
-  auto const* const to = schedule.find(other.service);
-  if (from == nullptr || to == nullptr || std::to_underlying(way.to) >= from->calls.size()) {
+// Nothing for a ticket of release 0.1.0 whose service has left the timetable.
+std::optional<station_pair> stations_of(timetable const& schedule,
+                                        order_view const& order,
+                                        std::size_t index) {
+  if (auto const& leg = order.routes[index].current(); !leg.numbers.empty()) {
+    return station_pair{leg.from.station.id, leg.to.station.id};
+  }
+  auto const& t = order.tickets[index];
+  auto const* const train = schedule.find(t.departure.service);
+  if (train == nullptr || std::to_underlying(t.to) >= train->calls.size()) {
     return std::nullopt;
   }
-  auto const boards = from->calls[std::to_underlying(way.from)].at;
-  auto const alights = from->calls[std::to_underlying(way.to)].at;
-  for (auto i = std::size_t{0}; i < to->calls.size(); ++i) {
-    for (auto j = i + 1; to->calls[i].at == boards && j < to->calls.size(); ++j) {
-      if (to->calls[j].at == alights) {
-        return stretch{stop_index{static_cast<std::uint16_t>(i)},
-                       stop_index{static_cast<std::uint16_t>(j)}};
-      }
+  return station_pair{train->calls[std::to_underlying(t.from)].at,
+                      train->calls[std::to_underlying(t.to)].at};
+}
+
+// Does the new leg still come after the order's earlier legs, and before its later ones?
+bool fits_between_legs(book const& b,
+                       timetable const& schedule,
+                       std::uint32_t slot,
+                       std::uint64_t mask,
+                       leg_facts const& leg) {
+  auto const& o = b.order(slot);
+  auto const number = b.ticket(o, static_cast<std::size_t>(std::countr_zero(mask))).leg;
+  auto const ignored = b.refunded(slot) | mask;
+  for (auto i = std::size_t{0}; i < o.tickets; ++i) {
+    auto const& t = b.ticket(o, i);
+    if ((ignored & ticket_bit(i)) != 0 || t.leg == number ||
+        !b.departure(t).carries(t.from, t.to)) {
+      continue;
+    }
+    auto const other = times_of(schedule, b, t);
+    if (other && (t.leg < number ? other->arrives > leg.from.at : other->departs < leg.to.at)) {
+      return false;
     }
   }
-  return std::nullopt;
+  return true;
 }
 
 bool travels_there(book const& b, document_hash who, departure_id there) {
@@ -134,6 +119,7 @@ bool travels_there(book const& b, document_hash who, departure_id there) {
 struct moved {
   std::vector<held_ticket> tickets;
   std::vector<event> openings;
+  bool is_fee_free = false;  // the passengers did not choose a train at such another time
 };
 
 std::optional<moved> move_to(book const& b,
@@ -143,10 +129,12 @@ std::optional<moved> move_to(book const& b,
                              departure_id other,
                              instant now) {
   auto const& o = b.order(slot);
-  auto const old = b.view(slot, o.status, b.refunded(slot)).tickets;
+  auto const before = b.view(slot, o.status, b.refunded(slot));
+  auto const& old = before.tickets;
   auto const first = static_cast<std::size_t>(std::countr_zero(mask));
-  auto const way =
-      same_way(s.rules.schedule, old[first].departure, {old[first].from, old[first].to}, other);
+  auto const stations = stations_of(s.rules.schedule, before, first);
+  auto const* const train = s.rules.schedule.find(other.service);
+  auto const way = stations && train != nullptr ? stretch_between(*train, *stations) : std::nullopt;
   if (!way) {
     return std::nullopt;
   }
@@ -154,11 +142,17 @@ std::optional<moved> move_to(book const& b,
   if (!place) {
     return std::nullopt;
   }
+  auto const leg = leg_of(s.rules.schedule, *train, other.day, way->from, way->to);
+  if (!fits_between_legs(b, s.rules.schedule, slot, mask, leg)) {
+    return std::nullopt;
+  }
   auto people = std::vector<held_ticket>{};
   for (auto left = mask; left != 0; left &= left - 1) {
-    auto const& t = old[static_cast<std::size_t>(std::countr_zero(left))];
+    auto const index = static_cast<std::size_t>(std::countr_zero(left));
+    auto const& t = old[index];
     // Who changed seats on the way, or went another one, is not moved as a party.
-    auto const together = t.from == old[first].from && t.to == old[first].to &&
+    auto const own = stations_of(s.rules.schedule, before, index);
+    auto const together = own && own->from == stations->from && own->to == stations->to &&
                           t.place_class == old[first].place_class;
     if (!together || travels_there(b, t.document, other)) {
       return std::nullopt;
@@ -176,6 +170,9 @@ std::optional<moved> move_to(book const& b,
   }
   auto const& seats = found->front().seats;
   auto out = moved{};
+  auto const& route = before.routes[first];
+  out.is_fee_free = route.fee_free || (!route.sold.numbers.empty() &&
+                                       is_far_from_sold(s.rules.limits, route.sold, leg));
   if (place->opened == nullptr) {
     out.openings.emplace_back(opening_of(s.rules, *place));
   }
@@ -217,6 +214,13 @@ void add_move(book const& b,
     credit += b.ticket(o, index).price();
   }
   auto const id = moved_id(o.id, mask, to.tickets.front().departure);
+  auto granted = order_affected{.order = id,
+                                .change = order_change::schedule_changed,
+                                .tickets = std::vector<std::uint8_t>(to.tickets.size()),
+                                .fee_free = {},
+                                .notifies = false};
+  std::iota(granted.tickets.begin(), granted.tickets.end(), std::uint8_t{0});
+  granted.fee_free = granted.tickets;
   std::ranges::move(to.openings, std::back_inserter(events));
   events.emplace_back(order_reserved{.order = id,
                                      .account = b.owner(o),
@@ -230,6 +234,9 @@ void add_move(book const& b,
                                       .cause = refund_cause::disruption,
                                       .old_order = o.id});
   events.emplace_back(order_ticketed{id});
+  if (to.is_fee_free) {
+    events.emplace_back(std::move(granted));
+  }
 }
 
 void add_refund(book const& b, std::uint32_t slot, std::uint64_t mask, std::vector<event>& events) {

@@ -80,9 +80,9 @@ quote_view cost_of(order_reserved const& made, instant now) {
 // names a document, and leaves no trace.
 enum class purpose : std::uint8_t { order, price, once_more };
 
-result<void> check_admission(book const& b, hold_seats const& asked, instant now) {
+result<void> check_admission(book const& b, sale const& s, hold_seats const& asked, instant now) {
   for (auto const& leg : asked.legs) {
-    TRY(b.halls().admits(leg.departure, asked.admitted, now));
+    TRY(b.halls().admits(s.rules.schedule, leg.departure, asked.admitted, now));
   }
   return {};
 }
@@ -108,7 +108,7 @@ result<outcome> hold(
   auto const party = TRY(check_party(asked, s.rules.limits));
   auto const places = TRY(check_legs(b, s, asked, now));
   if (what_for == purpose::order) {
-    TRY(check_admission(b, asked, now));
+    TRY(check_admission(b, s, asked, now));
   }
   auto const ended = TRY(ended_by(b, asked));
   TRY(check_account(b, s, asked.account, asked.channel, now, ended ? 1 : 0));
@@ -171,6 +171,9 @@ result<outcome> reduce_hold(book const& b, sale const& s, hold_seats asked, inst
                             .place_class = ticket.place_class,
                             .seats = {}});
     }
+  }
+  if (std::ranges::count(kept, ticket_place::none, &held_ticket::place) > 0) {
+    return refuse(refusal_code::departure_cancelled, "instead_of");
   }
   if (kept.size() != asked.legs.size() * asked.passengers.size()) {
     return refuse(refusal_code::invalid_field, "passengers");

@@ -118,7 +118,7 @@ result<outcome> decide(book const& b, sale const& s, join_waitlist const& asked,
   if (b.slot_of(asked.order) != book::kNone) return refuse(refusal_code::invalid_field, "order");
 
   for (auto const& wish : asked.wishes) {
-    TRY(b.halls().admits(wish.departure, asked.admitted, now));
+    TRY(b.halls().admits(s.rules.schedule, wish.departure, asked.admitted, now));
   }
 
   auto joined = order_waitlisted{.order = asked.order,

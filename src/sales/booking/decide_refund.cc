@@ -18,9 +18,13 @@ struct refund_plan {
 };
 
 // By the rules of the day of its sale, whatever today's are.
-result<minor_units> fee_of(book const& b, sale const& s, ticket_row const& t, instant now) {
-  auto const terms = terms_of(s.rules.schedule, b, t);
-  if (auto const* const rules = rules_of(s.rules, t)) {
+result<minor_units> fee_of(
+    book const& b, sale const& s, order_row const& o, std::size_t index, instant now) {
+  if (now < fee_free_until(b, o, index)) {
+    return minor_units{};
+  }
+  auto const terms = terms_of(s.rules.schedule, b, o, index);
+  if (auto const* const rules = rules_of(s.rules, b.ticket(o, index))) {
     return refund_fee(*rules, terms, now);
   }
   if (terms.departs <= now) return refuse(refusal_code::not_refundable);
@@ -51,7 +55,7 @@ result<refund_plan> plan(book const& b, sale const& s, refund_tickets const& ask
   auto refused = std::optional<refusal>{};
   visit_tickets(mask, [&](std::uint8_t index) {
     auto const& t = b.ticket(o, index);
-    auto fee = asked.waived ? fee_if_waived(b, t) : fee_of(b, s, t, now);
+    auto fee = asked.waived ? fee_if_waived(b, t) : fee_of(b, s, o, index, now);
     if (!fee) {
       refused = refused ? std::move(refused) : std::move(fee).error();
       return;

@@ -25,7 +25,7 @@ std::optional<departure_opened> opening_for_who_waits(sale const& s,
 
 // Null: nothing of the departure can be given, as the timetable now is.
 service const* train_of(sale const& s, departure_row const* at) {
-  if (at == nullptr || !at->stock) {
+  if (at == nullptr || !at->stock || (at->status && at->status->sales_closed)) {
     return nullptr;
   }
   auto const& schedule = s.rules.schedule;

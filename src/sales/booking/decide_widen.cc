@@ -8,6 +8,8 @@
 #include "sales/booking/check_leg.h"
 #include "sales/booking/check_wish.h"
 #include "sales/booking/decide.h"
+#include "sales/booking/successors.h"
+#include "sales/live_catalog/itinerary_of.h"
 
 namespace chepiao {
 namespace {
@@ -30,19 +32,36 @@ struct wanted_journey {
   friend auto operator<=>(wanted_journey const&, wanted_journey const&) = default;
 };
 
-// In the order of the wishes, each once; none of a train that is not in the timetable any more.
+// Nothing for a wish of release 0.1.0 whose train has left the timetable.
+std::optional<leg_facts> leg_wished(timetable const& schedule, waiting_wish const& wish) {
+  auto const* const train = schedule.find(wish.departure.service);
+  if (wish.leg || train == nullptr || std::to_underlying(wish.to) >= train->calls.size()) {
+    return wish.leg;
+  }
+  return leg_of(schedule, *train, wish.departure.day, wish.from, wish.to);
+}
+
+// A new service is not a new train if it took over a day of another, or a wished departure.
+bool is_added_for(timetable const& schedule, waiting_row const& row, departure_id id) {
+  auto const& key = schedule.find(id.service)->key;
+  return std::to_underlying(id.service) >= row.added->known && base_key(key) == key &&
+         std::ranges::find(row.wishes, id, &waiting_wish::departure) == row.wishes.end();
+}
+
+// In the order of the wishes, each once.
 std::vector<wanted_journey> journeys_of(timetable const& schedule, waiting_row const& row) {
   auto out = std::vector<wanted_journey>{};
   auto seen = std::set<wanted_journey>{};
   for (auto const& wish : row.wishes) {
-    auto const* const train = schedule.find(wish.departure.service);
-    if (train == nullptr || std::to_underlying(wish.to) >= train->calls.size()) {
+    auto const leg = leg_wished(schedule, wish);
+    if (!leg || schedule.find(leg->from.station.id) == nullptr ||
+        schedule.find(leg->to.station.id) == nullptr) {
       continue;
     }
     auto const one =
-        wanted_journey{.from = train->calls[std::to_underlying(wish.from)].at,
-                       .to = train->calls[std::to_underlying(wish.to)].at,
-                       .boards_on = schedule.local_date(*train, wish.departure.day, wish.from),
+        wanted_journey{.from = leg->from.station.id,
+                       .to = leg->to.station.id,
+                       .boards_on = schedule.local_date(leg->from.station.id, leg->from.at),
                        .place_class = wish.place_class,
                        .standing = wish.standing};
     if (seen.insert(one).second) {
@@ -70,7 +89,7 @@ result<outcome> decide(book const& b, sale const& s, widen_waitlist const&, inst
   for (auto const& wanted : journeys_of(schedule, row)) {
     for (auto const& way :
          direct_journeys(schedule, {wanted.from}, {wanted.to}, wanted.boards_on)) {
-      if (std::to_underlying(way.departure.service) < row.added->known ||
+      if (!is_added_for(schedule, row, way.departure) ||
           row.wishes.size() + out.wishes.size() >= wishes_max) {
         continue;
       }

@@ -2,14 +2,16 @@
 
 #include <algorithm>
 
+#include "catalog/timetable/replacement.h"
 #include "platform/base/check.h"
 #include "sales/command/refusals.h"
 
 namespace chepiao {
 
-bool halls::hall::covers(departure_id id) const {
+bool halls::hall::covers(timetable const& schedule, departure_id id) const {
   return first_day <= id.day && id.day <= last_day &&
-         (services.empty() || std::ranges::binary_search(services, id.service));
+         (services.empty() || std::ranges::binary_search(services, id.service) ||
+          replaces_one_of(schedule, id, services));
 }
 
 bool halls::hall::meets(hall const& other) const {
@@ -29,11 +31,12 @@ halls::hall const* halls::find(std::uint64_t sale) const {
   return found == halls_.end() ? nullptr : &found->second;
 }
 
-result<void> halls::admits(departure_id id,
+result<void> halls::admits(timetable const& schedule,
+                           departure_id id,
                            std::optional<hall_admission> const& shown,
                            instant now) const {
   for (auto const& [sale, one] : halls_) {
-    if (now >= one.ends_at || !one.covers(id)) {
+    if (now >= one.ends_at || !one.covers(schedule, id)) {
       continue;
     }
     if (!shown) return refuse(refusal_code::waiting_room);

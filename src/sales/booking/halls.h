@@ -6,6 +6,7 @@
 #include <set>
 #include <vector>
 
+#include "catalog/timetable/timetable.h"
 #include "platform/base/bytes.h"
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
@@ -24,7 +25,7 @@ class halls {
     std::vector<service_id> services;  // rising; none: all
     instant ends_at{};
     std::set<std::uint32_t> used;  // admissions with which somebody holds or held seats
-    bool covers(departure_id) const;
+    bool covers(timetable const&, departure_id) const;
     bool meets(hall const&) const;  // some departures would belong to both
   };
   static constexpr auto kHallsMax = std::size_t{64};
@@ -32,7 +33,10 @@ class halls {
   hall const* find(std::uint64_t sale) const;
   // May it be sold to whoever shows this? Refusals: waiting_room (nothing shown), admission_invalid
   // (of another sale, or used).
-  result<void> admits(departure_id, std::optional<hall_admission> const&, instant now) const;
+  result<void> admits(timetable const&,
+                      departure_id,
+                      std::optional<hall_admission> const&,
+                      instant now) const;
   std::optional<instant> next_end() const;
   std::optional<std::uint64_t> ended_by(instant) const;
   std::size_t size() const { return halls_.size(); }

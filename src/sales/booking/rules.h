@@ -5,11 +5,12 @@
 #include "catalog/timetable/timetable.h"
 #include "sales/command/sale_limits.h"
 #include "sales/inventory/departure_stock.h"
+#include "sales/live_catalog/catalog_snapshot.h"
 #include "sales/quota/quota_policies.h"
 
 namespace chepiao {
 
-// What decisions look up. The fold never sees it. All outlive the engine.
+// What decisions look up. The fold never sees it. All outlive their use by the engine.
 struct selling_rules {
   timetable const& schedule;
   tariff const& prices;
@@ -21,5 +22,14 @@ struct selling_rules {
   // Bound to the schedule. Null: whoever comes first has what is free.
   quota_policies const* quotas = nullptr;
 };
+
+// The snapshot must outlive them.
+inline selling_rules rules_of(catalog_snapshot const& catalog) {
+  return {.schedule = catalog.schedule(),
+          .prices = catalog.prices(),
+          .limits = catalog.limits,
+          .after_sale = catalog.content.rules.get(),
+          .quotas = catalog.quotas.get()};
+}
 
 }  // namespace chepiao

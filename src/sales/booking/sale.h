@@ -16,6 +16,11 @@ struct sale {
   seat_plans plans;
 };
 
+// The snapshot must outlive it.
+inline sale sale_of(catalog_snapshot const& catalog) {
+  return {.rules = rules_of(catalog), .plans = seat_plans{catalog.schedule()}};
+}
+
 // What a command leads to.
 struct outcome {
   std::vector<event> events;

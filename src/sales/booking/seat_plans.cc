@@ -57,27 +57,31 @@ seat_place place_of(seat const& s) {
 
 }  // namespace
 
-seat_plans::seat_plans(timetable const& schedule) {
-  by_formation_.reserve(schedule.formations.size());
-  for (auto const& made_up : schedule.formations) {
-    auto& plans = by_formation_.emplace_back();
-    plans.reserve(made_up.classes.size());
-    for (auto const& of_class : made_up.classes) {
-      auto& one = plans.emplace_back();
-      one.place_class = of_class.place_class;
-      one.places.reserve(of_class.seats.size());
-      for (auto const& s : of_class.seats) {
-        auto const index = seat_index{static_cast<std::uint16_t>(one.places.size())};
-        one.places.push_back(place_of(s));
-        one.by_name.try_emplace(name_key(made_up.coaches[s.coach].number, s.label), index);
-      }
-      find_aisles(one.places);
+seat_plans::seat_plans(timetable const& schedule)
+    : schedule_{&schedule}, by_formation_(schedule.formations.size()) {}
+
+std::vector<seat_plans::plan> seat_plans::plans_of(formation const& made_up) {
+  auto plans = std::vector<plan>{};
+  plans.reserve(made_up.classes.size());
+  for (auto const& of_class : made_up.classes) {
+    auto& one = plans.emplace_back();
+    one.place_class = of_class.place_class;
+    one.places.reserve(of_class.seats.size());
+    for (auto const& s : of_class.seats) {
+      auto const index = seat_index{static_cast<std::uint16_t>(one.places.size())};
+      one.places.push_back(place_of(s));
+      one.by_name.try_emplace(name_key(made_up.coaches[s.coach].number, s.label), index);
     }
+    find_aisles(one.places);
   }
+  return plans;
 }
 
 seat_plans::plan const* seat_plans::find_plan(std::uint32_t coaches, place_class_id wanted) const {
-  auto const& plans = by_formation_[coaches];
+  auto& plans = by_formation_[coaches];
+  if (plans.empty()) {
+    plans = plans_of(schedule_->formations[coaches]);
+  }
   auto const at = std::ranges::find(plans, wanted, &plan::place_class);
   return at == plans.end() ? nullptr : &*at;
 }

@@ -15,7 +15,8 @@
 
 namespace chepiao {
 
-// The seats of every formation in the forms that decisions need, made once per timetable.
+// The seats of every formation in the forms that decisions need, each made at its first use, so
+// that a new timetable does not hold up selling. The timetable outlives it. One thread.
 class seat_plans {
  public:
   explicit seat_plans(timetable const&);
@@ -33,7 +34,10 @@ class seat_plans {
   };
   plan const* find_plan(std::uint32_t coaches, place_class_id) const;
 
-  std::vector<std::vector<plan>> by_formation_;
+  static std::vector<plan> plans_of(formation const&);
+
+  timetable const* schedule_;
+  mutable std::vector<std::vector<plan>> by_formation_;
 };
 
 }  // namespace chepiao

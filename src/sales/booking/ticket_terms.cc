@@ -14,6 +14,9 @@ using std::chrono::days;
 // No run in a timetable takes longer (timetable_builder::kLatestTimeS).
 constexpr auto kLongestRunDays = 14;
 
+// Somebody whose train was moved earlier may find out only at the station.
+constexpr auto kEarlyTrainGrace = std::chrono::hours{1};
+
 // 24:00 of the day by the clock on the wall of the station. The offset may change in that night.
 instant end_of_day(timetable const& schedule, station_id at, service_day day) {
   auto const midnight = instant{days{day.days + 1}};
@@ -61,9 +64,43 @@ ticket_terms terms_of(timetable const& schedule,
   return out;
 }
 
-ticket_terms terms_of(timetable const& schedule, book const& b, ticket_row const& t) {
-  return terms_of(schedule, b.departure(t).id, {t.from, t.to}, t.boards_after, t.price(),
-                  t.marks());
+ticket_terms terms_of(timetable const& schedule,
+                      book const& b,
+                      order_row const& o,
+                      std::size_t index) {
+  auto const& t = b.ticket(o, index);
+  auto out =
+      terms_of(schedule, b.departure(t).id, {t.from, t.to}, t.boards_after, t.price(), t.marks());
+  auto const route = b.route_of(o, index);
+  if (auto const& leg = route.current();
+      !leg.numbers.empty() && schedule.find(leg.from.station.id) != nullptr) {
+    out.from = leg.from.station.id;
+    out.to = leg.to.station.id;
+    out.departs = leg.from.at;
+    out.travel_day_ends = end_of_day(schedule, out.from, out.travel_day);
+  }
+  return out;
+}
+
+instant fee_free_until(book const& b, order_row const& o, std::size_t index) {
+  auto const& t = b.ticket(o, index);
+  auto const& row = b.departure(t);
+  if (!row.stock) {
+    return {};
+  }
+  // Whoever cannot take the train has until its departure is closed.
+  if (t.place == ticket_place::none || !row.carries(t.from, t.to)) {
+    return instant::max();
+  }
+  if (!b.is_fee_free(o, index)) {
+    return {};
+  }
+  if (b.notified_missed(o, index)) {
+    return instant::max();
+  }
+  auto const route = b.route_of(o, index);
+  auto const leaves = route.current().from.at + route.status.departure_delay;
+  return leaves < route.sold.from.at ? route.sold.from.at + kEarlyTrainGrace : leaves;
 }
 
 after_sale_rules const* rules_of(selling_rules const& rules, ticket_row const& t) {

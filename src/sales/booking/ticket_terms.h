@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 
 #include "catalog/fare/after_sale.h"
@@ -27,7 +28,12 @@ ticket_terms terms_of(timetable const&,
                       std::uint8_t boards_after,
                       minor_units price,
                       std::uint8_t marks);
-ticket_terms terms_of(timetable const&, book const&, ticket_row const&);
+// Of ticket `index` of the order, by its recorded route.
+ticket_terms terms_of(timetable const&, book const&, order_row const&, std::size_t index);
+
+// Before this moment the live ticket is refunded or changed without a fee, whatever its rules say.
+// 1970 if it has no such right.
+instant fee_free_until(book const&, order_row const&, std::size_t index);
 
 // The rules that the ticket was sold under; null: under none.
 after_sale_rules const* rules_of(selling_rules const&, ticket_row const&);

@@ -8,6 +8,7 @@
 #include "sales/booking/check_passengers.h"
 #include "sales/booking/leg_fares.h"
 #include "sales/booking/quota_question.h"
+#include "sales/booking/recorded_route.h"
 
 namespace chepiao {
 namespace {
@@ -63,31 +64,17 @@ room room_on(awaited_departure const& d,
           .standing = counts.standing(place_class, on.from, on.to).value_or(0)};
 }
 
-struct ride {
-  departure_id departure;
-  stop_index from{};
-  stop_index to{};
-};
-
 // Nobody travels twice at once on one departure, whatever the operator says about others.
-bool conflicts(selling_rules const& rules, ride const& a, ride const& b) {
-  if (a.departure == b.departure) {
-    return a.from < b.to && b.from < a.to;
+bool conflicts(book const& b, awaited_departure const& d, stretch wanted, ticket_row const& t) {
+  if (&b.departure(t) == &d.at) {
+    return wanted.from < t.to && t.from < wanted.to;
   }
-  if (rules.limits.waitlist.on_conflict == conflict_rule::fill) {
+  if (d.rules.limits.waitlist.on_conflict == conflict_rule::fill) {
     return false;
   }
-  auto const& schedule = rules.schedule;
-  auto const* const train_a = schedule.find(a.departure.service);
-  auto const* const train_b = schedule.find(b.departure.service);
-  if (train_a == nullptr || train_b == nullptr ||
-      std::to_underlying(b.to) >= train_b->calls.size()) {
-    return false;
-  }
-  return schedule.departs_at(*train_a, a.departure.day, a.from) <
-             schedule.arrives_at(*train_b, b.departure.day, b.to) &&
-         schedule.departs_at(*train_b, b.departure.day, b.from) <
-             schedule.arrives_at(*train_a, a.departure.day, a.to);
+  auto const wished = times_of(d.rules.schedule, d.at, wanted);
+  auto const held = times_of(d.rules.schedule, b, t);
+  return wished && held && wished->overlaps(*held);
 }
 
 bool has_trips_left(book const& b,
@@ -105,11 +92,10 @@ bool may_travel(book const& b,
                 awaited_departure const& d,
                 waiting_row const& row,
                 waiting_wish const& wish) {
-  auto const wanted = ride{d.at.id, wish.from, wish.to};
   return std::ranges::all_of(row.passengers, [&](waiting_passenger const& who) {
     auto free = has_trips_left(b, d, who, wish);
     b.visit_tickets_of(who.document, [&](std::uint32_t, ticket_row const& t) {
-      free = free && !conflicts(d.rules, wanted, {b.departure(t).id, t.from, t.to});
+      free = free && !conflicts(b, d, {wish.from, wish.to}, t);
       return free;
     });
     return free;

@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -12,12 +13,12 @@ namespace chepiao {
 
 // Tickets are those held or sold. One ticket can count in several ways.
 struct impact_counts {
-  std::uint32_t tickets = 0;      // on the departure, affected or not
-  std::uint32_t retimed = 0;      // with another time or train number
-  std::uint32_t fee_free = 0;     // retimed enough for a free refund or change
-  std::uint32_t reseated = 0;     // with another seat
-  std::uint32_t lost = 0;         // without a train, stop or seat: to be moved or refunded
-  std::uint32_t waiting = 0;      // waitlist requests for the departure
+  std::uint32_t tickets = 0;       // on the departure, affected or not
+  std::uint32_t retimed = 0;       // with another time or train number
+  std::uint32_t fee_free = 0;      // retimed enough for a free refund or change
+  std::uint32_t reseated = 0;      // with another seat
+  std::uint32_t lost = 0;          // without a train, stop or seat: to be moved or refunded
+  std::uint32_t waiting = 0;       // waitlist requests for the departure
   std::uint32_t waiting_lost = 0;  // those that can no longer be served on it
 };
 
@@ -53,6 +54,9 @@ struct catalog_impact {
 struct activation_result {
   bool is_active = false;  // false: refused, because of conflicts and conflict_policy::refuse
   catalog_impact impact;
+  // Keeps the replaced catalog alive. Freeing one is slow: do not let the result die on a thread of
+  // the pipeline.
+  std::shared_ptr<void const> replaced{};
 };
 
 }  // namespace chepiao

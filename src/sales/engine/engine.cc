@@ -7,23 +7,21 @@
 #include "platform/crypto/hash.h"
 #include "sales/booking/book.h"
 #include "sales/booking/check_leg.h"
-#include "sales/booking/closing.h"
 #include "sales/booking/decide.h"
+#include "sales/booking/departure_views.h"
+#include "sales/booking/find_stops.h"
 #include "sales/booking/money_views.h"
-#include "sales/booking/outlook.h"
 #include "sales/booking/own_order.h"
-#include "sales/booking/release_watch.h"
-#include "sales/booking/sale.h"
-#include "sales/engine/keys.h"
+#include "sales/engine/state.h"
 
 namespace chepiao {
 namespace {
 
-constexpr auto kSnapshotVersion = std::uint32_t{8};
+constexpr auto kSnapshotVersion = std::uint32_t{9};
 constexpr auto kOldestVersion = std::uint32_t{5};  // knew no gates
 constexpr auto kFirstWithPayments = std::uint32_t{7};
 constexpr auto kFirstWithReversals = std::uint32_t{8};
-constexpr auto kForgottenPerRecordMax = std::size_t{4096};
+constexpr auto kFirstWithRoutes = std::uint32_t{9};
 
 // Keys are forgotten in handfuls, not one record each: a little later than they could be.
 milliseconds forgetting_slack(sale_limits const& limits) {
@@ -32,138 +30,11 @@ milliseconds forgetting_slack(sale_limits const& limits) {
 
 }  // namespace
 
-struct engine::state {
-  struct sale sale;
-  availability* published;
-  struct book book;
-  key_book keys;
-  // These follow from the rest.
-  release_watch releases{};
-  std::optional<instant> day_ends{};  // of the first day that is not closed
-
-  void await_end_of_day() {
-    auto const since = book.unclosed_since();
-    if (since.has_value() != day_ends.has_value()) {
-      day_ends = since ? std::optional{end_of_day(sale.rules.schedule, *since)} : std::nullopt;
-    }
-  }
-
-  bool has_to_serve(instant now) const {
-    return book.waitlist().is_to_serve() || releases.due(now).has_value();
-  }
-
-  // Those who wait there were looked at: when quotas next let somebody have more.
-  void await_release(departure_id id, instant looked_at) {
-    auto const* const quotas = sale.rules.quotas;
-    auto const* const train = quotas == nullptr ? nullptr : sale.rules.schedule.find(id.service);
-    if (train == nullptr || book.waitlist().waiting_for(id) == 0) {
-      releases.forget(id);
-      return;
-    }
-    auto const leaves = sale.rules.schedule.departs_at(*train, id.day, stop_index{});
-    releases.await(id, quotas->next_release(id, leaves, looked_at));
-  }
-
-  order_view view(std::uint32_t slot) const {
-    auto out = book.view(slot, book.order(slot).status, book.refunded(slot));
-    out.checked_in = book.checked_in(slot);
-    out.outlook = outlook_of(book, slot);
-    return out;
-  }
-
-  result<outcome> decide_body(command_body const& body, instant now) const {
-    return std::visit(
-        [&]<typename Body>(Body const& asked) -> result<outcome> {
-          if constexpr (std::is_same_v<Body, forget_keys>) {
-            return decide_forget(now);
-          } else if constexpr (std::is_same_v<Body, serve_waitlist>) {
-            return chepiao::decide(book, sale, serve_waitlist{releases.due(now)}, now);
-          } else {
-            // Seats that came back are not for whoever happens to ask next.
-            CHECK(kIsTimer<Body> || !has_to_serve(now));
-            return chepiao::decide(book, sale, asked, now);
-          }
-        },
-        body);
-  }
-
-  result<outcome> decide_forget(instant now) const {
-    auto const up_to = now - sale.rules.limits.key_lifetime;
-    if (keys.size() == 0 || keys.oldest(0).at() > up_to) {
-      return outcome{};
-    }
-    auto const last = std::min(keys.size(), kForgottenPerRecordMax) - 1;
-    return outcome{.events = {keys_forgotten{std::min(up_to, keys.oldest(last).at())}},
-                   .answer = {}};
-  }
-
-  void publish(departure_row const& row) const {
-    if (published == nullptr) {
-      return;
-    }
-    auto const& schedule = sale.rules.schedule;
-    auto const* const train = schedule.find(row.id.service);
-    // Counts of another layout say nothing of the stops and seats that readers ask about. That is
-    // only so while an earlier timetable's events are folded again: nobody reads yet.
-    if (train != nullptr && is_as_opened(schedule, *train, row)) {
-      published->publish(row.id, row.stock->counts());
-    } else {
-      published->withdraw(row.id);
-    }
-  }
-
-  void add_key(command_identity const& identity, recorded_result const& told, instant at) {
-    auto const slot = book.slot_of(told.order);
-    CHECK(slot != book::kNone);
-    auto const refunds = book.refunds(slot);
-    CHECK(book.refunded(slot) == told.refunded);
-    auto row = key_row{};
-    row.id = identity.id;
-    row.digest = half_of(identity.digest);
-    row.order = slot;
-    row.set(at, told.status, static_cast<std::uint8_t>(refunds));
-    CHECK(keys.add(row));
-    book.add_key(slot);
-  }
-
-  void apply(departure_opened const& e, instant at) {
-    book.apply(e, at);
-    publish(*book.find(e.departure));
-  }
-  void apply(departure_restocked const& e, instant at) {
-    book.apply(e, at);
-    publish(*book.find(e.departure));
-  }
-  void apply(departure_closed const& e, instant at) {
-    book.apply(e, at);
-    if (published != nullptr) {
-      published->withdraw(e.departure);
-    }
-  }
-  void apply(keys_forgotten const& e, instant at) {
-    while (keys.size() > 0 && keys.oldest(0).at() <= e.up_to) {
-      book.remove_key(keys.oldest(0).order, at);
-      keys.forget_oldest();
-    }
-  }
-  void apply(waitlist_served const& e, instant at) {
-    book.apply(e, at);
-    await_release(e.departure, at);
-  }
-  template <typename Event>
-  void apply(Event const& e, instant at) {
-    book.apply(e, at);
-  }
-};
-
 engine::engine(selling_rules rules, availability* published)
     : state_{std::make_unique<state>(
-          state{.sale = {.rules = rules, .plans = seat_plans{rules.schedule}},
-                .published = published,
-                .book = {},
-                .keys = {},
-                .releases = {},
-                .day_ends = {}})} {}
+          state{.in_force = std::make_shared<state::selling const>(state::selling{
+                    .catalog = {}, .sale = {.rules = rules, .plans = seat_plans{rules.schedule}}}),
+                .published = published})} {}
 engine::~engine() = default;
 engine::engine(engine&&) noexcept = default;
 
@@ -194,15 +65,7 @@ result<engine::decision> engine::decide(command const& asked, instant now) const
 }
 
 void engine::apply(record const& happened) {
-  for (auto const& one : happened.events) {
-    std::visit([&](auto const& e) { state_->apply(e, happened.at); }, one);
-  }
-  state_->book.note_transfers(happened.at);
-  state_->await_end_of_day();
-  if (happened.identity) {
-    CHECK(happened.result.has_value());
-    state_->add_key(*happened.identity, *happened.result, happened.at);
-  }
+  state_->apply(happened);
 }
 
 order_view engine::view(recorded_result const& told) const {
@@ -220,29 +83,12 @@ result<order_view> engine::find_order(order_id order) const {
 }
 
 result<departure_view> engine::find_departure(departure_id id, detail how) const {
-  auto const& schedule = state_->sale.rules.schedule;
-  auto const* const train = schedule.find(id.service);
-  auto const* const row = state_->book.find(id);
-  if (train == nullptr || (row == nullptr && !schedule.runs(id))) {
-    return refuse(refusal_code::unknown_departure);
+  auto const& b = state_->book;
+  auto out = TRY(view_of_departure(b, state_->rules().schedule, id));
+  if (how == detail::with_boarding && b.find(id) != nullptr) {
+    out.boarding = b.boarding(id);
   }
-  auto const last = stop_index{train->segments()};
-  if (row == nullptr) {
-    return departure_view{.runs_from = {}, .runs_to = last, .formation = {}};
-  }
-  // Opened under an earlier timetable, its stops are others.
-  auto const is_known = row->is_cancelled() || row->stops == train->calls.size();
-  auto const disrupted = state_->book.disrupted().departures();
-  return departure_view{
-      .runs_from = is_known ? row->runs_from : stop_index{},
-      .runs_to = is_known ? row->runs_to : last,
-      .formation = row->stock ? row->stock->formation() : std::string{},
-      .tickets = row->live_tickets,
-      .waiting = static_cast<std::uint32_t>(state_->book.waitlist().waiting_for(id)),
-      .is_closed = !row->stock,
-      .is_settled = std::ranges::find(disrupted, id) == disrupted.end(),
-      .boarding =
-          how == detail::with_boarding ? state_->book.boarding(id) : std::vector<boarding_view>{}};
+  return out;
 }
 
 result<payment_view> engine::find_payment(payment_id id, account_id account) const {
@@ -256,19 +102,21 @@ money_under_way engine::under_way(payment_id from, std::size_t max) const {
 }
 
 minor_units engine::balance(account_id account) const {
-  return state_->book.payments().balance(account, state_->sale.rules.schedule.money);
+  return state_->book.payments().balance(account, state_->rules().schedule.money);
 }
 
 result<quote_view> engine::quote(hold_seats const& asked, instant now) const {
-  return chepiao::quote(state_->book, state_->sale, asked, now);
+  auto const current = with_current_stops(state_->rules().schedule, asked);
+  return chepiao::quote(state_->book, state_->sale(), current ? *current : asked, now);
 }
 
 result<quote_view> engine::quote(refund_tickets const& asked, instant now) const {
-  return chepiao::quote(state_->book, state_->sale, asked, now);
+  return chepiao::quote(state_->book, state_->sale(), asked, now);
 }
 
 result<quote_view> engine::quote(change_tickets const& asked, instant now) const {
-  return chepiao::quote(state_->book, state_->sale, asked, now);
+  auto const current = with_current_stops(state_->rules().schedule, asked);
+  return chepiao::quote(state_->book, state_->sale(), current ? *current : asked, now);
 }
 
 result<seat_map_view> engine::seat_map(departure_id departure,
@@ -277,7 +125,7 @@ result<seat_map_view> engine::seat_map(departure_id departure,
                                        stop_index to,
                                        instant now) const {
   auto const place =
-      TRY(check_leg(state_->book, state_->sale, departure, {from, to}, place_class, now, {}));
+      TRY(check_leg(state_->book, state_->sale(), departure, {from, to}, place_class, now, {}));
   auto const seats = static_cast<std::uint16_t>(place.seats->seats.size());
   if (place.opened == nullptr) {
     return seat_map_view{.seats = seats,
@@ -298,7 +146,10 @@ std::optional<engine::due_timer> engine::next_due() const {
       next = due_timer{.at = *at, .body = body};
     }
   };
-  auto const& [rules, plans] = state_->sale;
+  auto const& rules = state_->rules();
+  if (is_following()) {
+    return due_timer{.at = instant{}, .body = follow_catalog{}};
+  }
   if (state_->book.waitlist().is_to_serve()) {
     return due_timer{.at = instant{}, .body = serve_waitlist{}};
   }
@@ -333,16 +184,21 @@ void engine::look_at_all_who_wait() {
 }
 
 void engine::save(byte_writer& out) const {
-  // A state that version 7 can hold is saved as version 7, because recovery accepts a snapshot only
-  // if its state saves to the same bytes.
+  // A state is saved in the oldest version that can hold it, from 7 on, because recovery accepts a
+  // snapshot only if its state saves to the same bytes.
   auto const& payments = state_->book.payments();
-  auto const version = payments.has_reversal_state() ? kFirstWithReversals : kFirstWithPayments;
+  auto const version = state_->book.has_route_state()  ? kFirstWithRoutes
+                       : payments.has_reversal_state() ? kFirstWithReversals
+                                                       : kFirstWithPayments;
   out.put(version);
   state_->book.save(out);
   state_->keys.save(out);
   state_->book.save_added(out);
   if (version >= kFirstWithReversals) {
     payments.save_reversals(out);
+  }
+  if (version >= kFirstWithRoutes) {
+    state_->book.save_routes(out);
   }
 }
 
@@ -369,16 +225,16 @@ void engine::load(byte_reader& in) {
   if (version >= kFirstWithReversals) {
     fresh.load_reversals(in);
   }
+  if (version >= kFirstWithRoutes) {
+    fresh.load_routes(in);
+  }
   fresh.seek_over();
   state_->book = std::move(fresh);
   state_->day_ends.reset();
   state_->await_end_of_day();
   state_->keys = std::move(keys);
-  state_->book.visit_departures([this](departure_row const& row) {
-    if (row.stock) {
-      state_->publish(row);
-    }
-  });
+  state_->agenda.reset();
+  state_->publish_all();
 }
 
 digest256 engine::state_root() const {

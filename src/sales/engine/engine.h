@@ -10,11 +10,14 @@
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
 #include "platform/base/result.h"
+#include "sales/booking/changed_departures.h"
 #include "sales/booking/rules.h"
+#include "sales/command/catalog_impact.h"
 #include "sales/command/command.h"
 #include "sales/command/reply.h"
 #include "sales/event/record.h"
 #include "sales/inventory/availability.h"
+#include "sales/live_catalog/catalog_snapshot.h"
 
 namespace chepiao {
 
@@ -34,10 +37,41 @@ class engine {
     std::optional<recorded_result> answer;  // of commands that answer with an order
     bool replayed = false;
   };
+  // activate_catalog is refused here: it needs decide_activation() and activate().
   result<decision> decide(command const&, instant now) const;
 
   // Folds one record. A record that does not fit the state is a bug or corruption: CHECK.
   void apply(record const&);
+
+  // --- catalog versions
+
+  // The version that the records have put in force; 0 and zeros before the first activation.
+  catalog_version version_in_force() const;
+  digest256 const& digest_in_force() const;
+  // Open departures are still to be adjusted to it: follow_catalog is due, and nothing else may be
+  // decided.
+  bool is_following() const;
+  // Sells from this catalog from now on, and keeps it alive. For the version in force, after
+  // recovery; an interrupted following resumes with it.
+  void use_catalog(shared_catalog);
+
+  // What activating the catalog now would do. Refusal: invalid_field "currency", when it has
+  // another one while tickets, waitlist deposits or account balances exist.
+  result<catalog_impact> preview(catalog_snapshot const&, instant now) const;
+
+  struct activation {
+    catalog_impact impact;
+    std::optional<record> happened;  // none: there are conflicts, and the policy is to refuse
+    shared_catalog next;
+    std::vector<changed_departure> changed;
+  };
+  // Refusals: catalog_outdated, and those of preview().
+  result<activation> decide_activation(activate_catalog const&, instant now) const;
+  // Folds the record of an activation that was just decided, and sells from its catalog. Returns
+  // what keeps the replaced catalog alive.
+  std::shared_ptr<void const> activate(activation const&);
+
+  // --- reads
 
   // The order as it was told with this answer. CHECKs that the order exists.
   order_view view(recorded_result const&) const;
@@ -58,8 +92,7 @@ class engine {
   result<seat_map_view> seat_map(
       departure_id, place_class_id, stop_index from, stop_index to, instant now) const;
 
-  // When the next timer command (expire_holds, forget_keys, close_departures, settle_orders,
-  // serve_waitlist) is due, and that command.
+  // When the next timer command (see kIsTimer) is due, and that command.
   struct due_timer {
     instant at{};
     command_body body;

@@ -12,6 +12,9 @@ constexpr auto kTicketBytes = std::size_t{70};
 constexpr auto kStockBytes = std::size_t{8};
 constexpr auto kWishBytes = std::size_t{40};
 constexpr auto kIdBytes = std::size_t{20};
+constexpr auto kStopBytes = std::size_t{56};
+constexpr auto kLegBytes = std::size_t{120};
+constexpr auto kBlockBytes = std::size_t{24};
 
 std::size_t size_of(order_reserved const& e) {
   return e.tickets.size() * kTicketBytes;
@@ -19,10 +22,17 @@ std::size_t size_of(order_reserved const& e) {
 std::size_t size_of(order_granted const& e) {
   return e.tickets.size() * kTicketBytes;
 }
+std::size_t size_of(waiting_wish const& wish) {
+  return kWishBytes + (wish.leg ? kLegBytes : 0) +
+         (10 * wish.prices.size() + 8) * (1 + wish.berths.size());
+}
+std::size_t size_of(dated_itinerary const& route) {
+  return route.run.stops.size() * kStopBytes;
+}
 std::size_t size_of(std::vector<waiting_wish> const& wishes) {
   auto out = std::size_t{0};
   for (auto const& one : wishes) {
-    out += kWishBytes + (10 * one.prices.size() + 8) * (1 + one.berths.size());
+    out += size_of(one);
   }
   return out;
 }
@@ -33,10 +43,25 @@ std::size_t size_of(order_widened const& e) {
   return size_of(e.wishes);
 }
 std::size_t size_of(departure_opened const& e) {
-  return e.classes.size() * kStockBytes;
+  return e.classes.size() * kStockBytes + (e.route ? size_of(*e.route) : 0);
+}
+std::size_t size_of(departure_described const& e) {
+  return size_of(e.route);
+}
+std::size_t size_of(departure_revised const& e) {
+  auto out = size_of(e.route) + e.classes.size() * kStockBytes + e.blocks.size() * kBlockBytes +
+             e.tickets.size() * kTicketBytes;
+  for (auto const& one : e.wishes) {
+    out += kIdBytes + size_of(one.becomes);
+  }
+  return out;
+}
+std::size_t size_of(seats_blocked const& e) {
+  return e.blocks.size() * kBlockBytes;
 }
 std::size_t size_of(departure_restocked const& e) {
-  return e.classes.size() * kStockBytes + e.places.size() * kTicketBytes;
+  return e.classes.size() * kStockBytes + e.places.size() * kTicketBytes +
+         e.blocks.size() * kBlockBytes;
 }
 std::size_t size_of(payments_forgotten const& e) {
   return e.payments.size() * kIdBytes;
@@ -52,6 +77,14 @@ std::size_t size_of(Event const&) {
   return 0;
 }
 
+void note_order(departure_revised const& e, std::vector<order_id>& out) {
+  for (auto const& one : e.tickets) {
+    out.push_back(one.order);
+  }
+  for (auto const& one : e.wishes) {
+    out.push_back(one.order);
+  }
+}
 template <typename Event>
 void note_order(Event const& e, std::vector<order_id>& out) {
   if constexpr (requires { e.old_order; }) {

@@ -26,6 +26,8 @@ void pipeline::impl::decide_loop() {
     if (!no_room && !dead) {
       decider.run_due_timers();
       take_snapshot_when_due();
+    } else if (dead) {
+      decider.abandon_activation(refusal_code::stopping);
     }
     decide_in_hand();
     publish_counts();
@@ -112,7 +114,7 @@ bool pipeline::impl::rest() {
   }
   take_in_hand();
   auto const more = !in_hand.empty();
-  if (stopping && !more && decider.empty()) {
+  if (stopping && !more && decider.empty() && !decider.is_activating()) {
     decider_done = true;
     flusher_bell.notify_one();
     return false;

@@ -13,6 +13,7 @@
 #include "platform/journal/replay.h"
 #include "sales/event/record.h"
 #include "sales/pipeline/impl.h"
+#include "sales/pipeline/undescribed.h"
 
 namespace chepiao {
 namespace {
@@ -22,18 +23,37 @@ constexpr auto kJournalName = "the journal";
 // While fewer wait, nobody passes anybody: nothing would be gained.
 constexpr auto kFirstComeFirstServed = std::size_t{256};
 
+// Takes the catalog out of the parts, so that it is freed once the engine has another.
+shared_catalog take_catalog(pipeline::parts& from, sale_limits const& limits) {
+  auto out = std::make_shared<catalog_snapshot>();
+  out->content = {.schedule = std::move(from.schedule),
+                  .prices = std::move(from.prices),
+                  .rules = std::move(from.rules)};
+  out->limits = limits;
+  out->quotas = std::move(from.quotas);
+  return out;
+}
+
+recovered_state recover_from(pipeline::parts& given, sale_limits const& limits) {
+  auto catalog = take_catalog(given, limits);
+  auto out =
+      recover(rules_of(*catalog), given.log, snapshot_folder{given.files, given.snapshot_folder});
+  out.state->use_catalog(std::move(catalog));
+  return out;
+}
+
+bool needs_room(request const& r) {
+  return std::holds_alternative<command_request>(r) ||
+         std::holds_alternative<operation_request>(r) ||
+         std::holds_alternative<activation_request>(r);
+}
+
 }  // namespace
 
 pipeline::impl::impl(parts p, pipeline_options o)
     : given{std::move(p)},
       options{o},
-      recovered{recover({.schedule = *given.schedule,
-                         .prices = *given.prices,
-                         .limits = o.limits,
-                         .after_sale = given.rules.get(),
-                         .quotas = given.quotas.get()},
-                        given.log,
-                        snapshot_folder{given.files, given.snapshot_folder})},
+      recovered{recover_from(given, o.limits)},
       state{*recovered.state},
       decider{state,
               given.log
@@ -105,8 +125,7 @@ void pipeline::impl::stop() {
 void pipeline::impl::enqueue(request&& r) {
   auto refused = std::optional<refusal_id>{};
   auto wake = false;
-  if (no_room.load(std::memory_order_relaxed) && (std::holds_alternative<command_request>(r) ||
-                                                  std::holds_alternative<operation_request>(r))) {
+  if (no_room.load(std::memory_order_relaxed) && needs_room(r)) {
     refused = refusal_code::storage_full;
   } else {
     auto const lock = std::lock_guard{mutex};
@@ -176,6 +195,14 @@ void pipeline::add_listener(durable_listener& listener, std::uint64_t after_seq)
   CHECK(!impl_->started);
   impl_->listeners.push_back({.listener = &listener, .after = after_seq});
 }
+void pipeline::use_catalog(std::shared_ptr<catalog_snapshot const> catalog) {
+  CHECK(!impl_->started);
+  impl_->state.use_catalog(std::move(catalog));
+}
+std::vector<departure_id> pipeline::departures_without_route() const {
+  CHECK(!impl_->started);
+  return undescribed_departures(impl_->given.log);
+}
 void pipeline::on_fatal(std::function<void(std::string const&)> handler) {
   CHECK(!impl_->started);
   impl_->on_fatal = std::move(handler);
@@ -192,6 +219,16 @@ void pipeline::submit(command asked, on_reply tell) {
 }
 void pipeline::submit_operation(command_body asked, on_done tell) {
   impl_->enqueue(operation_request{.asked = std::move(asked), .tell = std::move(tell)});
+}
+void pipeline::activate(activate_catalog asked,
+                        std::function<void()> switch_readers,
+                        on_activation tell) {
+  impl_->enqueue(activation_request{.asked = std::move(asked),
+                                    .switch_readers = std::move(switch_readers),
+                                    .tell = std::move(tell)});
+}
+void pipeline::preview(std::shared_ptr<catalog_snapshot const> next, on_impact tell) {
+  impl_->enqueue(preview_request{.next = std::move(next), .tell = std::move(tell)});
 }
 void pipeline::find_order(order_id order, account_id account, on_order tell) {
   impl_->enqueue(order_request{.order = order, .account = account, .tell = std::move(tell)});

@@ -87,9 +87,9 @@ struct recovery_report {
   std::uint64_t snapshot_seq = 0;  // 0: none was used
   std::uint64_t rows_folded = 0;   // of the journal, after the snapshot
   std::uint64_t records_folded = 0;
-  std::uint64_t epoch = 0;         // the one begun
-  digest256 state_root{};          // of the recovered state
-  catalog_version catalog{};       // in force at the journal's end; 0: none was ever activated
+  std::uint64_t epoch = 0;    // the one begun
+  digest256 state_root{};     // of the recovered state
+  catalog_version catalog{};  // in force at the journal's end; 0: none was ever activated
   digest256 catalog_digest{};
   std::vector<std::string> notes;  // snapshots passed over, and why; for the log
 };

@@ -55,6 +55,8 @@ recovered_state recover(selling_rules const& rules,
   out.report.notes = std::move(chosen.notes);
   journal::replay<record>(log, chosen.seq, decode, [&](auto const& row) { fold(row, out); });
   out.state->look_at_all_who_wait();
+  out.report.catalog = out.state->version_in_force();
+  out.report.catalog_digest = out.state->digest_in_force();
   if (out.report.records_folded > 0 || out.report.snapshot_seq == 0) {
     out.report.state_root = out.state->state_root();
   }

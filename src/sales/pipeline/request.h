@@ -1,6 +1,7 @@
 #pragma once
 
 #include <functional>
+#include <memory>
 #include <optional>
 #include <utility>
 #include <variant>
@@ -8,6 +9,7 @@
 #include "platform/base/ids.h"
 #include "platform/base/result.h"
 #include "platform/runtime/urgency.h"
+#include "sales/command/catalog_impact.h"
 #include "sales/command/command.h"
 #include "sales/command/reply.h"
 
@@ -22,6 +24,8 @@ using on_departure = std::move_only_function<void(result<departure_view>)>;
 using on_payment = std::move_only_function<void(result<payment_view>)>;
 using on_money = std::move_only_function<void(result<money_under_way>)>;
 using on_balance = std::move_only_function<void(result<minor_units>)>;
+using on_activation = std::move_only_function<void(result<activation_result>)>;
+using on_impact = std::move_only_function<void(result<catalog_impact>)>;
 
 // What is asked of the deciding thread, and whom to tell.
 struct command_request {
@@ -72,6 +76,15 @@ struct balance_request {
   account_id account{};
   on_balance tell;
 };
+struct activation_request {
+  activate_catalog asked;
+  std::function<void()> switch_readers;  // may be empty
+  on_activation tell;
+};
+struct preview_request {
+  std::shared_ptr<catalog_snapshot const> next;
+  on_impact tell;
+};
 using request = std::variant<command_request,
                              operation_request,
                              order_request,
@@ -80,7 +93,9 @@ using request = std::variant<command_request,
                              departure_request,
                              payment_request,
                              money_request,
-                             balance_request>;
+                             balance_request,
+                             activation_request,
+                             preview_request>;
 
 inline urgency urgency_of(command_request const& r) {
   auto const& body = r.asked.body;
@@ -110,6 +125,12 @@ inline urgency urgency_of(money_request const&) {
   return urgency::money;
 }
 inline urgency urgency_of(balance_request const&) {
+  return urgency::order_read;
+}
+inline urgency urgency_of(activation_request const&) {
+  return urgency::money;
+}
+inline urgency urgency_of(preview_request const&) {
   return urgency::order_read;
 }
 inline urgency urgency_of(request const& r) {
@@ -157,6 +178,14 @@ struct waiting_balance {
   on_balance tell;
   result<minor_units> answer;
 };
+struct waiting_activation {
+  on_activation tell;
+  result<activation_result> answer;
+};
+struct waiting_impact {
+  on_impact tell;
+  result<catalog_impact> answer;
+};
 using waiting = std::variant<waiting_reply,
                              waiting_operation,
                              waiting_order,
@@ -165,7 +194,9 @@ using waiting = std::variant<waiting_reply,
                              waiting_departure,
                              waiting_payment,
                              waiting_money,
-                             waiting_balance>;
+                             waiting_balance,
+                             waiting_activation,
+                             waiting_impact>;
 
 inline void release(waiting& w) {
   std::visit([](auto& one) { one.tell(std::move(one.answer)); }, w);
@@ -174,7 +205,9 @@ inline void refuse_waiting(waiting& w, refusal_id code) {
   std::visit([&](auto& one) { one.tell(refuse(code)); }, w);
 }
 inline bool is_read(waiting const& w) {
-  return !std::holds_alternative<waiting_reply>(w) && !std::holds_alternative<waiting_operation>(w);
+  return !std::holds_alternative<waiting_reply>(w) &&
+         !std::holds_alternative<waiting_operation>(w) &&
+         !std::holds_alternative<waiting_activation>(w);
 }
 
 }  // namespace chepiao

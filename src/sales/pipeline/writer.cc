@@ -62,11 +62,17 @@ void writer::run(command_body&& timer) {
   // A timer that is due and changes nothing would be due for ever.
   CHECK(decided && decided->happened);
   note(std::move(*decided->happened));
+  if (activating_ && !engine_.is_following()) {
+    finish_activation();
+  }
 }
 
 // What a record frees goes to whoever waits for it, with nothing decided in between. A batch that
 // is full by then is sealed first, and its successor begins with the rest.
 void writer::serve_waiting() {
+  while (engine_.is_following()) {
+    run(follow_catalog{});
+  }
   while (engine_.has_to_serve(now_)) {
     run(serve_waitlist{});
   }
@@ -81,6 +87,10 @@ void writer::happen(record&& r) {
 
 void writer::note(record&& r) {
   engine_.apply(r);
+  append(std::move(r));
+}
+
+void writer::append(record&& r) {
   open_.at = r.at;
   open_.bytes += estimated_bytes(r);
   open_.records.push_back(std::move(r));
@@ -129,6 +139,52 @@ void writer::take(operation_request& r) {
     }
   }
   answer(waiting_operation{.tell = std::move(r.tell), .answer = std::move(done)});
+}
+
+void writer::take(activation_request& r) {
+  auto decided = engine_.decide_activation(r.asked, now_);
+  if (!decided) {
+    ++refusals_;
+    answer(waiting_activation{.tell = std::move(r.tell),
+                              .answer = std::unexpected{std::move(decided).error()}});
+    return;
+  }
+  auto outcome = activation_result{.is_active = decided->happened.has_value(),
+                                   .impact = std::move(decided->impact)};
+  if (!outcome.is_active) {
+    ++refusals_;
+    answer(waiting_activation{.tell = std::move(r.tell), .answer = std::move(outcome)});
+    return;
+  }
+  outcome.replaced = engine_.activate(*decided);
+  append(std::move(*decided->happened));
+  activating_ =
+      activation_in_progress{std::move(r.switch_readers), std::move(r.tell), std::move(outcome)};
+  while (engine_.is_following() && !full()) {
+    run(follow_catalog{});
+  }
+}
+
+void writer::finish_activation() {
+  auto done = *std::exchange(activating_, std::nullopt);
+  if (done.switch_readers) {
+    done.switch_readers();
+  }
+  // The function now holds what readers used before.
+  done.outcome.replaced =
+      std::make_shared<std::pair<std::shared_ptr<void const>, std::function<void()>>>(
+          std::move(done.outcome.replaced), std::move(done.switch_readers));
+  answer(waiting_activation{.tell = std::move(done.tell), .answer = std::move(done.outcome)});
+}
+
+void writer::abandon_activation(refusal_id code) {
+  if (auto abandoned = std::exchange(activating_, std::nullopt)) {
+    abandoned->tell(refuse(code));
+  }
+}
+
+void writer::take(preview_request& r) {
+  answer(waiting_impact{.tell = std::move(r.tell), .answer = engine_.preview(*r.next, now_)});
 }
 
 result<order_view> writer::find(order_request const& r) const {

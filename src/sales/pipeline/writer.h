@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <vector>
 
@@ -31,8 +32,9 @@ class writer {
   // Decides what the engine says is due by now.
   void run_due_timers();
   std::optional<instant> next_due() const;
-  // Gives seats that came back to whoever waits for them, however full the batch gets. decide()
-  // does that first, too: nothing is decided in between.
+  // Lets open departures follow a new catalog, and gives seats that came back to whoever waits for
+  // them, however full the batch gets. decide() does that first, too: nothing is decided in
+  // between.
   void serve_waiting();
 
   // Answers that rest on durable state only, and refusals that rest on no order (a train that does
@@ -41,6 +43,12 @@ class writer {
   // As decide, while the journal has no room: commands are refused, and so are reads of orders that
   // wait for room (`stuck`, sorted, and those of the open batch); other reads are answered at once.
   void decide_without_room(request&&, std::vector<order_id> const& stuck);
+
+  // An activation_request may take several batches: run_due_timers() goes on with it, and decide()
+  // finishes it before anything else.
+  bool is_activating() const { return activating_.has_value(); }
+  // Refuses the activation in progress, if any, because nothing more will be written.
+  void abandon_activation(refusal_id);
 
   // All records of batches up to this number of records are durable.
   void durable_up_to(std::uint64_t records) { durable_records_ = records; }
@@ -68,10 +76,14 @@ class writer {
   void take(payment_request&);
   void take(money_request&);
   void take(balance_request&);
+  void take(activation_request&);
+  void take(preview_request&);
+  void finish_activation();
   result<quote_view> quote(quote_request const&) const;
   result<order_view> find(order_request const&) const;
   void happen(record&&);
   void note(record&&);
+  void append(record&&);
   void run(command_body&&);
   template <typename Waiting>
   void answer(Waiting&&);
@@ -80,6 +92,12 @@ class writer {
   writer_options options_;
   instant now_;
   batch open_;
+  struct activation_in_progress {
+    std::function<void()> switch_readers;
+    on_activation tell;
+    activation_result outcome;
+  };
+  std::optional<activation_in_progress> activating_;
   std::uint64_t records_ = 0;
   std::uint64_t durable_records_ = 0;
   std::uint64_t refusals_ = 0;

@@ -13,6 +13,9 @@ namespace chepiao::test {
 
 // What happened, written as a journal, has nothing that the independent checker finds wrong.
 inline void expect_clean(std::vector<record> const& history) {
+  if (history.empty()) {
+    return;
+  }
   auto log = journal::memory_log{std::make_shared<journal::memory_disk>()};
   log.begin_epoch(history.front().at, "test");
   for (auto const& one : history) {

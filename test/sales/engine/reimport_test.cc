@@ -83,13 +83,15 @@ hold_seats hold_named(std::uint64_t n, std::string label) {
   return wish;
 }
 
-TEST(reimport, a_service_that_is_gone_is_refunded_until_its_run_must_have_ended) {
+TEST(reimport, a_service_that_is_gone_without_a_route_is_refunded_until_its_run_must_have_ended) {
   auto const line = line_of({"A", "B", "C"}, 5);
   auto before = std::make_unique<desk>(line);
   for (auto const n : {std::uint64_t{1}, std::uint64_t{2}}) {
     ASSERT_TRUE(before->ask(hold_of(n, {leg_of(kLine, 0, 2)})));
     ASSERT_TRUE(before->ask(pay_order{{0, n}, kOwner, {}}));
   }
+  // Release 0.1.0 recorded no route.
+  std::get<departure_opened>(before->history.front().events.front()).route.reset();
   auto without = line_of({"A", "B", "C"}, 5);
   without.schedule.services[0].calls.clear();
   without.schedule.build_index();

@@ -1,0 +1,29 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "catalog/timetable/timetable.h"
+#include "platform/base/ids.h"
+
+namespace chepiao {
+
+class book;
+
+// An open departure that a timetable has otherwise than the book recorded it.
+struct changed_departure {
+  struct wish_ref {
+    std::uint32_t order = 0;  // slot
+    std::uint16_t index = 0;
+  };
+  departure_id id;
+  std::optional<service_id> run_by;  // its own service or a successor; none: it does not run
+  std::vector<wish_ref> wishes{};    // of the waitlist, for this departure
+};
+
+// In order of id. Departures without a recorded route are left out, since there is nothing to
+// compare. A departure that has followed the timetable is not listed again.
+std::vector<changed_departure> changed_departures(book const&, timetable const&);
+
+}  // namespace chepiao

@@ -1,0 +1,104 @@
+#include "sales/booking/follow_catalog.h"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+#include "catalog/timetable/position.h"
+#include "sales/booking/departure_plan.h"
+#include "sales/booking/replacements.h"
+
+namespace chepiao {
+namespace {
+
+// An added stop has the delay of the stop before it, and no platform.
+departure_status followed_status(departure_row const& row, new_course const& course) {
+  if (!row.status) {
+    return {};
+  }
+  auto const stops = course.route.run.stops.size();
+  auto out = departure_status{.delays_s = std::vector<std::int32_t>(stops),
+                              .platforms = std::vector<std::string>(stops),
+                              .sales_closed = row.status->sales_closed};
+  for (auto i = std::uint16_t{0}; i < row.stops; ++i) {
+    if (auto const stop = course.stops[stop_index{i}]) {
+      std::ranges::fill(std::span{out.delays_s}.subspan(position(*stop)),
+                        static_cast<std::int32_t>(row.status->delay_at(stop_index{i}).count()));
+      out.platforms[position(*stop)] = row.status->platform_at(stop_index{i});
+    }
+  }
+  if (std::ranges::all_of(out.delays_s, [](std::int32_t delay) { return delay == 0; })) {
+    out.delays_s.clear();
+  }
+  if (std::ranges::all_of(out.platforms, &std::string::empty)) {
+    out.platforms.clear();
+  }
+  return out;
+}
+
+// Trains that staff named for passengers who are still to be moved come first.
+std::vector<departure_id> replacements_for(
+    book const& b, sale const& s, departure_id id, departure_plan const& planned, instant now) {
+  auto out = std::vector<departure_id>{};
+  if (auto const pending = b.disrupted().departures(); std::ranges::binary_search(pending, id)) {
+    out = b.disrupted().replacements(id);
+  }
+  auto const own_id = planned.course ? planned.course->id : id;
+  if (b.catalog().on_conflict == conflict_policy::move) {
+    std::ranges::copy(nearest_replacements(b, s.rules.schedule, planned.lost, own_id, now),
+                      std::back_inserter(out));
+  }
+  std::erase(out, own_id);
+  out.resize(std::min(out.size(), kReplacementsMax));
+  return out;
+}
+
+event departure_event(departure_row const& row,
+                      departure_plan& planned,
+                      std::vector<departure_id> replacements) {
+  if (!planned.course) {
+    return departure_cancelled{
+        .departure = row.id, .replacements = std::move(replacements), .withdrawn = true};
+  }
+  auto& course = *planned.course;
+  auto status = followed_status(row, course);
+  return departure_revised{.departure = row.id,
+                           .successor = course.id,
+                           .route = std::move(course.route),
+                           .layout = course.layout,
+                           .classes = std::move(course.classes),
+                           .closes_at = course.closes_at,
+                           .formation = std::move(course.formation),
+                           .runs_from = course.runs.from,
+                           .runs_to = course.runs.to,
+                           .status = std::move(status),
+                           .blocks = std::move(planned.blocks),
+                           .tickets = std::move(planned.tickets),
+                           .wishes = std::move(planned.waitlist.updates),
+                           .replacements = std::move(replacements)};
+}
+
+}  // namespace
+
+outcome follow_next(book const& b,
+                    sale const& s,
+                    std::span<changed_departure const> remaining,
+                    instant now) {
+  auto planner = departure_planner{b, s, remaining, now};
+  auto out = outcome{};
+  for (auto const& changed : remaining) {
+    if (auto planned = planner.plan(changed)) {
+      out.events.push_back(departure_event(*b.find(changed.id), *planned,
+                                           replacements_for(b, s, changed.id, *planned, now)));
+      std::ranges::move(planned->notices, std::back_inserter(out.events));
+      for (auto const order : planned->waitlist.ended) {
+        out.events.emplace_back(order_cancelled{.order = order, .cause = refund_cause::disruption});
+      }
+      return out;
+    }
+  }
+  out.events.emplace_back(catalog_followed{b.catalog().version});
+  return out;
+}
+
+}  // namespace chepiao

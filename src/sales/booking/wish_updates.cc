@@ -1,0 +1,103 @@
+#include "sales/booking/wish_updates.h"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "sales/booking/recorded_route.h"
+
+namespace chepiao {
+namespace {
+
+// A cut-off before boarding moves with the train. A named moment stays, unless that is too late.
+instant moved_cut_off(waitlist_limits const& limits,
+                      instant closes_at,
+                      instant boarded,
+                      instant boards,
+                      instant now) {
+  auto const latest = std::min(closes_at, boards - limits.cut_offs.front());
+  auto const before = boarded - closes_at;
+  auto const is_relative = std::ranges::find(limits.cut_offs, before) != limits.cut_offs.end();
+  return is_relative && boards - before > now ? boards - before : latest;
+}
+
+bool has_room_for(new_course const& course, waiting_wish const& wish) {
+  auto const of_class = std::ranges::find(course.classes, wish.place_class,
+                                          &departure_opened::class_stock::place_class);
+  return of_class != course.classes.end() && of_class->seats >= wish.prices.size();
+}
+
+waiting_wish followed_wish(waitlist_limits const& limits,
+                           departure_row const& row,
+                           new_course const& course,
+                           waiting_wish wish,
+                           instant now) {
+  wish.departure = course.id;
+  auto const stops =
+      wish.closes_at > now ? course.follow(*row.route.run, {wish.from, wish.to}) : std::nullopt;
+  if (!stops || !has_room_for(course, wish)) {
+    // It is shown by its leg, and any stops of the new route will do.
+    wish.from = stop_index{0};
+    wish.to = stop_index{1};
+    wish.closes_at = std::min(wish.closes_at, now);
+    return wish;
+  }
+  auto leg = course.leg(*stops);
+  auto const boarded = recorded_departure(row, wish.from);
+  wish.closes_at = std::max(now, moved_cut_off(limits, wish.closes_at, boarded, leg.from.at, now));
+  wish.from = stops->from;
+  wish.to = stops->to;
+  wish.boards_after = course.boards_after(stops->from);
+  wish.leg = std::move(leg);
+  return wish;
+}
+
+bool is_servable(departure_row const* row, waiting_wish const& wish, instant now) {
+  return wish.closes_at > now && (row == nullptr || row->carries(wish.from, wish.to));
+}
+
+bool waits_elsewhere(book const& b, waiting_row const& request, departure_id here, instant now) {
+  return request.added || std::ranges::any_of(request.wishes, [&](waiting_wish const& wish) {
+           return wish.departure != here && is_servable(b.find(wish.departure), wish, now);
+         });
+}
+
+}  // namespace
+
+waitlist_change change_waitlist(book const& b,
+                                waitlist_limits const& limits,
+                                changed_departure const& changed,
+                                new_course const* course,
+                                instant now) {
+  auto const& row = *b.find(changed.id);
+  auto out = waitlist_change{};
+  auto keeps_a_wish = std::map<std::uint32_t, bool>{};  // by order slot
+  for (auto const [slot, index] : changed.wishes) {
+    auto const& o = b.order(slot);
+    if (o.status != order_status::init && o.status != order_status::paid) {
+      continue;
+    }
+    auto const& wish = b.waitlist().find(slot)->wishes[index];
+    auto stays = false;
+    if (course != nullptr) {
+      auto becomes = followed_wish(limits, row, *course, wish, now);
+      stays = becomes.closes_at > now;
+      out.is_retimed =
+          out.is_retimed || (stays && wish.leg && !is_same_journey(*wish.leg, *becomes.leg));
+      out.updates.push_back({.order = o.id, .wish = index, .becomes = std::move(becomes)});
+    }
+    if (is_servable(&row, wish, now)) {
+      keeps_a_wish[slot] |= stays;
+    }
+  }
+  for (auto const& [slot, keeps] : keeps_a_wish) {
+    ++out.waiting;
+    out.lost += keeps ? 0 : 1;
+    if (!keeps && !waits_elsewhere(b, *b.waitlist().find(slot), changed.id, now)) {
+      out.ended.push_back(b.order(slot).id);
+    }
+  }
+  return out;
+}
+
+}  // namespace chepiao

@@ -1,0 +1,31 @@
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+#include "sales/booking/book.h"
+#include "sales/booking/changed_departures.h"
+#include "sales/booking/new_course.h"
+#include "sales/command/sale_limits.h"
+#include "sales/event/event.h"
+
+namespace chepiao {
+
+// What a catalog version does to the waitlist of one departure.
+struct waitlist_change {
+  std::vector<departure_revised::wish_update> updates;
+  std::vector<order_id> ended;  // orders that have nothing left to wait for
+  std::uint32_t waiting = 0;    // orders that could be served on the departure until now
+  std::uint32_t lost = 0;       // those that no longer can
+  bool is_retimed = false;      // somebody waits for another time or number now
+};
+
+// `course` is null for a departure that is withdrawn. Its wishes stay as they are, in case it comes
+// back.
+waitlist_change change_waitlist(book const&,
+                                waitlist_limits const&,
+                                changed_departure const&,
+                                new_course const* course,
+                                instant now);
+
+}  // namespace chepiao

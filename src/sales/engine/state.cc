@@ -1,0 +1,238 @@
+#include "sales/engine/state.h"
+
+#include <algorithm>
+#include <iterator>
+#include <span>
+#include <utility>
+
+#include "platform/base/check.h"
+#include "sales/booking/check_leg.h"
+#include "sales/booking/closing.h"
+#include "sales/booking/decide.h"
+#include "sales/booking/find_stops.h"
+#include "sales/booking/follow_catalog.h"
+#include "sales/booking/outlook.h"
+
+namespace chepiao {
+namespace {
+
+constexpr auto kForgottenPerRecordMax = std::size_t{4096};
+
+}  // namespace
+
+std::shared_ptr<engine::state::selling const> engine::state::sell_from(shared_catalog catalog) {
+  auto next = sale_of(*catalog);
+  next.rules.policy = rules().policy;
+  auto replaced = std::exchange(
+      in_force, std::make_shared<selling const>(selling{std::move(catalog), std::move(next)}));
+  agenda.reset();
+  day_ends.reset();  // the operator's zone may be another
+  await_end_of_day();
+  return replaced;
+}
+
+bool engine::state::has_to_serve(instant now) const {
+  return !book.catalog().is_following &&
+         (book.waitlist().is_to_serve() || releases.due(now).has_value());
+}
+
+result<outcome> engine::state::decide_body(command_body const& body, instant now) const {
+  CHECK(!book.catalog().is_following || std::holds_alternative<follow_catalog>(body));
+  return std::visit(
+      [&]<typename Body>(Body const& asked) -> result<outcome> {
+        if constexpr (std::is_same_v<Body, forget_keys>) {
+          return decide_forget(now);
+        } else if constexpr (std::is_same_v<Body, follow_catalog>) {
+          return decide_follow(now);
+        } else if constexpr (std::is_same_v<Body, activate_catalog>) {
+          return refuse(refusal_code::invalid_field, "command");
+        } else if constexpr (std::is_same_v<Body, serve_waitlist>) {
+          return chepiao::decide(book, sale(), serve_waitlist{releases.due(now)}, now);
+        } else {
+          // Seats that came back are not for whoever happens to ask next.
+          CHECK(kIsTimer<Body> || !has_to_serve(now));
+          if constexpr (requires { with_current_stops(rules().schedule, asked); }) {
+            if (auto const current = with_current_stops(rules().schedule, asked)) {
+              return chepiao::decide(book, sale(), *current, now);
+            }
+          }
+          return chepiao::decide(book, sale(), asked, now);
+        }
+      },
+      body);
+}
+
+result<outcome> engine::state::decide_forget(instant now) const {
+  auto const up_to = now - rules().limits.key_lifetime;
+  if (keys.size() == 0 || keys.oldest(0).at() > up_to) {
+    return outcome{};
+  }
+  auto const last = std::min(keys.size(), kForgottenPerRecordMax) - 1;
+  return outcome{.events = {keys_forgotten{std::min(up_to, keys.oldest(last).at())}}, .answer = {}};
+}
+
+outcome engine::state::decide_follow(instant now) const {
+  if (!book.catalog().is_following) {
+    return {};
+  }
+  if (!agenda) {
+    agenda = following{.changed = changed_departures(book, rules().schedule)};
+  }
+  return follow_next(book, sale(), std::span{agenda->changed}.subspan(agenda->done), now);
+}
+
+order_view engine::state::view(std::uint32_t slot) const {
+  auto out = book.view(slot, book.order(slot).status, book.refunded(slot));
+  out.checked_in = book.checked_in(slot);
+  out.outlook = outlook_of(book, slot);
+  return out;
+}
+
+void engine::state::apply(record const& happened) {
+  for (auto const& one : happened.events) {
+    std::visit([&](auto const& e) { apply(e, happened.at); }, one);
+  }
+  book.note_transfers(happened.at);
+  await_end_of_day();
+  if (happened.identity) {
+    CHECK(happened.result.has_value());
+    add_key(*happened.identity, *happened.result, happened.at);
+  }
+  if (published != nullptr) {
+    published->release_retired(happened.at);
+  }
+}
+
+void engine::state::apply(departure_opened const& e, instant at) {
+  book.apply(e, at);
+  publish(*book.find(e.departure));
+}
+
+void engine::state::apply(departure_restocked const& e, instant at) {
+  book.apply(e, at);
+  publish(*book.find(e.departure));
+}
+
+void engine::state::apply(departure_revised const& e, instant at) {
+  book.apply(e, at);
+  publish(*book.find(e.successor));
+  if (e.successor != e.departure) {
+    withdraw(e.departure);
+    releases.forget(e.departure);
+  }
+  note_followed(e.departure);
+}
+
+void engine::state::apply(departure_cancelled const& e, instant at) {
+  book.apply(e, at);
+  publish(*book.find(e.departure));
+  note_followed(e.departure);
+}
+
+void engine::state::apply(departure_closed const& e, instant at) {
+  book.apply(e, at);
+  withdraw(e.departure);
+}
+
+// Departures that were left alone may differ from the timetable now, or agree with it again.
+void engine::state::apply(catalog_followed const& e, instant at) {
+  book.apply(e, at);
+  auto ids = std::vector<departure_id>{unpublished.begin(), unpublished.end()};
+  if (auto const done = std::exchange(agenda, std::nullopt)) {
+    std::ranges::transform(done->changed, std::back_inserter(ids), &changed_departure::id);
+  }
+  for (auto const id : ids) {
+    if (auto const* const row = book.find(id)) {
+      publish(*row);
+    }
+  }
+}
+
+void engine::state::apply(keys_forgotten const& e, instant at) {
+  while (keys.size() > 0 && keys.oldest(0).at() <= e.up_to) {
+    book.remove_key(keys.oldest(0).order, at);
+    keys.forget_oldest();
+  }
+}
+
+void engine::state::apply(waitlist_served const& e, instant at) {
+  book.apply(e, at);
+  await_release(e.departure, at);
+}
+
+void engine::state::add_key(command_identity const& identity,
+                            recorded_result const& told,
+                            instant at) {
+  auto const slot = book.slot_of(told.order);
+  CHECK(slot != book::kNone);
+  auto const refunds = book.refunds(slot);
+  CHECK(book.refunded(slot) == told.refunded);
+  auto row = key_row{};
+  row.id = identity.id;
+  row.digest = half_of(identity.digest);
+  row.order = slot;
+  row.set(at, told.status, static_cast<std::uint8_t>(refunds));
+  CHECK(keys.add(row));
+  book.add_key(slot);
+}
+
+// Departures follow in order of id, so those before it were left alone.
+void engine::state::note_followed(departure_id id) {
+  while (agenda && agenda->done < agenda->changed.size() &&
+         agenda->changed[agenda->done].id <= id) {
+    ++agenda->done;
+  }
+}
+
+void engine::state::await_end_of_day() {
+  auto const since = book.unclosed_since();
+  if (since.has_value() != day_ends.has_value()) {
+    day_ends = since ? std::optional{end_of_day(rules().schedule, *since)} : std::nullopt;
+  }
+}
+
+// Those who wait there were looked at: when quotas next let somebody have more.
+void engine::state::await_release(departure_id id, instant looked_at) {
+  auto const* const quotas = rules().quotas;
+  auto const* const train = quotas == nullptr ? nullptr : rules().schedule.find(id.service);
+  if (train == nullptr || book.waitlist().waiting_for(id) == 0) {
+    releases.forget(id);
+    return;
+  }
+  auto const leaves = rules().schedule.departs_at(*train, id.day, stop_index{});
+  releases.await(id, quotas->next_release(id, leaves, looked_at));
+}
+
+void engine::state::publish(departure_row const& row) {
+  if (published == nullptr) {
+    return;
+  }
+  // Counts of another layout say nothing of the stops and seats that readers ask about, except that
+  // a cancelled departure has none.
+  auto const* const train = rules().schedule.find(row.id.service);
+  if (train == nullptr || row.is_cancelled() || is_as_opened(rules().schedule, *train, row)) {
+    published->publish(row.id, row.stock->counts());
+    unpublished.erase(row.id);
+  } else {
+    published->withdraw(row.id);
+    unpublished.insert(row.id);
+  }
+}
+
+void engine::state::publish_all() {
+  unpublished.clear();
+  book.visit_departures([this](departure_row const& row) {
+    if (row.stock) {
+      publish(row);
+    }
+  });
+}
+
+void engine::state::withdraw(departure_id id) {
+  unpublished.erase(id);
+  if (published != nullptr) {
+    published->withdraw(id);
+  }
+}
+
+}  // namespace chepiao

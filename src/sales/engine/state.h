@@ -1,0 +1,76 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <set>
+#include <vector>
+
+#include "sales/booking/book.h"
+#include "sales/booking/changed_departures.h"
+#include "sales/booking/release_watch.h"
+#include "sales/booking/sale.h"
+#include "sales/engine/engine.h"
+#include "sales/engine/keys.h"
+
+namespace chepiao {
+
+// What an engine consists of. Private to this library.
+struct engine::state {
+  // The rules in force, with the catalog that they point into, if the engine was given one.
+  struct selling {
+    shared_catalog catalog;
+    struct sale sale;
+  };
+  // The departures that are to follow the version in force, and how many of them have.
+  struct following {
+    std::vector<changed_departure> changed;
+    std::size_t done = 0;
+  };
+
+  std::shared_ptr<selling const> in_force;
+  availability* published;
+  struct book book{};
+  key_book keys{};
+  // These follow from the rest.
+  release_watch releases{};
+  std::optional<instant> day_ends{};          // of the first day that is not closed
+  mutable std::optional<following> agenda{};  // made again at first use after a restart
+  std::set<departure_id> unpublished{};       // open, with another layout than the timetable's
+
+  struct sale const& sale() const { return in_force->sale; }
+  selling_rules const& rules() const { return in_force->sale.rules; }
+  // Returns what it replaces.
+  std::shared_ptr<selling const> sell_from(shared_catalog);
+
+  bool has_to_serve(instant now) const;
+  result<outcome> decide_body(command_body const&, instant now) const;
+  result<outcome> decide_forget(instant now) const;
+  outcome decide_follow(instant now) const;
+  order_view view(std::uint32_t slot) const;
+
+  void apply(record const&);
+  void apply(departure_opened const&, instant at);
+  void apply(departure_restocked const&, instant at);
+  void apply(departure_revised const&, instant at);
+  void apply(departure_cancelled const&, instant at);
+  void apply(departure_closed const&, instant at);
+  void apply(catalog_followed const&, instant at);
+  void apply(keys_forgotten const&, instant at);
+  void apply(waitlist_served const&, instant at);
+  template <typename Event>
+  void apply(Event const& e, instant at) {
+    book.apply(e, at);
+  }
+  void add_key(command_identity const&, recorded_result const&, instant at);
+  void note_followed(departure_id);
+
+  void await_end_of_day();
+  void await_release(departure_id, instant looked_at);
+  void publish(departure_row const&);
+  void publish_all();
+  void withdraw(departure_id);
+};
+
+}  // namespace chepiao
