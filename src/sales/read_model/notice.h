@@ -18,6 +18,10 @@ enum class notice_kind : std::uint8_t {
   waitlist_ended,    // an order waited in vain; the deposit went back
   reseated,          // other coaches are run: some of its seats have other numbers
   waived,            // staff gave money back without a fee
+  schedule_changed,  // a catalog version changed its times, train number or seats
+  delayed,
+  platform_changed,
+  connection_missed,  // a delay or a new time leaves too little time to change trains
 };
 
 // Told once for each, however often the journal is folded.
@@ -30,6 +34,8 @@ struct notice {
   std::optional<order_id> other;
   minor_units amount{};  // what went back
   currency money;
+  seconds delay{};        // of `delayed` and `connection_missed`
+  bool fee_free = false;  // the change gave a right to a free refund or change
 };
 
 }  // namespace chepiao

@@ -6,6 +6,7 @@
 
 #include "platform/base/check.h"
 #include "platform/db/transaction.h"
+#include "platform/db/values.h"
 
 namespace chepiao {
 namespace {
@@ -54,6 +55,20 @@ void bind_or_null(sqlite::statement& s, int column, std::vector<std::byte> const
   }
 }
 
+notice_kind notice_of(order_change change) {
+  switch (change) {
+    case order_change::schedule_changed:
+      return notice_kind::schedule_changed;
+    case order_change::delayed:
+      return notice_kind::delayed;
+    case order_change::platform_changed:
+      return notice_kind::platform_changed;
+    case order_change::connection_missed:
+      return notice_kind::connection_missed;
+  }
+  std::unreachable();
+}
+
 }  // namespace
 
 order_fold::order_fold(sqlite::connection& db)
@@ -63,7 +78,7 @@ order_fold::order_fold(sqlite::connection& db)
                      " created_at, expires_at, refunded, every_ticket, changed, credit, replaces,"
                      " waits_for) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)")},
       insert_ticket_{db.prepare("INSERT INTO tickets VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?,"
-                                " ?, ?, ?, ?, ?, ?, ?)")},
+                                " ?, ?, ?, ?, ?, ?, ?, ?, NULL, NULL, NULL, 0, 0, NULL)")},
       set_status_{db.prepare("UPDATE orders SET status = ?1 WHERE id = ?2")},
       lose_{db.prepare("UPDATE orders SET refunded = refunded | ?1, changed = changed | ?2,"
                        " returned = returned + ?3,"
@@ -83,13 +98,15 @@ order_fold::order_fold(sqlite::connection& db)
       set_waiting_{db.prepare("UPDATE orders SET waits_for = ? WHERE id = ?")},
       get_order_no_{db.prepare("SELECT order_no FROM orders WHERE id = ?")},
       insert_notice_{
-          db.prepare("INSERT INTO notices (account, at, kind, order_id, other, amount, currency)"
-                     " SELECT account, ?1, ?2, id, ?3, ?4, currency FROM orders WHERE id = ?5")},
+          db.prepare("INSERT INTO notices (account, at, kind, order_id, other, amount, currency,"
+                     " delay_s, fee_free) SELECT account, ?1, ?2, id, ?3, ?4, currency, ?6, ?7"
+                     " FROM orders WHERE id = ?5")},
       insert_money_{db.prepare(
           "INSERT INTO money SELECT o.order_no, (SELECT count(*) FROM money m WHERE m.order_no ="
           " o.order_no), ?1, ?2, ?3, ?4 FROM orders o WHERE o.id = ?5")},
       insert_closed_day_{db.prepare("INSERT INTO closed_days VALUES (?, ?)")},
       provider_{db},
+      routes_{db},
       set_applied_{db.prepare("UPDATE applied SET seq = ?")},
       get_applied_{db.prepare("SELECT seq FROM applied")},
       get_last_order_no_{db.prepare("SELECT ifnull(max(order_no), 0) FROM orders")} {}
@@ -100,16 +117,13 @@ void order_fold::begin() {
   last_order_no_ = get_last_order_no_.integer(0);
   new_.clear();
   new_by_id_.clear();
-  widened_.clear();
-  reseated_.clear();
   notices_.clear();
   money_.clear();
+  routes_.begin();
 }
 
 void order_fold::write() {
-  for (auto const& each : new_) {
-    insert(each);
-  }
+  write_new();
   for (auto const& each : money_) {
     write(each);
   }
@@ -117,11 +131,19 @@ void order_fold::write() {
     write(each);
   }
   money_.clear();
+  notices_.clear();
+}
+
+// Also before rare events that change tickets or routes: those then have only rows to deal with.
+void order_fold::write_new() {
+  if (new_.empty()) {
+    return;
+  }
+  for (auto const& each : new_) {
+    insert(each);
+  }
   new_.clear();
   new_by_id_.clear();
-  widened_.clear();
-  reseated_.clear();
-  notices_.clear();
 }
 
 void order_fold::note(moved const& m) {
@@ -155,7 +177,11 @@ void order_fold::write(told const& n) {
   } else {
     insert_notice_.bind_null(3);
   }
-  insert_notice_.bind(4, count(n.amount)).bind_blob(5, order).run();
+  insert_notice_.bind(4, count(n.amount))
+      .bind_blob(5, order)
+      .bind(6, n.delay.count())
+      .bind(7, number(n.fee_free))
+      .run();
   require_one_change(n.order);
 }
 
@@ -211,29 +237,79 @@ void order_fold::on(instant at, order_waitlisted const& e) {
 }
 
 void order_fold::on(instant, order_widened const& e) {
-  auto waits = order_waitlisted{};
-  auto* const made = find_new(e.order);
-  auto const key = key_of(e.order);
-  if (made != nullptr) {
-    waits = *made->waits_for;
-  } else {
-    auto const reset = reset_after{get_waiting_};
-    if (!get_waiting_.bind_blob(1, key).step() || get_waiting_.is_null(0)) {
-      throw store_mismatch{"the store does not know what order " + to_text(e.order) + " waits for"};
-    }
-    waits = stored_waiting(get_waiting_.blob(0));
-  }
+  write_new();
+  auto waits = waiting_of(e.order);
   for (auto const& wish : e.wishes) {
     waits.wishes.push_back(wish);
     waits.ends_at = std::max(waits.ends_at, wish.closes_at);
   }
-  if (made != nullptr) {
-    made->waits_for = &widened_.emplace_back(std::move(waits));
-    return;
+  set_waiting(waits);
+}
+
+order_waitlisted order_fold::waiting_of(order_id order) {
+  auto const key = key_of(order);
+  auto const reset = reset_after{get_waiting_};
+  if (!get_waiting_.bind_blob(1, key).step() || get_waiting_.is_null(0)) {
+    throw store_mismatch{"the store does not know what order " + to_text(order) + " waits for"};
   }
-  auto const form = stored_form(waits);
-  set_waiting_.bind_blob(1, form).bind_blob(2, key).run();
-  require_one_change(e.order);
+  return stored_waiting(get_waiting_.blob(0));
+}
+
+void order_fold::set_waiting(order_waitlisted const& waits) {
+  fill(set_waiting_, stored_form(waits), key_of(waits.order)).run();
+  require_one_change(waits.order);
+}
+
+// A first opening is frequent, and no order can be waiting to be written with its route.
+void order_fold::on(instant, departure_opened const& e) {
+  if (routes_.number_of(e.departure) != 0) {
+    write_new();
+  }
+  routes_.on(e);
+}
+
+void order_fold::on(instant, departure_cancelled const& e) {
+  write_new();
+  routes_.on(e);
+}
+
+void order_fold::on(instant, departure_shortened const& e) {
+  write_new();
+  routes_.on(e);
+}
+
+void order_fold::on(instant, departure_revised const& e) {
+  write_new();
+  for (auto const& each : e.tickets) {
+    set_place({.order = each.order,
+               .ticket = each.ticket,
+               .place = each.place,
+               .seat = each.seat,
+               .coach = each.coach,
+               .label = each.label});
+  }
+  routes_.on(e);
+  for (auto const& each : e.wishes) {
+    auto waits = waiting_of(each.order);
+    waits.wishes.at(each.wish) = each.becomes;
+    waits.ends_at = std::ranges::max_element(waits.wishes, {}, &waiting_wish::closes_at)->closes_at;
+    set_waiting(waits);
+  }
+}
+
+void order_fold::on(instant at, order_affected const& e) {
+  if (e.alternative || !e.fee_free.empty()) {
+    write_new();
+    routes_.add_rights(e.order, mask_of(e.fee_free), mask_of(e.tickets), e.alternative);
+  }
+  if (e.notifies) {
+    notices_.push_back({.at = at,
+                        .kind = notice_of(e.change),
+                        .order = e.order,
+                        .other = {},
+                        .delay = e.delay,
+                        .fee_free = !e.fee_free.empty()});
+  }
 }
 
 void order_fold::on(instant at, order_cancelled const& e) {
@@ -279,6 +355,7 @@ void order_fold::on(instant at, tickets_refunded const& e) {
 
 // One notice an order; whoever is left without a place hears what becomes of that later.
 void order_fold::on(instant at, departure_restocked const& e) {
+  write_new();
   auto heard = std::unordered_set<order_id>{};
   for (auto const& one : e.places) {
     set_place(one);
@@ -290,16 +367,6 @@ void order_fold::on(instant at, departure_restocked const& e) {
 }
 
 void order_fold::set_place(departure_restocked::new_place const& to) {
-  if (auto* const made = find_new(to.order); made != nullptr && made->tickets != nullptr) {
-    auto& own = reseated_.emplace_back(*made->tickets);
-    CHECK(to.ticket < own.size());
-    own[to.ticket].place = to.place;
-    own[to.ticket].seat = to.seat;
-    own[to.ticket].coach = to.coach;
-    own[to.ticket].label = to.label;
-    made->tickets = &own;
-    return;
-  }
   auto const key = key_of(to.order);
   set_place_.bind(1, number(to.place))
       .bind(2, number(to.seat))
@@ -399,6 +466,7 @@ void order_fold::lose(gone const& g) {
     }
     return;
   }
+  routes_.end_tickets(g.order, g.tickets);
   auto const key = key_of(g.order);
   lose_.bind(1, number(g.tickets))
       .bind(2, number(changed))
@@ -419,6 +487,7 @@ minor_units order_fold::give_up(order_id order, order_status next) {
     made->status = next;
     return back;
   }
+  routes_.end_tickets(order, ~std::uint64_t{0});
   auto const key = key_of(order);
   give_up_.bind(1, number(next)).bind(2, number(order_status::paid)).bind_blob(3, key);
   auto const reset = reset_after{give_up_};
@@ -497,6 +566,7 @@ void order_fold::insert_ticket(std::int64_t order_no, std::size_t index, held_ti
       .bind(18, count(t.public_price))
       .bind(19, number(t.rules))
       .bind(20, number(t.marks))
+      .bind(21, routes_.number_of(t.departure))
       .run();
 }
 

@@ -2,7 +2,6 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <deque>
 #include <optional>
 #include <span>
 #include <stdexcept>
@@ -16,6 +15,7 @@
 #include "sales/read_model/notice.h"
 #include "sales/read_model/order_schema.h"
 #include "sales/read_model/provider_fold.h"
+#include "sales/read_model/route_fold.h"
 
 namespace chepiao {
 
@@ -41,7 +41,7 @@ class order_fold {
   std::uint64_t applied_seq();
 
  private:
-  void on(instant, departure_opened const&) {}
+  void on(instant, departure_opened const&);
   void on(instant, keys_forgotten const&) {}
   void on(instant, departure_closed const&) {}
   void on(instant, orders_settled const&) {}
@@ -56,8 +56,8 @@ class order_fold {
   void on(instant, order_granted const&);
   void on(instant, waitlist_served const&) {}
   void on(instant, order_widened const&);
-  void on(instant, departure_cancelled const&) {}
-  void on(instant, departure_shortened const&) {}
+  void on(instant, departure_cancelled const&);
+  void on(instant, departure_shortened const&);
   void on(instant, departure_restocked const&);
   void on(instant, disruption_served const&) {}
   void on(instant, ticket_checked_in const&) {}  // of use until the departure is over
@@ -71,6 +71,13 @@ class order_fold {
   void on(instant, hall_opened const&) {}
   void on(instant, hall_closed const&) {}
   void on(instant, day_closed const&);
+  void on(instant, catalog_activated const&) {}
+  void on(instant, catalog_followed const&) {}
+  void on(instant, departure_described const& e) { routes_.on(e); }
+  void on(instant, departure_revised const&);
+  void on(instant, departure_status_set const& e) { routes_.on(e); }
+  void on(instant, seats_blocked const&) {}
+  void on(instant, order_affected const&);
 
   // An order of this transaction. What it points to is of the records.
   struct new_order {
@@ -113,10 +120,15 @@ class order_fold {
     order_id order;
     std::optional<order_id> other;
     minor_units amount{};
+    seconds delay{};
+    bool fee_free = false;
   };
 
   new_order& add_new(order_id, new_order);
   new_order* find_new(order_id);
+  void write_new();
+  order_waitlisted waiting_of(order_id);
+  void set_waiting(order_waitlisted const&);
   void lose(gone const&);
   minor_units give_up(order_id, order_status);  // the deposit of one that had waited, else nothing
   std::optional<exchange> replaced_by(order_id);
@@ -147,13 +159,12 @@ class order_fold {
   sqlite::statement insert_money_;
   sqlite::statement insert_closed_day_;
   provider_fold provider_;
+  route_fold routes_;
   sqlite::statement set_applied_;
   sqlite::statement get_applied_;
   sqlite::statement get_last_order_no_;
   std::int64_t last_order_no_ = 0;
-  std::vector<new_order> new_;                     // since begin()
-  std::deque<order_waitlisted> widened_;           // of those; what it points to stays where it is
-  std::deque<std::vector<held_ticket>> reseated_;  // likewise
+  std::vector<new_order> new_;  // not written yet
   std::vector<told> notices_;
   std::vector<moved> money_;  // written after the orders
   std::unordered_map<order_id, std::size_t> new_by_id_;

@@ -88,8 +88,8 @@ order_reader::order_reader(std::filesystem::path const& database)
       newest_{db_.prepare(kNewest)},
       tickets_{db_.prepare(kTickets)},
       funding_{db_.prepare(kFunding)},
-      notices_{db_.prepare("SELECT notice_no, account, at, kind, order_id, other, amount, currency"
-                           " FROM notices WHERE account = ? AND notice_no < ?"
+      notices_{db_.prepare("SELECT notice_no, account, at, kind, order_id, other, amount, currency,"
+                           " delay_s, fee_free FROM notices WHERE account = ? AND notice_no < ?"
                            " ORDER BY notice_no DESC LIMIT ?")},
       statement_{db_.prepare("SELECT m.at, o.id, m.what, m.method, m.amount, o.currency"
                              " FROM orders o JOIN money m USING (order_no)"
@@ -101,7 +101,8 @@ order_reader::order_reader(std::filesystem::path const& database)
                             " WHERE method = ? AND at >= ? AND at < ? ORDER BY at")},
       reversals_{db_.prepare("SELECT reversal_no, payment, order_id, method, currency, kind, state,"
                              " reference, amount, reason, at, payout FROM reversals"
-                             " WHERE reversal_no < ? ORDER BY reversal_no DESC LIMIT ?")} {}
+                             " WHERE reversal_no < ? ORDER BY reversal_no DESC LIMIT ?")},
+      routes_{db_} {}
 
 std::optional<stored_order> order_reader::find(order_id order) {
   auto const key = key_of(order);
@@ -110,8 +111,7 @@ std::optional<stored_order> order_reader::find(order_id order) {
     return std::nullopt;
   }
   auto found = order_in(find_);
-  found.order.tickets = tickets_of(found.order_no);
-  found.order.is_test = is_test(order);
+  complete(found.order_no, found.order);
   return std::move(found.order);
 }
 
@@ -132,8 +132,7 @@ std::vector<stored_order> order_reader::newest(account_id account,
   auto orders = std::vector<stored_order>{};
   while (newest_.step()) {
     auto found = order_in(newest_);
-    found.order.tickets = tickets_of(found.order_no);
-    found.order.is_test = is_test(found.order.order);
+    complete(found.order_no, found.order);
     orders.push_back(std::move(found.order));
   }
   return orders;
@@ -159,6 +158,8 @@ std::vector<notice> order_reader::notices(account_id account,
     }
     one.amount = minor_units{notices_.integer(6)};
     std::ranges::copy(notices_.text(7).substr(0, one.money.code.size()), one.money.code.begin());
+    one.delay = seconds{notices_.integer(8)};
+    one.fee_free = value_at<bool>(notices_, 9);
   }
   return out;
 }
@@ -193,6 +194,20 @@ std::vector<day_closed> order_reader::closed_days(service_day before, std::size_
     out.push_back(stored_day(closed_days_.blob(0)));
   }
   return out;
+}
+
+// Adds what is not in the order's own row.
+void order_reader::complete(std::int64_t order_no, stored_order& order) {
+  auto const is_over =
+      order.status == order_status::cancelled || order.status == order_status::expired;
+  order.tickets = tickets_of(order_no);
+  order.routes = routes_.routes_of(order_no, order.tickets, is_over ? 0 : ~order.refunded);
+  order.is_test = is_test(order.order);
+  if (order.waits_for) {
+    for (auto& wish : order.waits_for->wishes) {
+      routes_.describe(wish);
+    }
+  }
 }
 
 std::vector<held_ticket> order_reader::tickets_of(std::int64_t order_no) {

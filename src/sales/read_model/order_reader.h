@@ -9,6 +9,7 @@
 #include "platform/base/ids.h"
 #include "platform/db/sqlite.h"
 #include "sales/read_model/order_store.h"
+#include "sales/read_model/route_reader.h"
 
 namespace chepiao {
 
@@ -32,6 +33,7 @@ class order_reader {
   std::vector<stored_reversal> reversals(std::int64_t before, std::size_t limit);
 
  private:
+  void complete(std::int64_t order_no, stored_order&);
   std::vector<held_ticket> tickets_of(std::int64_t order_no);
   bool is_test(order_id);
 
@@ -46,6 +48,7 @@ class order_reader {
   sqlite::statement closed_days_;
   sqlite::statement moved_by_;
   sqlite::statement reversals_;
+  route_reader routes_;
 };
 
 }  // namespace chepiao

@@ -1,5 +1,6 @@
 #include "sales/read_model/order_schema.h"
 
+#include <utility>
 #include <variant>
 
 #include "platform/base/check.h"
@@ -48,8 +49,36 @@ CREATE TABLE tickets (
   public_price  INTEGER NOT NULL,
   rules         INTEGER NOT NULL,
   marks         INTEGER NOT NULL,
+  route_no      INTEGER NOT NULL,
+  sold_route_no INTEGER,
+  sold_from     INTEGER,
+  sold_to       INTEGER,
+  not_run       INTEGER NOT NULL,
+  fee_free      INTEGER NOT NULL,
+  alternative   BLOB,
   PRIMARY KEY (order_no, number)
 ) STRICT, WITHOUT ROWID;
+CREATE TABLE itineraries (
+  itinerary_no  INTEGER PRIMARY KEY,
+  form          BLOB    NOT NULL UNIQUE
+) STRICT;
+CREATE TABLE routes (
+  route_no      INTEGER PRIMARY KEY,
+  run_no        INTEGER NOT NULL,
+  service       INTEGER NOT NULL,
+  day           INTEGER NOT NULL,
+  day_start     INTEGER NOT NULL,
+  itinerary_no  INTEGER REFERENCES itineraries
+) STRICT;
+CREATE INDEX routes_of_departure ON routes (service, day);
+CREATE TABLE runs (
+  run_no        INTEGER PRIMARY KEY,
+  route_no      INTEGER NOT NULL REFERENCES routes,
+  stops         INTEGER NOT NULL,
+  runs_from     INTEGER NOT NULL,
+  runs_to       INTEGER NOT NULL,
+  status        BLOB
+) STRICT;
 CREATE TABLE notices (
   notice_no     INTEGER PRIMARY KEY,
   account       INTEGER NOT NULL,
@@ -58,7 +87,9 @@ CREATE TABLE notices (
   order_id      BLOB    NOT NULL,
   other         BLOB,
   amount        INTEGER NOT NULL,
-  currency      TEXT    NOT NULL
+  currency      TEXT    NOT NULL,
+  delay_s       INTEGER NOT NULL,
+  fee_free      INTEGER NOT NULL
 ) STRICT;
 CREATE INDEX notices_of_account ON notices (account, notice_no);
 CREATE TABLE money (
@@ -90,9 +121,6 @@ CREATE TABLE applied (
   seq           INTEGER NOT NULL
 ) STRICT;
 INSERT INTO applied VALUES (1, 0);
-)sql";
-
-constexpr auto kReversalsTable = R"sql(
 CREATE TABLE reversals (
   reversal_no   INTEGER PRIMARY KEY AUTOINCREMENT,
   payment       BLOB    NOT NULL,
@@ -114,12 +142,37 @@ CREATE TABLE reversals (
 
 // A file of an earlier version is refused, and the server rebuilds it from the journal.
 std::vector<migration> order_migrations() {
-  return {{4, kTables}, {5, kReversalsTable}};
+  return {{6, kTables}};
 }
 
 std::vector<std::byte> stored_form(event const& happened) {
   auto const one = record{.at = {}, .identity = {}, .result = {}, .events = {happened}};
   return encode(std::span{&one, 1});
+}
+
+std::vector<std::byte> stored_form(itinerary const& run) {
+  return stored_form(departure_described{.departure = {}, .route = {.day_start = {}, .run = run}});
+}
+
+std::vector<std::byte> stored_form(departure_status const& status) {
+  return stored_form(departure_status_set{.departure = {}, .status = status});
+}
+
+std::vector<std::byte> stored_form(leg_facts const& leg) {
+  return stored_form(
+      order_affected{.order = {}, .tickets = {0}, .fee_free = {}, .alternative = leg});
+}
+
+itinerary stored_itinerary(std::span<std::byte const> form) {
+  return std::get<departure_described>(std::move(decode(form).at(0).events.at(0))).route.run;
+}
+
+departure_status stored_status(std::span<std::byte const> form) {
+  return std::get<departure_status_set>(std::move(decode(form).at(0).events.at(0))).status;
+}
+
+leg_facts stored_leg(std::span<std::byte const> form) {
+  return std::get<order_affected>(decode(form).at(0).events.at(0)).alternative.value();
 }
 
 exchange stored_exchange(std::span<std::byte const> form) {

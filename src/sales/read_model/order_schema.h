@@ -14,13 +14,24 @@ namespace chepiao {
 // What stands in one column: an event as one record of the journal's form. Reading throws
 // corrupt_bytes.
 std::vector<std::byte> stored_form(event const&);
+std::vector<std::byte> stored_form(itinerary const&);
+std::vector<std::byte> stored_form(departure_status const&);
+std::vector<std::byte> stored_form(leg_facts const&);
+itinerary stored_itinerary(std::span<std::byte const>);
+departure_status stored_status(std::span<std::byte const>);
+leg_facts stored_leg(std::span<std::byte const>);
 exchange stored_exchange(std::span<std::byte const>);
 order_waitlisted stored_waiting(std::span<std::byte const>);
 day_closed stored_day(std::span<std::byte const>);
 
 // Tables of store.db:
 //   orders   one row an order, numbered in the order of the journal
-//   tickets  one row a ticket; once written only its place changes, when other coaches are run
+//   tickets  one row a ticket, with its present place and route; sold_* is null until the route
+//            changes; not_run: it lost a stop, or its train did not run when it ended
+//   itineraries  the numbers, stops and times of trains, each once
+//   routes   a departure's id and itinerary; a new row for every change of either
+//   runs     one row a departure, whatever its ids: its present route, the part that is run, and
+//            its delays and platforms
 //   notices  what happened to orders without their owners' doing, numbered in the journal's order
 //   money    what was paid for an order, went back and was kept: lines of a statement
 //   closed_days  the books as they stood when a day ended

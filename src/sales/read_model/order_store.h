@@ -11,6 +11,7 @@
 
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
+#include "sales/command/reply.h"
 #include "sales/event/record.h"
 #include "sales/read_model/money_line.h"
 #include "sales/read_model/notice.h"
@@ -38,7 +39,8 @@ struct stored_order {
   minor_units credit{};  // what those tickets were worth
   // What an order waits for, or waited for.
   std::optional<order_waitlisted> waits_for{};
-  bool is_test = false;  // paid through the sandbox, or changed from such an order
+  bool is_test = false;                // paid through the sandbox, or changed from such an order
+  std::vector<ticket_route> routes{};  // as in order_view
 };
 
 // Where a page of orders ends; empty text = start. Newest first.

@@ -20,6 +20,7 @@ order_view view_of(stored_order stored) {
                         .changed = stored.changed,
                         .due = stored.total};
   out.is_test = stored.is_test;
+  out.routes = std::move(stored.routes);
   if (stored.replaces) {
     out.replaces = exchange_view{.order = stored.replaces->order,
                                  .tickets = {},

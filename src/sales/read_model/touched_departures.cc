@@ -39,6 +39,23 @@ void touched_departures::note(event const& happened, touched& found) {
     found.departures.insert(off->departure);
   } else if (auto const* shortened = std::get_if<departure_shortened>(&happened)) {
     found.departures.insert(shortened->departure);
+  } else if (auto const* status = std::get_if<departure_status_set>(&happened)) {
+    found.departures.insert(status->departure);
+  } else if (auto const* blocked = std::get_if<seats_blocked>(&happened)) {
+    found.departures.insert(blocked->departure);
+  } else if (auto const* revised = std::get_if<departure_revised>(&happened)) {
+    follow(*revised, found);
+  } else if (std::holds_alternative<catalog_followed>(happened)) {
+    found.may_be_any = true;  // including departures that nobody has bought from
+  }
+}
+
+void touched_departures::follow(departure_revised const& revised, touched& found) {
+  found.departures.insert({revised.departure, revised.successor});
+  for (auto const& ticket : revised.tickets) {
+    if (auto const known = departures_of_.find(ticket.order); known != departures_of_.end()) {
+      std::ranges::replace(known->second, revised.departure, revised.successor);
+    }
   }
 }
 

@@ -31,6 +31,7 @@ class touched_departures {
  private:
   void note(event const&, touched&);
   void begin(order_id, std::vector<held_ticket> const&, touched&);
+  void follow(departure_revised const&, touched&);
   void end(order_id, touched&);
 
   std::size_t const orders_max_;

@@ -48,6 +48,27 @@ inline order_reserved reservation(std::uint64_t n, account_id account, std::size
   return e;
 }
 
+// The whole route is run, and no ticket is listed yet.
+inline departure_revised revision(departure_id id, dated_itinerary const& route) {
+  auto e = departure_revised{};
+  e.departure = e.successor = id;
+  e.route = route;
+  e.runs_to = static_cast<stop_index>(route.run.stops.size() - 1);
+  return e;
+}
+
+inline departure_revised::ticket_update update_of(std::uint64_t order,
+                                                  std::uint8_t ticket,
+                                                  std::uint16_t from,
+                                                  std::uint16_t to) {
+  return {.order = order_number(order),
+          .ticket = ticket,
+          .from = stop_index{from},
+          .to = stop_index{to},
+          .coach = "05",
+          .label = "12F"};
+}
+
 inline record record_of(std::vector<event> events) {
   return {.at = kMorning, .identity = {}, .result = {}, .events = std::move(events)};
 }

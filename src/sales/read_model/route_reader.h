@@ -1,0 +1,38 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <vector>
+
+#include "platform/db/sqlite.h"
+#include "sales/command/reply.h"
+
+namespace chepiao {
+
+// Reads the routes of tickets and waitlist wishes back from the rows of route_fold. One thread at a
+// time. Throws sqlite::error, corrupt_bytes.
+class route_reader {
+ public:
+  explicit route_reader(sqlite::connection&);
+
+  // One for each ticket of the order. Bit i of `live`: ticket i is held or sold.
+  std::vector<ticket_route> routes_of(std::int64_t order_no,
+                                      std::span<held_ticket const>,
+                                      std::uint64_t live);
+  // The leg on which a ticket runs or last ran; nothing if its route is unknown.
+  std::optional<leg_facts> latest_leg(order_id, std::uint8_t ticket);
+  // Gives a wish of release 0.1.0 the leg with which its departure was described.
+  void describe(waiting_wish&);
+
+ private:
+  struct route_row;
+  route_row read(std::int64_t route_no);
+
+  sqlite::statement of_tickets_;
+  sqlite::statement of_ticket_;
+  sqlite::statement route_;
+  sqlite::statement first_route_;
+};
+
+}  // namespace chepiao
