@@ -1,17 +1,15 @@
 // Ten times as many orders as the server can take: it goes on selling about as many as it can, says no to the rest with
 // Retry-After, never to who pays, stays small, and is itself again when they are gone.
-import { spawn } from 'node:child_process'
-import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { join } from 'node:path'
 import { line, writeTimetable } from '../../bench/timetable.mjs'
 import { Client, traveller } from './client.mjs'
 import { Fence } from './fence.mjs'
-import { newFolder, program, removeFolder, run, Server } from './server.mjs'
+import { startLoad } from './load-generator.mjs'
+import { newFolder, removeFolder, run, Server } from './server.mjs'
 
 export const title = 'overload: up to 10 times the orders that can be taken, an open loop'
 
-const generator = process.env.CHEPIAO_LOAD ?? join(dirname(program), 'chepiao_load')
 const shape = { lines: 5, services: 20, stations: 16 }
 // The generator shares the machine. The server gets a small part of one core, so that ten times what it can take can
 // really be sent; the generator gets a whole core, so that it does not measure how long it waits itself.
@@ -23,19 +21,14 @@ const wait = (ms) => new Promise((done) => setTimeout(done, ms))
 const percentile = (values, share) => [...values].sort((a, b) => a - b)[Math.max(0, Math.ceil(values.length * share) - 1)] ?? 0
 
 async function load(port, { connections, seconds, rate, scenarios = ['hold'], warmUp = 1 }) {
-  const given = ['--port', port, '-c', connections, '--seconds', seconds, '--warm-up', warmUp, '--accounts', 8, '--json']
+  const given = ['--port', port, '-c', connections, '--seconds', seconds, '--warm-up', warmUp, '--accounts', 8]
   for (const each of scenarios) given.push('--scenario', each)
   for (let n = 0; n < shape.lines; ++n) given.push('--line', line(n, shape.stations))
   // Who finds no free connection goes away: it is offered, but never sent.
   if (rate) given.push('--rate', Math.round(rate), '--backlog', 16)
-  const process = spawn(generator, given.map(String), { stdio: ['ignore', 'pipe', 'inherit'] })
-  const fence = Fence.around(process.pid, { cpu: 1, memory: 1 << 30 })
-  const parts = []
-  process.stdout.on('data', (part) => parts.push(part))
-  const [code] = await once(process, 'close')
-  fence?.remove()
-  if (code !== 0) throw new Error(`${generator} ended with ${code}`)
-  return JSON.parse(Buffer.concat(parts).toString('utf8'))
+  const { child, report } = startLoad(given)
+  const fence = Fence.around(child.pid, { cpu: 1, memory: 1 << 30 })
+  return report.finally(() => fence?.remove())
 }
 
 // Unpaid and paid orders, and who pays, cancels and gives back some of them all the time, on connections of their own.

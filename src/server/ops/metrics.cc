@@ -185,7 +185,7 @@ void add_shed(metric_list& list, pipeline const& sales, load_shedder const& entr
 
 // Every series starts at zero, so that an alert on an increase sees the first failure.
 void add_service_failures(metric_list& list, service_failures const& failures) {
-  auto services = std::vector{oidc::kServiceName};
+  auto services = std::vector{oidc::kServiceName, std::string_view{"gtfs_realtime"}};
   for (auto i = std::size_t{0}; i < payment::kBrands; ++i) {
     services.push_back(name_of(static_cast<payment::brand>(i)));
   }
@@ -193,10 +193,11 @@ void add_service_failures(metric_list& list, service_failures const& failures) {
   for (auto const& each : failures.entries()) {
     counts[{each.latest.service, each.latest.reason}] += each.count;
   }
-  auto family = MetricFamily{"chepiao_service_failures_total",
-                             "Failed calls to payment and sign-on providers.",
-                             MetricType::Counter,
-                             {}};
+  auto family =
+      MetricFamily{"chepiao_service_failures_total",
+                   "Failed calls to payment providers, single sign-on and realtime feeds.",
+                   MetricType::Counter,
+                   {}};
   for (auto const service : services) {
     for (auto i = std::size_t{0}; i < kFailureReasons; ++i) {
       auto const reason = static_cast<failure_reason>(i);

@@ -3,10 +3,11 @@
 namespace chepiao::app {
 namespace {
 
-api::public_facts with_provider(api::public_facts facts, oidc::sign_on const* provider) {
-  if (provider != nullptr) {
-    facts.provider_zh = provider->with().title_zh;
-    facts.provider_en = provider->with().title_en;
+api::public_facts facts_of(server_config const& config) {
+  auto facts = config.facts;
+  if (config.sign_on) {
+    facts.provider_zh = config.sign_on->title_zh;
+    facts.provider_en = config.sign_on->title_en;
   }
   return facts;
 }
@@ -15,22 +16,28 @@ api::public_facts with_provider(api::public_facts facts, oidc::sign_on const* pr
 
 api_resources::api_resources(module_environment const& env,
                              pipeline& sales,
-                             live_feed& feed,
-                             identity const& accounts,
-                             oidc::sign_on const* provider)
-    : generations{env.catalog,
-                  [facts = with_provider(env.config.facts, provider), &feed, &random = env.random](
-                      shared_catalog const& version) {
-                    return std::make_unique<catalog_resources>(version, facts, feed, random);
-                  }},
-      keys{env.random},
+                             identity const& accounts)
+    : keys{env.random},
       shedder{sales},
       ticket_signer{accounts.ticket_seed()},
       rail_signer{accounts.ticket_seed()},
       admissions{accounts.hall_key()} {}
 
+api_module::api_module(module_environment const& env,
+                       pipeline& sales,
+                       live_feed& feed,
+                       identity const& accounts)
+    : generations{env.catalog,
+                  [&env, &feed](shared_catalog const& version) {
+                    return std::make_unique<catalog_resources>(version, facts_of(env.config), feed,
+                                                               env.random);
+                  }},
+      env_{env},
+      sales_{sales},
+      accounts_{accounts} {}
+
 void api_module::start() {
-  resources_ = std::make_unique<api_resources>(env_, sales_, feed_, accounts_, sign_in_.provider());
+  resources_ = std::make_unique<api_resources>(env_, sales_, accounts_);
 }
 
 }  // namespace chepiao::app

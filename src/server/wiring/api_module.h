@@ -3,6 +3,7 @@
 #include <functional>
 #include <memory>
 
+#include "identity/accounts/identity.h"
 #include "platform/runtime/worker_pool.h"
 #include "retail/documents/rail_seal.h"
 #include "retail/documents/ticket_seal.h"
@@ -10,7 +11,6 @@
 #include "sales/read_model/live_feed.h"
 #include "server/common/account_keys.h"
 #include "server/middleware/load_shedder.h"
-#include "server/wiring/identity_modules.h"
 #include "server/wiring/route_generations.h"
 #include "server/wiring/server_module.h"
 
@@ -19,10 +19,8 @@ namespace chepiao::app {
 // The signing keys and thread pools that HTTP handlers share across catalog versions. Only
 // routes.cc sees them all; a handler gets the ones it uses.
 struct api_resources {
-  api_resources(
-      module_environment const&, pipeline&, live_feed&, identity const&, oidc::sign_on const*);
+  api_resources(module_environment const&, pipeline&, identity const&);
 
-  route_generations generations;
   api::account_keys keys;
   api::load_shedder shedder;
   std::function<http::server_figures()> http_figures;  // for /metrics; may be empty
@@ -41,23 +39,19 @@ struct api_resources {
 // that frees old catalog versions.
 class api_module final : public server_module {
  public:
-  api_module(module_environment const& env,
-             pipeline& sales,
-             live_feed& feed,
-             identity const& accounts,
-             sign_in_module const& sign_in)
-      : env_{env}, sales_{sales}, feed_{feed}, accounts_{accounts}, sign_in_{sign_in} {}
+  api_module(module_environment const&, pipeline&, live_feed&, identity const&);
   void start() override;
   void stop() override { resources_.reset(); }
 
   api_resources& resources() const { return *resources_; }  // between start() and stop()
 
+  // Made before any module starts, so that it misses no activation.
+  route_generations generations;
+
  private:
   module_environment const& env_;
   pipeline& sales_;
-  live_feed& feed_;
   identity const& accounts_;
-  sign_in_module const& sign_in_;
   std::unique_ptr<api_resources> resources_;
 };
 

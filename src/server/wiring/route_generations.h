@@ -23,7 +23,8 @@ class route_generations {
   // route's `admit` is taken once, so it must not refer to the version.
   using route_builder = std::function<std::vector<http::route>(catalog_resources&)>;
 
-  // Both callbacks run on the thread that prepares a version, one call at a time.
+  // No version may be in preparation. Both callbacks run on the thread that prepares a version, one
+  // call at a time.
   route_generations(live_catalog&, resource_maker);
   ~route_generations();
   route_generations(route_generations const&) = delete;

@@ -134,6 +134,25 @@ TEST_F(catalog_switch, a_watch_job_orders_the_stations_it_was_made_for) {
   EXPECT_EQ(text_at(order, "/legs/0/to/code"), "SHH");
 }
 
+TEST_F(catalog_switch, a_waiting_room_guards_a_departure_that_got_a_service_of_its_own) {
+  world.announce_sale();  // for G1 in nine days
+  auto next = network({"BJP", "NJH", "SHH"});
+  auto& schedule = next.schedule;
+  auto one_day = schedule.services[1];
+  one_day.id = service_id{2};
+  one_day.key = "G1 on one day";
+  one_day.calendar = 1;
+  schedule.services.push_back(one_day);
+  schedule.calendars.push_back(schedule.calendars[0]);
+  schedule.calendars[0].removed = {kToday + 9};
+  schedule.calendars[1].from = schedule.calendars[1].until = kToday + 9;
+  schedule.build_index();
+  activate(next);
+  auto const tried =
+      house.ask("POST", "/api/v1/orders", order_body(departure(2, 9), "BJP", "SHH"), house.wei);
+  EXPECT_EQ(text_at(tried, "/code"), "waiting_room");
+}
+
 TEST_F(catalog_switch, a_host_session_keeps_its_stations_and_warns_of_new_times) {
   ASSERT_EQ(text_at(type("SI^AV:BJPSHH/25NOV"), "/code"), "ok");
   activate(longer);

@@ -23,10 +23,11 @@ const again = ({ from, to }: RecentSearch) => search({ from, to, date: store.cla
     <h1 class="text-4xl font-semibold tracking-tight sm:text-5xl">{{ $t('search.heading') }}</h1>
     <p class="mt-2 mb-6 text-lg text-muted">{{ $t('search.intro') }}</p>
     <section class="card p-4 shadow-sm sm:p-6">
-      <SearchForm v-if="store.settings" @search="search" />
+      <p v-if="store.settings && !store.settings.has_trains" class="text-lg" role="status">{{ $t('search.nothingOnSale') }}</p>
+      <SearchForm v-else-if="store.settings" @search="search" />
       <div v-else class="h-24" role="status" :aria-label="$t('common.loading')" />
     </section>
-    <section v-if="recent.length && store.settings" class="mt-8">
+    <section v-if="recent.length && store.settings?.has_trains" class="mt-8">
       <h2 class="mb-3 text-muted">{{ $t('search.recent') }}</h2>
       <ul class="flex flex-wrap gap-3">
         <li v-for="item in recent" :key="`${item.from.code}-${item.to.code}`">
