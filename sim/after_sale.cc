@@ -173,10 +173,16 @@ std::uint16_t rules_sold_on(service_day day) {
 }
 
 std::optional<std::int64_t> plain_refund_fee(plain_ticket const& t, instant now) {
+  if (now < t.free_until) {
+    return 0;
+  }
   return rules_sold_on(t.sold) == 1 ? first_refund_fee(t, now) : second_refund_fee(t, now);
 }
 
 plain_change change_cost_of(plain_ticket const& old, plain_ticket const& fresh, instant now) {
+  if (now < old.free_until) {
+    return {.refused = {}, .marks = old.marks};
+  }
   return rules_sold_on(old.sold) == 1 ? first_change(old, fresh, now) : second_change(old, now);
 }
 

@@ -22,6 +22,7 @@ struct plain_ticket {
   std::uint32_t from = 0;  // stations, each with a number of its own
   std::uint32_t to = 0;
   std::uint8_t marks = 0;  // 1 changed, 2 from nearby to far off, 4 into the festival
+  instant free_until{};    // before then it is refunded or changed without a fee
 };
 
 std::uint16_t rules_sold_on(service_day);

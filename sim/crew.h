@@ -13,6 +13,9 @@
 
 namespace chepiao::sim {
 
+// The fixed railway, and the one whose catalog changes.
+enum class scenarios : std::uint8_t { both, fixed, catalog };
+
 struct job {
   std::uint64_t first = 1;
   std::uint64_t last = 100;
@@ -21,7 +24,13 @@ struct job {
   std::uint64_t minutes = 0;  // 0: until the last seed
   std::uint64_t failures_max = 10;
   sabotage harm = sabotage::none;
+  scenarios played = scenarios::both;
 };
+
+// The catalog scenario takes longer, so `both` adds it to every fourth seed.
+inline bool plays_catalog(job const& j, std::uint64_t seed) {
+  return j.played == scenarios::catalog || (j.played == scenarios::both && seed % 4 == 0);
+}
 
 struct tally {
   std::uint64_t seeds = 0;

@@ -7,17 +7,6 @@
 namespace chepiao::sim {
 namespace {
 
-template <typename Visit>
-void for_each_record(journal::log& log, Visit const& visit) {
-  log.read_after(0, [&](journal::row const& row) {
-    if (row.kind == journal::row_kind::data) {
-      for (auto const& one : decode(row.payload)) {
-        visit(one);
-      }
-    }
-  });
-}
-
 template <typename Event>
 void apply_to(book& b, Event const& e, instant at) {
   if constexpr (requires { b.apply(e, at); }) {
@@ -26,6 +15,16 @@ void apply_to(book& b, Event const& e, instant at) {
 }
 
 }  // namespace
+
+void for_each_record(journal::log& log, std::function<void(record const&)> const& visit) {
+  log.read_after(0, [&](journal::row const& row) {
+    if (row.kind == journal::row_kind::data) {
+      for (auto const& one : decode(row.payload)) {
+        visit(one);
+      }
+    }
+  });
+}
 
 std::uint64_t records_in(journal::log& log) {
   auto n = std::uint64_t{0};

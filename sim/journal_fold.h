@@ -1,16 +1,19 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 
 #include "platform/base/ids.h"
 #include "platform/journal/journal.h"
 #include "sales/booking/ledger.h"
 #include "sales/booking/rules.h"
+#include "sales/event/record.h"
 
 // What the journal says by itself, without snapshots and without whoever wrote it.
 
 namespace chepiao::sim {
 
+void for_each_record(journal::log&, std::function<void(record const&)> const& visit);
 std::uint64_t records_in(journal::log&);
 digest256 root_of(journal::log&, selling_rules const&);
 // The ledger after a fold, and after a round through bytes.

@@ -11,6 +11,7 @@
 #include <CLI/CLI.hpp>
 
 #include "sim/apart.h"
+#include "sim/catalog/scenario.h"
 #include "sim/crew.h"
 #include "sim/demand.h"
 #include "sim/play.h"
@@ -37,18 +38,39 @@ struct wishes_of_caller {
 
 std::string how_to_replay(wishes_of_caller const& w, std::uint64_t seed) {
   auto const harm = w.what.harm == sabotage::none ? "" : " --break " + w.harm_name;
-  return fmt::format("./dev sim --seed {} --commands {}{}", seed, w.what.wishes, harm);
+  auto const only = w.what.played == scenarios::catalog ? " --scenario catalog" : "";
+  return fmt::format("./dev sim --seed {} --commands {}{}{}", seed, w.what.wishes, only, harm);
 }
 
 std::string story_text(failure const& f, std::string const& title) {
   return fmt::format("# {}\n# {}\n{}", title, f.what, to_text(f.story));
 }
 
+// Empty if the story passes.
+std::string print_catalog_story(catalog::story const& story) {
+  std::fflush(stdout);
+  return play_apart([&] { catalog::play(story, true); });
+}
+
+void tell_catalog_story(wishes_of_caller const& w, std::uint64_t seed) {
+  auto const whole = catalog::whole_story(seed, w.what.wishes);
+  if (!plays_catalog(w.what, seed) || play_apart([&] { catalog::play(whole); }).empty()) {
+    fmt::print("  played alone it passes\n");
+    return;
+  }
+  auto const small = catalog::shrink(whole);
+  fmt::print("{} steps of the catalog scenario come down to {}:\n", whole.steps.size(),
+             small.steps.size());
+  fmt::print("# {}\n", print_catalog_story(small));
+}
+
 // What a seed comes down to, printed, and kept when there is a place for it.
 void tell_story(railway const& line, wishes_of_caller const& w, std::uint64_t seed) {
-  auto const whole = write_down(line, seed, w.what.wishes, w.what.harm);
+  auto const whole = w.what.played == scenarios::catalog
+                         ? failure{}
+                         : write_down(line, seed, w.what.wishes, w.what.harm);
   if (whole.what.empty()) {
-    fmt::print("  played alone it passes\n");
+    tell_catalog_story(w, seed);
     return;
   }
   auto const small = shrink(line, whole, w.what.harm);
@@ -83,6 +105,10 @@ int play_seeds(railway const& line, wishes_of_caller const& w) {
 }
 
 int print_steps(railway const& line, wishes_of_caller const& w) {
+  if (w.what.played == scenarios::catalog) {
+    auto const what = print_catalog_story(catalog::whole_story(w.what.first, w.what.wishes));
+    return what.empty() ? 0 : (fmt::print("# {}\n", what), 1);
+  }
   auto const all = write_down(line, w.what.first, w.what.wishes, w.what.harm);
   fmt::print("{}", to_text(all.story));
   return all.what.empty() ? 0 : (fmt::print("# {}\n", all.what), 1);
@@ -130,6 +156,9 @@ void read_wishes(CLI::App& app, int argc, char** argv, wishes_of_caller& w) {
       {"replay_twice", sabotage::replay_twice},
       {"forget_key", sabotage::forget_key},
   };
+  static auto const kScenarios = std::map<std::string, scenarios>{
+      {"both", scenarios::both}, {"fixed", scenarios::fixed}, {"catalog", scenarios::catalog}};
+  auto scenario_name = std::string{"both"};
   auto range = std::string{};
   auto seed = std::uint64_t{0};
   auto& j = w.what;
@@ -138,6 +167,8 @@ void read_wishes(CLI::App& app, int argc, char** argv, wishes_of_caller& w) {
   app.add_option("--minutes", j.minutes, "play seeds for so long")->excludes(one);
   app.add_option("--jobs", j.workers, "processes")->check(CLI::Range(1, 256));
   app.add_option("--commands", j.wishes, "per seed")->capture_default_str();
+  app.add_option("--scenario", scenario_name, "the fixed railway, the changing catalog, or both")
+      ->check(CLI::IsMember(kScenarios));
   app.add_option("--story", w.stories, "replay this file, or all of a folder")
       ->excludes(one)
       ->excludes(many);
@@ -160,6 +191,7 @@ void read_wishes(CLI::App& app, int argc, char** argv, wishes_of_caller& w) {
     j.last = std::numeric_limits<std::uint64_t>::max() / 2;
   }
   j.harm = kHarms.at(w.harm_name);
+  j.played = kScenarios.at(scenario_name);
 }
 
 int run(int argc, char** argv) {

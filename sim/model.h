@@ -190,6 +190,8 @@ class model {
   std::optional<left_behind> next_left_behind() const;
   left_behind demand_left_behind() const;
   bool has_ticket(document_hash, departure_id) const;
+  bool keeps_connections(left_behind const&, leg_request const&) const;
+  bool is_owed_free_tickets(order_reserved const& move) const;
   std::optional<leg_request> destination_of(left_behind const&, instant) const;
   instant bought(order_view const&) const;
   void demand_cause(refund_cause) const;
@@ -221,6 +223,7 @@ class model {
   void happen(disruption_served const&, instant);
   void happen(ticket_checked_in const&, instant);
   void happen(day_closed const&, instant);
+  void happen(order_affected const&, instant);
   template <typename Event>
     requires kHappensElsewhere<Event>
   void happen(Event const&, instant) {
@@ -234,6 +237,7 @@ class model {
     bool changed = false;
   };
   plain_ticket plain(held_ticket const&, instant sold) const;
+  plain_ticket plain(order_view const&, std::size_t ticket) const;
   order_view const* change_of(order_id old) const;
   std::optional<refusal_id> wanted(order_view const&,
                                    std::vector<std::uint8_t> const&,
@@ -244,7 +248,9 @@ class model {
     std::uint64_t tickets = 0;
     plain_ticket trip;
     minor_units price{};
+    place_class_id place_class{};
   };
+  minor_units price_instead(changed_journey const&, held_ticket const& fresh, instant) const;
   std::vector<changed_journey> journeys_of(order_view const&, std::uint64_t tickets) const;
   std::optional<refusal_id> people_refusal(change_tickets const&,
                                            std::vector<passenger_ref> const&,
@@ -289,6 +295,8 @@ class model {
   bool serving_ = false;  // the record is about them
   std::map<order_id, order_id> moved_;
   std::map<order_id, instant> bought_;  // of orders that others were moved to
+  std::set<order_id> fee_free_;         // moved to a train at quite another time
+  std::optional<order_id> owed_free_;   // by the record that is being folded
   std::map<command_id, known_key> keys_;
   std::map<std::pair<departure_id, place_class_id>, std::uint16_t> standing_caps_;
   std::map<document_hash, std::multiset<std::int32_t>> student_days_;

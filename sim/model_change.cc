@@ -20,6 +20,36 @@ plain_ticket model::plain(held_ticket const& t, instant sold) const {
           .marks = t.marks};
 }
 
+plain_ticket model::plain(order_view const& o, std::size_t ticket) const {
+  auto const& t = o.tickets[ticket];
+  auto out = plain(t, bought(o));
+  if (closed_.contains(t.departure)) {
+    return out;
+  }
+  if (t.place == ticket_place::none || !is_run(t.departure, t.from, t.to)) {
+    out.free_until = instant::max();
+  } else if (fee_free_.contains(o.order)) {
+    out.free_until = out.departs;
+  }
+  return out;
+}
+
+// A free change to the same journey costs no more than the old ticket.
+minor_units model::price_instead(changed_journey const& old,
+                                 held_ticket const& fresh,
+                                 instant now) const {
+  auto const leg = leg_request{.departure = fresh.departure,
+                               .from = fresh.from,
+                               .to = fresh.to,
+                               .place_class = fresh.place_class,
+                               .seats = {}};
+  auto const fare = old.who.on_lap ? minor_units{} : price(old.who.type, leg);
+  auto const is = plain(fresh, now);
+  auto const is_same =
+      is.from == old.trip.from && is.to == old.trip.to && fresh.place_class == old.place_class;
+  return now < old.trip.free_until && is_same ? std::min(fare, old.price) : fare;
+}
+
 // The order that is about to take the place of this one.
 order_view const* model::change_of(order_id old) const {
   for (auto const& [id, o] : orders_) {
@@ -87,9 +117,8 @@ std::optional<refusal_id> model::refusal_of(refund_tickets const& asked, instant
     return refusal_code::already_checked_in;
   }
   for (auto const i : these) {
-    auto const may = asked.waived
-                         ? !closed_.contains(o->tickets[i].departure)
-                         : plain_refund_fee(plain(o->tickets[i], bought(*o)), now).has_value();
+    auto const may = asked.waived ? !closed_.contains(o->tickets[i].departure)
+                                  : plain_refund_fee(plain(*o, i), now).has_value();
     if (!may) {
       return refusal_code::not_refundable;
     }
@@ -145,7 +174,7 @@ std::optional<refusal_id> model::refusal_of(change_tickets const& asked, instant
   auto party = std::vector<passenger_ref>{};
   auto people = std::size_t{0};
   for (auto const& one : old) {
-    fresh.price = one.who.on_lap ? minor_units{} : price(one.who.type, asked.leg);
+    fresh.price = price_instead(one, fresh, now);
     auto const cost = change_cost_of(one.trip, plain(fresh, now), now);
     if (cost.refused) {
       return cost.refused;
@@ -191,7 +220,7 @@ std::vector<model::changed_journey> model::journeys_of(order_view const& o,
     if (!is_in(tickets, i)) {
       continue;
     }
-    auto const trip = plain(t, bought(o));
+    auto const trip = plain(o, i);
     auto const known = std::ranges::find(
         out, t.document, [](changed_journey const& one) { return one.who.document; });
     if (known == out.end()) {
@@ -202,13 +231,15 @@ std::vector<model::changed_journey> model::journeys_of(order_view const& o,
                              .on_lap = t.place == ticket_place::lap},
                      .tickets = std::uint64_t{1} << i,
                      .trip = trip,
-                     .price = t.price});
+                     .price = t.price,
+                     .place_class = t.place_class});
       continue;
     }
     known->tickets |= std::uint64_t{1} << i;
     known->price += t.price;
     known->trip.price += trip.price;
     known->trip.marks |= trip.marks;
+    known->trip.free_until = std::max(known->trip.free_until, trip.free_until);
     known->trip.to = trip.to;  // parts are in order of travel
   }
   for (auto& one : out) {
@@ -263,16 +294,19 @@ void model::begin_change(order_view& fresh, exchange const& e, instant at) const
   auto difference_fee = std::int64_t{0};
   auto deadline = at + limits_.hold_time;
   for (auto i = std::size_t{0}; i < journeys.size(); ++i) {
-    auto const& [who, tickets, was, price] = journeys[i];
+    auto const& [who, tickets, was, price, place_class] = journeys[i];
     auto const& after = fresh.tickets[i];
     demand(who.passenger == after.passenger && who.document == after.document &&
                who.type == after.type && who.on_lap == (after.place == ticket_place::lap),
            "a changed ticket is somebody else's");
+    demand(after.price == price_instead(journeys[i], after, at),
+           "a changed ticket at another price");
     auto const is = plain(after, at);
     auto const cost = change_cost_of(was, is, at);
     demand(!cost.refused && after.marks == cost.marks, "changed against the rules");
     auto const day_ends = day_starts(day_of(was.departs) + 1);
-    deadline = std::min({deadline, is.departs, at < was.departs ? was.departs : day_ends});
+    auto const by_rules = at < was.departs ? was.departs : day_ends;
+    deadline = std::min({deadline, is.departs, at < was.free_until ? was.free_until : by_rules});
     fee += cost.fee;
     difference_fee += cost.difference_fee;
   }
@@ -342,8 +376,8 @@ void model::happen(tickets_refunded const& e, instant at) {
     demand(i < o.tickets.size() && !is_in(o.refunded | gone.tickets, i), "a ticket refunded twice");
     demand(serving_ || waived || !is_in(o.checked_in, i),
            "refunded after somebody boarded with it");
-    auto const fee = serving_ || waived ? std::optional{std::int64_t{0}}
-                                        : plain_refund_fee(plain(o.tickets[i], bought(o)), at);
+    auto const fee =
+        serving_ || waived ? std::optional{std::int64_t{0}} : plain_refund_fee(plain(o, i), at);
     demand(fee.has_value(), "refunded against the rules");
     fees += *fee;
     gone.amount += count(o.tickets[i].price) - *fee;

@@ -63,6 +63,7 @@ void model::fold(record const& r, std::uint64_t number, command_body const* aske
     std::visit([&](auto const& e) { happen(e, r.at); }, one);
     demand(!r.identity || !is_timers(one), "a timer's event in a command");
   }
+  demand(!owed_free_, "somebody was moved far, and may not give the tickets back for free");
   if (auto const* const gate = asked == nullptr ? nullptr : std::get_if<check_in>(asked)) {
     demand_whole_journey(*gate);
   }
@@ -211,7 +212,7 @@ void model::demand_sold(held_ticket const& t, order_reserved const& e, instant a
                                .place_class = t.place_class,
                                .seats = {}};
   auto const paid = t.place == ticket_place::lap ? minor_units{} : price(t.type, leg);
-  demand(t.price == paid, "a wrong price");
+  demand(t.price == paid || e.replaces, "a wrong price");  // begin_change checks those of a change
   demand(std::to_underlying(t.rules) == rules_sold_on(day_of(at)), "sold under other rules");
   demand(e.replaces || t.marks == 0, "a new ticket with the marks of a change");
 }
@@ -254,6 +255,7 @@ void model::happen(order_reserved const& e, instant at) {
     move_here(o, e, to, at);
     bought_[e.order] = bought(order(e.replaces->order));
     moved_[e.replaces->order] = e.order;
+    owed_free_ = is_owed_free_tickets(e) ? std::optional{e.order} : std::nullopt;
   } else if (e.replaces) {
     begin_change(o, *e.replaces, at);
   } else {

@@ -69,7 +69,7 @@ void model::demand_unasked(record const& r) {
     settled +=
         std::holds_alternative<order_cancelled>(e) || std::holds_alternative<tickets_refunded>(e) ||
         std::holds_alternative<order_reserved>(e) || std::holds_alternative<tickets_changed>(e) ||
-        std::holds_alternative<order_ticketed>(e);
+        std::holds_alternative<order_ticketed>(e) || std::holds_alternative<order_affected>(e);
     served += std::holds_alternative<disruption_served>(e);
     openings += std::holds_alternative<departure_opened>(e);
     demand(!std::holds_alternative<payment_captured>(e) &&

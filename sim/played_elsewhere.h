@@ -47,7 +47,6 @@ constexpr auto kHappensElsewhere = kOneOf<Event,
                                           departure_described,
                                           departure_revised,
                                           departure_status_set,
-                                          seats_blocked,
-                                          order_affected>;
+                                          seats_blocked>;
 
 }  // namespace chepiao::sim

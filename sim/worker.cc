@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "sim/apart.h"
+#include "sim/catalog/scenario.h"
 #include "sim/demand.h"
 #include "sim/play.h"
 #include "sim/words.h"
@@ -33,7 +34,6 @@ std::string lines_of(tally const& t) {
 }
 
 void add(tally& t, history const& h, std::uint64_t wishes) {
-  ++t.seeds;
   t.wishes += wishes;
   t.commands += h.commands;
   t.records += h.records;
@@ -58,6 +58,24 @@ void demand_same_again(railway const& line, job const& j, std::uint64_t seed, hi
          "the same steps played differently");
 }
 
+void play_scenarios(railway const& line, job const& j, std::uint64_t seed, tally& t) {
+  auto const twice = j.first == j.last || seed % kTwiceEvery == 0;
+  if (j.played != scenarios::catalog) {
+    auto const once = play_seed(line, seed, j.wishes, j.harm);
+    if (twice) {
+      demand_same_again(line, j, seed, once);
+    }
+    add(t, once, j.wishes);
+  }
+  if (plays_catalog(j, seed)) {
+    auto const story = catalog::whole_story(seed, j.wishes);
+    auto const once = catalog::play(story);
+    demand(!twice || once == catalog::play(story), "the same seed played differently");
+    add(t, once, j.wishes);
+  }
+  t.played_twice += twice ? 1 : 0;
+}
+
 }  // namespace
 
 void play_many(railway const& line,
@@ -71,12 +89,8 @@ void play_many(railway const& line,
     say(out, fmt::format("at {}\n", seed));
     end_after_processor_seconds(kSecondsMax);
     try {
-      auto const once = play_seed(line, seed, j.wishes, j.harm);
-      if (j.first == j.last || seed % kTwiceEvery == 0) {
-        demand_same_again(line, j, seed, once);
-        ++t.played_twice;
-      }
-      add(t, once, j.wishes);
+      play_scenarios(line, j, seed, t);
+      ++t.seeds;
     } catch (std::exception const& e) {
       ++t.seeds;
       say(out, lines_of(std::exchange(t, {})) + fmt::format("failed {} {}\n", seed, e.what()));

@@ -8,7 +8,7 @@ passed=0
 failed=0
 
 for harm in acknowledge_early lose_row replay_twice forget_key; do
-  said=$("$program" --seeds 1..200 --break "$harm")
+  said=$("$program" --scenario fixed --seeds 1..200 --break "$harm")
   status=$?
   if ((status == 1)) && found=$(grep -m 1 -E '^seed [0-9]+: ' <<<"$said"); then
     echo "found $harm, $found"
@@ -20,7 +20,7 @@ for harm in acknowledge_early lose_row replay_twice forget_key; do
   fi
 done
 
-if said=$("$program" --seeds 1..200); then
+if said=$("$program" --scenario fixed --seeds 1..200); then
   passed=$((passed + 1))
 else
   echo "found something without sabotage"

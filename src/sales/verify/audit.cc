@@ -73,12 +73,16 @@ class auditor {
   void fold(day_closed const& e, instant) { money_.closed(e, found_); }
   void fold(hall_opened const& e, instant) { halls_.opened(e, found_); }
   void fold(hall_closed const& e, instant) { halls_.closed(e, found_); }
-  void fold(catalog_activated const& e, instant) { catalog_.activated(e, found_); }
+  void fold(catalog_activated const& e, instant) {
+    catalog_.activated(e, found_);
+    report_.catalog = std::to_underlying(e.version);
+    report_.catalog_digest = e.digest;
+  }
   void fold(catalog_followed const& e, instant) { catalog_.followed(e, found_); }
   void fold(departure_described const& e, instant) { seats_.describe(e); }
   void fold(departure_revised const& e, instant) {
-    catalog_.revised(e, found_);
-    orders_.revised(e, seats_, found_);
+    auto const loses_places = orders_.revised(e, seats_, found_);
+    catalog_.revised(e, loses_places, found_);
   }
   void fold(departure_status_set const& e, instant) { seats_.set_status(e, found_); }
   void fold(seats_blocked const& e, instant) { seats_.block(e, found_); }

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "platform/base/ids.h"
 #include "platform/journal/journal.h"
 #include "sales/verify/findings.h"
 
@@ -27,6 +28,8 @@ struct audit_report {
   std::int64_t captured_minor = 0;  // all currencies together
   std::int64_t returned_minor = 0;
   std::uint64_t last_seq = 0;  // read and accepted
+  std::uint32_t catalog = 0;   // the last version activated; 0: none
+  digest256 catalog_digest{};
   std::uint64_t findings_total = 0;
   std::vector<audit_finding> findings;  // the first kFindingsListedMax
 

@@ -19,9 +19,10 @@ bool is_one_of(event const& e) {
 
 }  // namespace
 
-void catalog_check::record_begins(record const& r, findings& out) {
-  auto const follows = is_one_of<departure_opened, departure_described, departure_revised,
-                                 departure_cancelled, order_affected, catalog_followed>;
+void catalog_check::record_begins(record const& r, findings& out) const {
+  auto const follows =
+      is_one_of<departure_opened, departure_described, departure_revised, departure_cancelled,
+                order_affected, order_cancelled, catalog_followed>;
   if (following_ && (r.identity || !std::ranges::all_of(r.events, follows))) {
     out.add("decided_while_following", version_text(version_));
   }
@@ -42,11 +43,10 @@ void catalog_check::followed(catalog_followed const& e, findings& out) {
   notified_.clear();
 }
 
-void catalog_check::revised(departure_revised const& e, findings& out) {
+void catalog_check::revised(departure_revised const& e, bool loses_places, findings& out) const {
   auto const name = "departure " + to_text(e.departure);
   out.demand(following_.has_value(), "revised_without_activation", name);
-  auto const loses_places = std::ranges::any_of(
-      e.tickets, [](auto const& update) { return update.place == ticket_place::none; });
+
   out.demand(!loses_places || following_ != conflict_policy::refuse, "conflict_not_refused", name);
 }
 
@@ -60,7 +60,8 @@ void catalog_check::affected(order_affected const& e, findings& out) {
   if (e.change != order_change::schedule_changed) {
     return;
   }
-  out.demand(following_.has_value(), "revised_without_activation", to_text(e.order));
+  // Passengers who are moved afterwards get their fee-free tickets without another notice.
+  out.demand(following_ || !e.notifies, "revised_without_activation", to_text(e.order));
   out.demand(!e.notifies || notified_.insert(e.order).second, "notified_twice",
              to_text(e.order) + " of " + version_text(version_));
 }

@@ -13,10 +13,10 @@ namespace chepiao {
 class catalog_check {
  public:
   // Before the record's events are folded.
-  void record_begins(record const&, findings&);
+  void record_begins(record const&, findings&) const;
   void activated(catalog_activated const&, findings&);
   void followed(catalog_followed const&, findings&);
-  void revised(departure_revised const&, findings&);
+  void revised(departure_revised const&, bool loses_places, findings&) const;
   void cancelled(departure_cancelled const&, findings&) const;
   void affected(order_affected const&, findings&);
 

@@ -30,8 +30,8 @@ class order_check {
   // Tickets get other places: all of them leave the old ones before any takes a new one.
   void restocked(departure_restocked const&, seat_check&, findings&);
   // Likewise, and every live ticket and wish is listed; a ticket keeps its stations or loses its
-  // place.
-  void revised(departure_revised const&, seat_check&, findings&);
+  // place. True if one that had a place loses it.
+  bool revised(departure_revised const&, seat_check&, findings&);
   void affected(order_affected const&, findings&);
   void closed(departure_closed const&);
   // Nothing may happen to them any more; the keys that answered with them are gone.

@@ -25,9 +25,10 @@ void order_check::closed(departure_closed const& e) {
   orders_on_.erase(e.departure);
 }
 
-void order_check::revised(departure_revised const& e, seat_check& seats, findings& out) {
+bool order_check::revised(departure_revised const& e, seat_check& seats, findings& out) {
   auto listed = std::vector<std::pair<held_ticket*, departure_revised::ticket_update const*>>{};
   auto seen = std::set<ticket_id>{};
+  auto loses_places = false;
   for (auto const& to : e.tickets) {
     auto* const o = find(to.order, out);
     auto const id = ticket_id{.order = to.order, .index = to.ticket};
@@ -41,6 +42,7 @@ void order_check::revised(departure_revised const& e, seat_check& seats, finding
                to_text(id));
     out.demand(to.place == ticket_place::none || seats.keeps_stations(t, to, e.route.run),
                "ticket_for_other_stations", to_text(id));
+    loses_places = loses_places || (to.place == ticket_place::none && seats.carries(t));
     seats.give(t, id, out);
     listed.emplace_back(&t, &to);
   }
@@ -56,6 +58,7 @@ void order_check::revised(departure_revised const& e, seat_check& seats, finding
     }
     seats.reseat(*t, {.order = to->order, .index = to->ticket}, out);
   }
+  return loses_places;
 }
 
 void order_check::revise_wishes(departure_revised const& e, findings& out) {

@@ -60,12 +60,14 @@ void seat_check::open(departure_opened const& e, findings& out) {
     out.demand(fresh.stations.size() == e.stops, "route_malformed", name);
   }
   auto& there = departures_[e.departure];
-  out.demand(!there.closed, "departure_opened_after_its_end", name);
+  // A catalog version can move a train that has run to a later hour.
+  out.demand(!there.closed || (e.route && e.closes_at > there.closes_at),
+             "departure_opened_after_its_end", name);
   if (!there.uses.empty() || !there.seatless.empty()) {
     out.add("departure_opened_twice", name + ", which has live tickets");
     return;
   }
-  if (there.stops == fresh.stops) {
+  if (there.stops == fresh.stops && !there.closed) {
     fresh.runs_from = there.runs_from;
     fresh.runs_to = there.runs_to;
     fresh.withdrawn = there.withdrawn;
@@ -249,6 +251,12 @@ bool seat_check::is_closed(departure_id id) const {
   return found != departures_.end() && found->second.closed;
 }
 
+bool seat_check::carries(held_ticket const& t) const {
+  auto const found = departures_.find(t.departure);
+  return found != departures_.end() && t.place != ticket_place::none &&
+         found->second.runs_from <= t.from && t.to <= found->second.runs_to;
+}
+
 seat_check::opened* seat_check::fitting(held_ticket const& t, ticket_id id, findings& out) {
   auto const departure = departures_.find(t.departure);
   if (departure == departures_.end()) {
@@ -257,10 +265,12 @@ seat_check::opened* seat_check::fitting(held_ticket const& t, ticket_id id, find
   }
   auto& there = departure->second;
   auto const found = there.classes.find(t.place_class);
-  // A ticket without a place may have the stops of an earlier route.
+  // A ticket without a place may have the stops of an earlier route. A child stays on its lap
+  // ticket when the class goes, until the party is moved.
   auto const fits =
       t.place == ticket_place::none ||
-      (found != there.classes.end() && t.from < t.to && std::to_underlying(t.to) < there.stops &&
+      ((found != there.classes.end() || t.place == ticket_place::lap) && t.from < t.to &&
+       std::to_underlying(t.to) < there.stops &&
        (t.place != ticket_place::seat || std::to_underlying(t.seat) < found->second.seats));
   if (!fits) {
     out.add("seat_out_of_bounds", to_text(id) + ": " + seat_text(t));
@@ -273,6 +283,7 @@ void seat_check::take(held_ticket const& t, ticket_id id, findings& out) {
   if (auto* const there = fitting(t, id, out)) {
     out.demand(there->runs_from <= t.from && t.to <= there->runs_to, "sold_where_it_does_not_run",
                to_text(id) + ": " + seat_text(t));
+    out.demand(there->classes.contains(t.place_class), "seat_out_of_bounds", to_text(id));
     out.demand(!there->sales_closed, "sold_while_sales_closed", to_text(id));
     put(*there, t, id, out);
   }

@@ -18,6 +18,8 @@ class seat_check {
   // Its run is over: nothing is taken there any more.
   void close(departure_closed const&, instant at, findings&);
   bool is_closed(departure_id) const;
+  // Whether the ticket has a place on the part that is run.
+  bool carries(held_ticket const&) const;
   // Only this part of it is run: nothing is sold beyond it any more.
   void run_only(departure_id, stop_index from, stop_index to, findings&);
   // Nothing of it is run any more.

@@ -239,6 +239,145 @@ TEST(audit, names_the_row_where_the_chain_breaks) {
   EXPECT_EQ(report.findings[0].seq, 2U);
 }
 
+dated_itinerary route_through(std::vector<std::uint32_t> const& stations) {
+  auto route =
+      dated_itinerary{.day_start = kStart, .run = {.numbers = {"G1"}, .kind = "G", .stops = {}}};
+  for (auto const id : stations) {
+    route.run.stops.emplace_back().station.id = station_id{id};
+  }
+  return route;
+}
+
+// Through stations 1 to 5. Order 1 has paid for seat 0 from station 1 to station 3.
+record sold_with_route() {
+  auto opening = std::get<departure_opened>(opened());
+  opening.route = route_through({1, 2, 3, 4, 5});
+  return happened({opening, reserved(1, {ticket(0, 0, 2)}), paid(1, 100), order_ticketed{{0, 1}}});
+}
+
+// Station 9 is added before station 3, and order 1 keeps its seat.
+departure_revised with_added_stop() {
+  auto e = departure_revised{};
+  e.departure = e.successor = kDeparture;
+  e.route = route_through({1, 2, 9, 3, 4, 5});
+  e.classes = {{place_class_id{0}, 10}};
+  e.runs_to = stop_index{5};
+  auto& kept = e.tickets.emplace_back();
+  kept.order = {0, 1};
+  kept.to = stop_index{3};
+  return e;
+}
+
+record activation(std::uint32_t number,
+                  std::vector<event> events,
+                  conflict_policy policy = conflict_policy::refund) {
+  auto const version = catalog_version{number};
+  events.insert(events.begin(), catalog_activated{.version = version, .on_conflict = policy});
+  events.emplace_back(catalog_followed{version});
+  return happened(std::move(events));
+}
+
+event affected(std::vector<std::uint8_t> fee_free = {}, bool notifies = true) {
+  return order_affected{
+      .order = {0, 1}, .tickets = {0}, .fee_free = std::move(fee_free), .notifies = notifies};
+}
+
+seat_block block(std::uint16_t seat, std::uint16_t from, std::uint16_t to) {
+  return {.seat = seat_index{seat},
+          .from = stop_index{from},
+          .to = stop_index{to},
+          .coach = "01",
+          .label = "01A"};
+}
+
+TEST(audit, keeps_seats_taken_under_new_stops_and_a_new_id) {
+  auto revised = with_added_stop();
+  revised.successor.service = service_id{7};
+  auto const sell = [&](std::uint16_t from) {
+    auto t = ticket(0, from, 5);
+    t.departure = revised.successor;
+    return codes({sold_with_route(), activation(1, {revised}), happened({reserved(2, {t})})});
+  };
+  EXPECT_EQ(sell(3), testing_codes{});
+  EXPECT_EQ(sell(2), testing_codes{"seat_sold_twice"});
+  EXPECT_EQ(codes({sold_with_route(), activation(1, {revised}),
+                   happened({reserved(2, {ticket(1, 0, 1)})})}),
+            testing_codes{"departure_not_opened"});
+}
+
+TEST(audit, sees_a_revision_that_damages_a_ticket) {
+  auto const after = [](departure_revised const& e,
+                        conflict_policy policy = conflict_policy::refund) {
+    return codes({sold_with_route(), activation(1, {e}, policy)});
+  };
+  auto e = with_added_stop();
+  e.tickets[0].to = stop_index{2};
+  EXPECT_EQ(after(e), testing_codes{"ticket_for_other_stations"});
+  e.tickets[0].place = ticket_place::none;
+  EXPECT_EQ(after(e), testing_codes{});
+  EXPECT_EQ(after(e, conflict_policy::refuse), testing_codes{"conflict_not_refused"});
+  e.tickets.clear();
+  EXPECT_EQ(after(e), testing_codes{"ticket_not_revised"});
+  e = with_added_stop();
+  e.classes[0].place_class = place_class_id{1};
+  EXPECT_EQ(after(e), testing_codes{"seat_out_of_bounds"});
+  e = with_added_stop();
+  e.blocks = {block(0, 2, 4)};
+  EXPECT_EQ(after(e), testing_codes{"blocked_seat_sold"});
+}
+
+TEST(audit, sees_activations_out_of_order) {
+  auto const begun = happened({catalog_activated{.version = catalog_version{1}}});
+  EXPECT_EQ(codes({activation(2, {}), activation(2, {})}), testing_codes{"version_does_not_rise"});
+  EXPECT_EQ(codes({begun, sold_with_route()}), testing_codes{"decided_while_following"});
+  EXPECT_EQ(codes({happened({catalog_followed{}})}), testing_codes{"followed_without_activation"});
+  EXPECT_EQ(codes({sold_with_route(), happened({with_added_stop()})}),
+            testing_codes{"revised_without_activation"});
+}
+
+TEST(audit, allows_one_notice_for_each_order_and_version) {
+  EXPECT_EQ(codes({sold_with_route(), activation(1, {affected(), affected({}, false)}),
+                   activation(2, {affected()})}),
+            testing_codes{});
+  EXPECT_EQ(codes({sold_with_route(), activation(1, {affected(), affected()})}),
+            testing_codes{"notified_twice"});
+}
+
+TEST(audit, sees_a_fee_on_a_fee_free_ticket) {
+  auto const with_fee = happened({refunded(1, {0}, 90, 10)});
+  EXPECT_EQ(codes({sold_with_route(), activation(1, {affected()}), with_fee}), testing_codes{});
+  EXPECT_EQ(codes({sold_with_route(), activation(1, {affected({0})}), with_fee}),
+            testing_codes{"fee_on_a_free_ticket"});
+}
+
+TEST(audit, lets_only_a_withdrawn_departure_come_back) {
+  auto const withdrawn = departure_cancelled{kDeparture, {}, true};
+  auto const cancelled = happened({departure_cancelled{kDeparture, {}}});
+  auto const back = activation(2, {with_added_stop()});
+  auto const runs_again = testing_codes{"departure_runs_further_again"};
+  EXPECT_EQ(codes({sold_with_route(), activation(1, {withdrawn}), back}), testing_codes{});
+  EXPECT_EQ(codes({sold_with_route(), cancelled, back}), runs_again);
+  EXPECT_EQ(codes({sold_with_route(), cancelled, activation(1, {withdrawn}), back}), runs_again);
+}
+
+TEST(audit, sees_a_sale_of_what_the_operator_withholds) {
+  auto const blocked = happened({seats_blocked{kDeparture, {block(1, 1, 3)}}});
+  auto const hold = happened({reserved(2, {ticket(1, 2, 4)})});
+  auto restock = departure_restocked{};
+  restock.departure = kDeparture;
+  restock.classes = {{place_class_id{0}, 5}};
+  EXPECT_EQ(codes({sold_with_route(), blocked, hold}), testing_codes{"blocked_seat_sold"});
+  EXPECT_EQ(codes({sold_with_route(), hold, blocked}), testing_codes{"blocked_seat_sold"});
+  EXPECT_EQ(codes({sold_with_route(), blocked, happened({restock}), hold}), testing_codes{});
+  restock.blocks = {block(1, 1, 3)};
+  EXPECT_EQ(codes({sold_with_route(), blocked, happened({restock}), hold}),
+            testing_codes{"blocked_seat_sold"});
+  auto closed = departure_status{};
+  closed.sales_closed = true;
+  EXPECT_EQ(codes({sold_with_route(), happened({departure_status_set{kDeparture, closed}}), hold}),
+            testing_codes{"sold_while_sales_closed"});
+}
+
 // The engine itself, driven at random: the independent check has nothing to say.
 TEST(audit, finds_nothing_in_what_the_engine_decides) {
   auto world = test::small_world{};

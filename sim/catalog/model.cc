@@ -1,0 +1,441 @@
+#include "sim/catalog/model.h"
+
+#include <algorithm>
+#include <utility>
+#include <variant>
+
+#include "sim/catalog/activation_check.h"
+#include "sim/demand.h"
+#include "sim/railway.h"
+
+namespace chepiao::sim::catalog {
+namespace {
+
+bool has_route_of(service_plan const& train, service_day day, dated_itinerary const& route) {
+  auto const& stops = route.run.stops;
+  auto is_same =
+      route.run.numbers == std::vector{train.number} && stops.size() == train.stops.size();
+  for (auto i = std::size_t{0}; is_same && i < stops.size(); ++i) {
+    auto const& planned = train.stops[i];
+    auto const is_at = [&](std::int32_t recorded_s, std::int32_t planned_s) {
+      return route.day_start + seconds{recorded_s} == time_on(day, planned_s);
+    };
+    is_same = stops[i].station.id == planned.station && stops[i].boards == train.boards(i) &&
+              stops[i].alights == train.alights(i) &&
+              (i == 0 || is_at(stops[i].arrives_s, planned.arrives_s)) &&
+              (i + 1 == stops.size() || is_at(stops[i].departs_s, planned.departs_s));
+  }
+  return is_same;
+}
+
+std::uint32_t segment_bits(stop_index from, stop_index to) {
+  return (1U << std::to_underlying(to)) - (1U << std::to_underlying(from));
+}
+
+// `Place` is a ticket or a block.
+template <typename Place>
+void demand_printed_seat(modelled_run const& run, Place const& place) {
+  auto const& coach = run.coaches.coaches.at(std::to_underlying(place.place_class));
+  auto const seat = std::to_underlying(place.seat);
+  demand(seat < coach.seats && coach.number == place.coach && coach.label(seat) == place.label,
+         "{} has no seat {} {} with index {}", run.id, place.coach, place.label, seat);
+}
+
+void move_to_place(modelled_ticket& ticket, modelled_run const& run, auto const& to) {
+  ticket.held.place = to.place;
+  ticket.held.seat = to.seat;
+  ticket.held.coach = to.coach;
+  ticket.held.label = to.label;
+  if (to.place == ticket_place::seat) {
+    demand_printed_seat(run, ticket.held);
+  }
+}
+
+}  // namespace
+
+bool modelled_run::has_older_coaches(plan const& p) const {
+  auto const* const named =
+      is_restocked ? p.formation_called(coaches.name) : &p.formations[p.running(id)->formation];
+  return named == nullptr || named->coaches != coaches.coaches;
+}
+
+modelled_run const* sales_state::find_open(departure_id id) const {
+  auto const found = std::ranges::find_if(
+      runs, [&](modelled_run const& run) { return run.id == id && !run.is_closed; });
+  return found == runs.end() ? nullptr : &*found;
+}
+
+modelled_run const* sales_state::find(departure_id id) const {
+  if (auto const* const open = find_open(id)) {
+    return open;
+  }
+  auto const found = std::ranges::find(runs, id, &modelled_run::id);
+  return found == runs.end() ? nullptr : &*found;
+}
+
+bool sales_state::has_place(modelled_ticket const& t) const {
+  return t.is_live && t.held.place != ticket_place::none &&
+         runs[t.run].carries(t.held.from, t.held.to);
+}
+
+std::vector<std::uint32_t> sales_state::taken_segments(modelled_run const& run,
+                                                       place_class_id wanted) const {
+  auto taken = std::vector<std::uint32_t>(run.coaches.coaches.at(std::to_underlying(wanted)).seats,
+                                          ~segment_bits(run.runs_from, run.runs_to));
+  auto const take = [&](auto const& place) {
+    if (place.place_class == wanted) {
+      taken.at(std::to_underlying(place.seat)) |= segment_bits(place.from, place.to);
+    }
+  };
+  std::ranges::for_each(run.blocks, take);
+  for (auto const& [id, order] : orders) {
+    for (auto const& t : order.tickets) {
+      if (t.is_live && &runs[t.run] == &run && t.held.place == ticket_place::seat) {
+        take(t.held);
+      }
+    }
+  }
+  return taken;
+}
+
+std::size_t count_free(std::vector<std::uint32_t> const& taken_segments,
+                       stop_index from,
+                       stop_index to) {
+  return static_cast<std::size_t>(std::ranges::count_if(
+      taken_segments, [&](std::uint32_t taken) { return (taken & segment_bits(from, to)) == 0; }));
+}
+
+void model::fold(record const& r) {
+  auto const is_move = std::ranges::any_of(r.events, [](event const& e) {
+    auto const* const change = std::get_if<tickets_changed>(&e);
+    return change != nullptr && change->cause == refund_cause::disruption;
+  });
+  for (auto const& one : r.events) {
+    if (auto const* const sale = std::get_if<order_reserved>(&one); sale != nullptr && !is_move) {
+      demand_fares(*sale);
+    }
+    std::visit([&](auto const& e) { on(e, r.at); }, one);
+  }
+  if (auto const id = std::exchange(delayed_, std::nullopt)) {
+    demand_free_after_delay(run_of(*id), r.at);
+  }
+  auto notified = std::vector<order_id>{};
+  for (auto const& one : r.events) {
+    if (auto const* const e = std::get_if<order_affected>(&one); e != nullptr && e->notifies) {
+      demand(std::ranges::find(notified, e->order) == notified.end(),
+             "{} gets two notices of one change", e->order);
+      notified.push_back(e->order);
+    }
+  }
+}
+
+std::int64_t model::money_kept() const {
+  auto sum = fees_;
+  for (auto const& [id, order] : now_.orders) {
+    sum += order.is_paid ? order.deposit : 0;
+    for (auto const& t : order.tickets) {
+      sum += order.is_paid && t.is_live ? count(t.held.price) : 0;
+    }
+  }
+  return sum;
+}
+
+modelled_run& model::run_of(departure_id id) {
+  auto const* const found = now_.find_open(id);
+  demand(found != nullptr, "{} is not open", id);
+  return now_.runs[static_cast<std::size_t>(found - now_.runs.data())];
+}
+
+leg_facts model::leg_on(modelled_run const& run, stop_index from, stop_index to) const {
+  return plans_->at(run.named_by).leg(run.id, run.train, from, to);
+}
+
+void model::on(departure_opened const& e, instant) {
+  auto const* const train = in_force().running(e.departure);
+  demand(train != nullptr, "{} is opened, but does not run", e.departure);
+  demand(now_.find_open(e.departure) == nullptr, "{} is opened twice", e.departure);
+  demand(!e.route || has_route_of(*train, e.departure.day, *e.route),
+         "{} is opened with another route", e.departure);
+  now_.runs.push_back({.id = e.departure,
+                       .train = *train,
+                       .named_by = now_.serial,
+                       .coaches = in_force().formations[train->formation],
+                       .runs_to = static_cast<stop_index>(train->stops.size() - 1)});
+}
+
+void model::on(departure_closed const& e, instant at) {
+  auto& run = run_of(e.departure);
+  demand(at >= time_on(run.id.day, run.train.stops.back().arrives_s), "{} closes before it arrives",
+         run.id);
+  run.is_closed = true;
+}
+
+void model::on(departure_cancelled const& e, instant) {
+  auto& run = run_of(e.departure);
+  run.runs_to = run.runs_from;
+  run.is_withdrawn = e.withdrawn;
+}
+
+void model::on(departure_shortened const& e, instant) {
+  auto& run = run_of(e.departure);
+  run.was_shortened = true;
+  run.runs_from = e.from;
+  run.runs_to = e.to;
+}
+
+void model::on(departure_restocked const& e, instant) {
+  auto& run = run_of(e.departure);
+  auto const* const coaches = in_force().formation_called(e.formation);
+  demand(coaches != nullptr, "there is no formation {}", e.formation);
+  run.coaches = *coaches;
+  run.is_restocked = true;
+  for (auto const& to : e.places) {
+    move_to_place(now_.orders.at(to.order).tickets.at(to.ticket), run, to);
+  }
+  on(seats_blocked{.departure = e.departure, .blocks = e.blocks}, {});
+}
+
+void model::on(departure_revised const& e, instant at) {
+  auto& run = run_of(e.departure);
+  demand(e.successor == e.departure || now_.find_open(e.successor) == nullptr,
+         "{} takes the id of {}", e.departure, e.successor);
+  auto const* const train = in_force().running(e.successor);
+  demand(train != nullptr, "{} becomes {}, which does not run", e.departure, e.successor);
+  run.id = e.successor;
+  auto const* const named = in_force().formation_called(e.formation);
+  auto const set_out = std::min(run.starts(), time_on(run.id.day, train->stops.front().departs_s));
+  if (set_out > at || e.tickets.empty() || run.is_cancelled()) {
+    run.coaches = named != nullptr ? *named : in_force().formations[train->formation];
+  }
+  run.is_restocked = !e.formation.empty();
+  if (has_route_of(*train, run.id.day, e.route)) {
+    run.train = *train;
+  } else {  // under way; check_activation sees whether that is so
+    demand(has_route_of(run.train, run.id.day, e.route), "{} has a route of no version", run.id);
+  }
+  if (std::ranges::all_of(e.route.run.stops, [&](itinerary_stop const& stop) {
+        return stop.station.name ==
+               in_force().station_names.at(std::to_underlying(stop.station.id));
+      })) {
+    run.named_by = now_.serial;
+  }
+  run.runs_from = e.runs_from;
+  run.runs_to = e.runs_to;
+  run.is_withdrawn = run.is_withdrawn && run.is_cancelled();
+  run.status = e.status;
+  on(seats_blocked{.departure = run.id, .blocks = e.blocks}, {});
+  for (auto const& to : e.tickets) {
+    auto& ticket = now_.orders.at(to.order).tickets.at(to.ticket);
+    move_to_place(ticket, run, to);
+    if (to.place != ticket_place::none) {
+      ticket.held.from = to.from;
+      ticket.held.to = to.to;
+      ticket.latest = leg_on(run, to.from, to.to);
+      demand(day_of(ticket.latest.from.at) == run.id.day + to.boards_after,
+             "{} boards on another day", to.order);
+    }
+  }
+  for (auto const& to : e.wishes) {
+    now_.orders.at(to.order).wishes.at(to.wish) = to.becomes;
+  }
+}
+
+void model::on(departure_status_set const& e, instant) {
+  if (std::exchange(run_of(e.departure).status, e.status).delays_s != e.status.delays_s) {
+    delayed_ = e.departure;
+  }
+}
+
+void model::demand_free_after_delay(modelled_run const& run, instant at) const {
+  for (auto const& [id, order] : now_.orders) {
+    for (auto const& t : order.tickets) {
+      if (&now_.runs[t.run] != &run || !now_.has_place(t) || t.latest.to.at <= at) {
+        continue;
+      }
+      // Where passengers change seats, only the ends of their whole journey count.
+      auto const parts = std::ranges::count_if(order.tickets, [&](modelled_ticket const& other) {
+        return other.run == t.run && other.held.document == t.held.document;
+      });
+      auto const late = std::max(run.status.delay_at(t.held.from), run.status.delay_at(t.held.to));
+      demand(t.is_fee_free || parts > 1 || late < sale_limits{}.fee_free_delay,
+             "{} is {} s late and not fee-free", id, late.count());
+    }
+  }
+}
+
+void model::on(seats_blocked const& e, instant) {
+  auto& run = run_of(e.departure);
+  run.blocks = e.blocks;
+  for (auto const& block : e.blocks) {
+    demand_printed_seat(run, block);
+  }
+}
+
+void model::add_tickets(order_id id, std::vector<held_ticket> const& tickets) {
+  for (auto const& t : tickets) {
+    auto const& run = run_of(t.departure);
+    demand(in_force().running(run.id) != nullptr, "{} is sold, but does not run", run.id);
+    if (t.place == ticket_place::seat) {
+      demand_printed_seat(run, t);
+    }
+    auto const leg = leg_on(run, t.from, t.to);
+    now_.orders.at(id).tickets.push_back({.run = static_cast<std::size_t>(&run - now_.runs.data()),
+                                          .held = t,
+                                          .sold = leg,
+                                          .latest = leg});
+  }
+}
+
+bool model::costs_nothing(modelled_ticket const& t) const {
+  return t.is_fee_free || !now_.has_place(t);
+}
+
+void model::demand_fares(order_reserved const& e) const {
+  auto caps_fares = false;
+  if (e.replaces) {
+    auto const& old = now_.orders.at(e.replaces->order).tickets;
+    caps_fares =
+        std::ranges::any_of(e.replaces->tickets, [&](auto i) { return costs_nothing(old.at(i)); });
+    demand_change_fee(*e.replaces);
+  }
+  for (auto const& t : e.tickets) {
+    auto const fare =
+        in_force().minor_per_segment * (std::to_underlying(t.to) - std::to_underlying(t.from));
+    demand(t.type != passenger_type::adult || count(t.price) == fare ||
+               (caps_fares && count(t.price) < fare),
+           "{} costs {}, but the fare in force is {}", e.order, count(t.price), fare);
+  }
+}
+
+void model::demand_change_fee(exchange const& change) const {
+  auto const& old = now_.orders.at(change.order).tickets;
+  auto fee = std::int64_t{0};
+  for (auto const i : change.tickets) {
+    // The parts of one passenger's journey are free together.
+    auto const is_free = std::ranges::any_of(change.tickets, [&](auto part) {
+      return old.at(part).held.document == old.at(i).held.document && costs_nothing(old.at(part));
+    });
+    fee += is_free ? 0 : count(old.at(i).held.price) * kChangePercent / 100;
+  }
+  demand(count(change.fee) == fee, "changing {} costs {} instead of {}", change.order,
+         count(change.fee), fee);
+}
+
+void model::on(order_reserved const& e, instant at) {
+  now_.orders[e.order] = {.account = e.account, .replaces = e.replaces};
+  add_tickets(e.order, e.tickets);
+  for (auto const& t : now_.orders.at(e.order).tickets) {
+    auto const offered = in_force().leg(t.held.departure, *in_force().running(t.held.departure),
+                                        t.held.from, t.held.to);
+    demand(is_same_journey(t.sold, offered), "{} is sold with other times than the timetable's",
+           e.order);
+    demand(t.sold.from.at > at, "{} is sold after its departure", e.order);
+  }
+}
+
+void model::end_order(order_id id) {
+  auto& order = now_.orders.at(id);
+  for (auto& t : order.tickets) {
+    t.is_live = false;
+  }
+  order.replaces.reset();
+  order.wishes.clear();
+  order.deposit = 0;
+}
+
+void model::on(tickets_refunded const& e, instant) {
+  auto fee = std::int64_t{0};
+  auto& tickets = now_.orders.at(e.order).tickets;
+  auto const is_stranded =
+      std::ranges::any_of(e.tickets, [&](auto i) { return !now_.has_place(tickets.at(i)); });
+  demand(e.cause != refund_cause::disruption || is_stranded, "{} is refunded, but could travel",
+         e.order);
+  for (auto const i : e.tickets) {
+    auto& t = tickets.at(i);
+    fee += e.cause != refund_cause::asked || costs_nothing(t)
+               ? 0
+               : count(t.held.price) * kRefundPercent / 100;
+    t.is_live = false;
+  }
+  demand(count(e.fee) == fee, "refunding {} costs {} instead of {}", e.order, count(e.fee), fee);
+  fees_ += fee;
+}
+
+void model::on(tickets_changed const& e, instant) {
+  auto& order = now_.orders.at(e.order);
+  auto const change = std::exchange(order.replaces, std::nullopt).value();
+  order.is_paid = true;
+  fees_ += count(change.fee);
+  for (auto n = std::size_t{0}; n < change.tickets.size(); ++n) {
+    auto& old = now_.orders.at(change.order).tickets.at(change.tickets[n]);
+    old.is_live = false;
+    if (e.cause == refund_cause::disruption) {
+      auto const& moved = order.tickets.at(n);
+      demand(moved.sold.from.station.id == old.sold.from.station.id &&
+                 moved.sold.to.station.id == old.sold.to.station.id &&
+                 moved.held.place_class == old.held.place_class &&
+                 moved.held.price == old.held.price,
+             "{} is moved to another journey", change.order);
+    }
+  }
+}
+
+void model::on(order_waitlisted const& e, instant) {
+  now_.orders[e.order] = {.account = e.account, .deposit = count(e.deposit)};
+  on(order_widened{.order = e.order, .wishes = e.wishes}, {});
+}
+
+// Release 0.1.0 recorded no legs, so they are taken from the plan.
+void model::on(order_widened const& e, instant) {
+  auto& wishes = now_.orders.at(e.order).wishes;
+  for (auto wish : e.wishes) {
+    auto const* const train = in_force().running(wish.departure);
+    demand(train != nullptr, "{} waits for {}, which does not run", e.order, wish.departure);
+    auto const leg = in_force().leg(wish.departure, *train, wish.from, wish.to);
+    demand(!wish.leg || is_same_journey(*wish.leg, leg), "{} waits for another journey", e.order);
+    wish.leg = leg;
+    wishes.push_back(std::move(wish));
+  }
+}
+
+void model::on(order_granted const& e, instant at) {
+  auto& order = now_.orders.at(e.order);
+  add_tickets(e.order, e.tickets);
+  auto const& given = order.tickets.front().sold;
+  demand(std::ranges::any_of(order.wishes,
+                             [&](waiting_wish const& wish) {
+                               return wish.departure == given.departure &&
+                                      is_same_journey(*wish.leg, given);
+                             }),
+         "{} gets a journey that it did not wait for", e.order);
+  demand(given.from.at > at, "{} gets seats after its departure", e.order);
+  order.wishes.clear();
+  order.deposit = 0;
+}
+
+void model::on(order_affected const& e, instant) {
+  auto& order = now_.orders.at(e.order);
+  order.schedule_notices += e.notifies && e.change == order_change::schedule_changed ? 1 : 0;
+  demand(e.fee_free.empty() || e.change != order_change::delayed ||
+             e.delay >= sale_limits{}.fee_free_delay,
+         "{} is only {} s late and fee-free", e.order, e.delay.count());
+  for (auto const i : e.fee_free) {
+    order.tickets.at(i).is_fee_free = true;
+  }
+}
+
+void model::on(catalog_activated const& e, instant at) {
+  activation_ = activation{.before = now_, .at = at, .on_conflict = e.on_conflict};
+  now_.serial = serial_of(e.digest);
+  now_.version = e.version;
+}
+
+void model::on(catalog_followed const&, instant at) {
+  auto const done = std::exchange(activation_, std::nullopt).value();
+  last_impact_ = check_activation(
+      {.before = done.before, .after = now_, .next = in_force(), .began = done.at, .ended = at});
+  demand(last_impact_.lost == 0 || done.on_conflict != conflict_policy::refuse,
+         "tickets lose their places although conflicts were to be refused");
+}
+
+}  // namespace chepiao::sim::catalog
