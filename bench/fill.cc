@@ -46,7 +46,7 @@ class journeys {
 int fill(std::filesystem::path const& data, std::uint64_t events) {
   auto files = system_io{};
   auto const folder = app::data_folder{data};
-  auto for_sale = app::load_catalogue(files, folder.path());
+  auto const for_sale = app::load_catalogue(files, folder.path());
   if (!for_sale) {
     fmt::print(stderr, "nothing to sell in {}\n", data.string());
     return 2;
@@ -55,7 +55,7 @@ int fill(std::filesystem::path const& data, std::uint64_t events) {
   settings.unpaid_orders_per_account_max = 1'000'000;
   settings.open_orders_per_account_max = 1'000'000'000;
   auto journey = journeys{*for_sale->schedule};
-  auto behind = app::server{app::config_of(folder.path(), *std::move(for_sale), settings)};
+  auto behind = app::server{app::config_of(folder.path(), settings)};
   auto& sales = behind.sales.writer;
   auto room = std::counting_semaphore<kInFlight>{kInFlight};
   auto refused = std::atomic<std::uint64_t>{0};

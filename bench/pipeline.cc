@@ -92,7 +92,7 @@ void add(figures& out, std::string const& what, phase const& seen) {
 figures pipeline(std::filesystem::path const& data, pipeline_run const& wish) {
   auto files = system_io{};
   auto const folder = app::data_folder{data};
-  auto for_sale = app::load_catalogue(files, folder.path());
+  auto const for_sale = app::load_catalogue(files, folder.path());
   if (!for_sale) {
     throw std::runtime_error{"nothing to sell in " + data.string()};
   }
@@ -102,7 +102,7 @@ figures pipeline(std::filesystem::path const& data, pipeline_run const& wish) {
   settings.open_orders_per_account_max = 1'000'000'000;
   auto under_way = gate{wish};  // outlives the thread that answers
   auto wishes = demand{*for_sale->schedule, system_clock{}.now(), {}, wish.commands};
-  auto behind = app::server{app::config_of(folder.path(), *std::move(for_sale), settings)};
+  auto behind = app::server{app::config_of(folder.path(), settings)};
   auto& sales = behind.sales.writer;
   auto holds = phase{};
   submit_all(sales, wish.commands, under_way, holds, [&](auto n) { return wishes.hold(n); });

@@ -68,6 +68,7 @@ export const setups = {
     },
   },
   'docs/operations/backup-and-recovery.md': { before: startServer },
+  'docs/operations/changing-the-catalog.md': { before: startServer },
   'docs/operations/monitoring-and-overload.md': { before: startServer },
   'docs/operations/payments.md': {
     async before(shell) {

@@ -1,4 +1,4 @@
-// Backup while selling, restore, rebuild, and a re-import that must not move a sold seat.
+// Backup while selling, restore, rebuild, and a re-import that must not strand a ticket.
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { Client, day, departureOn, order } from './client.mjs'
 import { importLine, newFolder, removeFolder, run, Server, writeLine } from './server.mjs'
@@ -31,14 +31,14 @@ export async function drill(check) {
   check('a backup works while the server sells', saved.code === 0, saved.out + saved.err)
   check('a backup does not overwrite', run('backup', `${folder}/saved`, '--data', data).code === 1)
   check('a second server is refused', run('serve', '--data', data, '--listen', '127.0.0.1:0').code === 1)
-  check('an import is refused while the server works', run('import', 'native', `${folder}/feed`, '--data', data).code === 1)
+  check('an import works while the server sells', run('import', 'native', `${folder}/feed`, '--data', data).code === 0)
   client.close()
   await server.stop()
 
   check('the same timetable again is fine', run('import', 'native', `${folder}/feed`, '--data', data).code === 0)
-  writeLine(`${folder}/smaller`, { seats: 500 })
-  const smaller = run('import', 'native', `${folder}/smaller`, '--data', data, '--json')
-  check('one with other seats is refused, with the conflict', smaller.code === 4 && JSON.parse(smaller.out).conflicts?.[0]?.departure_id === departure.id, smaller.out + smaller.err)
+  writeLine(`${folder}/shorter`, { seats: 600, stations: 4 })
+  const shorter = run('import', 'native', `${folder}/shorter`, '--data', data, '--json')
+  check('one without the ticket\'s stop is refused, with the conflict', shorter.code === 4 && JSON.parse(shorter.out).conflicts?.[0]?.departure_id === departure.id, shorter.out + shorter.err)
   mkdirSync(`${folder}/empty`)
   writeFileSync(`${folder}/empty/network.toml`, 'name = "x"\ncurrency = "CNY"\nzone = "Asia/Shanghai"\n')
   const empty = run('import', 'native', `${folder}/empty`, '--data', data, '--json')

@@ -19,9 +19,11 @@
 #include "identity/oidc/sign_on.h"
 #include "notify/outbox/smtp_check.h"
 #include "platform/ip/trusted_proxies.h"
+#include "retail/catalog_versions/snapshot_builder.h"
 #include "retail/documents/invoice_rules.h"
 #include "retail/payment/provider_check.h"
 #include "retail/payment/set_up.h"
+#include "server/wiring/catalogue.h"
 #include "server/wiring/commands.h"
 #include "server/wiring/exit_code.h"
 #include "server/wiring/listen_address.h"
@@ -94,7 +96,7 @@ class setup_check {
   }
 
   void check_settings() {
-    auto catalog = load_catalogue(files_, arguments_.data);
+    auto const catalog = load_catalogue(files_, arguments_.data);
     if (!catalog) {
       throw std::runtime_error{
           fmt::format("{} has no timetable. Import one, or set --data.", arguments_.data.string())};
@@ -107,9 +109,9 @@ class setup_check {
     }
     auto without_sign_on = arguments_;  // its file is reported with that part
     without_sign_on.sign_on.reset();
-    auto const config = config_of(arguments_.data, *std::move(catalog), without_sign_on);
+    auto const config = config_of(arguments_.data, without_sign_on);
     print("ok", fmt::format("\"{}\" in {}", config.facts.operator_name, money_.text()));
-    for (auto const& problem : seller_problems(config.invoicing)) {
+    for (auto const& problem : seller_problems(invoice_terms_of(config.catalog->content))) {
       warn(fmt::format("invoices.toml: {}. XML invoices fail EN 16931.", problem));
     }
   }

@@ -9,12 +9,12 @@
 #include <vector>
 
 #include <fmt/format.h>
-#include <boost/json.hpp>
 
 #include "catalog/feed/finding_text.h"
 #include "catalog/feed/remedies.h"
 #include "platform/render/cell_text.h"
 #include "platform/text/encoding.h"
+#include "retail/catalog_versions/import_report_json.h"
 
 namespace chepiao::app {
 namespace {
@@ -22,24 +22,10 @@ namespace {
 using finding_list = std::vector<import_report::finding>;
 
 constexpr auto kFindingsShown = std::size_t{20};
-constexpr auto kFindingsInJson = std::size_t{100};
-
-// The first findings, and the first of every other reason, so that many of one hide no other.
-std::vector<import_report::finding const*> sample_of(finding_list const& findings,
-                                                     std::size_t first) {
-  auto sample = std::vector<import_report::finding const*>{};
-  auto reasons = std::set<std::string_view>{};
-  for (auto const& finding : findings) {
-    if (reasons.insert(finding.reason).second || sample.size() < first) {
-      sample.push_back(&finding);
-    }
-  }
-  return sample;
-}
 
 std::string finding_lines(finding_list const& findings, std::uint64_t total) {
   auto text = std::string{};
-  auto const sample = sample_of(findings, kFindingsShown);
+  auto const sample = sample_of_findings(findings, kFindingsShown);
   for (auto const* const finding : sample) {
     text += fmt::format("  {}\n", finding_text(*finding));
   }
@@ -89,31 +75,6 @@ std::string remedy_section(import_report const& report) {
   return text.empty() ? text : "What to do\n" + text;
 }
 
-template <typename Value>
-boost::json::object object_from(std::map<std::string, Value> const& values) {
-  auto object = boost::json::object{};
-  for (auto const& [name, value] : values) {
-    object[name] = value;
-  }
-  return object;
-}
-
-boost::json::array findings_json(finding_list const& findings) {
-  auto list = boost::json::array{};
-  for (auto const* const finding : sample_of(findings, kFindingsInJson)) {
-    auto item = boost::json::object{{"file", finding->file},
-                                    {"line", finding->line},
-                                    {"reason", finding->reason},
-                                    {"detail", finding->detail}};
-    if (auto const remedy = remedy_for(finding->reason)) {
-      item["remedy"] = remedy->en;
-      item["remedy_zh"] = remedy->zh;
-    }
-    list.push_back(std::move(item));
-  }
-  return list;
-}
-
 std::string csv_quoted(std::string_view text) {
   auto out = std::string{"\""};
   for (auto const c : sheets::harmless(std::string{text})) {
@@ -145,27 +106,6 @@ std::string summary_text(import_report const& report) {
     text += "Notes\n" + finding_lines(report.notes, report.notes.size());
   }
   return text + remedy_section(report);
-}
-
-std::string summary_json(import_report const& report) {
-  return boost::json::serialize(
-      boost::json::object{{"services", report.services},
-                          {"runs", report.runs},
-                          {"stops", report.stops},
-                          {"stop_times", report.stop_times},
-                          {"departures", report.departures},
-                          {"rejected", report.rejected},
-                          {"repaired", report.repaired},
-                          {"reasons", object_from(report.reasons)},
-                          {"rows_read", object_from(report.rows_read)},
-                          {"formations_assumed", report.formations_assumed},
-                          {"fares_assumed", report.fares_assumed},
-                          {"ignored", report.ignored},
-                          {"ignored_reasons", object_from(report.ignored_reasons)},
-                          {"encodings", object_from(report.encodings)},
-                          {"findings", findings_json(report.findings)},
-                          {"notes", findings_json(report.notes)},
-                          {"ignored_rows", findings_json(report.ignored_rows)}});
 }
 
 std::string findings_csv(import_report const& report) {

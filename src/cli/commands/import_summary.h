@@ -11,9 +11,6 @@ namespace chepiao::app {
 // Counts, the first findings and notes, and the remedy for each reason.
 std::string summary_text(import_report const&);
 
-// One JSON object, without a line end.
-std::string summary_json(import_report const&);
-
 // The content of import-report.csv: rejected and repaired rows, then notes, then ignored rows.
 std::string findings_csv(import_report const&);
 

@@ -11,9 +11,11 @@
 #include "agency/service/audit.h"
 #include "cli/commands/progress_bar.h"
 #include "identity/audit_log/logbook.h"
+#include "platform/base/bytes.h"
 #include "platform/base/io.h"
 #include "platform/crypto/key_ring.h"
 #include "platform/journal/sqlite_log.h"
+#include "retail/catalog_versions/version_store.h"
 #include "sales/verify/audit.h"
 #include "server/wiring/commands.h"
 #include "server/wiring/data_folder.h"
@@ -37,12 +39,41 @@ std::optional<std::string> logbook_flaw(std::filesystem::path const& folder,
   return flaw_of_logbook(folder, load_keys(files, key).logbook, checkpoints);
 }
 
+// Every kept version must be intact. The journal's must be among them, unless a later one is
+// stored.
+std::optional<std::string> catalog_flaw(std::filesystem::path const& folder,
+                                        audit_report const& report) {
+  auto files = system_io{};
+  auto const store = version_store{files, folder};
+  auto const recorded = catalog_version{report.catalog};
+  try {
+    for (auto const number : store.numbers()) {
+      auto const info = store.info(number).value();
+      if (!store.is_intact(info)) {
+        return fmt::format("the files of version {} are damaged", std::to_underlying(number));
+      }
+      if (number == recorded && info.digest != report.catalog_digest) {
+        return fmt::format("version {} is not the one that the journal names", report.catalog);
+      }
+    }
+    if (store.current() < recorded) {
+      return fmt::format("the journal names version {}, which is missing", report.catalog);
+    }
+  } catch (corrupt_bytes const& e) {
+    return e.what();
+  }
+  return std::nullopt;
+}
+
 // What is wrong beside the journal of the sale; nothing: it is whole.
 struct other_flaws {
   std::optional<std::string> logbook;
   std::optional<std::string> agencies;
+  std::optional<std::string> catalog;
   std::vector<store_problem> stores;
-  std::size_t count() const { return stores.size() + logbook.has_value() + agencies.has_value(); }
+  std::size_t count() const {
+    return stores.size() + logbook.has_value() + agencies.has_value() + catalog.has_value();
+  }
 };
 
 boost::json::value text_or_null(std::optional<std::string> const& text) {
@@ -62,6 +93,7 @@ boost::json::object to_json(audit_report const& report, other_flaws const& flaws
   return {{"clean", report.clean() && flaws.count() == 0},
           {"logbook", text_or_null(flaws.logbook)},
           {"agencies", text_or_null(flaws.agencies)},
+          {"catalog", text_or_null(flaws.catalog)},
           {"stores", std::move(stores)},
           {"rows", report.rows},
           {"epochs", report.epochs},
@@ -97,6 +129,9 @@ void print_text(audit_report const& report, other_flaws const& flaws) {
   }
   if (flaws.agencies) {
     fmt::print("agencies: {}\n", *flaws.agencies);
+  }
+  if (flaws.catalog) {
+    fmt::print("catalog: {}\n", *flaws.catalog);
   }
   auto const total = report.findings_total + flaws.count();
   fmt::print("{}\n", total == 0 ? "clean" : fmt::format("{} findings", total));
@@ -134,6 +169,7 @@ int verify(verify_arguments const& arguments) {
   }
   // Opening a journal that is missing or empty would create one.
   auto const report = has_bytes(folder.journal()) ? audit_journal(folder) : audit_report{};
+  flaws.catalog = catalog_flaw(folder.path(), report);
   if (has_bytes(folder.path() / "agency" / "journal.db")) {
     flaws.agencies = api::flaw_of_agencies(folder.path());
   }

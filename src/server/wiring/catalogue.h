@@ -1,35 +1,39 @@
 #pragma once
 
 #include <filesystem>
-#include <memory>
 #include <optional>
 
-#include "catalog/fare/rulebook.h"
-#include "catalog/fare/tariff.h"
-#include "catalog/timetable/timetable.h"
+#include "catalog/bundle/catalog_bundle.h"
 #include "platform/base/io.h"
+#include "retail/catalog_versions/catalog_overrides.h"
+#include "retail/catalog_versions/version_store.h"
+
+// The current catalog version of a data folder. All functions throw corrupt_bytes when it is
+// damaged.
 
 namespace chepiao::app {
 
-// What is for sale: the timetable, its prices and the rules after the sale, imported together and
-// replaced together.
-// DIR/catalogue/<n>/ holds one generation; DIR/catalogue/current names the one in force and is
-// written last, so an import that is cut off changes nothing.
-struct catalogue {
-  std::shared_ptr<timetable const> schedule;
-  std::shared_ptr<tariff const> prices;
-  std::shared_ptr<rulebook const> rules;  // bound to the schedule
+// Temporary files of imports, in the data folder. A server empties it when it starts.
+inline constexpr auto kScratchFolder = "scratch";
+
+// Nothing before the first version.
+std::optional<catalog_bundle> load_catalogue(io&, std::filesystem::path const& data_folder);
+
+// Before the first version: an empty network with the number 0.
+stored_version current_version(version_store const&);
+
+// What a server was configured with, beside the snapshot that it opens with. It lasts for the whole
+// run, so it holds none of the version's large parts.
+struct stored_catalog {
+  stored_catalog(stored_version, catalog_overrides);
+
+  // The version again, with the large parts of the snapshot's content.
+  stored_version version_with(catalog_bundle const& in_effect) const;
+
+  catalog_overrides overrides;
+
+ private:
+  stored_version version_;
 };
-
-// Nothing before the first import; a generation without rules has the built-in ones. Throws
-// corrupt_bytes when the generation in force is damaged.
-std::optional<catalogue> load_catalogue(io&, std::filesystem::path const& data_folder);
-
-// Durable when it returns; earlier generations are removed.
-void save_catalogue(io&,
-                    std::filesystem::path const& data_folder,
-                    timetable const&,
-                    tariff const&,
-                    rulebook const&);
 
 }  // namespace chepiao::app

@@ -20,7 +20,8 @@ namespace {
 
 using protocol = boost::asio::local::stream_protocol;
 
-constexpr auto kLineMax = std::size_t{4096};
+constexpr auto kLineMax = std::size_t{64} << 10U;
+constexpr auto kAnswerMax = std::size_t{64} << 20U;  // the impact of a catalog version is long
 constexpr auto kPatience = std::chrono::seconds{2};
 
 protocol::endpoint endpoint_of(std::filesystem::path const& data_folder) {
@@ -140,7 +141,7 @@ std::optional<std::string> ask_server(std::filesystem::path const& data_folder,
     return std::nullopt;
   }
   boost::asio::write(peer, boost::asio::buffer(line + "\n"));
-  auto buffer = boost::asio::streambuf{kLineMax};
+  auto buffer = boost::asio::streambuf{kAnswerMax};
   auto const size = boost::asio::read_until(peer, buffer, '\n');
   return std::string{static_cast<char const*>(buffer.data().data()), size - 1};
 }

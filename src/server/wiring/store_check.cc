@@ -18,6 +18,8 @@
 #include "platform/journal/sqlite_log.h"
 #include "platform/text/byte_view.h"
 #include "platform/text/hex.h"
+#include "retail/catalog_versions/bundle_files.h"
+#include "retail/catalog_versions/version_store.h"
 #include "server/wiring/database_stamp.h"
 
 namespace chepiao::app {
@@ -50,7 +52,7 @@ std::string hash_of_files(std::filesystem::path const& folder,
 
 std::string hash_of_catalogue(std::filesystem::path const& root) {
   auto const current = system_io{}.read(root / "current", kHashedFileBytesMax).value();
-  return hash_of_files(root / chars_of(current), {"timetable.bin", "tariff.bin", "rules.bin"});
+  return hash_of_files(root / chars_of(current), bundle_file_names());
 }
 
 // Rows never change, so any one of them identifies a journal for good.
@@ -134,6 +136,18 @@ std::optional<store_problem> check_master_key(std::filesystem::path const& folde
                        .detail = "it was written with another identity.key"};
 }
 
+std::optional<store_problem> check_catalog_metadata(std::filesystem::path const& folder,
+                                                    store const& s) {
+  try {
+    auto files = system_io{};
+    auto const versions = version_store{files, folder};
+    versions.info(versions.current());
+    return std::nullopt;
+  } catch (corrupt_bytes const& e) {
+    return problem_with(s, store_fault::damaged, e.what());
+  }
+}
+
 std::optional<store_problem> check_store(std::filesystem::path const& folder,
                                          store const& s,
                                          store_manifest const& manifest) {
@@ -154,6 +168,10 @@ std::optional<store_problem> check_store(std::filesystem::path const& folder,
   }
   if (s.kind == store_kind::master_key) {
     return check_master_key(folder, s, recorded);
+  }
+  if (auto damage =
+          s.kind == store_kind::catalogue ? check_catalog_metadata(folder, s) : std::nullopt) {
+    return damage;
   }
   return recorded.empty() || recorded == store_fingerprint(folder, s, manifest.folder_id)
              ? std::nullopt

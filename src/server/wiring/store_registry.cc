@@ -2,6 +2,7 @@
 
 #include <limits>
 #include <stdexcept>
+#include <system_error>
 
 #include <spdlog/spdlog.h>
 #include <sqlite3.h>
@@ -50,7 +51,17 @@ void stamp_store(std::filesystem::path const& folder,
   }
 }
 
+// The catalog's folder can hold drafts, or the remains of a crash, before it holds a version.
+bool is_present(std::filesystem::path const& folder, store const& s) {
+  return exists(s.kind == store_kind::catalogue ? folder / s.name / "current" : folder / s.name);
+}
+
 }  // namespace
+
+std::unique_lock<std::mutex> lock_catalog_files() {
+  static auto mutex = std::mutex{};
+  return std::unique_lock{mutex};
+}
 
 void save_manifest(std::filesystem::path const& folder, store_manifest& manifest) {
   if (manifest.folder_id == 0) {
@@ -83,9 +94,10 @@ void prepare_stores(std::filesystem::path const& folder, store_manifest manifest
 }
 
 void record_stores(std::filesystem::path const& folder) {
+  auto const lock = lock_catalog_files();
   auto manifest = read_manifest(folder).value();
   for (auto const& s : kStores) {
-    if (s.kind == store_kind::read_model || !exists(folder / s.name)) {
+    if (s.kind == store_kind::read_model || !is_present(folder, s)) {
       continue;
     }
     if (auto& fingerprint = manifest.stores[std::string{s.name}]; fingerprint.empty()) {
@@ -97,6 +109,7 @@ void record_stores(std::filesystem::path const& folder) {
 
 void replace_catalogue(std::filesystem::path const& folder, std::function<void()> const& replace) {
   constexpr auto kCatalogue = store{"catalogue", store_kind::catalogue};
+  auto const lock = lock_catalog_files();
   auto manifest = read_manifest(folder);
   if (!manifest) {
     replace();
@@ -108,9 +121,15 @@ void replace_catalogue(std::filesystem::path const& folder, std::function<void()
     write_manifest(folder, *manifest);
   }
   replace();
-  manifest->stores[std::string{kCatalogue.name}] =
-      store_fingerprint(folder, kCatalogue, manifest->folder_id);
-  write_manifest(folder, *manifest);
+  try {
+    if (is_present(folder, kCatalogue)) {
+      manifest->stores[std::string{kCatalogue.name}] =
+          store_fingerprint(folder, kCatalogue, manifest->folder_id);
+      write_manifest(folder, *manifest);
+    }
+  } catch (std::system_error const& e) {  // the change is made, and the next start records it
+    spdlog::warn("{} was not updated: {}", kManifestFile, e.what());
+  }
 }
 
 }  // namespace chepiao::app

@@ -2,6 +2,7 @@
 
 #include <filesystem>
 #include <functional>
+#include <mutex>
 
 #include "server/wiring/store_manifest.h"
 
@@ -22,7 +23,10 @@ void prepare_stores(std::filesystem::path const& folder, store_manifest);
 // After the server has opened them and before it takes requests: lists the stores that are new.
 void record_stores(std::filesystem::path const& folder);
 
-// Runs `replace`, which installs a new catalogue, and records the result.
+// Keeps other threads from changing the catalog's files and the manifest, which must agree.
+std::unique_lock<std::mutex> lock_catalog_files();
+
+// Runs `replace`, which changes the current catalog version, and records the result.
 void replace_catalogue(std::filesystem::path const& folder, std::function<void()> const& replace);
 
 }  // namespace chepiao::app

@@ -6,6 +6,7 @@
 
 #include <gtest/gtest.h>
 
+#include "server/wiring/data_folder.h"
 #include "server/wiring/exit_code.h"
 #include "test/support/temporary_folder.h"
 
@@ -39,10 +40,11 @@ class settings_file : public testing::Test {
     std::ofstream{path} << text;
     return path.string();
   }
-  // There is nothing to sell there, so `serve` names the folder and ends.
+  // It holds an unfinished restore, so `serve` names the folder and ends.
   std::string new_folder(std::string const& name) {
     auto const path = folder_.path() / name;
     std::filesystem::create_directory(path);
+    std::ofstream{path / kUnfinishedRestore} << '\n';
     return path.string();
   }
 
@@ -52,15 +54,15 @@ class settings_file : public testing::Test {
 TEST_F(settings_file, is_read) {
   auto const data = new_folder("said-in-the-file");
   auto const answer = tell({"serve", "--config", with("data = \"" + data + "\"\n")});
-  EXPECT_EQ(answer.code, kBadUsage);
-  EXPECT_NE(answer.err.find("nothing to sell in " + data), std::string::npos) << answer.err;
+  EXPECT_EQ(answer.code, kFailed);
+  EXPECT_NE(answer.err.find("a restore into " + data), std::string::npos) << answer.err;
 }
 
 TEST_F(settings_file, comes_after_the_command_line) {
   auto const data = new_folder("said-on-the-command-line");
   auto const answer = tell(
       {"serve", "--config", with("data = \"elsewhere\"\nhold-seconds = 60\n"), "--data", data});
-  EXPECT_NE(answer.err.find("nothing to sell in " + data), std::string::npos) << answer.err;
+  EXPECT_NE(answer.err.find("a restore into " + data), std::string::npos) << answer.err;
 }
 
 TEST_F(settings_file, is_refused_for_what_no_setting_is_or_may_be) {
@@ -68,7 +70,7 @@ TEST_F(settings_file, is_refused_for_what_no_setting_is_or_may_be) {
        {"hold-secnods = 60\n", "hold-seconds = 0\n", "hold-seconds = \"soon\"\n"}) {
     auto const answer = tell({"serve", "--data", new_folder("empty"), "--config", with(line)});
     EXPECT_EQ(answer.code, kBadUsage) << line;
-    EXPECT_EQ(answer.err.find("nothing to sell"), std::string::npos) << answer.err;
+    EXPECT_EQ(answer.err.find("a restore into"), std::string::npos) << answer.err;
   }
 }
 
@@ -80,7 +82,7 @@ TEST_F(settings_file, is_read_as_editors_save_it) {
         "proxy = [ # two\r  '10.0.0.1', # one\r  '10.0.0.2'\r]\rdata = '" + data + "'",
         "data = '" + start + "\xB1\xB1\xBE\xA9 #1'\n"}) {
     auto const answer = tell({"serve", "--config", with(text)});
-    EXPECT_NE(answer.err.find("nothing to sell in " + data), std::string::npos) << answer.err;
+    EXPECT_NE(answer.err.find("a restore into " + data), std::string::npos) << answer.err;
   }
 }
 
@@ -92,7 +94,7 @@ TEST_F(settings_file, names_the_line_of_a_repeated_or_misspelt_setting) {
                   .contains("serve.toml: line 3: presale-days is already set on line 1"));
   EXPECT_TRUE(error_of("proxy = '10.0.0.1'\nhold-seconds = 900\nproxy = '10.0.0.2'\n")
                   .contains("line 3: proxy is already set"));
-  EXPECT_TRUE(error_of("proxy = '10.0.0.1'\nproxy = '10.0.0.2'\n").contains("nothing to sell"));
+  EXPECT_TRUE(error_of("proxy = '10.0.0.1'\nproxy = '10.0.0.2'\n").contains("a restore into"));
   EXPECT_TRUE(
       error_of("\nhold_seconds = 60\n")
           .contains("line 2: hold_seconds is not a setting; did you mean \"hold-seconds\"?"));
@@ -105,7 +107,7 @@ TEST_F(settings_file, can_be_the_one_that_is_printed) {
   text.erase(setting, 1);
   auto const data = new_folder("empty");
   auto const answer = tell({"serve", "--data", data, "--config", with(text)});
-  EXPECT_NE(answer.err.find("nothing to sell in " + data), std::string::npos) << answer.err;
+  EXPECT_NE(answer.err.find("a restore into " + data), std::string::npos) << answer.err;
 }
 
 }  // namespace

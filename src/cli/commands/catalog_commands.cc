@@ -1,0 +1,161 @@
+#include "cli/commands/catalog_commands.h"
+
+#include <array>
+#include <stdexcept>
+#include <string_view>
+#include <utility>
+
+#include <fmt/format.h>
+#include <boost/json.hpp>
+
+#include "catalog/export/gtfs_export.h"
+#include "catalog/export/native_export.h"
+#include "cli/commands/activation_report.h"
+#include "platform/base/clock.h"
+#include "platform/text/amount_text.h"
+#include "retail/catalog_versions/catalog_json.h"
+#include "retail/catalog_versions/empty_bundle.h"
+#include "retail/catalog_versions/refusals.h"
+#include "retail/catalog_versions/succession.h"
+#include "retail/catalog_versions/version_store.h"
+#include "server/wiring/catalog_control.h"
+#include "server/wiring/exit_code.h"
+
+namespace chepiao::app {
+namespace {
+
+version_store store_in(io& files, std::filesystem::path const& folder) {
+  if (!is_directory(folder)) {
+    throw std::runtime_error{"there is no folder " + folder.string()};
+  }
+  return {files, folder};
+}
+
+// 0 is the newest.
+stored_version read_version(std::filesystem::path const& folder, std::uint32_t number) {
+  auto files = system_io{};
+  auto const store = store_in(files, folder);
+  auto found = store.load(number == 0 ? store.current() : catalog_version{number});
+  if (!found) {
+    throw catalog_refused{refusal_code::unknown_version};
+  }
+  return *std::move(found);
+}
+
+std::string source_text(version_origin const& origin) {
+  return origin.source == version_source::rollback
+             ? fmt::format("rollback to {}", std::to_underlying(origin.restores))
+             : std::string{name_of(origin.source)};
+}
+
+std::string item_details(changed_item const& item, currency before, currency after) {
+  if (!item.amount_before && !item.amount_after) {
+    return fmt::format("{}", fmt::join(item.fields, ", "));
+  }
+  return fmt::format("{}{}{}", item.amount_before ? amount_text(*item.amount_before, before) : "",
+                     item.amount_before && item.amount_after ? " -> " : "",
+                     item.amount_after ? amount_text(*item.amount_after, after) : "");
+}
+
+void print_difference(catalog_difference const& d, currency before, currency after) {
+  constexpr auto kSigns = std::string_view{"+-~"};
+  if (d.empty()) {
+    fmt::print("No difference.\n");
+  }
+  if (!d.network.empty()) {
+    fmt::print("Network: {}\n", fmt::join(d.network, ", "));
+  }
+  for (auto const& [title, items] :
+       {std::pair{"Stations", &d.stations}, std::pair{"Services", &d.services},
+        std::pair{"Formations", &d.formations}, std::pair{"Fares", &d.fares},
+        std::pair{"Rules", &d.rules}}) {
+    if (!items->empty()) {
+      fmt::print("{}: {} added, {} removed, {} changed\n", title, items->added, items->removed,
+                 items->changed);
+    }
+    for (auto const& each : items->listed) {
+      auto const details = item_details(each, before, after);
+      fmt::print("  {} {}{}{}\n", kSigns[std::to_underlying(each.change)], each.name,
+                 details.empty() ? "" : ": ", details);
+    }
+  }
+  if (!d.texts.empty()) {
+    fmt::print("Texts: {}\n", fmt::join(d.texts, ", "));
+  }
+}
+
+}  // namespace
+
+int list_catalog_versions(catalog_arguments const& a) {
+  auto files = system_io{};
+  auto const kept = store_in(files, a.data).list();
+  if (a.print == import_arguments::output::json) {
+    auto versions = boost::json::array{};
+    for (auto const& each : kept) {
+      versions.push_back(version_json(each, kept.front().number));
+    }
+    fmt::print("{}\n",
+               boost::json::serialize(boost::json::object{{"versions", std::move(versions)}}));
+    return kDone;
+  }
+  if (kept.empty()) {
+    fmt::print("There is no catalog version yet.\n");
+  }
+  for (auto const& each : kept) {
+    fmt::print("{}{:>5}  {}  {:<16}{}\n", each.number == kept.front().number ? '*' : ' ',
+               std::to_underlying(each.number), to_rfc3339(each.created_at, seconds{0}),
+               source_text(each.origin), each.origin.comment);
+  }
+  return kDone;
+}
+
+int print_catalog_difference(catalog_arguments const& a) {
+  auto const to = read_version(a.data, a.version);
+  auto const from = a.from != 0 ? a.from : std::to_underlying(to.info.parent);
+  auto const before = from == 0 ? empty_bundle() : read_version(a.data, from).content;
+  auto const difference = difference_of(before, to.content);
+  if (a.print == import_arguments::output::json) {
+    fmt::print("{}\n", boost::json::serialize(
+                           boost::json::object{{"from", from},
+                                               {"to", std::to_underlying(to.info.number)},
+                                               {"difference", difference_json(difference)}}));
+  } else {
+    fmt::print("From version {} to version {}\n", from, std::to_underlying(to.info.number));
+    print_difference(difference, before.schedule->money, to.content.schedule->money);
+  }
+  return kDone;
+}
+
+int roll_back_catalog(catalog_arguments const& a) {
+  auto const target = open_catalog_target(a.data, when_missing::fail);
+  auto earlier = read_version(a.data, a.version);
+  auto const outcome = activate_as_asked(
+      *target,
+      rolled_back(std::move(earlier.content), target->base().content, system_clock{}.now()),
+      {.source = version_source::rollback, .restores = earlier.info.number}, a.activation);
+  if (is_refused(outcome, a.activation)) {
+    return report_conflicts(outcome, a.print, "Nothing was changed.");
+  }
+  if (a.print == import_arguments::output::json) {
+    fmt::print("{}\n", boost::json::serialize(outcome));
+  } else {
+    fmt::print("{}{}", outcome_text(outcome),
+               a.activation.is_dry_run ? "Dry run: nothing was changed.\n" : "");
+  }
+  return kDone;
+}
+
+int export_catalog(catalog_arguments const& a) {
+  auto const [info, content] = read_version(a.data, a.version);
+  auto const number = std::to_string(std::to_underlying(info.number));
+  write_export(a.format == "gtfs"
+                   ? export_gtfs(content, {.site_url = a.site,
+                                           .version = number,
+                                           .today = content.schedule->today(system_clock{}.now())})
+                   : export_native(content),
+               a.target);
+  fmt::print("exported catalog version {} to {}\n", number, a.target.string());
+  return kDone;
+}
+
+}  // namespace chepiao::app
