@@ -2,6 +2,7 @@
 
 #include "sales/availability/coaches_run.h"
 #include "sales/availability/live_places.h"
+#include "sales/availability/live_status.h"
 #include "sales/pipeline/pipeline.h"
 
 namespace chepiao::host {
@@ -17,14 +18,24 @@ std::vector<class_left> seats_left(turn const& t, direct_journey const& way) {
   if (places.policy != nullptr) {
     places.sale.channel = t.with.quotas->channel(sales_channel::agency);
   }
+  auto const is_sold = status_of(counts, run, way.from, way.to).is_sold();
   auto out = std::vector<class_left>{};
   for (auto const& seats : coaches_run(schedule, run, counts).classes) {
-    out.push_back({.seats = &seats,
-                   .free = places.available(run, seats, way.from, way.to),
-                   .standing = places.standing(seats, way.from, way.to),
-                   .lets_stand = places.lets_stand(seats)});
+    out.push_back(
+        {.seats = &seats,
+         .free = is_sold ? places.available(run, seats, way.from, way.to) : std::uint16_t{0},
+         .standing = is_sold ? places.standing(seats, way.from, way.to) : std::uint16_t{0},
+         .lets_stand = places.lets_stand(seats)});
   }
   return out;
+}
+
+result<void> check_sold(turn const& t, direct_journey const& way) {
+  auto const status = status_of(t.with.sales.seats().find(way.departure),
+                                *t.with.schedule.find(way.departure.service), way.from, way.to);
+  if (status.leg.cancelled) return refuse(refusal_code::departure_cancelled);
+  if (status.sales_closed) return refuse(refusal_code::sales_closed);
+  return {};
 }
 
 char availability_sign(std::uint16_t free) {

@@ -1,5 +1,7 @@
 #pragma once
 
+#include <algorithm>
+
 #include "catalog/fare/fare_of.h"
 #include "catalog/timetable/search.h"
 #include "platform/base/instant.h"
@@ -18,7 +20,8 @@ inline result<fare_answer> live_fare(tariff const& prices,
                                      free_counts const* counts,
                                      instant now) {
   auto const seats = std::max(static_cast<std::int32_t>(of.seats.size()), 1);
-  auto const free = free_seats(counts, of, way.from, way.to);
+  // The counts may be those of larger coaches while a catalog version is being activated.
+  auto const free = std::min<std::int32_t>(free_seats(counts, of, way.from, way.to), seats);
   return fare_of(prices, schedule,
                  {.run = run,
                   .day = way.departure.day,

@@ -4,6 +4,7 @@
 
 #include "sales/availability/coaches_run.h"
 #include "sales/availability/free_seats.h"
+#include "sales/availability/live_status.h"
 
 namespace chepiao::api {
 namespace {
@@ -45,6 +46,9 @@ bool bookable_legs::operator()(departure_id id, stop_index from, stop_index to) 
     return false;
   }
   auto const* const counts = seats.find(id);
+  if (!status_of(counts, run, from, to).is_sold()) {
+    return false;
+  }
   return std::ranges::any_of(
       coaches_run(schedule, run, counts).classes, [&](class_seats const& each) {
         auto const left = places == nullptr

@@ -62,7 +62,10 @@ std::vector<journey_offer> offers_of(live_places const& places,
       for (auto const& each : offer.coaches->classes) {
         offer.classes.push_back(offer_of(prices, *offer.run, leg, left, each, places.now));
       }
-      offer.cheapest = cheapest_of(offer.classes, passengers);
+      offer.status = status_of(counts, *offer.run, leg.from, leg.to);
+      if (offer.status.is_sold()) {
+        offer.cheapest = cheapest_of(offer.classes, passengers);
+      }
       made.price =
           sum(made.price, offer.cheapest ? offer.classes[*offer.cheapest].price : std::nullopt);
     }

@@ -18,6 +18,7 @@ namespace chepiao::api {
 struct leg_offer {
   service const* run = nullptr;
   formation const* coaches = nullptr;
+  live_status status{};
   std::vector<class_offer> classes;     // as the formation has them
   std::optional<std::size_t> cheapest;  // of those with a fare and seats for the party
 };

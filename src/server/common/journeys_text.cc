@@ -15,7 +15,7 @@
 namespace chepiao::api {
 namespace {
 
-constexpr std::size_t kBytesPerJourney = 800;
+constexpr std::size_t kBytesPerJourney = 960;
 
 // One journey with what its pieces need, so that each is looked up once.
 struct offer {
@@ -66,8 +66,8 @@ void append_classes(std::string& out, journeys_text const& with, offer const& o,
 
 void append_journey(std::string& out, journeys_text const& with, offer const& o, repeated& shared) {
   out += out.back() == '[' ? "{\"legs\":[" : ",{\"legs\":[";
-  append_leg_open(out, with.names, o.run, o.way, shared.text_of(o.way.departure.day), shared.start,
-                  shared.offsets);
+  append_leg_open(out, with.names, o.run, o.way, status_of(o.counts, o.run, o.way.from, o.way.to),
+                  shared.text_of(o.way.departure.day), shared.start, shared.offsets);
   out += "}],\"duration_minutes\":";
   append_number(out, minutes_between(o.way.departs, o.way.arrives));
   out += ",\"classes\":[";

@@ -4,6 +4,7 @@
 
 #include "platform/text/json_text.h"
 #include "sales/availability/live_fare.h"
+#include "server/common/leg_status_text.h"
 
 namespace chepiao::api {
 
@@ -36,10 +37,21 @@ void append_offer(std::string& out,
   out += '}';
 }
 
+void append_live_status(std::string& out,
+                        live_status const& status,
+                        direct_journey const& way,
+                        seconds departs_offset,
+                        seconds arrives_offset) {
+  append_leg_status(out, status.leg, way.departs, departs_offset, way.arrives, arrives_offset);
+  out += ",\"sales_closed\":";
+  out += json_bool(status.sales_closed);
+}
+
 void append_leg_open(std::string& out,
                      wire_names const& names,
                      service const& run,
                      direct_journey const& way,
+                     live_status const& status,
                      std::string_view day,
                      sale_start const& start,
                      local_offsets& offsets) {
@@ -56,9 +68,12 @@ void append_leg_open(std::string& out,
   out += ",\"to\":";
   out += names.station(to.at);
   out += ",\"departs_at\":";
-  append_time(out, way.departs, offsets.at(from.at, way.departs));
+  auto const departs_offset = offsets.at(from.at, way.departs);
+  append_time(out, way.departs, departs_offset);
   out += ",\"arrives_at\":";
-  append_time(out, way.arrives, offsets.at(to.at, way.arrives));
+  auto const arrives_offset = offsets.at(to.at, way.arrives);
+  append_time(out, way.arrives, arrives_offset);
+  append_live_status(out, status, way, departs_offset, arrives_offset);
   if (auto const opens = start(run, way.departure, way.from)) {
     out += ",\"on_sale_at\":";
     append_time(out, *opens, offsets.at(from.at, *opens));

@@ -11,6 +11,7 @@
 #include "catalog/timetable/timetable.h"
 #include "platform/base/instant.h"
 #include "platform/base/money.h"
+#include "sales/availability/live_status.h"
 #include "sales/availability/place_counts.h"
 #include "sales/availability/sale_start.h"
 #include "server/common/wire_names.h"
@@ -40,12 +41,20 @@ class_offer offer_of(tariff const&,
 // {"class":"second",...,"available":4,"price":{...}}
 void append_offer(std::string&, wire_names const&, currency const&, class_offer const&);
 
+// The fields of append_leg_status, and "sales_closed".
+void append_live_status(std::string&,
+                        live_status const&,
+                        direct_journey const&,
+                        seconds departs_offset,
+                        seconds arrives_offset);
+
 // {"departure_id":...,"distance_km":12 without the closing brace. `day` is the departure's, as
 // to_compact_text says it.
 void append_leg_open(std::string&,
                      wire_names const&,
                      service const&,
                      direct_journey const&,
+                     live_status const&,
                      std::string_view day,
                      sale_start const&,
                      local_offsets&);

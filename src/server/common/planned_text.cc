@@ -37,8 +37,8 @@ struct writer {
     for (auto i = std::size_t{0}; i < j.legs.size(); ++i) {
       comma();
       auto const& way = j.way.legs[i];
-      append_leg_open(out, with.names, *j.legs[i].run, way, to_compact_text(way.departure.day),
-                      with.start, offsets);
+      append_leg_open(out, with.names, *j.legs[i].run, way, j.legs[i].status,
+                      to_compact_text(way.departure.day), with.start, offsets);
       out += ",\"classes\":";
       classes(j.legs[i].classes);
       out += '}';

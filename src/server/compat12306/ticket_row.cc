@@ -9,6 +9,7 @@
 
 #include "sales/availability/coaches_run.h"
 #include "sales/availability/live_fare.h"
+#include "sales/availability/live_status.h"
 #include "server/common/leg_text.h"
 #include "server/compat12306/price_text.h"
 #include "server/compat12306/seat_codes.h"
@@ -37,11 +38,6 @@ std::string moment_text(instant at, seconds offset) {
   auto text = to_rfc3339(at, offset).substr(0, std::string_view{"2026-11-30T12:00"}.size());
   std::erase_if(text, [](char c) { return c < '0' || c > '9'; });
   return text;
-}
-
-// The operator may have cancelled all of it, or a part.
-bool runs(free_counts const& counts, direct_journey const& way) {
-  return counts.runs().from <= way.from && way.to <= counts.runs().to;
 }
 
 // yp_info_new: letter, price in tenths of the currency's main unit, count.
@@ -137,10 +133,10 @@ void ticket_rows::put_sale(ticket_fields& out,
   auto const since = places_.schedule.goes_on_sale(
       run, way.departure.day, way.from, places_.limits.presale_days, sale_time(places_.limits, at));
   out[55] = moment_text(since, offsets_.at(at, since));
-  if (counts != nullptr && !runs(*counts, way)) {
-    out[1] = "列车停运";
+  if (auto const status = status_of(counts, run, way.from, way.to); !status.is_sold()) {
+    out[1] = status.leg.cancelled ? "列车停运" : "暂停发售";
     out[11] = "N";
-    out[19] = "1";
+    out[19] = status.leg.cancelled ? "1" : "0";
     out[37] = "0";
     return;
   }

@@ -4,6 +4,7 @@
 #include "sales/availability/coaches_run.h"
 #include "sales/availability/live_places.h"
 #include "server/common/answers.h"
+#include "server/common/leg_text.h"
 #include "server/common/place_counts_text.h"
 #include "server/common/stretch.h"
 #include "server/v1/search_routes.h"
@@ -23,6 +24,22 @@ result<watched> read(timetable const& schedule, http::request const& request) {
   return watched{.departure = departure, .stretch = stretch};
 }
 
+void append_stretch_status(std::string& out,
+                           timetable const& schedule,
+                           watched const& what,
+                           free_counts const* counts) {
+  auto const& [id, run] = what.departure;
+  auto const [from, to] = what.stretch;
+  auto const way = direct_journey{.departure = id,
+                                  .from = from,
+                                  .to = to,
+                                  .departs = schedule.departs_at(*run, id.day, from),
+                                  .arrives = schedule.arrives_at(*run, id.day, to)};
+  append_live_status(out, status_of(counts, *run, from, to), way,
+                     schedule.utc_offset(run->calls[std::to_underlying(from)].at, way.departs),
+                     schedule.utc_offset(run->calls[std::to_underlying(to)].at, way.arrives));
+}
+
 std::string counts_text(watch_availability const& with, watched const& what) {
   auto const& run = *what.departure.run;
   auto const* counts = with.sales.seats().find(what.departure.id);
@@ -32,6 +49,7 @@ std::string counts_text(watch_availability const& with, watched const& what) {
   out += with.names.station(run.calls[std::to_underlying(what.stretch.from)].at);
   out += ",\"to\":";
   out += with.names.station(run.calls[std::to_underlying(what.stretch.to)].at);
+  append_stretch_status(out, with.schedule, what, counts);
   out += ",\"classes\":[";
   auto const now = with.time.now();
   auto const places =

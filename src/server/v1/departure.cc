@@ -1,19 +1,51 @@
+#include <algorithm>
+
 #include "catalog/timetable/english_name.h"
 #include "platform/text/json_text.h"
 #include "sales/availability/coaches_run.h"
+#include "sales/availability/live_status.h"
 #include "sales/availability/sale_start.h"
 #include "server/common/answers.h"
+#include "server/common/leg_status_text.h"
 #include "server/common/stretch.h"
 #include "server/v1/search_routes.h"
 
 namespace chepiao::api::v1 {
 namespace {
 
-void append_stops(std::string& out, timetable const& schedule, known_departure const& departure) {
+// What was announced, and which stops are served.
+struct departure_state {
+  departure_status announced;
+  stretch runs;
+
+  bool serves(stop_index stop) const {
+    return runs.from < runs.to && runs.from <= stop && stop <= runs.to;
+  }
+};
+
+departure_state state_of(free_counts const* counts, service const& run) {
+  auto const is_current = counts != nullptr && counts->segments() == run.segments();
+  auto const status = is_current ? counts->status() : nullptr;
+  return {.announced = status ? *status : departure_status{}, .runs = running_part(counts, run)};
+}
+
+void append_status(std::string& out, bool is_served, bool is_late) {
+  out += ",\"status\":";
+  append_quoted(out, status_name(!is_served, is_late));
+}
+
+void append_stops(std::string& out,
+                  timetable const& schedule,
+                  known_departure const& departure,
+                  departure_state const& state) {
   auto const& calls = departure.run->calls;
   for (auto i = std::size_t{0}; i < calls.size(); ++i) {
     auto const& at = *schedule.find(calls[i].at);
     auto const stop = stop_index{static_cast<std::uint16_t>(i)};
+    auto const arrives_s = i == 0 ? kNoTime : calls[i].arrives_s;
+    auto const departs_s = i + 1 == calls.size() ? kNoTime : calls[i].departs_s;
+    auto const arrives = schedule.arrives_at(*departure.run, departure.id.day, stop);
+    auto const departs = schedule.departs_at(*departure.run, departure.id.day, stop);
     auto const append_when = [&](std::int32_t known_s, instant when) {
       if (known_s == kNoTime) {
         out += "null";
@@ -28,11 +60,19 @@ void append_stops(std::string& out, timetable const& schedule, known_departure c
     out += ",\"name_en\":";
     append_quoted(out, english_name(at));
     out += ",\"arrives_at\":";
-    append_when(i == 0 ? kNoTime : calls[i].arrives_s,
-                schedule.arrives_at(*departure.run, departure.id.day, stop));
+    append_when(arrives_s, arrives);
     out += ",\"departs_at\":";
-    append_when(i + 1 == calls.size() ? kNoTime : calls[i].departs_s,
-                schedule.departs_at(*departure.run, departure.id.day, stop));
+    append_when(departs_s, departs);
+    auto const delay = state.serves(stop) ? state.announced.delay_at(stop) : seconds{0};
+    append_status(out, state.serves(stop), delay > seconds{0});
+    out += ",\"expected_arrives_at\":";
+    append_when(arrives_s, arrives + delay);
+    out += ",\"expected_departs_at\":";
+    append_when(departs_s, departs + delay);
+    if (auto const platform = state.announced.platform_at(stop); !platform.empty()) {
+      out += ",\"platform\":";
+      append_quoted(out, platform);
+    }
     out += ",\"distance_km\":";
     if (departure.run->distance_usable && calls[i].distance_m != kNoDistance) {
       append_number(out, (calls[i].distance_m + 500) / 1000);
@@ -87,10 +127,14 @@ void append_coaches(std::string& out, timetable const& schedule, formation const
 
 outcome get_departure::operator()(http::request const& request) const {
   auto const departure = TRY(departure_of(schedule, request.captures.at(0), "id"));
-  auto const& coaches = coaches_run(schedule, *departure.run, sales.seats().find(departure.id));
+  auto const* const counts = sales.seats().find(departure.id);
+  auto const& coaches = coaches_run(schedule, *departure.run, counts);
+  auto const state = state_of(counts, *departure.run);
+  auto const runs = state.runs.from < state.runs.to;
   auto const now = time.now();
   auto const start = sale_start{schedule, limits, now};
-  auto const on_sale = departure.id.day <= start.last_day() &&
+  auto const on_sale = runs && !state.announced.sales_closed &&
+                       departure.id.day <= start.last_day() &&
                        !start(*departure.run, departure.id, stop_index{0}) &&
                        schedule.departs_at(*departure.run, departure.id.day, stop_index{0}) > now;
   auto out = std::string{"{\"departure_id\":\""};
@@ -101,8 +145,12 @@ outcome get_departure::operator()(http::request const& request) const {
   out += names.service(departure.run->id);
   out += ",\"formation\":";
   append_quoted(out, coaches.name);
+  append_status(out, runs,
+                std::ranges::any_of(state.announced.delays_s, [](auto s) { return s > 0; }));
+  out += ",\"sales_closed\":";
+  out += json_bool(state.announced.sales_closed);
   out += ",\"stops\":[";
-  append_stops(out, schedule, departure);
+  append_stops(out, schedule, departure, state);
   out += "],\"classes\":[";
   append_classes(out, names, coaches);
   out += "],\"coaches\":[";

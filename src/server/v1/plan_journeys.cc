@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "sales/availability/live_status.h"
 #include "server/common/answers.h"
 #include "server/common/bookable_legs.h"
 #include "server/common/journey_offers.h"
@@ -47,6 +48,34 @@ std::vector<planned_journey> direct_ones(plan_journeys const& with,
   return out;
 }
 
+// Changes are planned around cancelled trains, which would hide slower ways that work. Cancelled
+// direct trains are still listed, so that nobody wonders where theirs is.
+std::vector<planned_journey> ones_with_changes(plan_journeys const& with,
+                                               journey_wish const& wish,
+                                               leg_filter const& filter,
+                                               instant now) {
+  auto const cancelled = [&with](departure_id id, stop_index from, stop_index to) {
+    return is_cancelled(with.sales.seats().find(id), *with.schedule.find(id.service), from, to);
+  };
+  auto out = with.plan({.from = wish.places.from,
+                        .to = wish.places.to,
+                        .date = wish.places.day,
+                        .not_before = now + milliseconds{1},
+                        .changes_max = wish.changes_max},
+                       [&](departure_id id, stop_index from, stop_index to) {
+                         return !cancelled(id, from, to) && filter(id, from, to);
+                       });
+  auto const is_listed = [&](departure_id id, stop_index from, stop_index to) {
+    return cancelled(id, from, to) && filter(id, from, to);
+  };
+  for (auto& each : direct_ones(with, wish, is_listed, now)) {
+    auto const later = std::ranges::find_if(
+        out, [&](planned_journey const& other) { return other.departs() > each.departs(); });
+    out.insert(later, std::move(each));
+  }
+  return out;
+}
+
 void sort_offers(std::vector<journey_offer>& all, journey_order order) {
   auto const rank = [order](journey_offer const& j) -> std::int64_t {
     switch (order) {
@@ -72,12 +101,7 @@ http::response answer(plan_journeys const& with, journey_wish const& wish) {
   auto const places = live_places{with.schedule, with.limits, with.quotas, now};
   auto const filter = filter_of(with, wish, start, places);
   auto ways = wish.changes_max == 0 ? direct_ones(with, wish, filter, now)
-                                    : with.plan({.from = wish.places.from,
-                                                 .to = wish.places.to,
-                                                 .date = wish.places.day,
-                                                 .not_before = now + milliseconds{1},
-                                                 .changes_max = wish.changes_max},
-                                                filter);
+                                    : ones_with_changes(with, wish, filter, now);
   auto offers =
       offers_of(places, with.prices, with.sales.seats(), std::move(ways), wish.passengers);
   sort_offers(offers, wish.order);

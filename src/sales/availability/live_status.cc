@@ -1,0 +1,45 @@
+#include "sales/availability/live_status.h"
+
+namespace chepiao {
+
+stretch running_part(free_counts const* counts, service const& run) {
+  auto const whole = stretch{stop_index{}, stop_index{run.segments()}};
+  if (counts == nullptr) {
+    return whole;
+  }
+  auto const part = counts->runs();
+  if (part.from == part.to) {
+    return {};
+  }
+  return counts->segments() == run.segments() ? part : whole;
+}
+
+bool is_cancelled(free_counts const* counts, service const& run, stop_index from, stop_index to) {
+  auto const part = running_part(counts, run);
+  return from < part.from || part.to < to;
+}
+
+live_status status_of(free_counts const* counts,
+                      service const& run,
+                      stop_index from,
+                      stop_index to) {
+  auto out = live_status{};
+  if (counts == nullptr) {
+    return out;
+  }
+  out.leg.cancelled = is_cancelled(counts, run, from, to);
+  auto const announced = counts->status();
+  if (announced == nullptr || out.leg.cancelled) {
+    return out;
+  }
+  out.sales_closed = announced->sales_closed;
+  if (counts->segments() == run.segments()) {
+    out.leg.departure_delay = announced->delay_at(from);
+    out.leg.arrival_delay = announced->delay_at(to);
+    out.leg.departure_platform = announced->platform_at(from);
+    out.leg.arrival_platform = announced->platform_at(to);
+  }
+  return out;
+}
+
+}  // namespace chepiao
