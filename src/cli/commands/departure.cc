@@ -1,7 +1,13 @@
+#include "cli/commands/departure.h"
+
+#include <memory>
 #include <stdexcept>
 #include <string>
+#include <vector>
 
 #include <fmt/format.h>
+#include <CLI/CLI.hpp>
+#include <boost/json.hpp>
 
 #include "server/wiring/commands.h"
 #include "server/wiring/control.h"
@@ -44,7 +50,87 @@ std::string line_of(departure_arguments const& a) {
   throw std::logic_error{"no such change"};
 }
 
+struct day_arguments {
+  std::filesystem::path data = "data";
+  std::string departure;
+  boost::json::object body;  // as the API takes it
+};
+
+// Defines one subcommand, whose options fill the request body.
+class day_subcommand {
+ public:
+  day_subcommand(CLI::App& group,
+                 std::function<int()>& run,
+                 std::string const& name,
+                 std::string const& description,
+                 std::string const& done)
+      : command_{*group.add_subcommand(name, description)} {
+    command_.add_option("--data", given_->data, "the data folder")->capture_default_str();
+    command_.add_option("departure", given_->departure, "such as 12-20261122")->required();
+    command_.callback([&run, given = given_, name, done] {
+      run = [given, name, done] {
+        ask(given->data, fmt::format("{}-departure {} {}", name, given->departure,
+                                     boost::json::serialize(given->body)));
+        fmt::print("{}\n", done);
+        return kDone;
+      };
+    });
+  }
+
+  template <typename Value = std::string>
+  CLI::Option* field(std::string const& name, std::string const& description) {
+    return command_.add_option_function<Value>(
+        "--" + name, [given = given_, name](Value const& value) { given->body[name] = value; },
+        description);
+  }
+
+  void seats() {
+    auto const fill = [given = given_](std::vector<std::string> const& names) {
+      auto& list = given->body["seats"].emplace_array();
+      for (auto const& name : names) {
+        auto const slash = name.find('/');
+        auto seat = boost::json::object{{"coach", name.substr(0, slash)}};
+        if (slash != std::string::npos) {
+          seat["seat"] = name.substr(slash + 1);
+        }
+        list.emplace_back(std::move(seat));
+      }
+    };
+    command_
+        .add_option_function<std::vector<std::string>>(
+            "--seats", fill, "COACH/SEAT such as 05/12F, or a whole COACH")
+        ->expected(1, 100)
+        ->required();
+    field("from", "station; default: the first");
+    field("to", "station; default: the last");
+  }
+
+ private:
+  CLI::App& command_;
+  std::shared_ptr<day_arguments> given_ = std::make_shared<day_arguments>();
+};
+
 }  // namespace
+
+void add_day_operations(CLI::App& departure, std::function<int()>& run) {
+  auto delay = day_subcommand{departure, run, "delay", "announce a delay", "the delay is set"};
+  delay.field<int>("minutes", "0 clears the delay")->check(CLI::Range(0, 48 * 60))->required();
+  delay.field("from", "the station from which it applies; default: the first");
+  auto platform = day_subcommand{departure, run, "platform", "announce the platform at a station",
+                                 "the platform is set"};
+  platform.field("station", "code or name")->required();
+  platform.field("platform", "such as 7A; an empty text clears it")->required();
+  day_subcommand{departure, run, "block", "withhold seats from sale",
+                 "the seats are blocked; in a whole coach, those that are held or sold stay valid"}
+      .seats();
+  day_subcommand{departure, run, "release", "put blocked seats on sale again",
+                 "the seats are released"}
+      .seats();
+  [[maybe_unused]] auto const close = day_subcommand{
+      departure, run, "close", "stop selling it; tickets stay valid", "sales are closed"};
+  [[maybe_unused]] auto const open =
+      day_subcommand{departure, run, "open", "sell it again", "sales are open"};
+}
 
 int change_departure(departure_arguments const& a) {
   auto line = line_of(a);

@@ -10,6 +10,14 @@ route_table departure_routes(departure_dependencies const& deps) {
   auto const run = get_run{deps.schedule, deps.names, deps.sales};
   auto const audit =
       audit_rule{audit_mode::with_response, std::bind_front(departure_snapshot, run)};
+  auto const on_the_day = [&](std::string const& name, std::string_view permission,
+                              day_operation operation) {
+    return route_row{"POST",
+                     "/api/v1/admin/departures/{id}/" + name,
+                     {.access = needs(permission), .priority = urgency::money, .audit = audit},
+                     operate_run{operation, run},
+                     kBodyBytesMax};
+  };
   return {
       {"GET",
        "/api/v1/admin/departures/{id}",
@@ -30,6 +38,12 @@ route_table departure_routes(departure_dependencies const& deps) {
        {.access = needs("restockRun"), .priority = urgency::money, .audit = audit},
        change_run{change_run::how::restock, run},
        kBodyBytesMax},
+      on_the_day("delay", "delayRun", day_operation::delay),
+      on_the_day("platform", "setPlatform", day_operation::platform),
+      on_the_day("block", "blockSeats", day_operation::block),
+      on_the_day("release", "releaseSeats", day_operation::release),
+      on_the_day("close", "closeRunSales", day_operation::close),
+      on_the_day("open", "openRunSales", day_operation::open),
       {"GET",
        "/api/v1/admin/departures/{id}/boarding",
        {.access = needs("getBoarding"), .priority = urgency::money},
@@ -38,8 +52,8 @@ route_table departure_routes(departure_dependencies const& deps) {
       {"POST",
        "/api/v1/checkins",
        {.access = needs("checkIn"), .priority = urgency::money},
-       check_ticket_in{deps.schedule, deps.names, deps.accounts, deps.sales, deps.ticket_signer,
-                       deps.rail_signer, deps.history},
+       check_ticket_in{deps.names, deps.accounts, deps.sales, deps.ticket_signer, deps.rail_signer,
+                       deps.history},
        kBodyBytesMax},
       {"GET",
        "/api/v1/admin/formations",

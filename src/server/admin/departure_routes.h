@@ -9,6 +9,7 @@
 #include "retail/documents/rail_seal.h"
 #include "retail/documents/ticket_seal.h"
 #include "sales/pipeline/pipeline.h"
+#include "server/admin/departure_operations.h"
 #include "server/common/wire_names.h"
 #include "server/middleware/route.h"
 #include "server/v1/past_orders.h"
@@ -33,9 +34,16 @@ struct change_run {
   void operator()(http::request const&, reply_to) const;
 };
 
+// Sets a delay, a platform, blocked seats or closed sales; answers with the departure's new state.
+// Repeating it changes nothing.
+struct operate_run {
+  day_operation operation{};
+  get_run run;
+  void operator()(http::request const&, reply_to) const;
+};
+
 // Somebody stands at a gate: may they board? The ticket is used then.
 struct check_ticket_in {
-  timetable const& schedule;
   wire_names const& names;
   identity const& people;
   pipeline& sales;

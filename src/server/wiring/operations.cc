@@ -12,6 +12,8 @@
 
 #include "identity/accounts/access_control.h"
 #include "identity/accounts/key_keeper.h"
+#include "server/admin/departure_operations.h"
+#include "server/common/json_body.h"
 
 namespace chepiao::app {
 namespace {
@@ -104,9 +106,13 @@ std::string shorten(operations const& with, words asked) {
   if (!others) {
     return failed(refusal_code::unknown_departure, wrong);
   }
-  return submitted(
-      with.sales,
-      shorten_departure{.departure = *id, .from = *from, .to = *to, .replacements = *others});
+  auto const stations = station_pair{train->calls[std::to_underlying(*from)].at,
+                                     train->calls[std::to_underlying(*to)].at};
+  return submitted(with.sales, shorten_departure{.departure = *id,
+                                                 .from = *from,
+                                                 .to = *to,
+                                                 .replacements = *others,
+                                                 .stations = stations});
 }
 
 std::string restock(operations const& with, words asked) {
@@ -122,6 +128,26 @@ std::string restock(operations const& with, words asked) {
   return submitted(with.sales, restock_departure{.departure = *id,
                                                  .formation = std::string{asked[1]},
                                                  .replacements = *others});
+}
+
+using api::admin::day_operation;
+
+result<command_body> day_command(timetable const& schedule, day_operation operation, words asked) {
+  if (asked.size() < 2) return refuse(refusal_code::invalid_field, "departure");
+  auto const departure = TRY(api::departure_of(schedule, asked[0], std::string{asked[0]}));
+  // The words are views into one line, so this is its rest with the blanks kept.
+  auto const text = std::string_view{asked[1].begin(), asked.back().end()};
+  auto error = boost::system::error_code{};
+  auto const body = boost::json::parse(text, error);
+  if (error || !body.is_object()) return refuse(refusal_code::malformed_json);
+  return api::admin::read_day_operation(schedule, departure, operation, body.get_object());
+}
+
+template <day_operation Operation>
+std::string operate(operations const& with, words asked) {
+  auto command = day_command(with.schedule, Operation, asked);
+  return command ? submitted(with.sales, *std::move(command))
+                 : failed(command.error().code, command.error().field);
 }
 
 std::string changed(operations const& with, access_change asked) {
@@ -211,6 +237,12 @@ constexpr auto kOrders = std::to_array<order>({
     {"cancel-departure", cancel},
     {"shorten-departure", shorten},
     {"restock-departure", restock},
+    {"delay-departure", operate<day_operation::delay>},
+    {"platform-departure", operate<day_operation::platform>},
+    {"block-departure", operate<day_operation::block>},
+    {"release-departure", operate<day_operation::release>},
+    {"close-departure", operate<day_operation::close>},
+    {"open-departure", operate<day_operation::open>},
     {"appoint-staff", appoint},
     {"dismiss-staff", dismiss_from_all},
     {"staff", list_staff},

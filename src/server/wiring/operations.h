@@ -15,6 +15,8 @@ namespace chepiao::app {
 //   cancel-departure 12-20261123 14-20261123 ...             others may take its passengers
 //   shorten-departure 12-20261123 FROM TO 14-20261123 ...    stations by code
 //   restock-departure 12-20261123 CR400AF 14-20261123 ...    other coaches
+//   delay-departure 12-20261123 {"minutes":20}               the body of the API's request;
+//     likewise platform-, block-, release-, close- and open-departure
 //   appoint-staff USERNAME ROLE SCOPE, dismiss-staff USERNAME, staff
 //   keys, rotate-keys
 //   jobs, run-job NAME, pause-job NAME, resume-job NAME
