@@ -1,0 +1,72 @@
+// A mock GTFS Realtime provider, and a reader of the protobuf wire format. Messages are objects keyed by the standard's field numbers.
+import { once } from 'node:events'
+import http from 'node:http'
+
+function varint(value) {
+  const bytes = []
+  let rest = BigInt.asUintN(64, BigInt(value))
+  for (; rest > 127n; rest >>= 7n) bytes.push(Number(rest & 127n) | 128)
+  return Buffer.from([...bytes, Number(rest)])
+}
+
+function encode(message) {
+  return Buffer.concat(Object.entries(message).flatMap(([field, values]) => [values ?? []].flat().flatMap((value) => {
+    if (typeof value === 'number') return [varint(field << 3), varint(value)]
+    const bytes = typeof value === 'string' ? Buffer.from(value) : encode(value)
+    return [varint((field << 3) | 2), varint(bytes.length), bytes]
+  })))
+}
+
+// One level: for each field number, a list of numbers or buffers.
+export function decode(bytes) {
+  const fields = {}
+  let at = 0
+  const number = () => {
+    for (let value = 0, scale = 1; ; scale *= 128) {
+      value += (bytes[at] & 127) * scale
+      if (!(bytes[at++] > 127)) return value
+    }
+  }
+  while (at < bytes.length) {
+    const tag = number()
+    const value = number()
+    ;(fields[tag >> 3] ??= []).push((tag & 7) === 2 ? bytes.subarray(at, (at += value)) : value)
+  }
+  return fields
+}
+
+const trip = ({ id, date, relationship }) => ({ 1: id, 3: date?.replaceAll('-', ''), 4: relationship })
+const translated = (texts) => texts && { 1: Object.entries(texts).map(([language, text]) => ({ 1: text, 2: language })) }
+
+export const tripUpdate = ({ stops = [], delay, ...which }) => ({
+  3: { 1: trip(which), 2: stops.map((stop) => ({ 1: stop.sequence, 3: { 1: stop.delay, 2: stop.time }, 4: stop.id })), 5: delay },
+})
+
+export const alert = ({ header, description, url, severity, until, stop, route }) => ({
+  5: { 1: until && { 2: until }, 5: { 2: route, 5: stop }, 8: translated(url), 10: translated(header), 11: translated(description), 14: severity },
+})
+
+export class RealtimeFeed {
+  entities = []
+  // In seconds since 1970; undefined: the present.
+  timestamp = undefined
+  // [status, body] to answer with instead of the feed.
+  failure = undefined
+  requests = []
+
+  async start() {
+    this.server = http.createServer((request, response) => {
+      this.requests.push(request.headers)
+      const header = { 1: '2.0', 3: this.timestamp ?? Math.floor(Date.now() / 1000) }
+      const [status, body] = this.failure ?? [200, encode({ 1: header, 2: this.entities.map((each, index) => ({ 1: `e${index}`, ...each })) })]
+      response.writeHead(status).end(body)
+    })
+    await once(this.server.listen(0, '127.0.0.1'), 'listening')
+    this.url = `http://127.0.0.1:${this.server.address().port}/feed`
+    return this
+  }
+
+  stop() {
+    this.server.close()
+  }
+}
