@@ -6,7 +6,7 @@ chepiao_sources(bench standard ${sources})
 target_link_libraries(bench PUBLIC domain_server bid_prices load)
 chepiao_program(chepiao_bench SOURCES main.cc LINKS bench spdlog::spdlog)
 
-# Admission by bid prices is a study: the server does not sell by them.
+# The optimum in hindsight, against which admission policies are measured.
 file(GLOB sources CONFIGURE_DEPENDS bid_prices/*.cc)
 add_library(bid_prices STATIC)
 chepiao_sources(bid_prices standard ${sources})

@@ -10,18 +10,18 @@
 #include <fmt/format.h>
 
 #include "bench/bid_prices/best_sale.h"
-#include "bench/bid_prices/bid_price_solver.h"
-#include "bench/bid_prices/bid_prices.h"
 #include "bench/presale.h"
 #include "sales/inventory/departure_stock.h"
 #include "sales/inventory/quota_plan.h"
+#include "sales/quota/bid_price_quota.h"
+#include "sales/quota/demand_estimate.h"
 
 namespace chepiao::bench {
 namespace {
 
 constexpr auto kClass = place_class_id{0};
-constexpr auto kPresale = std::chrono::hours{24 * 15};
-constexpr auto kSlots = std::size_t{120};  // prices are solved at the start of each
+constexpr auto kDays = std::size_t{15};
+constexpr auto kPresale = std::chrono::hours{24 * kDays};
 constexpr auto kTrainingSeed = std::uint64_t{1'000'000};
 constexpr auto kFitDays = std::uint64_t{6};
 
@@ -31,105 +31,43 @@ std::int64_t value_of(presale::pair const& p, goal g) {
   return g == goal::load ? p.segments * 100 : p.fare;
 }
 
-std::size_t slot_of(double at) {
-  return std::min(kSlots - 1, static_cast<std::size_t>(at * static_cast<double>(kSlots)));
+std::size_t days_before(presale::request const& r) {
+  return std::min(kDays - 1, static_cast<std::size_t>((1 - r.at) * kDays));
 }
 
-// What came on other days: people by pair and slot, in thousandths, of a mean day.
-class forecast {
- public:
-  forecast(presale const& market, double asked, std::uint64_t days)
-      : by_slot_(market.pairs().size()) {
-    for (auto day = std::uint64_t{0}; day < days; ++day) {
-      for (auto const& r : market.day(asked, kTrainingSeed + day)) {
-        by_slot_[r.pair][slot_of(r.at)] += 1000;
-      }
-    }
-    for (auto& pair : by_slot_) {
-      for (auto& people : pair) {
-        people /= days;
-      }
+using forecast = std::vector<expected_demand>;
+
+// The mean of all requests on other days, refused ones included.
+forecast mean_demand(presale const& market, double asked, std::uint64_t days) {
+  auto out = forecast{};
+  for (auto const& p : market.pairs()) {
+    out.push_back({p.stops, std::vector<double>(kDays)});
+  }
+  for (auto day = std::uint64_t{0}; day < days; ++day) {
+    for (auto const& r : market.day(asked, kTrainingSeed + day)) {
+      out[r.pair].by_day[days_before(r)] += 1 / static_cast<double>(days);
     }
   }
+  return out;
+}
 
-  // Every pair a fifth too high or too low.
-  forecast made_wrong(std::uint64_t seed) const {
-    auto chance = load::random{seed};
-    auto out = *this;
-    for (auto& pair : out.by_slot_) {
-      auto const percent = chance.below(2) == 0 ? 80U : 120U;
-      for (auto& people : pair) {
-        people = people * percent / 100;
-      }
+// Every pair a fifth too high or too low.
+forecast made_wrong(forecast right, std::uint64_t seed) {
+  auto chance = load::random{seed};
+  for (auto& pair : right) {
+    auto const factor = chance.below(2) == 0 ? 0.8 : 1.2;
+    for (auto& people : pair.by_day) {
+      people *= factor;
     }
-    return out;
   }
-
-  std::uint64_t still_to_come(std::size_t pair, std::size_t slot) const {
-    auto sum = std::uint64_t{0};
-    for (auto s = slot; s < kSlots; ++s) {
-      sum += by_slot_[pair][s];
-    }
-    return sum;
-  }
-
- private:
-  std::vector<std::array<std::uint64_t, kSlots>> by_slot_;
-};
-
-// How one way to admit goes through a day.
-class admitter {
- public:
-  virtual ~admitter() = default;
-  virtual admission_policy const& at_slot(std::size_t slot, stock_view const&) = 0;
-};
-
-class unchanging final : public admitter {
- public:
-  explicit unchanging(admission_policy const& policy) : policy_{policy} {}
-  admission_policy const& at_slot(std::size_t, stock_view const&) override { return policy_; }
-
- private:
-  admission_policy const& policy_;
-};
-
-class re_solved final : public admitter {
- public:
-  re_solved(presale const& market, forecast const& expected, goal g, std::uint32_t futures)
-      : market_{market}, forecast_{expected}, goal_{g}, futures_{futures} {}
-
-  admission_policy const& at_slot(std::size_t slot, stock_view const& seats) override {
-    if (slot != solved_ || !prices_) {
-      auto expected = std::vector<expected_stretch>{};
-      for (auto i = std::size_t{0}; i < market_.pairs().size(); ++i) {
-        auto const& p = market_.pairs()[i];
-        expected.push_back({.stops = p.stops,
-                            .fare = minor_units{value_of(p, goal_)},
-                            .people_milli = forecast_.still_to_come(i, slot)});
-      }
-      prices_.emplace(
-          bid_prices{.version = static_cast<std::uint32_t>(slot + 1),
-                     .classes = {{.place_class = kClass,
-                                  .by_segment = solve_bid_prices(
-                                      seats, expected, {.futures = futures_, .seed = slot + 1})}}});
-      solved_ = slot;
-    }
-    return *prices_;
-  }
-
- private:
-  presale const& market_;
-  forecast const& forecast_;
-  goal goal_;
-  std::uint32_t futures_;
-  std::size_t solved_ = 0;
-  std::optional<bid_price_policy> prices_;
-};
+  return right;
+}
 
 struct sold {
   std::int64_t value = 0;
   std::int64_t segments = 0;
   std::int64_t tickets = 0;
+  past_departure sales{};  // of one day only
 };
 
 class shop {
@@ -137,19 +75,18 @@ class shop {
   shop(admission_run const& run, presale const& market, goal g)
       : run_{run}, market_{market}, goal_{g} {}
 
-  sold sell(std::vector<presale::request> const& day, admitter& by) const {
+  sold sell(std::vector<presale::request> const& day, admission_policy const& by) const {
     auto const shape = departure_stock::class_shape{.place_class = kClass, .seats = run_.seats};
     auto stock = departure_stock{service_day{20'000}, run_.segments, std::span{&shape, 1}};
-    auto const seats = stock_view{stock, 0};
+    auto const seats = counts_view{*stock.counts(), kClass};
     auto out = sold{};
     for (auto const& r : day) {
       auto const& pair = market_.pairs()[r.pair];
       auto const asked =
           sale_request{.stops = pair.stops,
-                       .fare = minor_units{value_of(pair, goal_)},
                        .before_departure = seconds{static_cast<std::int64_t>(
                            (1 - r.at) * static_cast<double>(seconds{kPresale}.count()))}};
-      if (by.at_slot(slot_of(r.at), seats).admitted(seats, kClass, asked) == 0) {
+      if (by.admitted(seats, kClass, asked) == 0) {
         continue;
       }
       auto const chosen = stock.choose(0, pair.stops, 1, {}, seat_policy::best_fit);
@@ -157,8 +94,30 @@ class shop {
       out.value += value_of(pair, goal_);
       out.segments += pair.segments;
       ++out.tickets;
+      out.sales.push_back({pair.stops, days_before(r), 1});
     }
     return out;
+  }
+
+  // The server's own policy.
+  bid_price_quota priced_by(forecast const& expected) const {
+    static auto const kNoProtections = static_quota{{}};
+    auto fares = std::vector<minor_units>(std::size_t{run_.segments} * run_.segments);
+    for (auto const& p : market_.pairs()) {
+      fares[bid_prices::fare_position(run_.segments, p.stops)] = minor_units{value_of(p, goal_)};
+    }
+    return {kNoProtections,
+            {{kClass, std::make_shared<bid_prices const>(run_.segments, run_.seats,
+                                                         std::move(fares), expected)}}};
+  }
+
+  // The server's own forecast, from days that were sold first come, first served.
+  forecast from_past_sales(double asked) const {
+    auto past = std::vector<past_departure>{};
+    for (auto day = std::uint64_t{0}; day < run_.trained_on; ++day) {
+      past.push_back(sell(market_.day(asked, kTrainingSeed + day), first_come{}).sales);
+    }
+    return estimate_demand(run_.segments, run_.seats, past);
   }
 
   sold bound(std::vector<presale::request> const& day) const {
@@ -203,8 +162,7 @@ static_quota fitted_quota(shop const& s, presale const& market, double asked) {
           quota_for(static_cast<std::uint16_t>(length), static_cast<std::uint16_t>(permille));
       auto value = std::int64_t{0};
       for (auto day = std::uint64_t{0}; day < kFitDays; ++day) {
-        auto by = unchanging{quota};
-        value += s.sell(market.day(asked, kTrainingSeed + day), by).value;
+        value += s.sell(market.day(asked, kTrainingSeed + day), quota).value;
       }
       if (value > best_value) {
         best_value = value;
@@ -216,7 +174,7 @@ static_quota fitted_quota(shop const& s, presale const& market, double asked) {
 }
 
 struct totals {
-  sold bound, first, quota, prices, wrong;
+  sold bound, first, quota, prices, wrong, from_sales;
 };
 
 void add(sold& to, sold const& s) {
@@ -228,23 +186,20 @@ void add(sold& to, sold const& s) {
 totals all_days(admission_run const& run, double demand, goal g) {
   auto const market = presale{run.segments, 7};
   auto const asked = demand * run.seats * run.segments;
-  auto const learned = forecast{market, asked, run.trained_on};
+  auto const learned = mean_demand(market, asked, run.trained_on);
   auto const s = shop{run, market, g};
   auto const quota = fitted_quota(s, market, asked);
-  auto const none = first_come{};
+  auto const by_prices = s.priced_by(learned);
+  auto const by_past_sales = s.priced_by(s.from_past_sales(asked));
   auto out = totals{};
   for (auto seed = std::uint64_t{1}; seed <= run.days; ++seed) {
     auto const day = market.day(asked, seed);
-    auto const wrong = learned.made_wrong(seed);
-    auto by_nothing = unchanging{none};
-    auto by_quota = unchanging{quota};
-    auto by_prices = re_solved{market, learned, g, run.futures};
-    auto by_wrong = re_solved{market, wrong, g, run.futures};
     add(out.bound, s.bound(day));
-    add(out.first, s.sell(day, by_nothing));
-    add(out.quota, s.sell(day, by_quota));
+    add(out.first, s.sell(day, first_come{}));
+    add(out.quota, s.sell(day, quota));
     add(out.prices, s.sell(day, by_prices));
-    add(out.wrong, s.sell(day, by_wrong));
+    add(out.wrong, s.sell(day, s.priced_by(made_wrong(learned, seed))));
+    add(out.from_sales, s.sell(day, by_past_sales));
   }
   return out;
 }
@@ -255,7 +210,7 @@ figures admission(admission_run const& run) {
   auto out = figures{};
   for (auto const g : {goal::load, goal::revenue}) {
     auto const* const what = g == goal::load ? "load" : "revenue";
-    auto sums = std::array<double, 4>{};
+    auto sums = std::array<double, 5>{};
     auto least_wrong = 1.0;
     for (auto const demand : run.demands) {
       auto const seen = all_days(run, demand, g);
@@ -269,6 +224,7 @@ figures admission(admission_run const& run) {
       sums[2] += say("bid_prices", seen.prices);
       auto const wrong = say("bid_prices_wrong", seen.wrong);
       sums[3] += wrong;
+      sums[4] += say("bid_prices_from_sales", seen.from_sales);
       least_wrong = std::min(least_wrong, wrong);
       auto const days = static_cast<double>(run.days);
       out.push_back({fmt::format("{}_bound_of_capacity_at_{}", what, demand),
@@ -288,6 +244,7 @@ figures admission(admission_run const& run) {
     out.push_back({fmt::format("{}_static_quota", what), sums[1] / levels});
     out.push_back({fmt::format("{}_bid_prices", what), sums[2] / levels});
     out.push_back({fmt::format("{}_bid_prices_wrong", what), sums[3] / levels});
+    out.push_back({fmt::format("{}_bid_prices_from_sales", what), sums[4] / levels});
     out.push_back({fmt::format("{}_bid_prices_wrong_least", what), least_wrong});
   }
   return out;

@@ -13,7 +13,6 @@ struct admission_run {
   std::vector<double> demands{1.0, 1.5, 2.0};  // seat-segments asked for, of all there are
   std::uint64_t days = 50;                     // of each, none of them trained on
   std::uint64_t trained_on = 40;               // other days
-  std::uint32_t futures = 4;                   // drawn for each price
 };
 
 // What ways to admit sell on whole presales, seats chosen by best fit, as a share of the most that

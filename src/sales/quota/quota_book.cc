@@ -14,11 +14,11 @@ namespace {
 
 constexpr auto kFileMax = std::uintmax_t{1} << 20U;
 
-bool fits(quota_book::plan const& p, service const& s, service_day day) {
+bool fits(quota_book::plan const& p, service const& s, std::optional<service_day> day) {
   return fits_pattern(p.kind, s.kind) &&
          std::ranges::any_of(s.numbers,
                              [&](auto const& number) { return fits_pattern(p.number, number); }) &&
-         (!p.from || *p.from <= day) && (!p.until || day <= *p.until);
+         (!day || ((!p.from || *p.from <= *day) && (!p.until || *day <= *p.until)));
 }
 
 std::vector<stop_index> stops_at(timetable const& t, service const& s, std::string_view code) {
@@ -66,6 +66,12 @@ std::optional<protection> bound(quota_book::line const& l, timetable const& t, s
 
 quota_book quota_book::parse(std::string_view toml, std::string const& name) {
   return quota_reader{name}.read(toml);
+}
+
+bool quota_book::uses_bid_prices(service const& s, std::optional<service_day> day) const {
+  auto const found = std::ranges::find_if(
+      plans_, [&](plan const& p) { return (day || p.uses_bid_prices) && fits(p, s, day); });
+  return found != plans_.end() && found->uses_bid_prices;
 }
 
 quota_book quota_book::load(std::optional<std::filesystem::path> const& file) {

@@ -31,6 +31,7 @@ class quota_book {
     std::optional<service_day> from;
     std::optional<service_day> until;  // inclusive
     std::vector<line> lines;
+    bool uses_bid_prices = false;
   };
 
   // `name` is what errors call the text. Throws unusable_feed "bad_quotas" that says line and
@@ -47,6 +48,9 @@ class quota_book {
   // The first plan that fits the departure, in numbers of its stops and classes. What it says of
   // stations and classes that the run does not have is left out. Nothing when no plan fits.
   std::optional<quota_plan> plan_for(timetable const&, service const&, service_day) const;
+
+  // Whether that plan selects bid prices; without a day, whether any plan for the service does.
+  bool uses_bid_prices(service const&, std::optional<service_day> = {}) const;
 
   std::vector<std::string> const& channels() const { return channels_; }
   std::vector<plan> const& plans() const { return plans_; }

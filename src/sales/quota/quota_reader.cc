@@ -95,7 +95,7 @@ quota_book::line quota_reader::read_line(toml_reader const& e) const {
 }
 
 quota_book::plan quota_reader::read_plan(toml_reader const& e) const {
-  e.allow_keys({"name", "version", "kind", "number", "from", "until", "protect"});
+  e.allow_keys({"name", "version", "kind", "number", "from", "until", "policy", "protect"});
   auto made = quota_book::plan{.name = e.required_text("name"),
                                .version = static_cast<std::uint32_t>(e.required_number(
                                    "version", 1, std::numeric_limits<std::int32_t>::max())),
@@ -104,6 +104,11 @@ quota_book::plan quota_reader::read_plan(toml_reader const& e) const {
                                .from = read_day(e, "from"),
                                .until = read_day(e, "until"),
                                .lines = {}};
+  auto const policy = e.text("policy");
+  made.uses_bid_prices = policy == "bid_prices";
+  if (!made.uses_bid_prices && !policy.empty() && policy != "first_come") {
+    e.fail(R"(policy is "first_come" or "bid_prices")");
+  }
   if (made.from && made.until && *made.until < *made.from) {
     e.fail("until comes before from");
   }

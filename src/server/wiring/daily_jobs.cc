@@ -17,16 +17,17 @@ namespace chepiao::app {
 namespace {
 
 // Does the departure have a fare for somebody, in some class?
-bool has_fare(daily_work const& with, service const& run, service_day day) {
+bool has_fare(catalog_snapshot const& version, service const& run, service_day day, instant now) {
+  auto const& schedule = version.schedule();
   auto const last = stop_index{run.segments()};
-  return std::ranges::any_of(with.schedule.formation_of(run).classes, [&](class_seats const& of) {
-    return fare_of(with.prices, with.schedule,
+  return std::ranges::any_of(schedule.formation_of(run).classes, [&](class_seats const& of) {
+    return fare_of(version.prices(), schedule,
                    {.run = run,
                     .day = day,
                     .from = {},
                     .to = last,
                     .place_class = of.place_class,
-                    .sold_at = with.time.now(),
+                    .sold_at = now,
                     .berth = std::nullopt})
         .has_value();
   });
@@ -36,15 +37,18 @@ bool has_fare(daily_work const& with, service const& run, service_day day) {
 // new day is how many there are, and which of them nobody can buy.
 std::string look_at_new_day(daily_work const& with) {
   constexpr auto kNamed = std::size_t{10};
-  auto const day = with.schedule.today(with.time.now()) + (with.presale_days - 1);
+  auto const version = with.catalog.current();
+  auto const& schedule = version->schedule();
+  auto const now = with.time.now();
+  auto const day = schedule.today(now) + (version->limits.presale_days - 1);
   auto departures = std::size_t{0};
   auto unsaleable = std::vector<std::string>{};
-  for (auto const& run : with.schedule.services) {
-    if (run.calls.empty() || !with.schedule.runs({run.id, day})) {
+  for (auto const& run : schedule.services) {
+    if (run.calls.empty() || !schedule.runs({run.id, day})) {
       continue;
     }
     ++departures;
-    if (!has_fare(with, run, day)) {
+    if (!has_fare(*version, run, day, now)) {
       unsaleable.push_back(run.numbers.front());
     }
   }
@@ -114,6 +118,11 @@ std::vector<job> daily_jobs(daily_work with) {
                    .at = std::chrono::hours{3},
                    .work = logged("backup", [with] { return make_backup(with); })});
   }
+  out.push_back({.name = "forecasts",
+                 .text_zh = "更新收益管理的需求预测",
+                 .text_en = "Updates the demand forecasts for bid prices",
+                 .at = std::chrono::hours{4},
+                 .work = logged("forecasts", with.refresh_forecasts)});
   return out;
 }
 

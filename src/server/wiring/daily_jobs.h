@@ -6,24 +6,22 @@
 #include <string>
 #include <vector>
 
-#include "catalog/fare/tariff.h"
-#include "catalog/timetable/timetable.h"
 #include "platform/base/clock.h"
 #include "platform/runtime/job.h"
+#include "sales/live_catalog/live_catalog.h"
 
 namespace chepiao::app {
 
 // What the jobs of a server work on; all of it outlives them.
 struct daily_work {
-  timetable const& schedule;
-  tariff const& prices;
+  live_catalog const& catalog;
   clock const& time;
-  int presale_days = 15;
   std::optional<std::filesystem::path> backups;  // none: no job for them
   int backups_kept = 7;                          // days
   std::function<void(std::filesystem::path const&)> back_up;
   std::function<std::string()> checkpoint;  // of the logbook
   std::function<std::string()> tidy_agencies;
+  std::function<std::string()> refresh_forecasts;
   std::function<std::string()> check_bills = {};  // of payment providers; empty: there are none
 };
 

@@ -7,7 +7,6 @@
 
 #include <gtest/gtest.h>
 
-#include "bench/bid_prices/bid_prices.h"
 #include "sales/inventory/quota_plan.h"
 #include "sales/inventory/refusals.h"
 
@@ -157,24 +156,6 @@ TEST(static_quota, never_admits_what_would_eat_into_a_protection_in_random_sales
       }
     }
   }
-}
-
-TEST(bid_prices, sell_to_whoever_pays_the_worth_of_every_segment) {
-  auto const stock = train(3, 10);
-  auto const prices = bid_price_policy{
-      {.version = 7,
-       .classes = {{.place_class = kClass,
-                    .by_segment = {minor_units{100}, minor_units{0}, minor_units{250}}}}}};
-  auto const open = [&](stretch s, int fare) {
-    auto asked = asks(s);
-    asked.fare = minor_units{fare};
-    return admitted_count(prices, stock, 0, asked);
-  };
-  EXPECT_EQ(open(way(0, 3), 350), 10);
-  EXPECT_EQ(open(way(0, 3), 349), 0);
-  EXPECT_EQ(open(way(1, 2), 0), 10);
-  EXPECT_EQ(open(way(0, 2), 99), 0);
-  EXPECT_EQ(prices.admitted(stock_view{stock, 0}, kOther, asks(way(0, 3))), 10);
 }
 
 }  // namespace
