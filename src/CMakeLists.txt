@@ -43,6 +43,11 @@ chepiao_library(catalog/fare
   EXTERNAL proto tomlplusplus::tomlplusplus)
 chepiao_library(catalog/routing PUBLIC catalog/timetable)
 chepiao_library(catalog/bundle PUBLIC catalog/fare)
+chepiao_library(catalog/bundle_import PUBLIC catalog/bundle catalog/import)
+chepiao_library(catalog/export
+  PUBLIC catalog/bundle
+  PRIVATE catalog/import catalog/routing
+  EXTERNAL date::date-tz PkgConfig::libzip)
 
 chepiao_domain(sales USES catalog)
 chepiao_library(sales/event PUBLIC platform/base EXTERNAL proto)
@@ -95,6 +100,18 @@ chepiao_library(retail/documents
   PUBLIC platform/base
   PRIVATE platform/crypto platform/render platform/text
   EXTERNAL OpenSSL::Crypto PkgConfig::pangocairo spdlog::spdlog tomlplusplus::tomlplusplus)
+chepiao_library(retail/catalog_versions
+  PUBLIC catalog/import retail/documents sales/pipeline
+  PRIVATE platform/crypto
+  EXTERNAL Boost::json spdlog::spdlog tomlplusplus::tomlplusplus)
+chepiao_library(retail/realtime
+  PUBLIC platform/http_client sales/pipeline
+  PRIVATE sales/availability
+  EXTERNAL proto spdlog::spdlog)
+chepiao_library(retail/catalog_drafts
+  PUBLIC catalog/bundle_import retail/catalog_versions
+  PRIVATE platform/crypto
+  EXTERNAL Boost::json spdlog::spdlog tomlplusplus::tomlplusplus)
 chepiao_library(retail/watch_rules PUBLIC sales/command PRIVATE catalog/timetable)
 chepiao_library(retail/watch
   PUBLIC catalog/routing platform/db retail/watch_rules sales/availability sales/orders
@@ -119,7 +136,7 @@ chepiao_library(agency/signing
   EXTERNAL Boost::json Boost::url)
 chepiao_library(agency/directory PUBLIC agency/dispatch agency/signing identity/accounts)
 chepiao_library(agency/host
-  PUBLIC agency/dispatch catalog/timetable sales/command
+  PUBLIC agency/dispatch sales/live_catalog
   PRIVATE identity/accounts sales/availability sales/orders sales/read_model
   EXTERNAL Boost::json)
 chepiao_library(agency/nlu PUBLIC agency/dispatch catalog/timetable EXTERNAL Boost::json)
@@ -137,14 +154,18 @@ chepiao_domain(server USES agency retail)
 chepiao_library(server/common
   PUBLIC catalog/routing identity/accounts platform/http_server retail/documents retail/payment
     retail/waiting_room sales/availability sales/orders
-  PRIVATE identity/abuse platform/render retail/watch
+  PRIVATE identity/abuse platform/render retail/catalog_drafts retail/watch
   EXTERNAL Boost::json)
 chepiao_library(server/middleware PUBLIC identity/abuse identity/audit_log server/common)
 chepiao_library(server/v1
-  PUBLIC identity/oidc retail/watch server/middleware
+  PUBLIC identity/oidc retail/realtime retail/watch server/middleware
   PRIVATE platform/render retail/order_notices
   EXTERNAL Boost::json)
-chepiao_library(server/admin PUBLIC server/v1)
+chepiao_library(server/admin PUBLIC server/v1 EXTERNAL Boost::json)
+chepiao_library(server/catalog
+  PUBLIC retail/catalog_drafts server/middleware
+  PRIVATE catalog/export
+  EXTERNAL Boost::json)
 chepiao_library(server/agency
   PUBLIC server/middleware
   PRIVATE agency/nlu agency/reports agency/service
@@ -158,8 +179,10 @@ chepiao_library(server/ops
   PRIVATE agency/service identity/oidc
   EXTERNAL Boost::json prometheus-cpp::core)
 chepiao_library(server/wiring
-  PUBLIC identity/abuse identity/oidc server/common
-  PRIVATE agency/service retail/order_notices server/admin server/agency server/compat12306
+  PUBLIC identity/abuse identity/oidc retail/catalog_drafts retail/realtime
+    server/common
+  PRIVATE agency/service retail/order_notices server/admin server/agency server/catalog
+    server/compat12306
     server/ops
   EXTERNAL Boost::json OpenSSL::Crypto SQLite::SQLite3 spdlog::spdlog)
 
@@ -173,7 +196,7 @@ chepiao_library(cli/watch
   PRIVATE server/common
   EXTERNAL Boost::json Boost::url tomlplusplus::tomlplusplus)
 chepiao_library(cli/commands
-  PRIVATE agency/service catalog/import cli/agent cli/watch platform/render sales/engine
+  PRIVATE agency/service catalog/bundle_import catalog/export cli/agent cli/watch platform/render sales/engine
     server/wiring
   EXTERNAL Boost::json CLI11::CLI11 spdlog::spdlog)
 

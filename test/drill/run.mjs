@@ -1,4 +1,5 @@
 // Runs drills against the real program: `node test/drill/run.mjs [--short] [NAME...]`. Ends with one line.
+import * as activations from './activations.mjs'
 import * as agency from './agency.mjs'
 import * as agencyDeaths from './agency-deaths.mjs'
 import * as agencyFares from './agency-fares.mjs'
@@ -6,13 +7,17 @@ import * as agencyPolls from './agency-polls.mjs'
 import * as agencyRefunds from './agency-refunds.mjs'
 import * as assistant from './assistant.mjs'
 import * as badInput from './bad-input.mjs'
+import * as bidPrices from './bid-prices.mjs'
 import * as canary from './canary.mjs'
+import * as catalogDrafts from './catalog-drafts.mjs'
+import * as catalogVersions from './catalog-versions.mjs'
 import * as channels from './channels.mjs'
 import * as crowd from './crowd.mjs'
 import * as currencies from './currencies.mjs'
 import * as dialects from './dialects.mjs'
 import * as disk from './disk.mjs'
 import * as expiry from './expiry.mjs'
+import * as feeds from './feeds.mjs'
 import * as fileForms from './file-forms.mjs'
 import * as history from './history.mjs'
 import * as importMessages from './import-messages.mjs'
@@ -21,6 +26,8 @@ import * as keeping from './keeping.mjs'
 import * as kill from './kill.mjs'
 import * as longRun from './long-run.mjs'
 import * as newcomer from './newcomer.mjs'
+import * as operations from './operations.mjs'
+import * as orderHistory from './order-history.mjs'
 import * as orders from './orders.mjs'
 import * as overload from './overload.mjs'
 import * as personalFields from './personal-fields.mjs'
@@ -38,7 +45,7 @@ import * as wireForms from './wire-forms.mjs'
 import * as wire12306 from './wire12306.mjs'
 import * as wire12306Waiting from './wire12306-waiting.mjs'
 
-const drills = { newcomer, sandbox, services, crowd, keeping, stores, kill, disk, expiry, 'bad-input': badInput, 'long-run': longRun, startup, tickets, currencies, invoices, canary, history, orders, overload, 'sale-start': saleStart, 'sign-ins': signIns, 'watch-jobs': watchJobs, wire12306, assistant, 'wire12306-waiting': wire12306Waiting, 'wire-forms': wireForms, channels, agency, 'agency-deaths': agencyDeaths, 'agency-fares': agencyFares, 'agency-polls': agencyPolls, 'agency-refunds': agencyRefunds, 'personal-fields': personalFields, printing, dialects, 'file-forms': fileForms, 'import-messages': importMessages, 'watch-matching': watchMatching }
+const drills = { newcomer, sandbox, services, crowd, feeds, keeping, 'catalog-versions': catalogVersions, 'catalog-drafts': catalogDrafts, stores, kill, disk, expiry, 'bad-input': badInput, 'bid-prices': bidPrices, 'long-run': longRun, startup, tickets, currencies, invoices, canary, history, 'order-history': orderHistory, orders, operations, overload, activations, 'sale-start': saleStart, 'sign-ins': signIns, 'watch-jobs': watchJobs, wire12306, assistant, 'wire12306-waiting': wire12306Waiting, 'wire-forms': wireForms, channels, agency, 'agency-deaths': agencyDeaths, 'agency-fares': agencyFares, 'agency-polls': agencyPolls, 'agency-refunds': agencyRefunds, 'personal-fields': personalFields, printing, dialects, 'file-forms': fileForms, 'import-messages': importMessages, 'watch-matching': watchMatching }
 const names = process.argv.slice(2).filter((a) => !a.startsWith('--'))
 const short = process.argv.includes('--short')
 

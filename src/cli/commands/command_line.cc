@@ -12,10 +12,13 @@
 #include "catalog/feed/remedies.h"
 #include "cli/commands/accept_loss.h"
 #include "cli/commands/agent_command.h"
+#include "cli/commands/catalog_command_line.h"
+#include "cli/commands/departure.h"
 #include "cli/commands/encoding_option.h"
 #include "cli/commands/serve_command_line.h"
 #include "cli/commands/watch_commands.h"
 #include "platform/text/utf8.h"
+#include "server/wiring/catalog_control.h"
 #include "server/wiring/commands.h"
 #include "server/wiring/data_folder.h"
 #include "server/wiring/exit_code.h"
@@ -65,6 +68,9 @@ void add_import(CLI::App& app, import_arguments& a, chosen& choice) {
       command.add_option("--stations", a.stations, "12306 station list: codes and pinyin");
     }
     add_encoding(command, a.encoding, "the tables");
+    add_activation_options(command, a.activation);
+    command.add_option("--at", a.activation.at,
+                       "import it then: '2027-01-05 04:00' in the operator's zone, or RFC 3339");
     add_data(command, a.data);
     add_json(command, a.print);
     command.callback([&a, &choice, format = f.format] {
@@ -150,8 +156,8 @@ void add_accept_loss(CLI::App& app, accept_loss_arguments& a, chosen& choice) {
 // What an operator does with a departure that cannot run as it was sold.
 void add_departure(CLI::App& app, departure_arguments& d, chosen& choice) {
   using how = departure_arguments::how;
-  auto& group = *app.add_subcommand("departure",
-                                    "cancel a departure, cut its run short, or swap its coaches");
+  auto& group = *app.add_subcommand(
+      "departure", "delays, platforms, blocked seats, cancellations and other coaches");
   group.require_subcommand(1);
   auto const add_common = [&](CLI::App& command) {
     add_data(command, d.data);
@@ -260,6 +266,8 @@ int run_chosen(chosen const& choice) {
     return report(choice, kNothingUsable, e.code(), e.what());
   } catch (incomplete_folder const& e) {
     return report(choice, kFailed, e.code(), e.what());
+  } catch (catalog_refused const& e) {
+    return report(choice, kFailed, e.code(), e.what());
   } catch (folder_in_use const& e) {
     return report(choice, kFailed, "folder_in_use", e.what());
   } catch (std::exception const& e) {
@@ -284,6 +292,8 @@ int run(int argc, char** argv) {
   auto rebuild_with = rebuild_arguments{};
   auto departure_with = departure_arguments{};
   add_import(app, import, choice);
+  auto catalog_with = catalog_arguments{};
+  add_catalog(app, catalog_with, choice.run, choice.print);
   add_serve(app, serve_with, choice.run);
   add_demo(app, demo_with, choice);
   add_keeping(app, verify_with, fairness_with, backup_with, restore_with, rebuild_with, choice);
@@ -291,6 +301,7 @@ int run(int argc, char** argv) {
   add_accept_loss(app, accept_loss_with, choice);
   add_departure(app, departure_with, choice);
   add_restock(app, departure_with, choice);
+  add_day_operations(*app.get_subcommand("departure"), choice.run);
   auto staff_with = staff_arguments{};
   add_staff(app, staff_with, choice);
   auto jobs_with = jobs_arguments{};

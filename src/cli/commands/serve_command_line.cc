@@ -115,6 +115,29 @@ void add_wire12306(CLI::App& command, serve_arguments& a) {
       ->needs(wire);
 }
 
+void add_realtime(CLI::App& command, realtime_settings& a) {
+  command.add_option("--gtfs-rt-url", a.urls,
+                     "a GTFS Realtime feed of trip updates or alerts; may be repeated: "
+                     "docs/reference/gtfs-realtime.md");
+  command.add_option("--gtfs-rt-seconds", a.interval_seconds, "time between two fetches")
+      ->check(CLI::Range(1, 600))
+      ->capture_default_str();
+  command
+      .add_option("--gtfs-rt-header-file", a.header_file,
+                  "lines of 'Name: value' to send to every feed, such as an API key")
+      ->check(file_or_none());
+  command
+      .add_option("--gtfs-rt-cancellations", a.cancellations,
+                  "what a cancelled trip does; cancel also refunds its passengers, and is final")
+      ->check(CLI::IsMember({"close-sales", "cancel"}))
+      ->capture_default_str();
+  command
+      .add_option("--gtfs-rt-cancel-seconds", a.cancel_after_seconds,
+                  "how long a feed must report a cancellation before it is carried out")
+      ->check(CLI::Range(0, 86'400))
+      ->capture_default_str();
+}
+
 void add_host_lines(CLI::App& command, serve_arguments& a) {
   command.add_option("--host-lines", a.host_lines,
                      "HOST:PORT where programs type host commands line by line, over TLS: "
@@ -213,6 +236,7 @@ void add_settings(CLI::App& command, serve_arguments& a) {
   add_mail(command, a);
   add_wire12306(command, a);
   add_host_lines(command, a);
+  add_realtime(command, a.realtime);
   auto* certificate = command.add_option("--tls-certificate", a.tls_certificate, "PEM chain")
                           ->check(file_or_none());
   auto* key = command.add_option("--tls-key", a.tls_key, "PEM key")->check(file_or_none());
@@ -228,7 +252,12 @@ void add_settings(CLI::App& command, serve_arguments& a) {
 void add_serve(CLI::App& app, serve_arguments& a, std::function<int()>& run) {
   auto& command = *app.add_subcommand("serve", "sell: HTTP, API and web");
   add_settings(command, a);
-  command.callback([&a, &run] { run = [&a] { return serve(a); }; });
+  command.callback([&a, &command, &run] {
+    run = [&a, &command] {
+      a.given = given_options(command);  // by now with those of the settings file
+      return serve(a);
+    };
+  });
   app.add_subcommand("settings", "print every setting of serve, as a file for its --config")
       ->callback([&command, &run] { run = [&command] { return print_settings(command); }; });
   auto& check = *app.add_subcommand(

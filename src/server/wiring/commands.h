@@ -7,11 +7,20 @@
 #include <vector>
 
 #include "server/wiring/mail_settings.h"
+#include "server/wiring/realtime_settings.h"
 
 // The subcommands. Each returns the process's exit code (exit_code.h) and lets failures through to
 // main.
 
 namespace chepiao::app {
+
+// How the command line activates a catalog version.
+struct activation_arguments {
+  bool is_dry_run = false;
+  std::string comment;
+  std::string on_conflict = "refuse";  // or "move", "refund"
+  std::string at;                      // empty: now
+};
 
 struct import_arguments {
   enum class format : std::uint8_t { gtfs, cn, native };
@@ -23,6 +32,7 @@ struct import_arguments {
   std::optional<std::filesystem::path> rules;
   std::optional<std::filesystem::path> fare_map;
   std::string encoding;  // of the tables; empty: detect it
+  activation_arguments activation;
   enum class output : std::uint8_t { text, json };
   output print = output::text;
 };
@@ -31,6 +41,7 @@ int import_feed(import_arguments const&);
 struct serve_arguments {
   std::filesystem::path data = "data";
   std::filesystem::path settings;  // a file with more of these; empty: none
+  std::vector<std::string> given;  // the names of the flags and settings that were set
   std::string listen = "127.0.0.1:8080";
   enum class mode : std::uint8_t { normal, demo };
   mode run = mode::normal;
@@ -73,6 +84,7 @@ struct serve_arguments {
   std::vector<std::string> callback_networks;  // inside, yet agencies' callbacks may go there
   std::vector<std::uint16_t> callback_ports;   // in addition to the usual ones
   mail_settings mail;
+  realtime_settings realtime;
   std::string site;               // https://HOST of the web application, for links in letters
   std::filesystem::path trusted;  // certificates for calls to providers and mail servers
 };

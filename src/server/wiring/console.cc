@@ -13,6 +13,7 @@
 #include "platform/text/utf8.h"
 #include "server/admin/departure_routes.h"
 #include "server/admin/operations_routes.h"
+#include "server/wiring/catalog_control.h"
 #include "server/wiring/operations.h"
 
 namespace chepiao::app {
@@ -20,9 +21,10 @@ namespace {
 
 constexpr auto kTextBytesMax = std::size_t{4'000};
 
-operations operations_of(server& s) {
-  return {s.sales.writer, *s.config.catalog.schedule, s.accounts.service, s.jobs.board(),
-          [&s] { s.jobs.wake(); }};
+std::string run_operation(server& s, std::string const& line) {
+  auto const version = s.catalog.current();
+  return operations{s.sales.writer, version->schedule(), s.accounts.service, s.jobs.board(),
+                    [&s] { s.jobs.wake(); }}(line);
 }
 
 std::string roles_of(identity const& people, std::string_view username) {
@@ -44,12 +46,12 @@ std::string seen(server& s, std::string_view line) {
   if (order.ends_with("-staff")) {
     return roles_of(s.accounts.service, thing);
   }
-  auto const& schedule = *s.config.catalog.schedule;
+  auto const version = s.handlers.generations.current();
+  auto const& schedule = version->catalog->schedule();
   auto about = http::request{};
   about.captures.emplace_back(thing);
   if (order.ends_with("-departure")) {
-    return api::admin::departure_snapshot({schedule, s.handlers.resources().names, s.sales.writer},
-                                          about);
+    return api::admin::departure_snapshot({schedule, version->names, s.sales.writer}, about);
   }
   if (order.ends_with("-job")) {
     return api::admin::seen_job({schedule, s.jobs.board(), s.env.time}, about);
@@ -70,7 +72,7 @@ void record(server& s, std::string const& line, int status, std::string const& o
 
 std::string recorded(server& s, std::string const& line) {
   record(s, line, 0, seen(s, line));
-  auto answer = operations_of(s)(line);
+  auto answer = run_operation(s, line);
   try {
     auto const is_done = answer.starts_with("ok");
     auto const now = is_done ? seen(s, line) : "";
@@ -85,9 +87,12 @@ std::string recorded(server& s, std::string const& line) {
 
 std::string obey(server& s, std::string const& line) {
   constexpr auto kBackup = std::string_view{"backup "};
+  if (is_catalog_request(line)) {
+    return answer_catalog_request(s, line);
+  }
   if (operations::is_one(line)) {
     auto const only_asks = line == "jobs" || line == "keys" || line == "staff";
-    auto answer = only_asks ? operations_of(s)(line) : recorded(s, line);
+    auto answer = only_asks ? run_operation(s, line) : recorded(s, line);
     spdlog::info("{}: {}", operations::logged(line), answer.substr(0, answer.find('\t')));
     return answer;
   }

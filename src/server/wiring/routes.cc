@@ -12,6 +12,9 @@
 #include "server/admin/order_routes.h"
 #include "server/admin/sales.h"
 #include "server/agency/routes.h"
+#include "server/catalog/draft_routes.h"
+#include "server/catalog/export_routes.h"
+#include "server/catalog/version_routes.h"
 #include "server/middleware/middleware_chain.h"
 #include "server/ops/ops_endpoints.h"
 #include "server/v1/account_routes.h"
@@ -22,6 +25,7 @@
 #include "server/v1/order_routes.h"
 #include "server/v1/payment_routes.h"
 #include "server/v1/personal_data_routes.h"
+#include "server/v1/realtime_routes.h"
 #include "server/v1/sales.h"
 #include "server/v1/search_routes.h"
 #include "server/v1/session_routes.h"
@@ -39,31 +43,30 @@ void append(route_table& table, route_table rows) {
   std::ranges::move(rows, std::back_inserter(table));
 }
 
-v1::order_teller order_renderer(server& s) {
-  auto& shared = s.handlers.resources();
-  return {api::order_text{*s.config.catalog.schedule, shared.names, s.accounts.service},
-          shared.readers};
+v1::order_teller order_renderer(server& s, catalog_resources const& version) {
+  return {api::order_text{version.catalog->schedule(), version.names, s.accounts.service},
+          s.handlers.resources().readers};
 }
 
 v1::past_orders order_history(server& s, api::worker_pool& pool) {
   return {s.sales.writer, s.read_model.projection, *s.read_model.orders, pool};
 }
 
-void add_v1_rows(route_table& table, server& s) {
-  auto const& schedule = *s.config.catalog.schedule;
+void add_v1_rows(route_table& table, server& s, catalog_resources& version) {
+  auto const& schedule = version.catalog->schedule();
   auto& accounts = s.accounts.service;
   auto& sales = s.sales.writer;
   auto& rooms = s.waiting_rooms.rooms();
   auto& shared = s.handlers.resources();
-  auto const renderer = order_renderer(s);
+  auto const renderer = order_renderer(s, version);
   auto const history = order_history(s, shared.readers);
   auto const print_history = order_history(s, shared.printers);
-  auto const& prices = *s.config.catalog.prices;
-  auto const& limits = s.config.sales.limits;
-  auto const* const quotas = s.config.quotas.get();
-  auto const admission = api::doorkeeper{rooms, shared.admissions, s.env.time};
+  auto const& prices = version.catalog->prices();
+  auto const& limits = version.catalog->limits;
+  auto const* const quotas = version.catalog->quotas.get();
+  auto const admission = api::doorkeeper{schedule, rooms, shared.admissions, s.env.time};
   auto const documents = api::ticket_papers{schedule, accounts, shared.ticket_signer,
-                                            shared.rail_signer, shared.facts.operator_name};
+                                            shared.rail_signer, version.facts.operator_name};
   auto const around_erasure = [agencies = s.agencies.state()](http::handler erase) {
     return agencies != nullptr ? api::with_agency_erasure(std::move(erase), *agencies) : erase;
   };
@@ -71,22 +74,24 @@ void add_v1_rows(route_table& table, server& s) {
   append(table, v1::metadata_routes({.schedule = schedule,
                                      .prices = prices,
                                      .limits = limits,
-                                     .facts = shared.facts,
-                                     .names = shared.names,
+                                     .facts = version.facts,
+                                     .names = version.names,
                                      .payments = s.payments.counter,
                                      .time = s.env.time}));
   append(table, v1::search_routes({.schedule = schedule,
                                    .prices = prices,
                                    .limits = limits,
                                    .quotas = quotas,
-                                   .names = shared.names,
-                                   .plan = shared.plan,
+                                   .names = version.names,
+                                   .plan = version.plan,
                                    .sales = sales,
-                                   .searches = shared.searches,
-                                   .live = shared.live,
+                                   .searches = version.searches,
+                                   .live = version.live,
                                    .readers = shared.readers,
                                    .planners = shared.planners,
                                    .time = s.env.time}));
+  append(table, v1::realtime_routes({schedule, limits, sales.seats(), s.realtime.alerts,
+                                     shared.readers, s.env.time}));
   append(table, v1::session_routes({.schedule = schedule,
                                     .accounts = accounts,
                                     .keys = shared.keys,
@@ -103,7 +108,7 @@ void add_v1_rows(route_table& table, server& s) {
                                           .around_erasure = around_erasure,
                                           .readers = shared.readers,
                                           .time = s.env.time}));
-  append(table, v1::account_routes(shared.facts.operator_name, accounts, shared.readers));
+  append(table, v1::account_routes(version.facts.operator_name, accounts, shared.readers));
   append(table, v1::waiting_room_routes({.schedule = schedule,
                                          .accounts = accounts,
                                          .rooms = rooms,
@@ -113,14 +118,14 @@ void add_v1_rows(route_table& table, server& s) {
                                          .time = s.env.time}));
   append(table, v1::watch_routes({.schedule = schedule,
                                   .limits = limits,
-                                  .plan = shared.plan,
+                                  .plan = version.plan,
                                   .accounts = accounts,
                                   .watch = s.watch.scheduler,
                                   .readers = shared.readers,
                                   .planners = shared.planners,
                                   .time = s.env.time}));
   append(table, v1::document_routes({.schedule = schedule,
-                                     .invoicing = s.config.invoicing,
+                                     .invoicing = version.invoicing,
                                      .accounts = accounts,
                                      .sales = sales,
                                      .ticket_signer = shared.ticket_signer,
@@ -147,7 +152,7 @@ void add_v1_rows(route_table& table, server& s) {
                                     .signers = shared.signers}));
   append(table, v1::order_routes({.schedule = schedule,
                                   .limits = limits,
-                                  .names = shared.names,
+                                  .names = version.names,
                                   .accounts = accounts,
                                   .sales = sales,
                                   .admission = admission,
@@ -157,17 +162,17 @@ void add_v1_rows(route_table& table, server& s) {
                                   .random = s.env.random}));
 }
 
-void add_admin_rows(route_table& table, server& s) {
-  auto const& schedule = *s.config.catalog.schedule;
+void add_admin_rows(route_table& table, server& s, catalog_resources& version) {
+  auto const& schedule = version.catalog->schedule();
   auto& accounts = s.accounts.service;
   auto& sales = s.sales.writer;
   auto& rooms = s.waiting_rooms.rooms();
   auto& shared = s.handlers.resources();
-  auto const renderer = order_renderer(s);
+  auto const renderer = order_renderer(s, version);
   auto const history = order_history(s, shared.readers);
 
   append(table, admin::departure_routes({.schedule = schedule,
-                                         .names = shared.names,
+                                         .names = version.names,
                                          .accounts = accounts,
                                          .sales = sales,
                                          .ticket_signer = shared.ticket_signer,
@@ -196,6 +201,33 @@ void add_admin_rows(route_table& table, server& s) {
   append(table, admin::sale_routes(schedule, sales, rooms, s.env.time));
 }
 
+// Rows that are built again for each catalog version, so their handlers may refer to it.
+route_table versioned_rows(server& s, catalog_resources& version) {
+  auto table = route_table{};
+  add_v1_rows(table, s, version);
+  add_admin_rows(table, s, version);
+  return table;
+}
+
+// Rows that are built once. Their handlers take the current catalog when they need one, so long
+// polls and WebSockets keep no old version alive.
+route_table lasting_rows(server& s) {
+  auto& shared = s.handlers.resources();
+  auto table = route_table{};
+  if (auto* const agencies = s.agencies.state()) {
+    append(table, api::agency_routes(*agencies));
+    append(table, api::signed_agency_routes(*agencies));
+  }
+  append(table, admin::draft_routes(s.drafts.service, s.accounts.service));
+  append(table, admin::version_routes(s.catalogs.service, s.accounts.service, s.env.time));
+  append(table, admin::export_routes(s.catalogs.service, s.catalog, s.env.config.site, s.env.time));
+  append(table, api::ops::ops_routes({s.sales.writer, s.read_model.projection, s.accounts.service,
+                                      s.metrics, shared.readers, s.env.time, shared.shedder,
+                                      s.waiting_rooms.rooms(), shared.http_figures, s.notify.mail(),
+                                      s.agencies.state(), s.failures, s.catalog}));
+  return table;
+}
+
 api::middleware_chain chain_of(server& s) {
   auto& shared = s.handlers.resources();
   return {.accounts = s.accounts.service,
@@ -208,25 +240,24 @@ api::middleware_chain chain_of(server& s) {
 }  // namespace
 
 route_table api_route_table(server& s) {
-  auto& shared = s.handlers.resources();
-  auto table = route_table{};
-  add_v1_rows(table, s);
-  add_admin_rows(table, s);
-  if (auto* const agencies = s.agencies.state()) {
-    append(table, api::agency_routes(*agencies));
-    append(table, api::signed_agency_routes(*agencies));
-  }
-  append(table, api::ops::ops_routes({s.sales.writer, s.read_model.projection, s.accounts.service,
-                                      s.metrics, shared.readers, s.env.time, shared.shedder,
-                                      s.waiting_rooms.rooms(), shared.http_figures, s.notify.mail(),
-                                      s.agencies.state(), s.failures}));
+  auto table = versioned_rows(s, *s.handlers.generations.current());
+  append(table, lasting_rows(s));
   return table;
 }
 
 std::vector<http::route> api_routes(server& s) {
   auto const chain = chain_of(s);
-  auto routes = std::vector<http::route>{};
-  for (auto& row : api_route_table(s)) {
+  auto routes = s.handlers.generations.add([&s, chain](catalog_resources& version) {
+    auto built = std::vector<http::route>{};
+    for (auto& row : versioned_rows(s, version)) {
+      built.push_back(chain.build_without_metrics(std::move(row)));
+    }
+    return built;
+  });
+  for (auto& each : routes) {  // outside the generations, so that the counts outlast them
+    each = s.metrics.wrap(std::move(each));
+  }
+  for (auto& row : lasting_rows(s)) {
     routes.push_back(chain.build(std::move(row)));
   }
   return routes;
@@ -236,19 +267,22 @@ std::vector<http::route> compat_routes(server& s,
                                        std::vector<http::route> const& api,
                                        api::wire12306::settings settings) {
   auto& shared = s.handlers.resources();
-  return api::wire12306::routes({.schedule = *s.config.catalog.schedule,
-                                 .prices = *s.config.catalog.prices,
-                                 .limits = s.config.sales.limits,
-                                 .quotas = s.config.quotas.get(),
-                                 .plan = shared.plan,
-                                 .sales = s.sales.writer,
-                                 .accounts = s.accounts.service,
-                                 .abuse = s.abuse.filter,
-                                 .searches = shared.searches,
-                                 .readers = shared.readers,
-                                 .time = s.env.time,
-                                 .random = s.env.random},
-                                chain_of(s), api, std::move(settings));
+  return s.handlers.generations.add(
+      [&s, &shared, api, settings = std::move(settings)](catalog_resources& version) {
+        return api::wire12306::routes({.schedule = version.catalog->schedule(),
+                                       .prices = version.catalog->prices(),
+                                       .limits = version.catalog->limits,
+                                       .quotas = version.catalog->quotas.get(),
+                                       .plan = version.plan,
+                                       .sales = s.sales.writer,
+                                       .accounts = s.accounts.service,
+                                       .abuse = s.abuse.filter,
+                                       .searches = version.searches,
+                                       .readers = shared.readers,
+                                       .time = s.env.time,
+                                       .random = s.env.random},
+                                      chain_of(s), api, settings);
+      });
 }
 
 }  // namespace chepiao::app

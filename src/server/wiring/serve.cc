@@ -10,7 +10,6 @@
 #include "platform/http_server/static_files.h"
 #include "platform/ip/trusted_proxies.h"
 #include "platform/text/hex.h"
-#include "server/wiring/catalogue.h"
 #include "server/wiring/commands.h"
 #include "server/wiring/console.h"
 #include "server/wiring/control.h"
@@ -107,18 +106,15 @@ int serve(serve_arguments const& arguments) {
   set_up_log(arguments);
   auto const options = options_of(arguments);
   auto const signals = stop_signals{};
-  auto const folder = data_folder{arguments.data};
+  auto const folder = data_folder{arguments.data, when_missing::create};
   auto const manifest = require_stores(folder.path());
-  auto files = system_io{};
-  auto for_sale = load_catalogue(files, folder.path());
-  if (!for_sale) {
-    fmt::print(stderr,
-               "chepiao: nothing to sell in {}; import a timetable first:\n"
-               "  chepiao import native demo --data {}\n",
-               arguments.data.string(), arguments.data.string());
-    return kBadUsage;
+  auto config = config_of(folder.path(), arguments);
+  if (config.catalog->version == catalog_version{}) {
+    spdlog::warn(
+        "there is nothing to sell in {0} yet; import a timetable (chepiao import native demo "
+        "--data {0}), or build one in a draft",
+        arguments.data.string());
   }
-  auto config = config_of(folder.path(), *std::move(for_sale), arguments);
   prepare_stores(folder.path(), manifest);
   auto backend = server{std::move(config)};
   record_stores(folder.path());

@@ -11,6 +11,7 @@
 #include "platform/journal/backup.h"
 #include "platform/journal/sqlite_log.h"
 #include "server/wiring/daily_jobs.h"
+#include "server/wiring/forecast_job.h"
 #include "server/wiring/store_check.h"
 #include "server/wiring/store_copy.h"
 
@@ -44,8 +45,13 @@ std::unique_ptr<journal::log> open_journal(module_environment const& env) {
 server::server(server_config settings, server_overrides overrides)
     : overrides_{std::move(overrides)},
       time_{wall_clock_, stopwatch_, log_clock_jump},
+      catalog{std::move(settings.catalog)},
       config{std::move(settings)},
-      env{config, overrides_, files_, override_or(overrides_.time, time_),
+      env{config,
+          overrides_,
+          catalog,
+          files_,
+          override_or(overrides_.time, time_),
           override_or(overrides_.random, random_)},
       own_journal_{open_journal(env)},
       journal_{own_journal_ ? *own_journal_ : *overrides_.journal_log},
@@ -57,6 +63,8 @@ server::server(server_config settings, server_overrides overrides)
       notify{env, accounts.service, trusted_client.dialer,
              override_or(overrides_.external_calls, external_client.dialer)},
       sales{env, journal_},
+      catalogs{env, sales.writer},
+      drafts{env, catalogs.service},
       read_model{env, journal_.end().seq},
       abuse{env, accounts.service, sales.writer},
       watch{env, sales.writer, read_model, accounts.service, notify},
@@ -67,8 +75,9 @@ server::server(server_config settings, server_overrides overrides)
       agencies{env, sales.writer, read_model, accounts,
                override_or(overrides_.external_calls, external_client.dialer)},
       waiting_rooms{env, sales.writer, accounts.service},
+      realtime{env, sales.writer, trusted_client.dialer, failures},
       jobs{env, [this] { return list_daily_jobs(); }},
-      handlers{env, sales.writer, read_model.feed, accounts.service, sign_in} {
+      handlers{env, sales.writer, read_model.feed, accounts.service} {
   try {
     start();
   } catch (...) {  // the modules' threads call each other, so they must stop in order
@@ -91,9 +100,10 @@ void server::start() {
   sales.writer.add_listener(abuse.filter, journal_end);
   sales.writer.add_listener(order_notices.writer, order_notices.resumes_after);
   sales.writer.add_listener(watch.scheduler, journal_end);
-  for (auto* const each : module_list{&accounts, &external_client, &trusted_client, &notify,
-                                      &read_model, &abuse, &sales, &watch, &order_notices, &sign_in,
-                                      &payments, &agencies, &jobs, &waiting_rooms, &handlers}) {
+  for (auto* const each :
+       module_list{&accounts, &external_client, &trusted_client, &notify, &read_model, &abuse,
+                   &sales, &catalogs, &watch, &order_notices, &sign_in, &payments, &agencies, &jobs,
+                   &waiting_rooms, &realtime, &handlers, &drafts}) {
     each->start();
   }
 }
@@ -103,8 +113,8 @@ void server::start() {
 // `agencies` and the read model.
 void server::stop() {
   for (auto* const each :
-       module_list{&payments, &jobs, &watch, &abuse, &waiting_rooms, &agencies, &sign_in, &accounts,
-                   &sales, &order_notices, &notify, &handlers}) {
+       module_list{&drafts, &catalogs, &realtime, &payments, &jobs, &watch, &abuse, &waiting_rooms,
+                   &agencies, &sign_in, &accounts, &sales, &order_notices, &notify, &handlers}) {
     each->stop();
   }
   agencies.close();
@@ -162,16 +172,19 @@ void server::backup_to(std::filesystem::path const& given) {
 
 std::vector<job> server::list_daily_jobs() {
   return daily_jobs(
-      {.schedule = *config.catalog.schedule,
-       .prices = *config.catalog.prices,
+      {.catalog = catalog,
        .time = env.time,
-       .presale_days = config.sales.limits.presale_days,
        .backups = config.backups,
        .backups_kept = config.backups_kept,
        .back_up = [this](std::filesystem::path const& target) { backup_to(target); },
        .checkpoint = [this] { return accounts.audit_log.checkpoint(); },
        .tidy_agencies =
            [service = agencies.service()] { return service != nullptr ? service->tidy() : ""; },
+       .refresh_forecasts =
+           [this] {
+             return refresh_forecasts(catalogs.service, *catalog.current(), config.folder,
+                                      env.time.now());
+           },
        .check_bills = payments.bill_checker(*read_model.orders)});
 }
 

@@ -10,9 +10,12 @@
 #include "server/middleware/request_metrics.h"
 #include "server/wiring/agency_module.h"
 #include "server/wiring/api_module.h"
+#include "server/wiring/catalog_module.h"
+#include "server/wiring/drafts_module.h"
 #include "server/wiring/identity_modules.h"
 #include "server/wiring/notify_module.h"
 #include "server/wiring/platform_modules.h"
+#include "server/wiring/realtime_module.h"
 #include "server/wiring/retail_modules.h"
 #include "server/wiring/sales_modules.h"
 #include "server/wiring/server_module.h"
@@ -49,6 +52,7 @@ class server {
   system_rng random_;
 
  public:
+  live_catalog catalog;
   server_config const config;
   module_environment const env;
   // Outlives the modules: a reply that one of them still holds is counted when it ends.
@@ -67,6 +71,8 @@ class server {
   client_module trusted_client;   // to addresses that the operator gave
   notify_module notify;
   sales_module sales;
+  catalog_module catalogs;
+  drafts_module drafts;
   read_model_module read_model;
   abuse_module abuse;
   watch_module watch;
@@ -75,6 +81,7 @@ class server {
   payments_module payments;
   agency_module agencies;
   waiting_rooms_module waiting_rooms;
+  realtime_module realtime;
   jobs_module jobs;
   api_module handlers;
 };

@@ -40,7 +40,7 @@ class authz : public testing::TestWithParam<row> {
     return "watch";
   }
   std::string target() {
-    auto path = std::string{GetParam().pattern};
+    auto path = without_draft_captures(std::string{GetParam().pattern});
     if (path.find("/departures/") != std::string::npos) {
       replace(path, "{id}", departure());
       path += "?class=second";

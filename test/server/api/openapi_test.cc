@@ -87,6 +87,7 @@ TEST(contract, describes_inputs_as_routes_take_them) {
     // Asked twice these are refused, or change nothing.
     auto const once_only =
         route.pattern.starts_with("/api/v1/admin/departures") ||
+        route.pattern.starts_with("/api/v1/admin/catalog") ||
         route.pattern.starts_with("/api/v1/admin/jobs") ||
         route.pattern.starts_with("/api/v1/admin/watched") ||
         route.pattern == "/api/v1/challenges" || route.pattern == "/api/v1/devices" ||

@@ -46,7 +46,7 @@ answer answer_in(http_response const& r) {
   constexpr auto kNotThere = std::to_array<std::string_view>(
       {"unknown_order", "unknown_departure", "unknown_job", "unknown_role", "unknown_session",
        "unknown_sign_in", "unknown_message", "unknown_sale", "unknown_payment", "unknown_payout",
-       "unknown_account", "unknown_client", "not_found"});
+       "unknown_account", "unknown_client", "unknown_draft", "not_found"});
   if (std::ranges::find(kNotThere, code) != kNotThere.end()) {
     return answer::not_there;
   }
@@ -214,6 +214,9 @@ std::vector<object> objects_of(row const& r, everybody_and_everything const& all
   if (r.pattern.find("/payment-notices/{name}") != std::string_view::npos) {
     return {{"a provider that is not in use", "alipay", ""}};
   }
+  if (r.pattern.contains("/drafts/{draft}")) {
+    return {{"a draft that is not there", "", ""}};
+  }
   if (r.pattern.find("/grants/{id}") != std::string_view::npos) {
     return {{"a grant that is not there", "4711", ""}, {"no grant", "1%20or%201", ""}};
   }
@@ -344,7 +347,7 @@ TEST(permission_matrix, has_no_cell_that_is_wrong) {
     for (auto const& about : objects_of(r, all)) {
       printed.begin(r, about);
       for (auto const& who : all.subjects) {
-        auto path = replaced(std::string{r.pattern}, "{id}", about.id);
+        auto path = replaced(without_draft_captures(std::string{r.pattern}), "{id}", about.id);
         path = replaced(replaced(path, "{name}", about.id), "{n}", "1");
         if (r.pattern == "/api/v1/journeys") {
           path += "?from=Aton&to=Cton&date=2026-11-23";

@@ -37,13 +37,21 @@ shop::~shop() {
   close();
 }
 
+shared_catalog shop::catalog_of(small_world const& world) const {
+  auto made = snapshot_of(world);
+  made.limits = limits_;
+  made.content.invoice_terms = R"(seller.name = "Test railway"
+tax = [{ from = 2020-01-01, permille = 90 }]
+)";
+  return std::make_shared<catalog_snapshot const>(std::move(made));
+}
+
 void shop::open() {
   auto config = small_server_config(folder_.path(), world_, limits_);
   config.abuse_rules = watched_;
   config.facts.sample_data = config.facts.demo = true;
   config.facts.demo_accounts = {{"demo", "demo-password"}};
-  config.invoicing = {.seller = {.name = "Test railway"},
-                      .taxes = {{.from = "2020-01-01", .permille = 90}}};
+  config.catalog = catalog_of(world_);
   config.sign_on = provider_;
   auto const count = job{.name = "count",
                          .text_zh = "数数",

@@ -147,6 +147,7 @@ class shop {
   called_back outside;
 
  private:
+  shared_catalog catalog_of(small_world const&) const;
   void open();
   void close();
   void change_access(access_change);
