@@ -31,10 +31,11 @@ async function sellHistory(client, token, clock) {
   }
 }
 
+// The job is also due at this start, so the run that is asked for may find nothing to change.
 async function reportOfJob(data) {
   run('jobs', 'run', 'forecasts', '--data', data)
   for (let tries = 0; ; ++tries) {
-    const line = run('jobs', 'list', '--data', data).out.split('\n').find((each) => each.includes('forecasts ('))
+    const line = run('jobs', '--data', data).out.split('\n').find((each) => each.includes('forecasts ('))
     if (/catalog version|unchanged|failed/.test(line) || tries === 200) return line
     await pause(50)
   }
