@@ -98,6 +98,8 @@ struct route {
   std::string pattern;  // "/api/v1/orders/{id}/payments"
   handler handle = {};
   std::size_t body_max = 0;  // bytes; 0: a body is refused
+  // Sees the request before its body is read, and may refuse it. Must not block. May be empty.
+  std::function<std::optional<refusal>(request const&)> admit = {};
 };
 
 struct tls_files {

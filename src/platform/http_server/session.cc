@@ -185,7 +185,12 @@ void session::route_request() {
   auto outcome = thread_->shared().routes.find(request_.method, request_.path);
   if (auto* const match = std::get_if<router::match>(&outcome)) {
     request_.captures = std::move(match->captures);
-    accept_request(match->found->handle, match->found->body_max);
+    auto const& found = *match->found;
+    if (auto const refused = found.admit ? found.admit(request_) : std::nullopt) {
+      refuse(problem(*refused));
+      return;
+    }
+    accept_request(found.handle, found.body_max);
     return;
   }
   if (auto const* const wrong = std::get_if<router::wrong_method>(&outcome)) {

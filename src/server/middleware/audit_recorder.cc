@@ -66,7 +66,8 @@ class recording_reply final : public http::responder {
       auto out = std::move(of.entry);
       out.status = answer.status;
       if (answer.status != 400 && answer.status != 422) {
-        out.asked = kept_text(of.request.body);
+        auto const& body = of.request.body;
+        out.asked = is_utf8(body) ? kept_text(body) : std::to_string(body.size()) + " bytes";
       }
       if (of.rule.mode == audit_mode::with_response || answer.status >= 400) {
         out.outcome = kept_text(answer.content());

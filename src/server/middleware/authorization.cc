@@ -36,27 +36,40 @@ struct permission_check {
   }
 };
 
-}  // namespace
-
-http::handler with_authorization(identity const& accounts,
-                                 route_access access,
-                                 http::handler next) {
+permission_check permission_check_for(identity const& accounts, route_access access) {
   auto const required = permission_named(access.permission);
   if (!required) {
     throw std::logic_error{"a route needs the permission " + std::string{access.permission} +
                            ", which is not in identity/accounts/permission.cc"};
   }
-  auto const check = permission_check{
+  return permission_check{
       .accounts = accounts,
       .required = *required,
       .every_user_has_it =
           permissions_of(standard_role::customer).test(std::to_underlying(*required)),
       .allows_api_clients = access.allows_api_clients};
+}
+
+}  // namespace
+
+http::handler with_authorization(identity const& accounts,
+                                 route_access access,
+                                 http::handler next) {
+  auto const check = permission_check_for(accounts, access);
   return [check, next = std::move(next)](http::request&& request, reply_to reply) {
     if (auto const allowed = check(request); !allowed) {
       return reply->respond(refused(allowed.error()));
     }
     next(std::move(request), std::move(reply));
+  };
+}
+
+std::function<std::optional<refusal>(http::request const&)> admit_authorized(
+    identity const& accounts, route_access access) {
+  return [check = permission_check_for(accounts, access)](http::request head) {
+    head.caller = authenticate(check.accounts, head);
+    auto const allowed = check(head);
+    return allowed ? std::nullopt : std::optional{allowed.error()};
   };
 }
 

@@ -9,6 +9,9 @@
 namespace chepiao::api {
 namespace {
 
+// A route that takes more than this checks its permission before the body is read.
+constexpr auto kUncheckedBodyBytesMax = std::size_t{1} << 20U;
+
 // Refuses nothing: a bad token must still be rate-limited, and some routes work without one.
 http::handler with_authentication(identity const& accounts, http::handler next) {
   return [&accounts, next = std::move(next)](http::request&& request, reply_to reply) {
@@ -44,7 +47,10 @@ http::route middleware_chain::build_without_metrics(route_row row) const {
   return {.method = std::move(row.method),
           .pattern = std::move(row.pattern),
           .handle = with_single_headers(std::move(handle)),
-          .body_max = row.body_max};
+          .body_max = row.body_max,
+          .admit = is_protected && row.body_max > kUncheckedBodyBytesMax
+                       ? admit_authorized(accounts, policy.access)
+                       : nullptr};
 }
 
 }  // namespace chepiao::api
