@@ -1,0 +1,74 @@
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include <boost/json.hpp>
+
+#include "platform/base/instant.h"
+#include "retail/catalog_drafts/base_catalog.h"
+#include "retail/catalog_drafts/collection.h"
+#include "retail/catalog_drafts/draft.h"
+
+namespace chepiao {
+
+struct entity_page {
+  std::string search{};
+  std::size_t offset = 0;
+  std::size_t limit = 50;
+};
+
+// A catalog as it is with a draft's edits, entity by entity and without building it. For one
+// thread. The edits must outlive it. Methods throw draft_error.
+class draft_view {
+ public:
+  draft_view(catalog_bundle base, draft_edits const& edits, instant now);
+
+  base_catalog const& base() const { return base_; }
+  draft_edits const& edits() const { return edits_; }
+  service_day today() const { return today_; }
+
+  // The key that a path segment means; a full-width code is its ASCII form.
+  entity_key key_of(collection const&, std::string_view segment) const;
+  entity_value find(collection const&, entity_key const&) const;
+  entity_value find(std::string_view collection_name, entity_key const&) const;
+  std::vector<entity_key> keys(collection const&, std::string_view search) const;  // sorted
+  // The value with its key's fields, `key`, `etag` and `change`.
+  boost::json::object show(collection const&, entity_key const&) const;
+  // `items` in order of key, and their `total`.
+  boost::json::object list(collection const&, entity_page const&) const;
+  // The edits as `items`, each with `collection`, `key`, `change` and `conflict`, and their
+  // `total`.
+  boost::json::object changes(entity_page const&) const;
+
+  // The edit that gives the entity this value, or deletes it. Nothing when the base is like that.
+  std::optional<draft_edit> edit(collection const&, entity_key const&, entity_value body) const;
+
+  // The base with the edits, which are checked again because the base may be a later one.
+  catalog_bundle build() const;
+
+ private:
+  using entity_name = std::pair<std::string, entity_key>;
+
+  draft_edit const* edit_of(collection const&, entity_key const&) const;
+  bool is_void(collection const&, entity_key const&) const;
+  std::string_view change_of(collection const&, entity_key const&) const;
+  bool is_conflict(collection const&, entity_key const&, draft_edit const&) const;
+  boost::json::object checked(collection const&, entity_key const&, boost::json::object) const;
+  void check_references(collection const&, entity_key const&, boost::json::object&) const;
+  void check_unused(std::set<entity_name> const&) const;
+  void check_edits() const;
+
+  base_catalog base_;
+  draft_edits const& edits_;
+  service_day today_;
+};
+
+// The ETag of an entity, with its quotes; empty for none.
+std::string entity_tag(entity_value const&);
+
+}  // namespace chepiao
