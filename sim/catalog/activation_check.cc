@@ -206,7 +206,9 @@ class activation_checker {
     for (auto i = std::size_t{0}; i < was.tickets.size(); ++i) {
       auto const& old = was.tickets[i];
       auto const& t = is.tickets[i];
-      if (!done_.before.has_place(old)) {
+      auto const has_followed =
+          done_.before.runs[t.run].versions_followed != done_.after.runs[t.run].versions_followed;
+      if (!done_.before.has_place(old) || !has_followed) {
         continue;
       }
       demand(old.latest.from.at > done_.began || t.latest.from.at == old.latest.from.at,
@@ -215,6 +217,7 @@ class activation_checker {
              "{} loses its seat without a reason", id);
       if (leaves_with_others(is, t)) {
         ++counts_.lost;
+        check_policy(id, old);
         continue;
       }
       auto const is_retimed = !is_same_journey(old.latest, t.latest);
@@ -223,12 +226,52 @@ class activation_checker {
       is_changed = is_changed || is_retimed || !keeps_seat(old, t);
       check_stations(id, old, t);
       check_fee(id, is, old, t);
+      check_connections(id, is, old, t);
     }
     auto const notices = is.schedule_notices - was.schedule_notices;
     demand(notices == (is_changed ? 1U : 0U), "{} is {} and gets {} notices", id,
            is_changed ? "affected" : "not affected", notices);
     for (auto i = std::size_t{0}; i < was.wishes.size(); ++i) {
       check_wish(id, was.wishes[i], is.wishes.empty() ? nullptr : &is.wishes.at(i));
+    }
+  }
+
+  void check_policy(order_id id, modelled_ticket const& lost) const {
+    demand(done_.on_conflict != conflict_policy::refuse,
+           "{} loses its place although conflicts were to be refused", id);
+    auto const& run = done_.after.runs[lost.run];
+    if (done_.on_conflict != conflict_policy::move || !run.replacements.empty()) {
+      return;
+    }
+    auto const& leg = lost.latest;
+    for (auto n = std::uint32_t{0}; n < done_.next.services.size(); ++n) {
+      auto const other = departure_id{.service = service_id{n}, .day = run.id.day};
+      auto const* const train = done_.next.running(other);
+      auto const* const opened = done_.after.find(other);
+      demand(other == run.id || train == nullptr || (opened != nullptr && opened->is_cancelled()) ||
+                 time_on(other.day, train->stops.front().departs_s) <= done_.ended ||
+                 std::chrono::abs(time_on(other.day, train->stops.front().departs_s) -
+                                  leg.from.at) > std::chrono::hours{8} ||
+                 !train->serves(leg.from.station.id, leg.to.station.id, 0, train->stops.size()),
+             "{} could be moved to {}, but no train is tried", id, other);
+    }
+  }
+
+  // Whoever can no longer make a connection may give back the whole journey.
+  void check_connections(order_id id,
+                         modelled_order const& order,
+                         modelled_ticket const& old,
+                         modelled_ticket const& t) const {
+    for (auto const& other : order.tickets) {
+      if (other.held.leg == t.held.leg || other.held.document != t.held.document ||
+          !done_.after.has_place(other) || is_same_journey(old.latest, t.latest)) {
+        continue;
+      }
+      auto const& feeder = other.held.leg < t.held.leg ? other : t;
+      auto const& onward = other.held.leg < t.held.leg ? t : other;
+      demand(feeder.latest.to.at <= onward.latest.from.at ||
+                 (feeder.is_fee_free && onward.is_fee_free),
+             "{} loses its connection and is not fee-free", id);
     }
   }
 
@@ -294,7 +337,9 @@ class activation_checker {
     }
     auto const& same =
         done_.after.runs[static_cast<std::size_t>(old_run - done_.before.runs.data())];
-    auto const is_untouched = !same.is_cancelled() && old_run->carries(was.from, was.to) &&
+    auto const seats = old_run->coaches.coaches.at(std::to_underlying(was.place_class)).seats;
+    auto const is_untouched = !same.is_cancelled() && seats >= was.prices.size() &&
+                              old_run->carries(was.from, was.to) &&
                               only_adds_stops(old_run->train, same.train) &&
                               same.coaches.coaches == old_run->coaches.coaches;
     demand(is_open || !is_untouched || was.closes_at <= done_.ended,

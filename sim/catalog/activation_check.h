@@ -10,6 +10,7 @@ struct finished_activation {
   sales_state const& before;
   sales_state const& after;
   plan const& next;
+  conflict_policy on_conflict{};
   instant began{};
   instant ended{};  // later than `began` if the process died in between
 };

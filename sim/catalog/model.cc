@@ -118,6 +118,7 @@ void model::fold(record const& r) {
   }
   if (auto const id = std::exchange(delayed_, std::nullopt)) {
     demand_free_after_delay(run_of(*id), r.at);
+    demand_offer_after_delay(run_of(*id), r.at);
   }
   auto notified = std::vector<order_id>{};
   for (auto const& one : r.events) {
@@ -150,17 +151,32 @@ leg_facts model::leg_on(modelled_run const& run, stop_index from, stop_index to)
   return plans_->at(run.named_by).leg(run.id, run.train, from, to);
 }
 
-void model::on(departure_opened const& e, instant) {
+void model::on(departure_opened const& e, instant at) {
   auto const* const train = in_force().running(e.departure);
   demand(train != nullptr, "{} is opened, but does not run", e.departure);
-  demand(now_.find_open(e.departure) == nullptr, "{} is opened twice", e.departure);
+
   demand(!e.route || has_route_of(*train, e.departure.day, *e.route),
          "{} is opened with another route", e.departure);
-  now_.runs.push_back({.id = e.departure,
-                       .train = *train,
-                       .named_by = now_.serial,
-                       .coaches = in_force().formations[train->formation],
-                       .runs_to = static_cast<stop_index>(train->stops.size() - 1)});
+  auto fresh = modelled_run{.id = e.departure,
+                            .train = *train,
+                            .named_by = now_.serial,
+                            .coaches = in_force().formations[train->formation],
+                            .runs_to = static_cast<stop_index>(train->stops.size() - 1)};
+  if (now_.find_open(e.departure) == nullptr) {
+    now_.runs.push_back(std::move(fresh));
+    return;
+  }
+  // A train that did not follow a version because it had set out opens afresh once it is empty.
+  auto& run = run_of(e.departure);
+  demand(std::min(run.starts(), fresh.starts()) <= at && !run.is_cancelled(), "{} is opened twice",
+         run.id);
+  if (run.train.stops.size() == train->stops.size()) {
+    fresh.runs_from = run.runs_from;
+    fresh.runs_to = run.runs_to;
+    fresh.was_shortened = run.was_shortened;
+    fresh.status = run.status;
+  }
+  run = std::move(fresh);
 }
 
 void model::on(departure_closed const& e, instant at) {
@@ -174,6 +190,8 @@ void model::on(departure_cancelled const& e, instant) {
   auto& run = run_of(e.departure);
   run.runs_to = run.runs_from;
   run.is_withdrawn = e.withdrawn;
+  run.versions_followed += e.withdrawn ? 1 : 0;
+  run.replacements = e.replacements;
 }
 
 void model::on(departure_shortened const& e, instant) {
@@ -223,6 +241,8 @@ void model::on(departure_revised const& e, instant at) {
   run.runs_to = e.runs_to;
   run.is_withdrawn = run.is_withdrawn && run.is_cancelled();
   run.status = e.status;
+  ++run.versions_followed;
+  run.replacements = e.replacements;
   on(seats_blocked{.departure = run.id, .blocks = e.blocks}, {});
   for (auto const& to : e.tickets) {
     auto& ticket = now_.orders.at(to.order).tickets.at(to.ticket);
@@ -260,6 +280,51 @@ void model::demand_free_after_delay(modelled_run const& run, instant at) const {
       demand(t.is_fee_free || parts > 1 || late < sale_limits{}.fee_free_delay,
              "{} is {} s late and not fee-free", id, late.count());
     }
+  }
+}
+
+void model::demand_offer_after_delay(modelled_run const& run, instant at) const {
+  for (auto const& [id, order] : now_.orders) {
+    for (auto const& feeder : order.tickets) {
+      if (&now_.runs[feeder.run] != &run || !now_.has_place(feeder)) {
+        continue;
+      }
+      auto const arrives = feeder.latest.to.at + run.status.delay_at(feeder.held.to);
+      for (auto const& onward : order.tickets) {
+        auto const& next = now_.runs[onward.run];
+        auto const is_missed =
+            onward.held.leg == feeder.held.leg + 1 && now_.has_place(onward) && !next.is_closed &&
+            onward.latest.from.station.id == feeder.latest.to.station.id &&
+            feeder.latest.to.at <= onward.latest.from.at &&
+            onward.latest.from.at + next.status.delay_at(onward.held.from) < arrives;
+        demand(!is_missed || arrives <= at || onward.is_fee_free,
+               "{} misses its connection and is not fee-free", id);
+      }
+    }
+  }
+}
+
+void model::demand_nobody_waits_in_vain(instant now) const {
+  for (auto const& [id, order] : now_.orders) {
+    for (auto const& wish : order.wishes) {
+      auto const* const run = now_.find_open(wish.departure);
+      auto const* const train = in_force().running(wish.departure);
+      if (order.is_paid && wish.closes_at > now && run != nullptr && train != nullptr &&
+          !run->status.sales_closed &&
+          std::min(run->starts(), time_on(run->id.day, train->stops.front().departs_s)) > now) {
+        demand(count_free(now_.taken_segments(*run, wish.place_class), wish.from, wish.to) <
+                   wish.prices.size(),
+               "{} waits for seats of {} that are free", id, run->id);
+      }
+    }
+  }
+}
+
+void model::on(payment_received const& e, instant) {
+  auto const id = order_id{e.payment.high, e.payment.low};
+  now_.orders.at(id).open_payment.reset();
+  if (e.pays_for && e.pays_for != id) {
+    paid_late_ = id;
   }
 }
 
@@ -330,6 +395,11 @@ void model::on(order_reserved const& e, instant at) {
     demand(is_same_journey(t.sold, offered), "{} is sold with other times than the timetable's",
            e.order);
     demand(t.sold.from.at > at, "{} is sold after its departure", e.order);
+  }
+  if (auto const expired = std::exchange(paid_late_, std::nullopt)) {
+    demand(std::ranges::equal(now_.orders.at(*expired).tickets, now_.orders.at(e.order).tickets,
+                              is_same_journey, &modelled_ticket::latest, &modelled_ticket::sold),
+           "a late payment for {} buys another journey", *expired);
   }
 }
 
@@ -432,10 +502,12 @@ void model::on(catalog_activated const& e, instant at) {
 
 void model::on(catalog_followed const&, instant at) {
   auto const done = std::exchange(activation_, std::nullopt).value();
-  last_impact_ = check_activation(
-      {.before = done.before, .after = now_, .next = in_force(), .began = done.at, .ended = at});
-  demand(last_impact_.lost == 0 || done.on_conflict != conflict_policy::refuse,
-         "tickets lose their places although conflicts were to be refused");
+  last_impact_ = check_activation({.before = done.before,
+                                   .after = now_,
+                                   .next = in_force(),
+                                   .on_conflict = done.on_conflict,
+                                   .began = done.at,
+                                   .ended = at});
 }
 
 }  // namespace chepiao::sim::catalog

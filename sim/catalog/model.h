@@ -27,6 +27,8 @@ struct modelled_run {
   bool is_closed = false;
   departure_status status{};
   std::vector<seat_block> blocks{};
+  std::size_t versions_followed = 0;
+  std::vector<departure_id> replacements{};  // named by the latest of them
 
   bool is_cancelled() const { return runs_from == runs_to; }
   bool carries(stop_index from, stop_index to) const { return runs_from <= from && to <= runs_to; }
@@ -52,6 +54,7 @@ struct modelled_order {
   std::vector<waiting_wish> wishes{};  // while it waits
   std::int64_t deposit = 0;            // likewise
   std::size_t schedule_notices = 0;
+  std::optional<payment_begun> open_payment{};  // at a provider; its id is the order's
 };
 
 struct sales_state {
@@ -89,6 +92,8 @@ class model {
   impact_counts const& last_impact() const { return last_impact_; }
   // What the railway should have by now: the prices of paid tickets, deposits and fees.
   std::int64_t money_kept() const;
+  // Checks that no request waits for seats that are free. Requires that the waitlist was served.
+  void demand_nobody_waits_in_vain(instant now) const;
 
  private:
   struct activation {
@@ -109,6 +114,8 @@ class model {
   void on(order_cancelled const& e, instant) { end_order(e.order); }
   void on(order_expired const& e, instant) { end_order(e.order); }
   void on(payment_captured const& e, instant) { now_.orders.at(e.order).is_paid = true; }
+  void on(payment_begun const& e, instant) { now_.orders.at(e.order).open_payment = e; }
+  void on(payment_received const&, instant);
   void on(tickets_refunded const&, instant);
   void on(tickets_changed const&, instant);
   void on(order_waitlisted const&, instant);
@@ -127,13 +134,16 @@ class model {
   void demand_fares(order_reserved const&) const;
   void demand_change_fee(exchange const&) const;
   void demand_free_after_delay(modelled_run const&, instant) const;
+  void demand_offer_after_delay(modelled_run const&, instant) const;
 
   std::vector<plan> const* plans_;
   sales_state now_;
   std::optional<activation> activation_;
   impact_counts last_impact_;
   std::int64_t fees_ = 0;
-  std::optional<departure_id> delayed_;  // by the record that is being folded
+  // Set within the record that is being folded.
+  std::optional<departure_id> delayed_;
+  std::optional<order_id> paid_late_;  // expired, and is bought again
 };
 
 }  // namespace chepiao::sim::catalog

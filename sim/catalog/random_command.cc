@@ -34,7 +34,8 @@ class command_source {
     auto const roll = random_.below(100);
     return roll < 42   ? hold()
            : roll < 50 ? join()
-           : roll < 82 ? pay()
+           : roll < 79 ? pay()
+           : roll < 82 ? notify_payment()
            : roll < 85 ? cancel()
            : roll < 93 ? refund()
                        : change();
@@ -227,9 +228,31 @@ class command_source {
 
   maybe_command pay() {
     auto const* const o = any_order(is_unpaid);
-    return o == nullptr ? maybe_command{}
-                        : drawn_command{pay_order{o->first, o->second.account},
-                                        fmt::format("pay {}", o->first)};
+    if (o == nullptr) {
+      return std::nullopt;
+    }
+    auto const& [id, order] = *o;
+    if (!order.open_payment && random_.percent(25)) {
+      return drawn_command{
+          begin_payment{id, order.account, payment_method::stripe, {id.high, id.low}},
+          fmt::format("begin to pay {}", id)};
+    }
+    return order.open_payment
+               ? maybe_command{}
+               : drawn_command{pay_order{id, order.account}, fmt::format("pay {}", id)};
+  }
+
+  // Often after the hold has expired.
+  maybe_command notify_payment() {
+    auto const* const o =
+        any_order([](modelled_order const& one) { return one.open_payment.has_value(); });
+    if (o == nullptr) {
+      return std::nullopt;
+    }
+    auto const& begun = *o->second.open_payment;
+    return drawn_command{
+        take_payment{begun.payment, begun.amount, begun.money, to_text(begun.payment)},
+        fmt::format("the provider has the money for {}", o->first)};
   }
 
   maybe_command cancel() {

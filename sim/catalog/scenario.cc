@@ -161,6 +161,10 @@ class scenario {
         note(change->cause == refund_cause::disruption ? "orders moved" : "orders changed");
       } else if (std::holds_alternative<order_granted>(one)) {
         note("waitlist requests served");
+      } else if (auto const* const paid = std::get_if<payment_received>(&one);
+                 paid != nullptr && paid->pays_for) {
+        note(paid->pays_for->low == paid->payment.low ? "payments in time"
+                                                      : "late payments that buy again");
       }
     }
   }
@@ -200,11 +204,11 @@ class scenario {
     }
     auto const roll = random_.below(100);
     if (roll < 68 || (is_first_release_ && roll >= 74)) {
-      ask(draw_sale(model_.state(), seen_plan(), random_), true);
+      ask(draw_sale(model_.state(), seen_plan(), random_));
     } else if (roll < 74) {
       pass_time();
     } else if (roll < 85) {
-      ask(draw_operation(model_.state(), seen_plan(), random_), false);
+      ask(draw_operation(model_.state(), seen_plan(), random_));
     } else if (roll < 99) {
       activate_random_version();
     } else {
@@ -231,13 +235,14 @@ class scenario {
     say(fmt::format("it is {}", to_rfc3339(clock_, seconds{8 * 3600})));
   }
 
-  void ask(std::optional<drawn_command> const& drawn, bool is_sale) {
+  void ask(std::optional<drawn_command> const& drawn) {
     if (!drawn) {
       return;
     }
     say(drawn->text);
     ++out_.commands;
     server_->prepare();
+    model_.demand_nobody_waits_in_vain(server_->now());
     auto const& body = drawn->body;
     auto const decided = server_->state().decide({.identity = {}, .body = body}, server_->now());
     if (!decided) {
@@ -248,7 +253,7 @@ class scenario {
       return;
     }
     asked_ = decided->happened ? &body : nullptr;
-    if (is_sale) {
+    if (decided->answer) {
       auto const identity = command_identity{.id = {random_.next_digest()}, .digest = {}};
       server_->decide(command_request{.asked = {.identity = identity, .body = body},
                                       .tell = [this](result<reply> const& answer) {
