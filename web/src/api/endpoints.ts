@@ -1,6 +1,6 @@
 import { get, getBlob, getText, patch, post, postAnonymously, put, remove, url } from './client'
 import type {
-  AskingDevice, Challenge, ChannelReceipt, Departure, DeviceSignIn, EmailWish, FactorEnrolment, FactorSecret, Farewell, InvoiceBuyer, Invoices, Journey,
+  Alert, AskingDevice, Challenge, ChannelReceipt, Departure, DeviceSignIn, EmailWish, FactorEnrolment, FactorSecret, Farewell, InvoiceBuyer, Invoices, Journey,
   KnownTraveller, LetterProof, Me, NewAccount, NewChange, NewNotificationChannel, NewOrder, NewPassenger, NewSession, NewWaiting, NewWatchJob, Notices, NotificationChannel, NotificationChannels, OpenSession, Order, OrderQuote, Payment, PaymentMethod, Permissions, Phone,
   ProviderReturn, ProviderSession, ProviderSignIn, Quote, Receipt, Sale, SaleEntry, SeatMap, Session, Settings, Statement, Stations, WatchJob,
 } from './types'
@@ -21,6 +21,8 @@ export const api = {
   // With changes, only what can be booked.
   planned: (query: Stretch & { date: string; changes: number }, signal?: AbortSignal) =>
     get<{ journeys: Journey[]; more?: boolean }>('/journeys', { ...query, only_available: 'true' }, signal),
+  alerts: (query: Stretch & { date: string }, signal?: AbortSignal) =>
+    get<{ alerts: Alert[] }>('/alerts', { ...query }, signal).then(({ alerts }) => alerts),
   departure: (id: string) => get<Departure>(`/departures/${segment(id)}`),
   seats: (id: string, query: Stretch & { class: string }) =>
     get<SeatMap>(`/departures/${segment(id)}/seats`, { ...query }),

@@ -1,6 +1,6 @@
 import { get, getTextPage, post, put, remove } from './client'
 import type {
-  ApiClient, Boarding, BoardingTicket, ClientSecret, ClosedDays, DepartureRun, Formation, Grant, Job, LettersPage, LetterStatus, LogbookCheckpoint, LogbookPage,
+  ApiClient, BlockSeats, Boarding, BoardingTicket, ClientSecret, ClosedDays, DepartureRun, Formation, Grant, Job, LettersPage, LetterStatus, LogbookCheckpoint, LogbookPage,
   NewGrant, NewSale, Order, Passengers, Payouts, Role, Roles, Sale, ServiceFailure, Waiver, WatchedAccount,
 } from './types'
 
@@ -13,6 +13,11 @@ export const staffApi = {
     post<DepartureRun>(`/admin/departures/${segment(id)}/shorten`, { from, to, move_to: moveTo }),
   restockRun: (id: string, formation: string, moveTo: string[]) =>
     post<DepartureRun>(`/admin/departures/${segment(id)}/restock`, { formation, move_to: moveTo }),
+  delayRun: (id: string, from: string, minutes: number) => post<DepartureRun>(`/admin/departures/${segment(id)}/delay`, { from, minutes }),
+  setPlatform: (id: string, station: string, platform: string) =>
+    post<DepartureRun>(`/admin/departures/${segment(id)}/platform`, { station, platform }),
+  blockSeats: (id: string, how: 'block' | 'release', seats: BlockSeats) => post<DepartureRun>(`/admin/departures/${segment(id)}/${how}`, seats),
+  switchSales: (id: string, how: 'close' | 'open') => post<DepartureRun>(`/admin/departures/${segment(id)}/${how}`, {}),
   boarding: (id: string) => get<Boarding>(`/admin/departures/${segment(id)}/boarding`),
   // A gate that serves one departure takes no tickets for others.
   checkIn: (barcode: string, key: string, departure?: string) =>

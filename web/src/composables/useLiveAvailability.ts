@@ -1,17 +1,17 @@
 import { computed, onScopeDispose, reactive, toValue, watch, type MaybeRefOrGetter } from 'vue'
 import { api } from '@/api/endpoints'
-import type { AvailabilityEvent, ClassOffer, Journey } from '@/api/types'
+import type { AvailabilityEvent, ClassOffer, Journey, Leg } from '@/api/types'
 import { legOffers } from '@/features/journey/legOffers'
 
-// The classes of each leg of a journey with counts that follow the sale while `journey` is given.
+// The classes of each leg of a journey and its status, which follow the sale while `journey` is given.
 export function useLiveAvailability(journey: MaybeRefOrGetter<Journey | undefined>) {
-  const counts = reactive(new Map<number, Map<string, number>>())
+  const latest = reactive(new Map<number, AvailabilityEvent>())
   let streams: EventSource[] = []
 
   function close() {
     for (const stream of streams) stream.close()
     streams = []
-    counts.clear()
+    latest.clear()
   }
 
   function follow(next: Journey | undefined) {
@@ -19,8 +19,7 @@ export function useLiveAvailability(journey: MaybeRefOrGetter<Journey | undefine
     streams = (next?.legs ?? []).map(({ departure_id, from, to }, index) => {
       const stream = new EventSource(api.availabilityUrl(departure_id, { from: from.code, to: to.code }))
       stream.addEventListener('availability', (event) => {
-        const { classes } = JSON.parse((event as MessageEvent<string>).data) as AvailabilityEvent
-        counts.set(index, new Map(classes.map((offer) => [offer.class, offer.available])))
+        latest.set(index, JSON.parse((event as MessageEvent<string>).data) as AvailabilityEvent)
       })
       return stream
     })
@@ -30,11 +29,16 @@ export function useLiveAvailability(journey: MaybeRefOrGetter<Journey | undefine
   watch(legKey, () => follow(toValue(journey)), { immediate: true })
   onScopeDispose(close)
 
-  const live = computed(() => counts.size > 0 && counts.size === toValue(journey)?.legs.length)
+  const live = computed(() => latest.size > 0 && latest.size === toValue(journey)?.legs.length)
   const classesOf = (of: Journey, index: number): ClassOffer[] => {
-    const now = counts.get(index)
-    return legOffers(of, index).map((offer) => (now ? { ...offer, available: now.get(offer.class) ?? 0 } : offer))
+    const now = latest.get(index)?.classes
+    return legOffers(of, index).map((offer) => (now ? { ...offer, available: now.find((each) => each.class === offer.class)?.available ?? 0 } : offer))
   }
+  const legsOf = (of: Journey): Leg[] =>
+    of.legs.map((leg, index) => {
+      const { status, expected_departs_at, expected_arrives_at, departure_platform, sales_closed } = latest.get(index) ?? leg
+      return { ...leg, status, expected_departs_at, expected_arrives_at, departure_platform, sales_closed }
+    })
 
-  return { live, classesOf }
+  return { live, classesOf, legsOf }
 }

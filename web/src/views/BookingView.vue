@@ -9,6 +9,8 @@ import AssumedNote from '@/features/journey/AssumedNote.vue'
 import ClassTile from '@/features/journey/ClassTile.vue'
 import { departsAt } from '@/features/journey/journeyFilter'
 import LegHeading from '@/features/journey/LegHeading.vue'
+import { isSold } from '@/features/journey/legOffers'
+import LegState from '@/features/journey/LegState.vue'
 import JourneyTimes from '@/features/journey/JourneyTimes.vue'
 import BookingSummary from '@/features/order/BookingSummary.vue'
 import { useHold } from '@/features/order/useHold'
@@ -31,14 +33,15 @@ const blankPicks = (): SeatChoice[][] => journey.value?.legs.map(() => []) ?? []
 const picks = ref(blankPicks())
 
 const opensAt = useSaleStart(() => journey.value?.legs ?? [])
-const { classesOf } = useLiveAvailability(journey)
+const { classesOf, legsOf } = useLiveAvailability(journey)
+const legs = computed(() => (journey.value ? legsOf(journey.value) : []))
 const classes = computed(() => journey.value?.legs.map((_, index) => (journey.value ? classesOf(journey.value, index) : [])) ?? [])
 const offers = computed(() => classes.value.map((known, index) => known.find((offer) => offer.class === draft.chosen?.classes[index])))
 
 // Too few seats for everybody: what is left to do is to wait.
 const waits = computed(() => {
   const offer = offers.value[0]
-  return journey.value?.legs.length === 1 && (offer?.available ?? 1) < draft.passengers.length && !!offer?.price
+  return legs.value.length === 1 && legs.value.every(isSold) && (offer?.available ?? 1) < draft.passengers.length && !!offer?.price
 })
 const mayStand = computed(() => offers.value[0]?.standing !== undefined)
 const waiting = ref<HowToWait>({ cutOff: '6h', standing: false, addedTrains: false })
@@ -85,9 +88,11 @@ async function leave(order: Order) {
         <section class="card p-4 sm:p-6">
           <p class="mb-3 text-muted">{{ dayText(dayOf(departsAt(journey)), 'long') }}</p>
           <JourneyTimes :journey="journey" class="max-w-xl" />
-          <template v-for="(leg, index) in journey.legs" :key="leg.departure_id">
+          <template v-for="(leg, index) in legs" :key="leg.departure_id">
             <LegHeading v-if="journey.legs.length > 1" :journey="journey" :index="index" />
+            <LegState :leg="leg" class="mt-2" />
             <div
+              v-if="isSold(leg)"
               role="group"
               :aria-label="journey.legs.length > 1 ? `${$t('booking.class')} ${leg.service}` : $t('booking.class')"
               class="grid grid-cols-2 gap-2 sm:grid-cols-3"

@@ -4,6 +4,7 @@ import { useRoute, useRouter } from 'vue-router'
 import { api } from '@/api/endpoints'
 import type { Journey } from '@/api/types'
 import { useLoad } from '@/composables/useLoad'
+import AlertList from '@/features/journey/AlertList.vue'
 import JourneyList from '@/features/journey/JourneyList.vue'
 import DateStrip from '@/features/search/DateStrip.vue'
 import SearchSummary from '@/features/search/SearchSummary.vue'
@@ -44,6 +45,8 @@ const { data: found, problem, pending, load } = useLoad(async (signal) => {
   ])
   return { journeys: [...direct, ...(planned?.journeys.filter(({ legs }) => legs.length > 1) ?? [])], more: planned?.more }
 })
+// The trains are shown also when the alerts cannot be loaded.
+const alerts = useLoad((signal) => api.alerts(query.value, signal).catch(() => []))
 const journeys = computed(() => found.value?.journeys)
 
 watch(
@@ -52,6 +55,7 @@ watch(
     if (route.name !== 'journeys') return
     void ends.load()
     void load()
+    void alerts.load()
   },
   { immediate: true },
 )
@@ -77,6 +81,7 @@ function choose(journey: Journey, classes: string[]) {
       @update:model-value="search({ date: $event })"
     />
     <UiChip :pressed="changes" @click="search({ changes: !changes })">{{ $t('search.withChanges') }}</UiChip>
+    <AlertList v-if="!problem && !alerts.pending.value" :alerts="alerts.data.value ?? []" />
     <template v-if="problem">
       <UiProblem :problem="problem" :retry="problem.suggestions ? undefined : load" />
       <PlaceSuggestions

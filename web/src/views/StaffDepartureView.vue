@@ -6,6 +6,7 @@ import type { DepartureRun } from '@/api/types'
 import { useLoad } from '@/composables/useLoad'
 import { useLoadUntil } from '@/composables/useLoadUntil'
 import RunChangeDialog, { type RunChange } from '@/features/staff/RunChangeDialog.vue'
+import RunDay from '@/features/staff/RunDay.vue'
 import RunFacts from '@/features/staff/RunFacts.vue'
 import { dayText } from '@/i18n/format'
 import { useAccessStore } from '@/stores/access'
@@ -45,6 +46,7 @@ function changed(now: DepartureRun) {
         <span v-if="timetable.data.value" class="ms-2 text-xl font-normal text-muted">{{ dayText(timetable.data.value.date, 'long') }}</span>
       </h1>
       <RunFacts :run="run" />
+      <RunDay v-if="run.status === 'runs' || run.status === 'shortened'" :run="run" @changed="run = $event" />
       <div class="flex flex-wrap gap-x-6">
         <RouterLink
           v-if="access.may('getBoarding')"

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { useId } from 'vue'
+import { computed, useId } from 'vue'
 import type { Journey } from '@/api/types'
 import { useLiveAvailability } from '@/composables/useLiveAvailability'
 import { useSaleStart } from '@/composables/useSaleStart'
@@ -8,6 +8,8 @@ import CheapestTile from './CheapestTile.vue'
 import ClassTile from './ClassTile.vue'
 import JourneyLegs from './JourneyLegs.vue'
 import JourneyTimes from './JourneyTimes.vue'
+import { isSold } from './legOffers'
+import LegState from './LegState.vue'
 import StopList from './StopList.vue'
 
 const { journey, open } = defineProps<{ journey: Journey; open: boolean }>()
@@ -15,14 +17,17 @@ defineEmits<{ toggle: []; choose: [classes: string[]] }>()
 
 const stopsId = useId()
 const opensAt = useSaleStart(() => journey.legs)
-const { live, classesOf } = useLiveAvailability(() => (open ? journey : undefined))
+const { live, classesOf, legsOf } = useLiveAvailability(() => (open ? journey : undefined))
+const legs = computed(() => legsOf(journey))
+const cancelled = computed(() => legs.value.some(({ status }) => status === 'cancelled'))
 </script>
 
 <template>
   <article class="card p-4 sm:p-5" :aria-label="journey.legs.map((leg) => leg.service).join(' · ')">
     <div class="grid gap-x-8 gap-y-4 md:grid-cols-[minmax(17rem,5fr)_6fr]">
       <div>
-        <JourneyTimes :journey="journey" />
+        <JourneyTimes :journey="journey" :class="{ 'text-muted [&_.board-time]:line-through': cancelled }" />
+        <LegState v-for="leg in legs" :key="leg.departure_id" :leg="leg" :named="legs.length > 1" class="mt-2" />
         <button
           type="button"
           :aria-expanded="open"
@@ -37,7 +42,10 @@ const { live, classesOf } = useLiveAvailability(() => (open ? journey : undefine
           <span aria-hidden="true" class="me-1 inline-block size-2 animate-pulse rounded-full bg-rail" />{{ $t('journey.live') }}
         </span>
       </div>
-      <div v-if="journey.legs.length > 1" class="grid content-start gap-3 sm:grid-cols-[1fr_auto]">
+      <p v-if="!legs.every(isSold)" class="self-start rounded-[10px] bg-paper px-4 py-3 text-muted">
+        {{ $t(cancelled ? 'leg.cancelled' : 'journey.salesClosedText') }}
+      </p>
+      <div v-else-if="journey.legs.length > 1" class="grid content-start gap-3 sm:grid-cols-[1fr_auto]">
         <JourneyLegs :journey="journey" />
         <CheapestTile :cheapest="journey.cheapest" :opens-at="opensAt" @choose="$emit('choose', journey.cheapest?.classes ?? [])" />
       </div>

@@ -3,7 +3,7 @@ import { computed, shallowRef } from 'vue'
 import { api } from '@/api/endpoints'
 import type { Departure, Leg } from '@/api/types'
 import { useAsyncAction } from '@/composables/useAsyncAction'
-import { clockTime } from '@/i18n/format'
+import { clockTime, duration, minutesBetween } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 import UiProblem from '@/ui/UiProblem.vue'
 import UiSpinner from '@/ui/UiSpinner.vue'
@@ -21,7 +21,10 @@ const stops = computed(() => {
   const calls = departure.value?.stops ?? []
   const from = calls.findIndex((stop) => stop.code === leg.from.code && stop.departs_at === leg.departs_at)
   const to = calls.findIndex((stop) => stop.code === leg.to.code && stop.arrives_at === leg.arrives_at)
-  return calls.map((stop, index) => ({ ...stop, index, ridden: index >= from && index <= to, ends: index === from || index === to }))
+  return calls.map((stop, index) => ({
+    ...stop, index, ridden: index >= from && index <= to, ends: index === from || index === to,
+    delay: minutesBetween(stop.departs_at ?? stop.arrives_at ?? '', stop.expected_departs_at ?? stop.expected_arrives_at ?? ''),
+  }))
 })
 </script>
 
@@ -45,7 +48,12 @@ const stops = computed(() => {
             :class="[stop.ridden ? 'border-rail' : 'border-line-strong', { '!bg-rail': stop.ends }]"
           />
         </span>
-        <span :class="{ 'font-semibold': stop.ends }">{{ placeName(stop) }}</span>
+        <span class="flex flex-wrap items-baseline gap-x-2">
+          <span :class="{ 'font-semibold': stop.ends }">{{ placeName(stop) }}</span>
+          <span v-if="stop.status === 'cancelled'" class="text-sm text-danger">{{ $t('leg.badges.cancelled') }}</span>
+          <span v-else-if="stop.status === 'delayed'" class="text-sm text-warn">{{ $t('journey.late', { delay: duration(stop.delay) }) }}</span>
+          <span v-if="stop.platform" class="text-sm text-muted">{{ $t('journey.platform', { platform: stop.platform }) }}</span>
+        </span>
       </li>
     </ol>
   </div>

@@ -1,15 +1,16 @@
 import { describe, expect, it } from 'vitest'
 import type { Journey } from '@/api/types'
+import { sampleLeg } from '@/test-samples'
 import { filtered, noFilter, sorted } from './journeyFilter'
 
 interface Sketch { at: string; minutes: number; kind: string; price: number | null; left: number }
 
 const place = { code: 'A', name: 'A', name_en: 'A' }
 const journey = ({ at, minutes, kind, price, left }: Sketch): Journey => ({
-  legs: [{
+  legs: [sampleLeg({
     departure_id: at, service: kind + at, numbers: [], kind, from: place, to: place, distance_km: null, duration_minutes: minutes,
     departs_at: `2026-11-22T${at}:00+08:00`, arrives_at: '2026-11-22T23:59:00+08:00',
-  }],
+  })],
   classes: [{ class: 'second', name: '', name_en: '', available: left, price: price === null ? null : { amount: price, currency: 'CNY' } }],
   duration_minutes: minutes, fares_assumed: false, formation_assumed: false,
 })

@@ -1,6 +1,6 @@
 import type { Journey } from '@/api/types'
 import { clockTime } from '@/i18n/format'
-import { legOffers, sellable } from './legOffers'
+import { isSold, legOffers, sellable } from './legOffers'
 
 export type SortBy = 'departure' | 'duration' | 'price'
 export type Period = 'dawn' | 'forenoon' | 'afternoon' | 'evening'
@@ -37,9 +37,9 @@ export function filtered(journeys: readonly Journey[], { kinds, periods, classes
   return journeys.filter((journey) => {
     if (kinds.length && !journey.legs.every((leg) => kinds.includes(leg.kind))) return false
     if (periods.length && !periods.includes(periodOf(journey))) return false
-    return journey.legs.every((_, index) => {
+    return journey.legs.every((leg, index) => {
       const wanted = legOffers(journey, index).filter((offer) => !classes.length || classes.includes(offer.class))
-      return wanted.length > 0 && (!onlyAvailable || wanted.some(sellable))
+      return wanted.length > 0 && (!onlyAvailable || (isSold(leg) && wanted.some(sellable)))
     })
   })
 }

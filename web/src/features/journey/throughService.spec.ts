@@ -1,12 +1,13 @@
 import { mount } from '@vue/test-utils'
 import { expect, it } from 'vitest'
 import type { Journey, Leg } from '@/api/types'
+import { sampleLeg } from '@/test-samples'
 import JourneyLegs from './JourneyLegs.vue'
 import JourneyTimes from './JourneyTimes.vue'
 import LegHeading from './LegHeading.vue'
 
 const station = (index: number) => ({ code: `S${index}`, name: `Stop ${index}`, name_en: `Stop ${index}` })
-const leg = (index: number): Leg => ({
+const leg = (index: number): Leg => sampleLeg({
   departure_id: `${index}-20261122`, service: `10${index}`, numbers: [], kind: 'R', from: station(index), to: station(index + 1),
   departs_at: `2026-11-22T1${index}:00:00+08:00`, arrives_at: `2026-11-22T1${index}:40:00+08:00`, distance_km: null, duration_minutes: 40, classes: [],
 })

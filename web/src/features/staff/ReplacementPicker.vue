@@ -3,6 +3,7 @@ import { computed, ref, watch } from 'vue'
 import { api } from '@/api/endpoints'
 import type { Leg } from '@/api/types'
 import { useLoad } from '@/composables/useLoad'
+import { isSold } from '@/features/journey/legOffers'
 import DateStrip from '@/features/search/DateStrip.vue'
 import { clockTime, dayOf, dayText } from '@/i18n/format'
 import { useSettingsStore } from '@/stores/settings'
@@ -22,7 +23,7 @@ const date = ref(store.clampDate(day))
 const { data: offered, problem, pending, load } = useLoad(async (signal) => {
   const journeys = await api.journeys({ from, to, date: date.value }, signal)
   const free = journeys.filter(({ classes }) => classes.some(({ available }) => available > 0))
-  return free.flatMap(({ legs }) => legs).filter(({ departure_id: id }) => id !== except)
+  return free.flatMap(({ legs }) => legs).filter((leg) => leg.departure_id !== except && isSold(leg))
 })
 watch(date, () => void load(), { immediate: true })
 

@@ -12,6 +12,7 @@ const { problem, load } = useLoad(async () => {
 })
 void load()
 
+const titles: Partial<Record<ServiceFailure['service'], string>> = { sign_on: 'staff.failures.signOn', gtfs_realtime: 'staff.failures.realtime' }
 const when = (instant: string) => `${dayText(dayOf(instant))} ${clockTime(instant)}`
 </script>
 
@@ -22,7 +23,7 @@ const when = (instant: string) => `${dayText(dayOf(instant))} ${clockTime(instan
     <ul class="divide-y divide-line">
       <li v-for="each in failures" :key="`${each.service} ${each.operation} ${each.reason}`" class="space-y-1 py-3 last:pb-0">
         <p class="font-medium">
-          {{ each.service === 'sign_on' ? $t('staff.failures.signOn') : $t(`payment.methods.${each.service}`) }}
+          {{ $t(titles[each.service] ?? `payment.methods.${each.service}`) }}
           <span class="ms-2 text-sm font-normal text-muted">
             {{ $t('staff.failures.seen', { count: each.count, time: when(each.last_at) }, each.count) }}
           </span>

@@ -1,0 +1,32 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import type { Leg } from '@/api/types'
+import { clockTime, duration, minutesBetween } from '@/i18n/format'
+import { isSold } from './legOffers'
+
+// How a leg runs on the day. Shows nothing for a train that is on time, on sale and has no platform yet.
+// `named`: with the train's number, among other legs.
+const { leg } = defineProps<{ leg: Leg; named?: boolean }>()
+
+// That of the departure comes first, because people decide by it when to be at the station.
+const delay = computed(() => minutesBetween(leg.departs_at, leg.expected_departs_at) || minutesBetween(leg.arrives_at, leg.expected_arrives_at))
+</script>
+
+<template>
+  <p v-if="leg.status === 'delayed' || !isSold(leg) || leg.departure_platform" class="flex flex-wrap items-center gap-x-2 gap-y-1 text-sm">
+    <span v-if="named" class="font-semibold">{{ leg.service }}</span>
+    <span v-if="leg.status === 'cancelled'" class="rounded-full bg-danger-soft px-2.5 py-0.5 font-semibold text-danger">
+      {{ $t('leg.badges.cancelled') }}
+    </span>
+    <template v-if="leg.status === 'delayed'">
+      <span class="rounded-full bg-warn-soft px-2.5 py-0.5 font-semibold text-warn">{{ $t('journey.late', { delay: duration(delay) }) }}</span>
+      <span class="text-warn">
+        {{ $t('journey.expected', { times: `${clockTime(leg.expected_departs_at)}–${clockTime(leg.expected_arrives_at)}` }) }}
+      </span>
+    </template>
+    <span v-if="leg.sales_closed" class="rounded-full bg-paper px-2.5 py-0.5 font-semibold">{{ $t('journey.salesClosed') }}</span>
+    <span v-if="leg.departure_platform" class="rounded-full bg-rail-soft px-2.5 py-0.5 wrap-anywhere text-rail-deep">
+      {{ $t('journey.platform', { platform: leg.departure_platform }) }}
+    </span>
+  </p>
+</template>
