@@ -24,6 +24,10 @@ std::size_t day_position(service_day day) {
 struct availability::slot {
   std::atomic<free_counts const*> current{nullptr};
   std::shared_ptr<free_counts const> owner;
+  // For a day that is a multiple of kDays away, such as one that staff cancelled months ahead.
+  std::atomic<slot*> next{nullptr};
+
+  bool holds(service_day day) const { return owner != nullptr && owner->day() == day; }
 };
 
 struct availability::table {
@@ -64,9 +68,13 @@ availability::slot& availability::make_slot(departure_id id) {
 }
 
 free_counts const* availability::find(departure_id id) const {
-  auto const* const place = slot_of(id);
-  auto const* counts = place != nullptr ? place->current.load(std::memory_order_acquire) : nullptr;
-  return counts != nullptr && counts->day() == id.day ? counts : nullptr;
+  for (auto const* at = slot_of(id); at != nullptr; at = at->next.load(std::memory_order_acquire)) {
+    auto const* const counts = at->current.load(std::memory_order_acquire);
+    if (counts != nullptr && counts->day() == id.day) {
+      return counts;
+    }
+  }
+  return nullptr;
 }
 
 std::uint64_t availability::version(departure_id id) const {
@@ -87,22 +95,30 @@ std::vector<departure_id> availability::published_on(service_day day) const {
 
 void availability::publish(departure_id id, std::shared_ptr<free_counts const> counts) {
   CHECK(counts != nullptr && counts->day() == id.day);
-  auto& place = make_slot(id);
-  // Recovery may fold an older departure after a newer one.
-  if (place.owner == counts || (place.owner != nullptr && place.owner->day() > id.day)) {
+  auto const is_new = find(id) == nullptr;
+  auto* place = &make_slot(id);
+  while (is_new ? place->owner != nullptr : !place->holds(id.day)) {
+    if (place->next.load(std::memory_order_relaxed) == nullptr) {
+      place->next.store(services_.emplace_back(std::make_unique<slot[]>(1)).get(),
+                        std::memory_order_release);
+    }
+    place = place->next.load(std::memory_order_relaxed);
+  }
+  if (place->owner == counts) {
     return;
   }
-  place.current.store(counts.get(), std::memory_order_release);
-  if (auto before = std::exchange(place.owner, std::move(counts))) {
+  place->current.store(counts.get(), std::memory_order_release);
+  if (auto before = std::exchange(place->owner, std::move(counts))) {
     retired_.push_back({.counts = std::move(before)});
   }
 }
 
 void availability::withdraw(departure_id id) {
-  auto* const place = slot_of(id);
-  if (place != nullptr && place->owner != nullptr && place->owner->day() == id.day) {
-    place->current.store(nullptr, std::memory_order_release);
-    retired_.push_back({.counts = std::exchange(place->owner, nullptr)});
+  for (auto* at = slot_of(id); at != nullptr; at = at->next.load(std::memory_order_relaxed)) {
+    if (at->holds(id.day)) {
+      at->current.store(nullptr, std::memory_order_release);
+      retired_.push_back({.counts = std::exchange(at->owner, nullptr)});
+    }
   }
 }
 

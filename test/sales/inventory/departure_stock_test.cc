@@ -205,6 +205,23 @@ TEST(availability, knows_a_departure_only_on_its_own_day) {
   EXPECT_EQ(seats.find({service_id{30}, service_day{20'000}}), nullptr);
 }
 
+TEST(availability, keeps_departures_64_days_apart) {
+  auto seats = availability{1};
+  auto const soon = departure_id{service_id{0}, service_day{20'000}};
+  auto const later = departure_id{soon.service, soon.day + 64};
+  auto const counts_of = [](departure_id id) {
+    return std::make_shared<free_counts const>(id.day, 1, std::vector<free_counts::class_shape>{});
+  };
+  seats.publish(soon, counts_of(soon));
+  seats.publish(later, counts_of(later));
+  EXPECT_NE(seats.find(soon), nullptr);
+  seats.withdraw(soon);
+  auto const replaced = counts_of(later);
+  seats.publish(later, replaced);
+  EXPECT_EQ(seats.find(soon), nullptr);
+  EXPECT_EQ(seats.find(later), replaced.get());
+}
+
 TEST(availability, grows_for_added_services) {
   auto seats = availability{0};
   auto const stock = stock_of(2, 5);
