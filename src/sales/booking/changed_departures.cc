@@ -10,6 +10,7 @@
 #include "sales/booking/book.h"
 #include "sales/booking/check_leg.h"
 #include "sales/booking/recorded_route.h"
+#include "sales/booking/same_services.h"
 #include "sales/booking/successors.h"
 
 namespace chepiao {
@@ -103,15 +104,22 @@ void attach_wishes(book const& b, std::vector<changed_departure>& changed) {
 
 }  // namespace
 
-std::vector<changed_departure> changed_departures(book const& b, timetable const& schedule) {
+std::vector<changed_departure> changed_departures(
+    book const& b, timetable const& schedule, std::optional<followed_timetable> const& followed) {
   auto out = std::vector<changed_departure>{};
   auto not_running = std::vector<departure_row const*>{};
   auto comparer = route_comparer{schedule};
+  auto const is_same = followed ? same_services(followed->schedule, schedule) : std::vector<bool>{};
+  auto const is_known_unchanged = [&](departure_row const& row) {
+    return followed && !row.withdrawn && is_same[position(row.id.service)] &&
+           followed->schedule.runs(row.id) && !std::ranges::binary_search(followed->except, row.id);
+  };
   b.visit_departures([&](departure_row const& row) {
-    if (!row.stock || recorded_route(row) == nullptr) {
+    auto const runs = schedule.runs(row.id);
+    if (!row.stock || (runs && is_known_unchanged(row)) || recorded_route(row) == nullptr) {
       return;
     }
-    if (!schedule.runs(row.id)) {
+    if (!runs) {
       not_running.push_back(&row);
     } else if (row.withdrawn || !comparer.is_unchanged(*schedule.find(row.id.service), row)) {
       out.push_back({.id = row.id, .run_by = row.id.service});

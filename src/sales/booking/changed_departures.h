@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <vector>
 
 #include "catalog/timetable/timetable.h"
@@ -22,8 +23,16 @@ struct changed_departure {
   std::vector<wish_ref> wishes{};    // of the waitlist, for this departure
 };
 
+// A timetable that the open departures are known to agree with, where they run in it.
+struct followed_timetable {
+  timetable const& schedule;
+  std::span<departure_id const> except;  // rising
+};
+
 // In order of id. Departures without a recorded route are left out, since there is nothing to
-// compare. A departure that has followed the timetable is not listed again.
-std::vector<changed_departure> changed_departures(book const&, timetable const&);
+// compare. A departure that has followed the timetable is not listed again. `followed` does not
+// change the result: it spares comparing the departures of services that stay as they are.
+std::vector<changed_departure> changed_departures(
+    book const&, timetable const&, std::optional<followed_timetable> const& followed = {});
 
 }  // namespace chepiao

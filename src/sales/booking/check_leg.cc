@@ -1,5 +1,6 @@
 #include "sales/booking/check_leg.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "sales/booking/recorded_route.h"
@@ -15,7 +16,7 @@ bool carries(service const& train, stretch s) {
 }
 
 // A train that has set out does not follow every catalog version, and the timetable would then
-// promise other times or seats than it has.
+// promise another number, times or seats than it has.
 bool keeps_an_older_run(timetable const& schedule,
                         service const& train,
                         departure_row const& row,
@@ -26,7 +27,12 @@ bool keeps_an_older_run(timetable const& schedule,
   }
   auto const has_left =
       recorded_departure(row, {}) <= now || schedule.departs_at(train, row.id.day, {}) <= now;
-  return has_left && (is_stale || !has_recorded_times(schedule, train, row));
+  auto const has_same_rights = [](itinerary_stop const& stop, call const& at) {
+    return stop.boards == at.boards && stop.alights == at.alights;
+  };
+  return has_left && (is_stale || !has_recorded_times(schedule, train, row) ||
+                      row.route.run->numbers != train.numbers ||
+                      !std::ranges::equal(row.route.run->stops, train.calls, has_same_rights));
 }
 
 }  // namespace

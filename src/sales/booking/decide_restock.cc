@@ -5,6 +5,7 @@
 #include "sales/booking/check_operation.h"
 #include "sales/booking/decide.h"
 #include "sales/booking/opening.h"
+#include "sales/booking/recorded_route.h"
 #include "sales/booking/seating.h"
 
 namespace chepiao {
@@ -28,13 +29,16 @@ result<outcome> decide(book const& b, sale const& s, restock_departure const& as
   if (train == nullptr) return refuse(refusal_code::unknown_departure, "departure_id");
   if (there.is_outdated) return refuse(refusal_code::not_on_sale, "departure_id");
   // On the way, some have arrived already, and nobody would know who lost a seat.
-  if (schedule.departs_at(*train, asked.departure.day, there.runs_from) <= now) {
+  auto const* const row = there.events.empty() ? b.find(asked.departure) : nullptr;
+  auto const leaves = row != nullptr && recorded_route(*row) != nullptr
+                          ? recorded_departure(*row, there.runs_from)
+                          : schedule.departs_at(*train, asked.departure.day, there.runs_from);
+  if (leaves <= now) {
     return refuse(refusal_code::departed, "departure_id");
   }
   auto const coaches = schedule.formation_called(asked.formation);
   if (!coaches) return refuse(refusal_code::unknown_formation, "formation");
   // Opened only now, it has the coaches of the timetable.
-  auto const* const row = there.events.empty() ? b.find(asked.departure) : nullptr;
   auto const run_now = formation_run(schedule, *train, row);
   if (run_now == coaches) {
     return refuse(refusal_code::same_formation, "formation");

@@ -35,7 +35,7 @@ waiting_wish followed_wish(waitlist_limits const& limits,
   wish.departure = course.id;
   auto const stops =
       wish.closes_at > now ? course.follow(*row.route.run, {wish.from, wish.to}) : std::nullopt;
-  if (!stops || !has_room_for(course, wish)) {
+  if (!stops || (course.has_other_coaches && !has_room_for(course, wish))) {
     // It is shown by its leg, and any stops of the new route will do.
     wish.from = stop_index{0};
     wish.to = stop_index{1};
@@ -53,7 +53,12 @@ waiting_wish followed_wish(waitlist_limits const& limits,
 }
 
 bool is_servable(departure_row const* row, waiting_wish const& wish, instant now) {
-  return wish.closes_at > now && (row == nullptr || row->carries(wish.from, wish.to));
+  if (row == nullptr) {
+    return wish.closes_at > now;
+  }
+  auto const of_class = row->stock ? row->stock->class_position(wish.place_class) : std::nullopt;
+  return wish.closes_at > now && row->carries(wish.from, wish.to) && of_class &&
+         row->stock->seats_in(*of_class) >= wish.prices.size();
 }
 
 bool waits_elsewhere(book const& b, waiting_row const& request, departure_id here, instant now) {

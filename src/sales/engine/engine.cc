@@ -234,6 +234,7 @@ void engine::load(byte_reader& in) {
   state_->await_end_of_day();
   state_->keys = std::move(keys);
   state_->agenda.reset();
+  state_->out_of_step.reset();
   state_->publish_all();
 }
 

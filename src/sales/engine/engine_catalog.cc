@@ -48,7 +48,7 @@ void engine::use_catalog(shared_catalog catalog) {
 result<catalog_impact> engine::preview(catalog_snapshot const& next, instant now) const {
   auto const& b = state_->book;
   TRY(check_currency(b, state_->rules().schedule, next.schedule()));
-  return impact_of(b, sale_of(next), changed_departures(b, next.schedule()), now);
+  return impact_of(b, sale_of(next), state_->changed_by(next.schedule()), now);
 }
 
 result<engine::activation> engine::decide_activation(activate_catalog const& asked,
@@ -63,7 +63,7 @@ result<engine::activation> engine::decide_activation(activate_catalog const& ask
   auto out = activation{.impact = {},
                         .happened = {},
                         .next = asked.next,
-                        .changed = changed_departures(b, next.schedule())};
+                        .changed = state_->changed_by(next.schedule())};
   out.impact = impact_of(b, sale_of(next), out.changed, now);
   if (out.impact.conflicts == 0 || asked.on_conflict != conflict_policy::refuse) {
     out.happened =

@@ -1,7 +1,6 @@
 #include "sales/engine/state.h"
 
 #include <algorithm>
-#include <iterator>
 #include <span>
 #include <utility>
 
@@ -26,9 +25,16 @@ std::shared_ptr<engine::state::selling const> engine::state::sell_from(shared_ca
   auto replaced = std::exchange(
       in_force, std::make_shared<selling const>(selling{std::move(catalog), std::move(next)}));
   agenda.reset();
+  out_of_step.reset();
   day_ends.reset();  // the operator's zone may be another
   await_end_of_day();
   return replaced;
+}
+
+std::vector<changed_departure> engine::state::changed_by(timetable const& next) const {
+  return changed_departures(book, next, out_of_step.transform([this](auto const& except) {
+    return followed_timetable{.schedule = rules().schedule, .except = except};
+  }));
 }
 
 bool engine::state::has_to_serve(instant now) const {
@@ -134,15 +140,25 @@ void engine::state::apply(departure_closed const& e, instant at) {
   withdraw(e.departure);
 }
 
+void engine::state::apply(departure_described const& e, instant at) {
+  book.apply(e, at);
+  out_of_step.reset();
+}
+
 // Departures that were left alone may differ from the timetable now, or agree with it again.
 void engine::state::apply(catalog_followed const& e, instant at) {
   book.apply(e, at);
   auto ids = std::vector<departure_id>{unpublished.begin(), unpublished.end()};
+  out_of_step.reset();
   if (auto const done = std::exchange(agenda, std::nullopt)) {
-    std::ranges::transform(done->changed, std::back_inserter(ids), &changed_departure::id);
+    for (auto const& each : done->changed) {
+      ids.push_back({each.run_by.value_or(each.id.service), each.id.day});
+    }
+    std::ranges::sort(ids);
+    out_of_step = ids;
   }
   for (auto const id : ids) {
-    if (auto const* const row = book.find(id)) {
+    if (auto const* const row = book.find(id); row != nullptr && row->stock) {
       publish(*row);
     }
   }

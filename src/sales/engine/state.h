@@ -38,11 +38,15 @@ struct engine::state {
   std::optional<instant> day_ends{};          // of the first day that is not closed
   mutable std::optional<following> agenda{};  // made again at first use after a restart
   std::set<departure_id> unpublished{};       // open, with another layout than the timetable's
+  // Rising. All other open departures agree with the timetable in force; none: that is not known.
+  std::optional<std::vector<departure_id>> out_of_step{};
 
   struct sale const& sale() const { return in_force->sale; }
   selling_rules const& rules() const { return in_force->sale.rules; }
   // Returns what it replaces.
   std::shared_ptr<selling const> sell_from(shared_catalog);
+
+  std::vector<changed_departure> changed_by(timetable const&) const;
 
   bool has_to_serve(instant now) const;
   result<outcome> decide_body(command_body const&, instant now) const;
@@ -56,6 +60,7 @@ struct engine::state {
   void apply(departure_revised const&, instant at);
   void apply(departure_cancelled const&, instant at);
   void apply(departure_closed const&, instant at);
+  void apply(departure_described const&, instant at);
   void apply(catalog_followed const&, instant at);
   void apply(keys_forgotten const&, instant at);
   void apply(waitlist_served const&, instant at);

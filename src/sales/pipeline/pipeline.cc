@@ -1,6 +1,7 @@
 #include "sales/pipeline/pipeline.h"
 
 #include <algorithm>
+#include <iterator>
 #include <stdexcept>
 #include <utility>
 
@@ -201,7 +202,20 @@ void pipeline::use_catalog(std::shared_ptr<catalog_snapshot const> catalog) {
 }
 std::vector<departure_id> pipeline::departures_without_route() const {
   CHECK(!impl_->started);
-  return undescribed_departures(impl_->given.log);
+  try {
+    return undescribed_departures(impl_->given.log, 0);
+  } catch (journal::corrupt_journal const& e) {
+    // A start needs only the rows after its snapshot, so older damage must not prevent it.
+    auto& report = impl_->recovered.report;
+    report.notes.push_back(
+        std::string{"only open departures get their routes; run `chepiao verify`: "} + e.what());
+    auto ids = undescribed_departures(impl_->given.log, report.snapshot_seq);
+    std::ranges::transform(impl_->state.open_departures(), std::back_inserter(ids),
+                           &engine::open_departure::departure);
+    std::ranges::sort(ids);
+    ids.erase(std::ranges::unique(ids).begin(), ids.end());
+    return ids;
+  }
 }
 void pipeline::on_fatal(std::function<void(std::string const&)> handler) {
   CHECK(!impl_->started);

@@ -31,9 +31,9 @@ void note_routes(event const& one, std::set<departure_id>& ids) {
 
 }  // namespace
 
-std::vector<departure_id> undescribed_departures(journal::log& log) {
+std::vector<departure_id> undescribed_departures(journal::log& log, std::uint64_t after_seq) {
   auto ids = std::set<departure_id>{};
-  journal::replay<record>(log, 0, decode, [&](journal::decoded_row<record> const& row) {
+  journal::replay<record>(log, after_seq, decode, [&](journal::decoded_row<record> const& row) {
     for (auto const& happened : row.records) {
       for (auto const& one : happened.events) {
         note_routes(one, ids);
