@@ -107,7 +107,7 @@ async function firstSale(check, office) {
   await draft.put('/rates/second', { minor_per_1000_km: 40_000 })
   await draft.put('/selling-settings', { 'presale-days': 20 })
   const found = await draft.get('/stations?q=西&limit=2')
-  check('a list is searched by name', found.body.total === 1 && found.body.items[0].code === 'CCC' && found.body.items[0].change === 'added', said(found))
+  check('a list is searched by name', found.body.total === 1 && found.body.items[0].code === 'CCC' && found.body.items[0].edit === 'added', said(found))
   const difference = await draft.get('/difference')
   check('the difference shows the new line', difference.body.difference?.services.added === 1, said(difference))
   const done = await draft.activate({ parent: difference.body.parent })
@@ -161,6 +161,7 @@ async function badInput(check, office) {
     ['/rule-sets/10', { name: 'n', valid_from: day(1), refund: { tiers: [{ at_least: '1h', percent: 101 }] } }, 'refund.tiers[0].percent'],
     ['/rule-sets/2', { name: 'sold under', valid_from: '2020-05-10' }, 'id'],
     ['/quotas', { plan: [{ name: 'p', version: 1, protect: [{ boards_at: ['ZZZ'], seats: 1 }] }] }, 'plan[0].protect[0].boards_at[0]'],
+    ['/quotas', { plan: [{ name: 'p' }] }, 'plan[0].version'],
     ['/selling-settings', { 'presale-days': 20, 'hold-seconds': 0 }, 'hold-seconds'],
   ]) {
     const answer = await draft.write('PUT', path, body)

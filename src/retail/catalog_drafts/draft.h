@@ -20,6 +20,7 @@ namespace chepiao {
 struct draft_edit {
   std::string value;     // JSON; empty: deleted
   std::string base_tag;  // of the entity before the draft first changed it; empty: there was none
+  friend bool operator==(draft_edit const&, draft_edit const&) = default;
 };
 
 // By collection and key.

@@ -200,7 +200,10 @@ draft_service::written_entity draft_service::edit(
   }
   auto out = written_entity{.shown = is_deletion ? boost::json::object{} : view.show(of, key),
                             .is_new = !before};
-  save_revision(std::move(changed));
+  // Saving a form as it was must not outdate a review.
+  if (changed.edits != store_.get(id)->edits) {
+    save_revision(std::move(changed));
+  }
   return out;
 }
 

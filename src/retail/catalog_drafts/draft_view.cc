@@ -27,7 +27,7 @@ constexpr auto kEntitiesNamedMax = std::size_t{100};
 
 // What show() adds, so that a client can send back what it read.
 constexpr auto kShownFields =
-    std::to_array<std::string_view>({"key", "etag", "change", "exceptions", "service_id"});
+    std::to_array<std::string_view>({"key", "etag", "edit", "exceptions", "service_id"});
 
 std::string tag_of_json(std::string_view text) {
   return text.empty() ? "" : fmt::format("\"{:016x}\"", first_u64(sha256{}.update(text).finish()));
@@ -188,7 +188,7 @@ boost::json::object draft_view::show(collection const& of, entity_key const& key
   of.describe(*this, key, out);
   out["key"] = key_text(key);
   out["etag"] = entity_tag(value);
-  out["change"] = text_or_null(change_of(of, key));
+  out["edit"] = text_or_null(change_of(of, key));
   return out;
 }
 
@@ -245,7 +245,7 @@ boost::json::object draft_view::changes(entity_page const& page) const {
     if (total++ >= page.offset && items.size() < page.limit) {
       auto const& of = collection_named(name.first);
       auto item = entity_name_json(name.first, name.second);
-      item["change"] = change_of(of, name.second);
+      item["edit"] = change_of(of, name.second);
       item["conflict"] = is_conflict(of, name.second, edit);
       items.emplace_back(std::move(item));
     }

@@ -37,11 +37,11 @@ class draft_view {
   entity_value find(collection const&, entity_key const&) const;
   entity_value find(std::string_view collection_name, entity_key const&) const;
   std::vector<entity_key> keys(collection const&, std::string_view search) const;  // sorted
-  // The value with its key's fields, `key`, `etag` and `change`.
+  // The value with its key's fields, `key`, `etag` and `edit`.
   boost::json::object show(collection const&, entity_key const&) const;
   // `items` in order of key, and their `total`.
   boost::json::object list(collection const&, entity_page const&) const;
-  // The edits as `items`, each with `collection`, `key`, `change` and `conflict`, and their
+  // The edits as `items`, each with `collection`, `key`, `edit` and `conflict`, and their
   // `total`.
   boost::json::object changes(entity_page const&) const;
 

@@ -103,6 +103,13 @@ std::string dotted(std::string_view parent, std::string_view name) {
   return parent.empty() ? std::string{name} : fmt::format("{}.{}", parent, name);
 }
 
+std::string replaced_once(std::string text, std::string_view what, std::string_view with) {
+  if (auto const at = text.find(what); at != std::string::npos) {
+    text.replace(at, what.size(), with);
+  }
+  return text;
+}
+
 // The readers of the texts write English, mostly from these phrases.
 std::string reason_in_chinese(std::string_view reason) {
   constexpr auto kPhrases = std::to_array<std::pair<std::string_view, std::string_view>>({
@@ -118,11 +125,12 @@ std::string reason_in_chinese(std::string_view reason) {
       {" is a table", " 应为对象"},
       {" is a text", " 应为文本"},
       {" is out of range", " 超出范围"},
-      {" comes twice", " 重复"},
   });
   for (auto const& [en, zh] : kPhrases) {
     if (auto const at = reason.find(en); at != reason.npos) {
-      return fmt::format("{}{}{}", reason.substr(0, at), zh, reason.substr(at + en.size()));
+      auto rest = std::string{reason.substr(at + en.size())};
+      rest = replaced_once(replaced_once(rest, "; did you mean ", "，是否应为 "), " to ", " 到 ");
+      return fmt::format("{}{}{}", reason.substr(0, at), zh, rest);
     }
   }
   return fmt::format("取值不正确（{}）", reason);
@@ -186,7 +194,9 @@ void toml_writer::reject(std::string_view message,
                           ? *first_with_word
                           : lines_[std::clamp(number, std::size_t{1}, lines_.size()) - 1];
   auto path = found.path;
-  if (has_word(found) || (found.is_header && reason.substr(word.size()) == " is missing")) {
+  auto const rest = reason.substr(word.size());
+  auto const may_be_absent = rest == " is missing" || rest.starts_with(" is a whole number");
+  if (has_word(found) || (found.is_header && may_be_absent)) {
     path = dotted(path, word);
   }
   if (!root.empty()) {

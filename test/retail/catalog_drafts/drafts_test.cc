@@ -206,7 +206,19 @@ TEST_F(catalog_drafts, try_a_new_rule_set_before_the_one_that_it_replaces) {
   EXPECT_EQ(chosen("2026-12-31"), rule_set_id{2});
   EXPECT_EQ(chosen("2027-01-01"), rule_set_id{10});
   EXPECT_EQ(base.rules->sets.front().id, rule_set_id{3}) << "a set with conditions stays first";
+  EXPECT_EQ(base.rules->find(rule_set_id{10})->change.festival, "regatta");
+}
+
+TEST_F(catalog_drafts, only_end_a_rule_set_that_has_been_in_force) {
+  activate();
   EXPECT_EQ(code_of([&] { remove("rule-sets", "2"); }), "invalid_field");
+  auto set = show("rule-sets", "2");
+  set["valid_until"] = "2026-12-31";
+  write("rule-sets", "2", set);
+  set.at("refund").at("minimum") = 1;
+  EXPECT_EQ(code_of([&] { write("rule-sets", "2", set); }), "invalid_field");
+  activate();
+  EXPECT_EQ(to_text(base.rules->find(rule_set_id{2})->sold.until), "2026-12-31");
 }
 
 TEST_F(catalog_drafts, end_a_feeds_transfer_rules_for_a_service_with_other_stops) {
