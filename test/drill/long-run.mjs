@@ -1,9 +1,9 @@
 // A real run of 67 stops, sold on every one of its 2,211 pairs of stops, and each seat on each segment once.
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { inflateRawSync } from 'node:zlib'
 import { Client, day, traveller } from './client.mjs'
 import { Ledger } from './ledger.mjs'
 import { newFolder, removeFolder, run, Server } from './server.mjs'
+import { unzip } from './zip-reader.mjs'
 
 export const title = 'long-run: a 67-stop run sold on all 2,211 pairs of stops'
 
@@ -27,20 +27,8 @@ coaches = [${Array.from({ length: 30 }, () => '"STD"').join(', ')}]
 // The feed as a folder, with its expired calendars running on: its two longest trains ended in 2024 and 2025.
 function unpackMovedOn(zip, folder) {
   mkdirSync(folder)
-  const bytes = readFileSync(zip)
-  let at = bytes.readUInt32LE(bytes.lastIndexOf(Buffer.from('PK\x05\x06', 'latin1')) + 16)
-  while (bytes.readUInt32LE(at) === 0x02014b50) {
-    const [method, packed, nameSize, extra, comment, local] = [
-      bytes.readUInt16LE(at + 10), bytes.readUInt32LE(at + 20), bytes.readUInt16LE(at + 28),
-      bytes.readUInt16LE(at + 30), bytes.readUInt16LE(at + 32), bytes.readUInt32LE(at + 42),
-    ]
-    const name = bytes.toString('utf8', at + 46, at + 46 + nameSize)
-    const start = local + 30 + bytes.readUInt16LE(local + 26) + bytes.readUInt16LE(local + 28)
-    const content = bytes.subarray(start, start + packed)
-    let text = (method === 8 ? inflateRawSync(content) : content).toString('utf8')
-    if (name === 'calendar.txt') text = text.replace(/,\d{8}(\r?)$/gm, ',20591231$1')
-    writeFileSync(`${folder}/${name}`, text)
-    at += 46 + nameSize + extra + comment
+  for (const [name, text] of Object.entries(unzip(readFileSync(zip)))) {
+    writeFileSync(`${folder}/${name}`, name === 'calendar.txt' ? text.replace(/,\d{8}(\r?)$/gm, ',20591231$1') : text)
   }
 }
 

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "catalog/fare/fare_names.h"
 #include "catalog/fare/toml_values.h"
 
 namespace chepiao {
@@ -12,8 +13,6 @@ namespace {
 constexpr auto kBandKmMax = std::int64_t{50'000};
 constexpr auto kBandAmountMax = std::int64_t{1'000'000'000};
 constexpr auto kBandPercentMax = std::int64_t{1'000};
-constexpr auto kPartNames =
-    std::array<std::string_view, kFareParts>{"seat", "fast", "air_conditioning", "sleeper", "fees"};
 
 std::int32_t narrowed(std::int64_t value) {
   return static_cast<std::int32_t>(value);
@@ -59,7 +58,7 @@ std::array<std::int32_t, kFareParts> read_by_part(toml_reader const& e,
   if (auto const parts = e.subtable(key)) {
     parts->allow_keys({"seat", "fast", "air_conditioning", "sleeper", "fees"});
     for (auto i = std::size_t{0}; i < kFareParts; ++i) {
-      made[i] = narrowed(parts->number(kPartNames[i], 0, max, otherwise));
+      made[i] = narrowed(parts->number(kFarePartNames[i], 0, max, otherwise));
     }
   }
   return made;

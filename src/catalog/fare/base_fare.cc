@@ -90,7 +90,10 @@ std::optional<minor_units> rate_price(tariff const& prices, fare_journey const& 
   }
   constexpr auto kMetresPer1000Km = std::int64_t{1'000'000};
   auto const exact = *metres * rate->minor_per_1000_km / kMetresPer1000Km;
-  return rounded(std::max(minor_units{exact}, rate->minimum),
+  // Rounding must not make a priced journey free.
+  auto const least = minor_units{
+      rate->minor_per_1000_km > 0 || rate->minimum > minor_units{} ? prices.rounding_step : 0};
+  return rounded(std::max({minor_units{exact}, rate->minimum, least}),
                  {.step = prices.rounding_step, .mode = rounding_mode::half_up});
 }
 

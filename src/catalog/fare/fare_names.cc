@@ -1,12 +1,24 @@
 #include "catalog/fare/fare_names.h"
 
-#include <array>
 #include <utility>
 
 #include "catalog/feed/cell_values.h"
 
 namespace chepiao {
 namespace {
+
+constexpr auto kFarePassengerNames = std::to_array<std::pair<std::string_view, passenger_type>>({
+    {"adult", passenger_type::adult},
+    {"child", passenger_type::child},
+    {"student", passenger_type::student},
+    {"disabled", passenger_type::disabled},
+});
+
+constexpr auto kFareBerthNames = std::to_array<std::pair<std::string_view, seat_position>>({
+    {"lower", seat_position::lower_berth},
+    {"middle", seat_position::middle_berth},
+    {"upper", seat_position::upper_berth},
+});
 
 template <typename Value, std::size_t Size>
 std::optional<Value> by_name(std::array<std::pair<std::string_view, Value>, Size> const& names,
@@ -19,25 +31,33 @@ std::optional<Value> by_name(std::array<std::pair<std::string_view, Value>, Size
   return std::nullopt;
 }
 
+template <typename Value, std::size_t Size>
+std::string_view name_in(std::array<std::pair<std::string_view, Value>, Size> const& names,
+                         Value wanted) {
+  for (auto const& [text, value] : names) {
+    if (value == wanted) {
+      return text;
+    }
+  }
+  return {};
+}
+
 }  // namespace
 
 std::optional<passenger_type> passenger_by_name(std::string_view name) {
-  constexpr auto kNames = std::to_array<std::pair<std::string_view, passenger_type>>({
-      {"adult", passenger_type::adult},
-      {"child", passenger_type::child},
-      {"student", passenger_type::student},
-      {"disabled", passenger_type::disabled},
-  });
-  return by_name(kNames, name);
+  return by_name(kFarePassengerNames, name);
 }
 
 std::optional<seat_position> berth_by_name(std::string_view name) {
-  constexpr auto kNames = std::to_array<std::pair<std::string_view, seat_position>>({
-      {"lower", seat_position::lower_berth},
-      {"middle", seat_position::middle_berth},
-      {"upper", seat_position::upper_berth},
-  });
-  return by_name(kNames, name);
+  return by_name(kFareBerthNames, name);
+}
+
+std::string_view passenger_name(passenger_type type) {
+  return name_in(kFarePassengerNames, type);
+}
+
+std::string_view berth_name(seat_position berth) {
+  return name_in(kFareBerthNames, berth);
 }
 
 std::optional<std::int32_t> clock_time(std::string_view text) {

@@ -30,10 +30,16 @@ class reader {
         report_{report},
         made_{made} {}
 
-  void read(std::string_view text) {
+  bool read(std::string_view text) {
     auto const table = file_.parse(text);
     auto const whole = toml_reader{file_, table, "file"};
-    whole.allow_keys({"mirror", "executed", "band_table", "multiplier", "passenger_rule"});
+    whole.allow_keys({"mirror", "executed", "band_table", "multiplier", "passenger_rule", "assumed",
+                      "rounding_step"});
+    if (whole.has("assumed") && !table["assumed"].is_boolean()) {
+      whole.fail("assumed is true or false");
+    }
+    made_.assumed = whole.get("assumed", false);
+    made_.rounding_step = small(whole.number("rounding_step", 1, 1'000'000, made_.rounding_step));
     for (auto const& e : whole.subtables("band_table")) {
       read_band_table(e);
     }
@@ -64,6 +70,7 @@ class reader {
         made_.rules.size() > kEntriesMax) {
       whole.fail("at most 4 groups of multipliers, and 10,000 entries of a kind");
     }
+    return whole.has("assumed");
   }
 
  private:
@@ -203,11 +210,12 @@ class reader {
 
 }  // namespace
 
-void read_fare_rules(std::filesystem::path const& file,
+bool read_fare_rules(std::filesystem::path const& file,
                      timetable const& schedule,
                      import_report& report,
                      tariff& made) {
-  reader{file.filename().string(), schedule, report, made}.read(whole_text(file, "bad_fares"));
+  return reader{file.filename().string(), schedule, report, made}.read(
+      whole_text(file, "bad_fares"));
 }
 
 }  // namespace chepiao

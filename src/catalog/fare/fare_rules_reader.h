@@ -11,7 +11,7 @@ namespace chepiao {
 // fares.toml of docs/reference/timetable-format.md: band tables by formula, factors, rules for
 // passengers, limits of the executed price, `mirror`. Adds to the tariff; entries for classes that
 // the timetable does not have are left out with a finding. Throws unusable_feed "bad_fares" that
-// says line and reason.
-void read_fare_rules(std::filesystem::path const& file, timetable const&, import_report&, tariff&);
+// says line and reason. Returns whether the file has the key `assumed`.
+bool read_fare_rules(std::filesystem::path const& file, timetable const&, import_report&, tariff&);
 
 }  // namespace chepiao

@@ -139,6 +139,31 @@ minor_units fare_table_row::optional_amount(std::string_view column) {
   return is_placeholder(table_[column]) ? minor_units{} : amount(column);
 }
 
+bool fare_table_row::is_free() const {
+  return equals_ignoring_case(table_["amount"], kFreeFare);
+}
+
+minor_units fare_table_row::price() {
+  if (is_free()) {
+    return {};
+  }
+  auto const written = optional_amount("amount");
+  if (written == minor_units{}) {
+    ignore("no_price", "amount is empty, - or 0");
+  }
+  return written;
+}
+
+std::int32_t fare_table_row::signed_number(std::string_view column, std::int32_t otherwise) {
+  auto const value = table_[column].empty() ? otherwise : parse_whole(table_[column]);
+  if (value && *value >= -kFareNumberMax && *value <= kFareNumberMax) {
+    return static_cast<std::int32_t>(*value);
+  }
+  reject("bad_amount",
+         value_problem(column, table_[column], value ? "is too large" : value.error()));
+  return otherwise;
+}
+
 void fare_table_folder::read(std::string_view name,
                              table_columns const& columns,
                              std::function<void(fare_table_row&)> const& take) {

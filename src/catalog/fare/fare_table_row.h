@@ -36,6 +36,12 @@ class fare_table_row {
   // An amount that is empty, "-" or 0 is no price: 0 is returned.
   minor_units optional_amount(std::string_view column);
 
+  // The column `amount`, which may be kFreeFare. A row with no price there is ignored.
+  minor_units price();
+  bool is_free() const;
+  // A whole number from -1,000,000,000 to 1,000,000,000; `otherwise` for an empty cell.
+  std::int32_t signed_number(std::string_view column, std::int32_t otherwise);
+
   void reject(std::string reason, std::string detail);
   void ignore(std::string reason, std::string detail);
   void note(std::string reason, std::string detail) const;

@@ -1,9 +1,7 @@
 #include "catalog/fare/native_tariff.h"
 
 #include <algorithm>
-#include <array>
 #include <map>
-#include <ranges>
 #include <set>
 #include <string_view>
 #include <tuple>
@@ -14,15 +12,13 @@
 #include "catalog/fare/fare_names.h"
 #include "catalog/fare/fare_rules_reader.h"
 #include "catalog/fare/fare_table_row.h"
+#include "catalog/fare/gtfs_fare_upgrade.h"
+#include "catalog/fare/native_area_fares.h"
 #include "catalog/timetable/known_names.h"
 #include "platform/text/ascii.h"
-#include "platform/text/nearest_name.h"
 
 namespace chepiao {
 namespace {
-
-constexpr auto kBandPartColumns =
-    std::array<std::string_view, kFareParts>{"seat", "fast", "air_conditioning", "sleeper", "fees"};
 
 // The rows taken from a table so far. Only the first row for a key ever applies.
 template <typename Key, typename Value>
@@ -75,7 +71,7 @@ class native_fare_reader {
                                 minor_units>{};
     auto const columns = table_columns{{"from", "to", "class", "amount"}, {"kind"}};
     tables_.read("fares.csv", columns, [&](fare_table_row& row) {
-      auto const amount = price_of(row);
+      auto const amount = row.price();
       auto fare = pair_fare{kind_of(row), row.station("from"), row.station("to"), row.place_class(),
                             amount};
       if (seen.admit(row, pair_key(fare), amount)) {
@@ -86,47 +82,8 @@ class native_fare_reader {
 
   void read_bands() {
     auto columns = table_columns{{"class", "km_from", "km_to"}, {"kind", "berth", "amount"}};
-    columns.optional.insert(columns.optional.end(), kBandPartColumns.begin(),
-                            kBandPartColumns.end());
+    columns.optional.insert(columns.optional.end(), kFarePartNames.begin(), kFarePartNames.end());
     tables_.read("bands.csv", columns, [&](fare_table_row& row) { add_band(row); });
-  }
-
-  void read_areas() {
-    tables_.read("areas.csv", {{"station", "area"}}, [&](fare_table_row& row) {
-      auto const name = plain_code(row["area"]);
-      if (name.empty()) {
-        row.reject("field_missing", "area is empty");
-      }
-      auto const station = row.station("station");
-      if (row.usable()) {
-        auto& areas = made_.areas.areas;
-        auto const [at, is_new] = area_indices_.emplace(name, areas.size());
-        if (is_new) {
-          areas.push_back({.name = name, .stations = {}});
-        }
-        areas[at->second].stations.push_back(station);
-      }
-    });
-  }
-
-  // An empty end is any area, an empty class any class, an empty type any passenger.
-  void read_area_fares() {
-    auto const columns = table_columns{{"amount"}, {"from", "to", "class", "type"}};
-    tables_.read("area_fares.csv", columns, [&](fare_table_row& row) {
-      auto fare = area_fare{};
-      fare.amount = price_of(row);
-      fare.from = area_of(row, "from");
-      fare.to = area_of(row, "to");
-      if (!row["class"].empty()) {
-        fare.place_class = row.place_class();
-      }
-      if (!row["type"].empty()) {
-        fare.passenger = row.passenger();
-      }
-      if (row.usable()) {
-        made_.areas.fares.push_back(fare);
-      }
-    });
   }
 
   void read_passengers() {
@@ -144,17 +101,10 @@ class native_fare_reader {
   }
 
  private:
-  static minor_units price_of(fare_table_row& row) {
-    auto const amount = row.optional_amount("amount");
-    if (amount == minor_units{}) {
-      row.ignore("no_price", "amount is empty, - or 0");
-    }
-    return amount;
-  }
-
   // A kind without services is harmless, unless it is another spelling of one that has some.
   std::string kind_of(fare_table_row& row) const {
-    auto kind = plain_code(row["kind"]);
+    auto kind = std::string{row["kind"]};
+    kind = kinds_.contains(kind) ? kind : plain_code(kind);
     if (!kinds_.contains(kind)) {
       auto const meant = std::ranges::find_if(
           kinds_, [&](std::string const& known) { return equals_ignoring_case(known, kind); });
@@ -166,25 +116,11 @@ class native_fare_reader {
     return kind;
   }
 
-  std::int32_t area_of(fare_table_row& row, std::string_view column) const {
-    auto const name = plain_code(row[column]);
-    if (auto const found = area_indices_.find(name); found != area_indices_.end()) {
-      return static_cast<std::int32_t>(found->second);
-    }
-    if (!name.empty()) {
-      auto const suggest = worth_suggesting(tables_.report);
-      row.reject("unknown_area",
-                 fmt::format("areas.csv has no station in the area {}{}", name,
-                             suggest ? did_you_mean(name, std::views::keys(area_indices_)) : ""));
-    }
-    return kAnyArea;
-  }
-
   // "55,300" without quotes spills into the next column, and would sell at 55.
   static void compare_with_parts(fare_table_row& row, std::int64_t amount) {
     auto sum = std::int64_t{0};
     auto filled = std::vector<std::string_view>{};
-    for (auto const column : kBandPartColumns) {
+    for (auto const column : kFarePartNames) {
       if (auto const part = parse_whole(row[column]); part && std::in_range<std::int32_t>(*part)) {
         sum += *part;
         filled.push_back(row[column]);
@@ -202,16 +138,19 @@ class native_fare_reader {
   // The price in one column, or else its parts in theirs.
   static fare_parts parts_of(fare_table_row& row) {
     auto parts = fare_parts{};
+    if (row.is_free()) {
+      return parts;
+    }
     parts[fare_part::seat] = row.optional_amount("amount");
     if (parts.total() == minor_units{}) {
       for (auto i = std::size_t{0}; i < kFareParts; ++i) {
-        parts.amounts[i] = row.optional_amount(kBandPartColumns[i]);
+        parts.amounts[i] = row.optional_amount(kFarePartNames[i]);
       }
     } else {
       compare_with_parts(row, count(parts.total()));
     }
     auto const is_there = [&](std::string_view column) { return row.has_column(column); };
-    if (!is_there("amount") && std::ranges::none_of(kBandPartColumns, is_there)) {
+    if (!is_there("amount") && std::ranges::none_of(kFarePartNames, is_there)) {
       row.reject("field_missing", "there is no column amount, and none for its parts");
     } else if (parts.total() == minor_units{}) {
       row.ignore("no_price", "amount and its parts are empty, - or 0");
@@ -261,10 +200,13 @@ class native_fare_reader {
   fare_table_folder& tables_;
   tariff& made_;
   std::set<std::string> kinds_;
-  std::map<std::string, std::size_t> area_indices_;
 };
 
 }  // namespace
+
+bool has_prices(tariff const& t) {
+  return !t.rates.empty() || !t.pairs.empty() || !t.bands.empty() || !t.areas.fares.empty();
+}
 
 std::optional<tariff> native_tariff(std::filesystem::path const& path,
                                     timetable const& schedule,
@@ -278,13 +220,14 @@ std::optional<tariff> native_tariff(std::filesystem::path const& path,
   reader.read_rates();
   reader.read_pairs();
   reader.read_bands();
-  reader.read_areas();
-  reader.read_area_fares();
-  reader.read_passengers();
-  if (auto const rules = folder.find("fares.toml")) {
-    read_fare_rules(*rules, schedule, report, t);
+  t.areas = read_native_area_fares(tables);
+  if (!t.areas.fares.empty()) {
+    t.version = kGtfsTariffVersion;  // so that the fares of an exported feed are not converted
   }
-  if (t.rates.empty() && t.pairs.empty() && t.bands.empty() && t.areas.fares.empty()) {
+  reader.read_passengers();
+  auto const rules = folder.find("fares.toml");
+  auto const is_stated = rules && read_fare_rules(*rules, schedule, report, t);
+  if (!is_stated && !has_prices(t)) {
     if (tables.unread) {
       throw unusable_feed{*tables.unread};
     }

@@ -11,11 +11,14 @@
 
 namespace chepiao {
 
+// Whether any of its tables has a row.
+bool has_prices(tariff const&);
+
 // The fare files of our own format (docs/reference/timetable-format.md): rates.csv, fares.csv,
 // bands.csv, areas.csv and area_fares.csv, passengers.csv, fares.toml. Rows that name an unknown
 // station, class, kind of passenger or amount are rejected in the report. Nothing when the folder
-// holds no prices. Throws unusable_feed when a table cannot be read. `defined_classes` are those of
-// `imported`.
+// holds no prices, unless fares.toml has `assumed`. Throws unusable_feed when a table cannot be
+// read. `defined_classes` are those of `imported`.
 std::optional<tariff> native_tariff(std::filesystem::path const& folder,
                                     timetable const&,
                                     import_report&,

@@ -73,7 +73,8 @@ minor_units price_for(tariff const& prices,
     return adult.executed;
   }
   auto const cut = minor_units{count(adult.executed) * rate->percent / 100};
-  return rounded(cut, {.step = prices.rounding_step, .mode = rounding_mode::half_up});
+  auto const price = rounded(cut, {.step = prices.rounding_step, .mode = rounding_mode::half_up});
+  return price == minor_units{} ? cut : price;  // a discount is not rounded to a free journey
 }
 
 }  // namespace chepiao

@@ -39,8 +39,12 @@ class feed_source {
 // folder_file_too_large, folder_total_too_large.
 std::unique_ptr<feed_source> open_feed(std::filesystem::path const&, zip_limits const& = {});
 
+enum class feed_content : std::uint8_t { tables, tables_and_toml };
+
 // The two kinds.
-std::unique_ptr<feed_source> open_zip_feed(std::filesystem::path const&, zip_limits const&);
+std::unique_ptr<feed_source> open_zip_feed(std::filesystem::path const&,
+                                           zip_limits const&,
+                                           feed_content = feed_content::tables);
 std::unique_ptr<feed_source> open_folder_feed(std::filesystem::path const&, zip_limits const&);
 
 }  // namespace chepiao

@@ -57,7 +57,7 @@ constexpr auto kImportRemedies = std::to_array<remedy_entry>({
      {"Remove the files that do not belong to the timetable.", "请移除不属于时刻表的文件。"}},
     {"not_found", {"Check the path and the file's name.", "请检查路径和文件名。"}},
     {"missing_file", {"Add the file to the feed.", "请在数据中补充该文件。"}},
-    {"not_a_feed not_a_zip zip_empty feed_layout",
+    {"not_a_feed not_a_zip zip_empty feed_layout unknown_format",
      {"Give one folder or zip archive that holds all the tables.",
       "请提供包含全部表格的一个文件夹或 zip 压缩包。"}},
     {"zip_damaged zip_truncated zip_crc zip_size_lie zip_inconsistent zip64_lie zip_overlap "
@@ -72,7 +72,8 @@ constexpr auto kImportRemedies = std::to_array<remedy_entry>({
     {"nothing_usable",
      {"Correct the rows that were rejected, and import again.", "请更正被拒绝的行后重新导入。"}},
     {"bad_network bad_fares bad_fare_map bad_formations bad_rules bad_quotas sale_times "
-     "change_table",
+     "change_table bad_forecasts bad_transfer_times bad_sale_times bad_invoice_terms bad_settings "
+     "bad_transfer_value too_many_areas",
      {"Correct the file at the place that is named.", "请更正文件中提示的位置。"}},
     {"bad_transfer_type", {"Use a transfer_type from 0 to 5.", "transfer_type 应为 0 至 5。"}},
     {"bad_transfer_time",
@@ -213,9 +214,9 @@ constexpr auto kImportRemedies = std::to_array<remedy_entry>({
      {"Write days like 12345 2026-01-01..2026-06-30 -2026-05-01, in a cell formatted as text.",
       "请按 12345 2026-01-01..2026-06-30 -2026-05-01 的格式填写开行日期，并将单元格设为文本。"}},
     {"bad_day day_zero", {"Count the day of arrival from 1.", "到达日请从 1 开始计数。"}},
-    {"bad_door", {"Write 1, 0 or nothing.", "请填写 1、0 或留空。"}},
+    {"bad_door bad_flag", {"Write 1, 0 or nothing.", "请填写 1、0 或留空。"}},
     {"unknown_station unknown_class unknown_formation unknown_area unknown_kind "
-     "unknown_passenger_type",
+     "unknown_passenger_type unknown_calendar",
      {"Use a name that the timetable has, spelt exactly as there.",
       "请使用时刻表中已有的名称，拼写须完全一致。"}},
     {"unknown_key", {"Correct the key's name, or remove it.", "请更正或删除该配置项。"}},

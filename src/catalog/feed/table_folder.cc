@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "catalog/feed/cell_text.h"
 #include "catalog/feed/table_files.h"
 #include "platform/text/nearest_name.h"
 #include "platform/text/utf8.h"
@@ -22,6 +23,14 @@ table_file::table_file(std::filesystem::path const& path,
             report,
             {.encoding = encoding}},
       report_{report} {}
+
+std::string_view table_file::operator[](std::string_view column) const {
+  return unguarded_cell(rows_[rows_.column(column)]);
+}
+
+void table_file::repair(std::string reason, std::string detail) const {
+  report_.repair({rows_.name(), rows_.line(), std::move(reason), std::move(detail)});
+}
 
 void table_file::reject(std::string reason, std::string detail) const {
   report_.reject({rows_.name(), rows_.line(), std::move(reason), std::move(detail)});

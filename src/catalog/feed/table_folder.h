@@ -25,11 +25,12 @@ class table_file {
 
   table_row next() { return rows_.next(); }
   table_reader const& rows() const { return rows_; }
-  // A cell of the current row; empty when the table has no such column.
-  std::string_view operator[](std::string_view column) const { return rows_[rows_.column(column)]; }
+  // A cell of the current row, as unguarded_cell gives it; empty when the table has no such column.
+  std::string_view operator[](std::string_view column) const;
 
   // Report the current row.
   void reject(std::string reason, std::string detail) const;
+  void repair(std::string reason, std::string detail) const;
   void ignore(std::string reason, std::string detail) const;
 
  private:

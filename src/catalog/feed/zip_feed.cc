@@ -76,6 +76,11 @@ bool is_text_name(std::string_view name) {
   return lower_case(name).ends_with(".txt");
 }
 
+bool is_wanted(std::string_view name, feed_content content) {
+  return is_table_name(name) || (content == feed_content::tables_and_toml &&
+                                 !name.starts_with('.') && lower_case(name).ends_with(".toml"));
+}
+
 // Inflates one file and holds it to its promises.
 class inflating_source final : public byte_source {
  public:
@@ -159,7 +164,7 @@ std::string folder_of_tables(std::vector<zip_entry> const& entries) {
 
 class zip_feed final : public feed_source {
  public:
-  zip_feed(std::filesystem::path const& path, zip_limits const& limits)
+  zip_feed(std::filesystem::path const& path, zip_limits const& limits, feed_content content)
       : file_{path},
         entries_{pass_zip_gate(file_.descriptor(), limits)},
         archive_{open_archive(file_.descriptor())} {
@@ -167,7 +172,7 @@ class zip_feed final : public feed_source {
     auto const folder = folder_of_tables(entries_);
     for (auto i = std::size_t{0}; i < entries_.size(); ++i) {
       auto const name = std::string_view{entries_[i].name};
-      if (!name.starts_with(folder) || !is_table_name(name.substr(folder.size())) ||
+      if (!name.starts_with(folder) || !is_wanted(name.substr(folder.size()), content) ||
           name.find('/', folder.size()) != std::string_view::npos) {
         continue;
       }
@@ -195,8 +200,9 @@ class zip_feed final : public feed_source {
 }  // namespace
 
 std::unique_ptr<feed_source> open_zip_feed(std::filesystem::path const& path,
-                                           zip_limits const& limits) {
-  return std::make_unique<zip_feed>(path, limits);
+                                           zip_limits const& limits,
+                                           feed_content content) {
+  return std::make_unique<zip_feed>(path, limits, content);
 }
 
 }  // namespace chepiao

@@ -32,13 +32,14 @@ void read_agency_rows(gtfs_table& table, gtfs_feed& feed) {
   auto const name = table.required("agency_name");
   auto const zone = table.required("agency_timezone");
   auto const id = table.optional("agency_id");
+  auto const url = table.optional("agency_url");
   auto why_none = table.reader().name() + " has no rows";
   auto const on_malformed = [&] {
     why_none = fmt::format("{}: {}", table.location(), table.reader().problem());
   };
   while (table.next(on_malformed)) {
-    auto row =
-        gtfs_agency{std::string{table[id]}, std::string{table[name]}, std::string{table[zone]}};
+    auto row = gtfs_agency{std::string{table[id]}, std::string{table[name]},
+                           std::string{table[zone]}, std::string{table[url]}};
     if (!timetable_builder::zone_known(row.zone)) {
       if (feed.agencies.size() == 0) {
         throw unusable_feed{"unknown_zone",
@@ -57,10 +58,12 @@ void read_agency_rows(gtfs_table& table, gtfs_feed& feed) {
 
 void read_feed_info(gtfs_table& table, gtfs_feed& feed) {
   auto const publisher = table.optional("feed_publisher_name");
+  auto const url = table.optional("feed_publisher_url");
   auto const language = table.optional("feed_lang");
   while (table.next()) {
     if (feed.publisher.empty()) {
       feed.publisher = table[publisher];
+      feed.publisher_url = table[url];
     }
     if (feed.language.empty()) {
       feed.language = table[language];

@@ -16,7 +16,7 @@ constexpr double kDetour = 1.1;
 // What most feeds use, when there is nothing to compare with.
 constexpr double kUsualUnitM = 1000.0;
 
-double great_circle_m(gtfs_point a, gtfs_point b) {
+double great_circle_m(geo_point a, geo_point b) {
   auto const radians = [](double degrees) { return degrees * std::numbers::pi / 180; };
   auto const dy = std::sin(radians(b.latitude - a.latitude) / 2);
   auto const dx = std::sin(radians(b.longitude - a.longitude) / 2);

@@ -56,6 +56,7 @@ struct gtfs_agency {
   std::string id;  // may be empty when there is only one
   std::string name;
   std::string zone;
+  std::string url{};
 };
 
 enum class gtfs_traffic : std::uint8_t { rail, bus };
@@ -69,17 +70,12 @@ struct gtfs_route {
   std::uint32_t line = 0;
 };
 
-struct gtfs_point {
-  double latitude = 0;  // degrees
-  double longitude = 0;
-};
-
 struct gtfs_stop {
   std::string id;
   std::string name;
   std::string zone;           // empty: none of its own
   std::uint32_t station = 0;  // its outermost parent, or itself
-  std::optional<gtfs_point> where;
+  std::optional<geo_point> where;
   std::string fare_zone;
   std::string name_en;  // this and the next: of stations only
   std::vector<std::string> other_names;
@@ -120,6 +116,7 @@ struct gtfs_frequency {
 
 struct gtfs_feed {
   std::string publisher;
+  std::string publisher_url;
   std::string language;             // of its names; empty: not stated
   gtfs_rows<gtfs_agency> agencies;  // never empty
   gtfs_rows<gtfs_route> routes;

@@ -23,10 +23,25 @@ bool trip_ids_are_numbers(gtfs_feed const& feed) {
   });
 }
 
+// Ids that an earlier edition of the feed did not use as numbers do not become numbers by being
+// counted again from 1. Keys with '@' are of frequency-based trips, whose numbers are always
+// assumed.
+bool had_internal_ids(gtfs_feed const& feed, timetable const& previous) {
+  auto const is_in_feed = [&](call const& c) {
+    return feed.stops.find(previous.find(c.at)->code).has_value();
+  };
+  return std::ranges::any_of(previous.services, [&](service const& s) {
+    return !s.calls.empty() && s.number_assumed && !s.key.contains('@') &&
+           std::ranges::all_of(s.calls, is_in_feed);
+  });
+}
+
 }  // namespace
 
-gtfs_numbers::gtfs_numbers(gtfs_feed const& feed)
-    : feed_{feed}, ids_are_numbers_{trip_ids_are_numbers(feed)} {
+gtfs_numbers::gtfs_numbers(gtfs_feed const& feed, timetable const* previous)
+    : feed_{feed},
+      ids_are_numbers_{trip_ids_are_numbers(feed) &&
+                       (previous == nullptr || !had_internal_ids(feed, *previous))} {
   // A train number occurs once a day on its route, and is not the name of the route.
   auto seen = std::set<std::tuple<std::uint32_t, std::uint32_t, std::string_view>>{};
   for (auto const& trip : feed.trips.all()) {
@@ -49,9 +64,12 @@ gtfs_numbers::number gtfs_numbers::of(gtfs_trip const& trip) const {
     return {.text = trip.headsign_number, .from_headsign = true, .family = family};
   }
   if (ids_are_numbers_) {
-    return {.text = trip.id, .family = family};
+    return {.text = trip.id, .family = family, .from_id = true};
   }
-  return {.text = fmt::format("{} {}", route.name, trip.id), .assumed = true, .family = family};
+  return {.text = fmt::format("{} {}", route.name, trip.id),
+          .assumed = true,
+          .family = family,
+          .from_id = true};
 }
 
 }  // namespace chepiao

@@ -21,10 +21,11 @@ class gtfs_numbers {
     // Trips may be merged only if these are equal. Release 0.1.0 knew no more than this; the route
     // and the headsign divide its families further.
     std::string family;
+    bool from_id = false;
   };
 
-  // The feed must outlive this.
-  explicit gtfs_numbers(gtfs_feed const&);
+  // The feed must outlive this. `previous` is the timetable in use, or null.
+  gtfs_numbers(gtfs_feed const&, timetable const* previous);
 
   number of(gtfs_trip const&) const;
 

@@ -1,6 +1,7 @@
 #include "catalog/import/gtfs_runs.h"
 
 #include <algorithm>
+#include <map>
 #include <numeric>
 #include <utility>
 
@@ -40,17 +41,19 @@ run_draft moved(run_draft draft, std::int32_t departs_s) {
 gtfs_runs::gtfs_runs(gtfs_feed& feed,
                      timetable_builder& builder,
                      gtfs_input const& input,
-                     import_options const& options)
+                     import_options const& options,
+                     timetable const* previous)
     : feed_{feed},
       builder_{builder},
       input_{input},
       report_{input.report()},
       options_{options},
+      previous_{previous},
       trips_file_{input.file_of("trips.txt")},
       calls_file_{input.file_of("stop_times.txt")},
       frequencies_file_{input.file_of("frequencies.txt")},
       distances_{feed},
-      numbers_{feed},
+      numbers_{feed, previous},
       stations_(feed.stops.size()),
       first_calls_(feed.trips.size() + 1),
       frequencies_(feed.trips.size()),
@@ -70,6 +73,12 @@ void gtfs_runs::add_stations() {
     called[call.stop] = true;
     called[feed_.stops[call.stop].station] = true;
   }
+  auto platforms = std::multimap<std::uint32_t, std::uint32_t>{};  // by station
+  for (auto i = std::uint32_t{0}; i < feed_.stops.size(); ++i) {
+    if (called[i] && feed_.stops[i].station != i) {
+      platforms.emplace(feed_.stops[i].station, i);
+    }
+  }
   auto const& operator_zone = feed_.agencies[0].zone;
   auto const file = input_.file_of("stops.txt");
   for (auto i = std::uint32_t{0}; i < feed_.stops.size(); ++i) {
@@ -83,6 +92,13 @@ void gtfs_runs::add_stations() {
       made.name_en = stop.name_en;
       made.other_names = stop.other_names;
       made.zone = stop.zone == operator_zone ? std::string{} : stop.zone;
+      made.location = stop.where;
+      for (auto [at, end] = platforms.equal_range(i); at != end; ++at) {
+        auto const& platform = feed_.stops[at->second];
+        made.stop_ids.push_back(platform.id);
+        made.location = made.location ? made.location : platform.where;
+      }
+      std::ranges::sort(made.stop_ids);
       stations_[i] = builder_.add_station(std::move(made));
     }
   }
@@ -91,7 +107,7 @@ void gtfs_runs::add_stations() {
   }
 }
 
-void gtfs_runs::add_trips(timetable const* previous) {
+void gtfs_runs::add_trips() {
   auto order = std::vector<std::uint32_t>(feed_.trips.size());
   std::iota(order.begin(), order.end(), 0U);
   std::ranges::sort(order, {}, [&](auto t) { return std::string_view{feed_.trips[t].id}; });
@@ -99,9 +115,9 @@ void gtfs_runs::add_trips(timetable const* previous) {
   for (auto const trip : order) {
     draft_trip(trip, drafts);
   }
-  if (previous != nullptr) {
-    restore_garbled_keys(drafts, *previous);
-    keep_sold_departures(drafts, *previous, options_.sold);
+  if (previous_ != nullptr) {
+    restore_garbled_keys(drafts, *previous_);
+    keep_sold_departures(drafts, *previous_, options_.sold);
   }
   for (auto& draft : drafts) {
     add(std::move(draft));
@@ -185,6 +201,7 @@ gtfs_draft gtfs_runs::draft_of(std::uint32_t trip,
   }
   run.number = number.text;
   run.number_assumed = number.assumed;
+  run.number_from_id = number.from_id;
   // Fares belong to the route, so trips of two routes are two services.
   run.group =
       fmt::format("{} {} {}", about.route, number.from_headsign ? number.text : "", number.family);

@@ -21,14 +21,18 @@ namespace chepiao {
 // builder or, with a reason, in the input's report.
 class gtfs_runs {
  public:
-  // All must outlive this. `feed`'s calls are repaired in place.
-  gtfs_runs(gtfs_feed&, timetable_builder&, gtfs_input const&, import_options const&);
+  // All must outlive this. `feed`'s calls are repaired in place. `previous` is the timetable in
+  // use, or null.
+  gtfs_runs(gtfs_feed&,
+            timetable_builder&,
+            gtfs_input const&,
+            import_options const&,
+            timetable const* previous);
 
   // Stations that trains call at; platforms count as their station.
   void add_stations();
-  // Trips in the order of their ids, so that the order of the file changes nothing. `previous` is
-  // the timetable in use, or null.
-  void add_trips(timetable const* previous);
+  // Trips in the order of their ids, so that the order of the file changes nothing.
+  void add_trips();
 
   std::vector<gtfs_added_run> const& added() const { return added_; }
 
@@ -47,6 +51,7 @@ class gtfs_runs {
   gtfs_input const& input_;
   import_report& report_;
   import_options const& options_;
+  timetable const* previous_;
   std::string trips_file_;
   std::string calls_file_;
   std::string frequencies_file_;

@@ -1,4 +1,3 @@
-#include <cmath>
 #include <string>
 #include <vector>
 
@@ -6,6 +5,7 @@
 
 #include "catalog/import/gtfs_feed.h"
 #include "catalog/import/gtfs_input.h"
+#include "catalog/import/native_values.h"
 #include "catalog/timetable/builder.h"
 #include "platform/text/utf8.h"
 
@@ -36,22 +36,12 @@ struct stop_columns {
   std::optional<std::size_t> fare_zone;
 };
 
-// Nothing for empty fields, and for 0,0, which writers put where they know nothing.
-std::optional<gtfs_point> point_of(gtfs_table& table, stop_columns const& at) {
-  if (table[at.latitude].empty() && table[at.longitude].empty()) {
-    return std::nullopt;
+std::optional<geo_point> point_of(gtfs_table& table, stop_columns const& at) {
+  auto const point = parse_location(table[at.latitude], table[at.longitude]);
+  if (!point) {
+    table.repair("bad_position", point.error());
   }
-  auto const north = parse_decimal(table[at.latitude], comma_use::decimal);
-  auto const east = parse_decimal(table[at.longitude], comma_use::decimal);
-  if (!north || !east || std::abs(north->to_double()) > 90 || std::abs(east->to_double()) > 180) {
-    table.repair("bad_position", fmt::format(R"("{}", "{}" are not degrees and are not used)",
-                                             table[at.latitude], table[at.longitude]));
-    return std::nullopt;
-  }
-  if (north->units == 0 && east->units == 0) {
-    return std::nullopt;
-  }
-  return gtfs_point{north->to_double(), east->to_double()};
+  return point.value_or(std::nullopt);
 }
 
 std::string zone_of(gtfs_table& table, stop_columns const& at) {

@@ -8,6 +8,7 @@
 #include "catalog/import/cn_stations.h"
 #include "catalog/import/cn_table.h"
 #include "catalog/import/import.h"
+#include "catalog/import/native_days.h"
 #include "catalog/import/run_defect.h"
 #include "catalog/timetable/builder.h"
 
@@ -16,7 +17,6 @@ namespace {
 
 // Some runs are four days under way: those that left before today still take passengers.
 constexpr auto kDaysBack = std::int32_t{7};
-constexpr auto kEndOfTime = service_day{84'005};  // 2199-12-31
 constexpr auto kDaily = std::uint8_t{0x7F};
 
 // The last five come with the published tables and are not needed.
@@ -110,7 +110,7 @@ imported import_cn(std::filesystem::path const& folder,
   auto const stations = stations_for(files, options, out.report);
   auto table = cn_table{};
   table.read(info, options.encoding, stations, builder, out.report, progress);
-  auto const days = calendar{kDaily, options.today + -kDaysBack, kEndOfTime, {}, {}};
+  auto const days = calendar{kDaily, options.today + -kDaysBack, kLastCalendarDay, {}, {}};
   for (auto& number : table.numbers()) {
     add_number(std::move(number), table.file(), days, zone, builder, out.report);
   }

@@ -15,9 +15,8 @@ namespace chepiao {
 namespace {
 
 // One operator goes by its name, many go by whoever put them together.
-std::string name_of(gtfs_feed const& feed) {
-  return feed.agencies.size() == 1 || feed.publisher.empty() ? feed.agencies[0].name
-                                                             : feed.publisher;
+bool goes_by_agency(gtfs_feed const& feed) {
+  return feed.agencies.size() == 1 || feed.publisher.empty();
 }
 
 // An outdated feed imports without a rejected row, and sells nothing.
@@ -49,12 +48,13 @@ imported import_gtfs(std::filesystem::path const& zip_or_folder,
   auto builder = timetable_builder{previous, formation_catalog::load(options.mapping),
                                    merge_rule::days_of_one_run};
   auto const& zone = feed.agencies[0].zone;
-  builder.set_name(name_of(feed));
+  builder.set_name(goes_by_agency(feed) ? feed.agencies[0].name : feed.publisher);
+  builder.set_url(goes_by_agency(feed) ? feed.agencies[0].url : feed.publisher_url);
   builder.set_operator_zone(zone);
   builder.set_money(gtfs_currency(input, zone, previous, options.sold));
-  auto runs = gtfs_runs{feed, builder, input, options};
+  auto runs = gtfs_runs{feed, builder, input, options, previous};
   runs.add_stations();
-  runs.add_trips(previous);
+  runs.add_trips();
   auto schedule = builder.finish(report, options.today, options.presale_days);
   schedule.transfers = import_gtfs_transfers(input, feed, runs.added(), builder, schedule);
   input.count_the_rest();

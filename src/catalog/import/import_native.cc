@@ -9,6 +9,7 @@
 #include "catalog/import/import.h"
 #include "catalog/import/native_stations.h"
 #include "catalog/import/native_tables.h"
+#include "catalog/import/native_transfers.h"
 #include "catalog/timetable/builder.h"
 #include "platform/text/ascii.h"
 #include "platform/text/nearest_name.h"
@@ -17,9 +18,11 @@ namespace chepiao {
 namespace {
 
 constexpr auto kNativeFiles = std::to_array<std::string_view>(
-    {"network.toml", "stations.csv", "services.csv", "stops.csv", "fares.csv", "areas.csv",
-     "area_fares.csv", "bands.csv", "rates.csv", "passengers.csv", "fares.toml", "rules.toml",
-     "formations.toml"});
+    {"network.toml",       "stations.csv",       "services.csv",       "stops.csv",
+     "fares.csv",          "areas.csv",          "area_fares.csv",     "bands.csv",
+     "rates.csv",          "passengers.csv",     "fares.toml",         "rules.toml",
+     "formations.toml",    "fare_networks.csv",  "fare_times.csv",     "transfer_fares.csv",
+     "transfer_trips.csv", "transfer_rules.csv", "through_trains.csv", "calendars.csv"});
 constexpr auto kPriceFiles = std::to_array<std::string_view>(
     {"fares.csv", "area_fares.csv", "bands.csv", "rates.csv", "fares.toml"});
 
@@ -27,6 +30,7 @@ struct network {
   std::string name;
   currency money;
   std::string zone;
+  std::string url;
 };
 
 network read_network(std::filesystem::path const& file, import_report& report) {
@@ -34,7 +38,7 @@ network read_network(std::filesystem::path const& file, import_report& report) {
   source.dialect = {};
   auto const table = source.load(file);
   auto const whole = toml_reader{source, table};
-  constexpr auto kKeys = std::to_array<std::string_view>({"name", "currency", "zone"});
+  constexpr auto kKeys = std::to_array<std::string_view>({"name", "currency", "zone", "url"});
   for (auto const& [key, value] : table) {
     if (std::ranges::find(kKeys, key.str()) != kKeys.end()) {
       continue;
@@ -48,6 +52,7 @@ network read_network(std::filesystem::path const& file, import_report& report) {
   auto out = network{};
   out.name = table["name"].value_or(std::string{});
   out.zone = table["zone"].value_or(std::string{});
+  out.url = table["url"].value_or(std::string{});
   auto const code = table["currency"].value_or(std::string{});
   if (out.name.empty() || out.zone.empty()) {
     whole.fail("name and zone are needed");
@@ -81,18 +86,21 @@ imported import_native(std::filesystem::path const& folder,
   }
   auto builder = timetable_builder{previous, formations, merge_rule::none};
   builder.set_name(about.name);
+  builder.set_url(about.url);
   builder.set_money(about.money);
   builder.set_operator_zone(about.zone);
   tell(0, "stations");
   auto const stations = native_stations{files, previous, builder};
   auto tables = native_tables{files, previous, formations, out.report};
   tell(10, "services");
+  tables.read_calendars(builder);
   tables.read_services();
   tell(20, "stops");
   tables.read_stops(stations);
   tell(60, "runs");
-  tables.add_runs(builder, builder.zone(about.zone));
+  tables.add_runs(builder, about.zone);
   out.schedule = builder.finish(out.report, options.today, options.presale_days);
+  out.schedule.transfers = read_native_transfers(files, out.schedule);
   out.report.fares_assumed =
       std::ranges::none_of(kPriceFiles, [&](std::string_view name) { return files.has_any(name); });
   tell(100, "done");

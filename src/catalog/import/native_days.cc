@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "catalog/feed/cell_values.h"
+#include "catalog/timetable/calendar_math.h"
 #include "platform/text/ascii.h"
 
 namespace chepiao {
@@ -15,10 +16,9 @@ namespace {
 
 using namespace std::string_view_literals;
 
-constexpr auto kFirstDay = service_day{0};
-constexpr auto kLastDay = service_day{84'005};  // 2199-12-31
 constexpr auto kListedDaysMax = std::size_t{10'000};
 constexpr auto kItemBytesMax = std::size_t{100};
+constexpr auto kNoDays = "none"sv;
 
 constexpr auto kRangeMarks = std::array{".."sv, "~"sv, "至"sv, "到"sv, "-"sv};
 constexpr auto kWeekPrefixes = std::array{"每周"sv, "周"sv, "星期"sv, "礼拜"sv};
@@ -217,15 +217,48 @@ class day_list {
     return list_days(*span, list) ? ""sv : kTooManyDays;
   }
 
-  calendar days_{0, kFirstDay, kLastDay, {}, {}};
+  calendar days_{0, kFirstCalendarDay, kLastCalendarDay, {}, {}};
   std::vector<date_span> ranges_;
   int weekday_groups_ = 0;  // sequences of weekday items that a range separates
   bool follows_weekdays_ = false;
 };
 
+void append_dates(std::string& out, char sign, std::span<service_day const> days) {
+  for (auto i = std::size_t{0}; i < days.size(); ++i) {
+    auto const from = days[i];
+    while (i + 1 < days.size() && days[i + 1] == days[i] + 1) {
+      ++i;
+    }
+    out += out.empty() ? "" : " ";
+    out += sign + to_text(from) + (days[i] == from ? "" : ".." + to_text(days[i]));
+  }
+}
+
 }  // namespace
 
+std::string days_text(calendar const& written) {
+  auto days = written;
+  days.from = std::max(days.from, kFirstCalendarDay);
+  days.until = std::min(days.until, kLastCalendarDay);
+  std::erase_if(days.added,
+                [](service_day day) { return day < kFirstCalendarDay || day > kLastCalendarDay; });
+  days = normalized(std::move(days));
+  auto out = std::string{days.weekdays == 0x7F ? "daily" : ""};
+  for (auto day = 0; day < 7 && days.weekdays != 0x7F; ++day) {
+    out += ((days.weekdays >> day) & 1) != 0 ? std::to_string(day + 1) : "";
+  }
+  if (days.weekdays != 0 && (days.from != kFirstCalendarDay || days.until != kLastCalendarDay)) {
+    out += ' ' + to_text(days.from) + ".." + to_text(days.until);
+  }
+  append_dates(out, '+', days.added);
+  append_dates(out, '-', days.removed);
+  return out.empty() ? std::string{kNoDays} : out;
+}
+
 std::expected<calendar, std::string> parse_days(std::string_view text) {
+  if (equals_ignoring_case(text, kNoDays)) {
+    return calendar{};
+  }
   auto list = day_list{};
   for (auto const& item : day_items(text)) {
     if (auto const cause = list.add(item); !cause.empty()) {

@@ -5,13 +5,16 @@
 
 #include <fmt/format.h>
 
+#include "catalog/feed/cell_text.h"
+#include "catalog/import/native_values.h"
 #include "catalog/timetable/known_names.h"
 
 namespace chepiao {
 namespace {
 
 auto station_cells(station const& s) {
-  return std::tie(s.name, s.name_en, s.pinyin, s.initials, s.city, s.zone);
+  return std::tie(s.name, s.name_en, s.pinyin, s.initials, s.city, s.zone, s.location,
+                  s.other_names, s.stop_ids, s.code_assumed);
 }
 
 }  // namespace
@@ -19,9 +22,10 @@ auto station_cells(station const& s) {
 native_stations::native_stations(table_folder const& folder,
                                  timetable const* previous,
                                  timetable_builder& builder) {
-  auto const table =
-      folder.open("stations.csv", {.required = {"code", "name"},
-                                   .optional = {"name_en", "pinyin", "initials", "city", "zone"}});
+  auto const table = folder.open(
+      "stations.csv", {.required = {"code", "name"},
+                       .optional = {"name_en", "pinyin", "initials", "city", "zone", "lat", "lon",
+                                    "other_names", "stop_ids", "code_assumed"}});
   for (auto row = table->next(); row != table_row::end; row = table->next()) {
     if (row == table_row::malformed) {
       table->reject("malformed_row", table->rows().problem());
@@ -45,6 +49,12 @@ void native_stations::add(table_file const& row,
   made.initials = plain_code(row["initials"]);
   made.city = row["city"];
   made.zone = plain_code(row["zone"]);
+  made.other_names = list_items(row["other_names"]);
+  made.stop_ids = list_items(row["stop_ids"]);
+  auto const location = parse_location(row["lat"], row["lon"]);
+  made.location = location.value_or(std::nullopt);
+  auto const code_assumed = row["code_assumed"].empty() ? false : parse_flag(row["code_assumed"]);
+  made.code_assumed = code_assumed.value_or(false);
   if (code.empty() || made.name.empty()) {
     row.reject("field_missing", fmt::format("{}{}: the {} is empty", code, made.name,
                                             code.empty() ? "code" : "name"));
@@ -58,7 +68,13 @@ void native_stations::add(table_file const& row,
   } else if (!made.zone.empty() && !timetable_builder::zone_known(made.zone)) {
     row.reject("unknown_zone",
                value_problem("zone", made.zone, "is not an IANA time zone like Asia/Shanghai"));
+  } else if (!code_assumed) {
+    row.reject("bad_flag",
+               value_problem("code_assumed", row["code_assumed"], code_assumed.error()));
   } else {
+    if (!location) {
+      row.repair("bad_position", location.error());
+    }
     by_code_.emplace(std::move(code),
                      entry{builder.add_station(made), stations_.size(), row.rows().line()});
     stations_.push_back(std::move(made));

@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "catalog/feed/cell_text.h"
 #include "catalog/import/native_days.h"
 #include "catalog/import/native_values.h"
 #include "catalog/import/run_defect.h"
@@ -17,7 +18,8 @@ namespace chepiao {
 namespace {
 
 auto service_cells(run_draft const& d) {
-  return std::tie(d.number, d.more_numbers, d.kind, d.formation);
+  return std::tie(d.number, d.more_numbers, d.kind, d.formation, d.days.name, d.route, d.other_keys,
+                  d.number_assumed, d.formation_assumed);
 }
 
 auto stop_cells(call const& c) {
@@ -51,36 +53,107 @@ native_tables::native_tables(table_folder const& folder,
   }
 }
 
+// The optional columns. Returns the reason and the cause if one of them cannot be used.
+std::optional<std::pair<std::string, std::string>> native_tables::read_options(
+    table_file const& row, read_service& made) {
+  auto problem = std::optional<std::pair<std::string, std::string>>{};
+  auto const flag = [&](std::string_view column) -> std::optional<bool> {
+    if (row[column].empty()) {
+      return std::nullopt;
+    }
+    auto const value = parse_flag(row[column]);
+    if (!value) {
+      problem = {"bad_flag", value_problem(column, row[column], value.error())};
+    }
+    return value.value_or(false);
+  };
+  made.draft.number_assumed = flag("number_assumed").value_or(false);
+  made.draft.formation_assumed = flag("formation_assumed").value_or(false);
+  made.km_usable = flag("km_usable");
+  made.draft.route = row["route_id"];
+  made.draft.other_keys = list_items(row["other_keys"]);
+  made.zone = plain_code(row["time_zone"]);
+  if (!made.zone.empty() && !timetable_builder::zone_known(made.zone)) {
+    problem = {"unknown_zone", value_problem("time_zone", made.zone,
+                                             "is not an IANA time zone like Asia/Shanghai")};
+  }
+  return problem;
+}
+
+// The row's own days, or else those of the calendar that it names.
+std::expected<calendar, std::string> native_tables::days_in(table_file const& row) {
+  auto const named = calendars_.find(row["calendar"]);
+  auto const text = row["days"].empty() && named != calendars_.end()
+                        ? std::string_view{named->second}
+                        : row["days"];
+  auto days = parse_days(text);
+  // Dates that are written out are bounded by the size of the file; those of ranges are not.
+  constexpr auto kExpandedDaysMax = std::size_t{2'000'000};
+  auto const listed = days ? days->added.size() + days->removed.size() : 0;
+  if (listed > row["days"].size()) {
+    if (expanded_days_ + listed > kExpandedDaysMax) {
+      return std::unexpected{
+          "the file's ranges add or leave out more than 2,000,000 days; write daily "
+          "FROM..UNTIL instead of +FROM..UNTIL"};
+    }
+    expanded_days_ += listed;
+  }
+  return days;
+}
+
+void native_tables::read_calendars(timetable_builder& builder) {
+  auto const table = folder_.open_optional("calendars.csv", {.required = {"name", "days"}});
+  if (!table) {
+    return;
+  }
+  for (auto row = table->next(); row != table_row::end; row = table->next()) {
+    auto const name = std::string{(*table)["name"]};
+    if (row == table_row::malformed) {
+      table->reject("malformed_row", table->rows().problem());
+    } else if (name.empty()) {
+      table->reject("field_missing", "name is empty");
+    } else if (calendars_.contains(name)) {
+      table->reject("duplicate_key", value_problem("name", name, "is in an earlier row"));
+    } else if (auto days = days_in(*table); !days) {
+      table->reject("bad_days", days.error());
+    } else {
+      calendars_.emplace(name, (*table)["days"]);
+      days->name = name;
+      builder.add_calendar(*std::move(days));
+    }
+  }
+}
+
 void native_tables::add_service(table_file const& row) {
   auto const key = plain_code(row["key"]);
   auto const reject = [&](std::string reason, std::string const& cause) {
     row.reject(std::move(reason), key.empty() ? cause : fmt::format("{}: {}", key, cause));
     rejected_keys_.emplace(key, row.rows().line());
   };
-  auto const numbers = split_list(row["numbers"], "/");
+  auto const numbers =
+      row["numbers"].empty() ? list_items(row["exact_numbers"]) : split_list(row["numbers"], "/");
   if (key.empty() || numbers.empty()) {
     return reject("field_missing", key.empty() ? "key is empty" : "numbers is empty");
   }
-  auto days = parse_days(row["days"]);
+  if (!row["calendar"].empty() && !calendars_.contains(row["calendar"])) {
+    return reject("unknown_calendar",
+                  value_problem("calendar", row["calendar"], "is no usable name of calendars.csv"));
+  }
+  auto days = days_in(row);
   if (!days) {
     return reject("bad_days", days.error());
   }
-  // Dates that are written out are bounded by the size of the file; those of ranges are not.
-  constexpr auto kExpandedDaysMax = std::size_t{2'000'000};
-  if (auto const listed = days->added.size() + days->removed.size(); listed > row["days"].size()) {
-    if (expanded_days_ + listed > kExpandedDaysMax) {
-      return reject("bad_days",
-                    "the file's ranges add or leave out more than 2,000,000 days; write daily "
-                    "FROM..UNTIL instead of +FROM..UNTIL");
-    }
-    expanded_days_ += listed;
-  }
+  days->name = row["calendar"];
   auto made = read_service{};
   made.line = row.rows().line();
   made.days = row["days"];
+  if (auto const problem = read_options(row, made)) {
+    return reject(problem->first, problem->second);
+  }
   // Sold seats follow the key, so one that is already in use keeps its spelling.
   made.draft.key = keys_in_use_.contains(row["key"]) ? row["key"] : key;
-  made.draft.kind = plain_code(row["kind"]);
+  // The kind of a service with a route is that route's name, and no code.
+  made.draft.kind = made.draft.route.empty() ? plain_code(row["kind"]) : std::string{row["kind"]};
   auto const formation = row["formation"];
   made.draft.formation = formations_.has(formation) ? formation : plain_code(formation);
   made.draft.days = *std::move(days);
@@ -93,7 +166,8 @@ void native_tables::add_service(table_file const& row) {
   }
   auto const& first = services_[at->second];
   auto const detail = fmt::format("{} is already in line {}", key, first.line);
-  if (first.days == made.days && service_cells(first.draft) == service_cells(made.draft)) {
+  if (first.days == made.days && first.zone == made.zone &&
+      service_cells(first.draft) == service_cells(made.draft)) {
     row.ignore("duplicate_row", detail);
   } else {
     row.reject("duplicate_key", detail);
@@ -102,7 +176,10 @@ void native_tables::add_service(table_file const& row) {
 
 void native_tables::read_services() {
   auto const table = folder_.open(
-      "services.csv", {.required = {"key", "numbers", "kind", "days"}, .optional = {"formation"}});
+      "services.csv",
+      {.required = {"key", "numbers", "kind", "days"},
+       .optional = {"formation", "calendar", "time_zone", "route_id", "exact_numbers", "other_keys",
+                    "number_assumed", "formation_assumed", "km_usable"}});
   services_file_ = table->rows().name();
   for (auto row = table->next(); row != table_row::end; row = table->next()) {
     if (row == table_row::malformed) {
@@ -251,7 +328,7 @@ void native_tables::add_run(read_service& of, timetable_builder& builder) {
     draft.calls.push_back(stop.what);
     lines.push_back(stop.line);
   }
-  draft.distance_usable = distances_usable(draft.calls);
+  draft.distance_usable = of.km_usable.value_or(distances_usable(draft.calls));
   auto const has_distance = [](call const& c) { return c.distance_m != kNoDistance; };
   auto const defect = builder.add_run(draft);
   if (defect == "unknown_formation") {
@@ -261,15 +338,16 @@ void native_tables::add_run(read_service& of, timetable_builder& builder) {
   } else if (defect) {
     reject_whole(of, std::string{*defect},
                  run_defect_text(*defect, draft.calls, stops_file_, lines));
-  } else if (!draft.distance_usable && std::ranges::any_of(draft.calls, has_distance)) {
+  } else if (!of.km_usable && !draft.distance_usable &&
+             std::ranges::any_of(draft.calls, has_distance)) {
     report_.repair({services_file_, of.line, "distance_unusable",
                     draft.key + ": km is missing at a stop or falls along the run"});
   }
 }
 
-void native_tables::add_runs(timetable_builder& builder, std::uint32_t zone) {
+void native_tables::add_runs(timetable_builder& builder, std::string const& network_zone) {
   for (auto& of : services_) {
-    of.draft.zone = zone;
+    of.draft.zone = builder.zone(of.zone.empty() ? network_zone : of.zone);
     add_run(of, builder);
   }
 }

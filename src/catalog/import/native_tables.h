@@ -1,10 +1,12 @@
 #pragma once
 
 #include <cstdint>
+#include <expected>
 #include <map>
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "catalog/feed/import_report.h"
@@ -15,8 +17,8 @@
 
 namespace chepiao {
 
-// Reader of services.csv and stops.csv (docs/reference/timetable-format.md). A service with a row
-// that cannot be used is left out whole, every one of its rows with a reason.
+// Reader of calendars.csv, services.csv and stops.csv (docs/reference/timetable-format.md). A
+// service with a row that cannot be used is left out whole, every one of its rows with a reason.
 class native_tables {
  public:
   // All outlive this. `previous` is the timetable in use, or null.
@@ -26,9 +28,10 @@ class native_tables {
                 import_report&);
 
   // In this order. They throw unusable_feed.
+  void read_calendars(timetable_builder&);
   void read_services();
   void read_stops(native_stations const&);
-  void add_runs(timetable_builder&, std::uint32_t zone);
+  void add_runs(timetable_builder&, std::string const& network_zone);
 
  private:
   struct read_stop {
@@ -41,10 +44,15 @@ class native_tables {
     run_draft draft;
     std::string days;  // as written
     std::vector<read_stop> stops;
-    std::uint64_t lost_line = 0;  // of the first stop that cannot be used; 0: none
+    std::uint64_t lost_line = 0;    // of the first stop that cannot be used; 0: none
+    std::string zone;               // empty: the network's
+    std::optional<bool> km_usable;  // none: as the distances say
   };
 
+  std::expected<calendar, std::string> days_in(table_file const&);
   void add_service(table_file const&);
+  static std::optional<std::pair<std::string, std::string>> read_options(table_file const&,
+                                                                         read_service&);
   void add_stop(table_file const&, table_row, native_stations const&);
   void reject_orphan(table_file const&, table_row, std::string const& key);
   std::optional<read_stop> stop_from(table_file const&, native_stations const&) const;
@@ -61,6 +69,7 @@ class native_tables {
   std::vector<read_service> services_;
   std::map<std::string, std::size_t, std::less<>> by_key_;           // by plain_code
   std::map<std::string, std::uint64_t, std::less<>> rejected_keys_;  // their lines
+  std::map<std::string, std::string, std::less<>> calendars_;  // their days as written, by name
   stray_stops strays_;
   std::size_t expanded_days_ = 0;  // single days that the ranges of all services stand for
 };

@@ -64,7 +64,6 @@ timetable_builder::timetable_builder(timetable const* previous,
                        static_cast<place_class_id>(static_cast<std::uint8_t>(i)));
   }
   for (auto const& s : previous_->services) {
-    service_ids_.emplace(s.key, s.id);
     auto withdrawn = service{};
     withdrawn.id = s.id;
     withdrawn.key = s.key;
@@ -74,6 +73,10 @@ timetable_builder::timetable_builder(timetable const* previous,
 
 void timetable_builder::set_name(std::string name) {
   made_.name = std::move(name);
+}
+
+void timetable_builder::set_url(std::string url) {
+  made_.operator_url = std::move(url);
 }
 
 void timetable_builder::set_money(currency money) {
@@ -135,6 +138,7 @@ std::optional<station_id> timetable_builder::find_station(std::string_view code)
 }
 
 place_class_id timetable_builder::add_class(place_class c) {
+  classes_added_.insert(c.code);
   if (auto const at = class_ids_.find(c.code); at != class_ids_.end()) {
     made_.place_classes[position(at->second)] = std::move(c);
     return at->second;
@@ -147,6 +151,10 @@ place_class_id timetable_builder::add_class(place_class c) {
   class_ids_.emplace(c.code, id);
   made_.place_classes.push_back(std::move(c));
   return id;
+}
+
+void timetable_builder::add_calendar(calendar days) {
+  calendar_index(normalized(std::move(days)));
 }
 
 std::optional<std::string_view> timetable_builder::add_run(run_draft draft) {

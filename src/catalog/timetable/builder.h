@@ -3,12 +3,14 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "catalog/feed/import_report.h"
 #include "catalog/timetable/formations.h"
+#include "catalog/timetable/service_matching.h"
 #include "catalog/timetable/timetable.h"
 #include "platform/base/ids.h"
 #include "platform/base/money.h"
@@ -26,7 +28,7 @@ enum class merge_rule : std::uint8_t {
 
 // One train number (a trip of a GTFS feed) as an importer read it.
 struct run_draft {
-  std::string key;                        // unique in the feed and the same in the next feed
+  std::string key;                        // unique in the feed
   std::string number;                     // "G1"
   std::vector<std::string> more_numbers;  // of the same run, where the feed says so
   std::string kind;                       // "G"; the route's name in other feeds
@@ -39,12 +41,15 @@ struct run_draft {
   std::vector<call> calls;
   bool number_assumed = false;
   bool distance_usable = true;
-  std::string route{};  // as service::route; merged drafts take that of the first
+  std::string route{};                    // as service::route; merged drafts take that of the first
+  std::vector<std::string> other_keys{};  // as service::other_keys
+  bool formation_assumed = false;         // although it is named
+  bool number_from_id = false;            // as in unmatched_service
 };
 
 // Makes a timetable for all importers. Keeps the ids of the previous one: a station or class with
-// the same code and a service with the same key get their old id; what is gone keeps an entry; no
-// id is used again.
+// the same code and a service that match_services recognises get their old id; what is gone keeps
+// an entry; no id is used again.
 class timetable_builder {
  public:
   static constexpr std::int32_t kLatestTimeS = 14 * 86'400;
@@ -54,6 +59,7 @@ class timetable_builder {
   timetable_builder(timetable const* previous, formation_catalog, merge_rule);
 
   void set_name(std::string);
+  void set_url(std::string);
   void set_money(currency);
   void set_operator_zone(std::string const&);  // throws unusable_feed "unknown_zone"
   // The index of a time zone. Throws unusable_feed "unknown_zone".
@@ -67,6 +73,9 @@ class timetable_builder {
   // Gives a class its names; classes of the catalog need no adding. Throws unusable_feed
   // "too_many_classes".
   place_class_id add_class(place_class);
+
+  // Defines a named calendar. It comes before those of the runs that share its name.
+  void add_calendar(calendar);
 
   // Why the draft cannot be used, as a stable reason code, or nothing when it was taken:
   // "duplicate_key", "too_few_calls", "too_many_calls", "time_missing" (a call with neither time),
@@ -90,11 +99,12 @@ class timetable_builder {
   bool can_join(merged_run const&, run_draft const&) const;
   void add_classes_in_use(std::vector<merged_run> const&);
   std::string const& formation_name(run_draft const&) const;
-  service service_from(merged_run const&);
-  std::string key_of(merged_run const&) const;
+  unmatched_service service_from(merged_run const&);
+  void assign_ids(std::vector<unmatched_service>&, import_report&, service_day today);
+  void keep_distances(merged_run const&, service&) const;
+  void rename_withdrawn_keys();
   std::uint32_t formation_index(std::string const& name, bool assumed);
   std::uint32_t calendar_index(calendar const&);
-  service_id id_for(std::string const& key);
 
   timetable const* previous_;
   formation_catalog catalog_;
@@ -105,9 +115,9 @@ class timetable_builder {
       station_ids_;  // with those of the previous timetable
   std::vector<bool> station_added_;
   std::map<std::string, place_class_id, std::less<>> class_ids_;
+  std::set<std::string> classes_added_;
   std::map<std::string, std::uint32_t, std::less<>> draft_keys_;
   std::vector<service_id> draft_services_;  // by draft, once finished
-  std::map<std::string, service_id, std::less<>> service_ids_;
   std::map<std::string, std::uint32_t> formation_indices_;
   std::map<std::string, std::uint32_t> calendar_indices_;
   std::map<std::string, std::uint32_t> zone_indices_;

@@ -1,7 +1,9 @@
 #include "catalog/timetable/builder.h"
 
 #include <algorithm>
+#include <numeric>
 #include <set>
+#include <tuple>
 #include <utility>
 
 #include <fmt/format.h>
@@ -44,17 +46,36 @@ std::string text_of(calendar const& c) {
   for (auto const day : c.removed) {
     out += fmt::format(" -{}", day.days);
   }
-  return out;
-}
-
-bool same_days(calendar const& a, calendar const& b) {
-  return a.weekdays == b.weekdays && a.from == b.from && a.until == b.until && a.added == b.added &&
-         a.removed == b.removed;
+  return out + '/' + c.name;
 }
 
 // "K9" before "K10".
 bool number_less(std::string const& a, std::string const& b) {
   return std::pair{a.size(), std::string_view{a}} < std::pair{b.size(), std::string_view{b}};
+}
+
+// Makes `key` the service's key, if it is one of its others: a new number must not rename a run.
+void prefer_key(service& run, std::string const& key) {
+  if (auto const at = std::ranges::find(run.other_keys, key); at != run.other_keys.end()) {
+    std::swap(run.key, *at);
+    std::ranges::sort(run.other_keys);
+  }
+}
+
+// Whether a number that was made of an id gives way to the one that passengers have seen. An id
+// that looks like a train number is believed, unless nothing else about the train has changed.
+bool keeps_number(unmatched_service const& next, service const& old, calendar const& old_days) {
+  if (!next.number_from_id || next.run.kind != old.kind) {
+    return false;
+  }
+  if (!next.run.number_assumed) {
+    return same_calls(next.run.calls, old.calls) && same_days(next.days, old_days);
+  }
+  // The number of a frequency-based trip ends in its departure time.
+  auto const departs_s = old.calls.front().departs_s;
+  return next.run.calls.front().departs_s == departs_s ||
+         !old.numbers.front().ends_with(
+             fmt::format(" {:02}:{:02}", departs_s / 3600, departs_s / 60 % 60));
 }
 
 }  // namespace
@@ -79,7 +100,14 @@ bool timetable_builder::can_join(merged_run const& run, run_draft const& draft) 
 std::vector<timetable_builder::merged_run> timetable_builder::merge() const {
   auto runs = std::vector<merged_run>{};
   auto by_calls = std::map<std::uint64_t, std::vector<std::size_t>>{};
-  for (auto i = std::uint32_t{0}; i < drafts_.size(); ++i) {
+  // By their days, so that the keys do not decide which of two overlapping drafts joins a third.
+  auto order = std::vector<std::uint32_t>(drafts_.size());
+  std::iota(order.begin(), order.end(), 0U);
+  std::ranges::stable_sort(order, std::ranges::greater{}, [this](std::uint32_t i) {
+    auto const& days = drafts_[i].days;
+    return std::tie(days.from, days.until, days.weekdays, days.added, days.removed);
+  });
+  for (auto const i : order) {
     auto const& draft = drafts_[i];
     auto& alike = by_calls[hash_of(draft.calls)];
     auto joined = false;
@@ -101,6 +129,10 @@ std::vector<timetable_builder::merged_run> timetable_builder::merge() const {
       runs.push_back({{i}, draft.days});
     }
   }
+  for (auto& run : runs) {
+    std::ranges::sort(run.drafts);
+  }
+  std::ranges::sort(runs, {}, [](merged_run const& run) { return run.drafts.front(); });
   return runs;
 }
 
@@ -123,7 +155,7 @@ void timetable_builder::add_classes_in_use(std::vector<merged_run> const& runs) 
     }
   }
   for (auto const& c : catalog_.classes()) {
-    if (codes.contains(c.code) && !class_ids_.contains(c.code)) {
+    if (codes.contains(c.code) && !classes_added_.contains(c.code)) {
       add_class(c);
     }
   }
@@ -150,39 +182,13 @@ std::uint32_t timetable_builder::calendar_index(calendar const& c) {
   return at->second;
 }
 
-// A key that is in use already goes before a lower one: a new number must not rename a run.
-std::string timetable_builder::key_of(merged_run const& run) const {
-  auto best = std::string_view{};
-  auto best_is_known = false;
-  for (auto const i : run.drafts) {
-    auto const& key = drafts_[i].key;
-    auto const known = service_ids_.contains(key);
-    if (best.empty() ||
-        std::pair{!known, std::string_view{key}} < std::pair{!best_is_known, best}) {
-      best = key;
-      best_is_known = known;
-    }
-  }
-  return std::string{best};
-}
-
-service_id timetable_builder::id_for(std::string const& key) {
-  auto const next = static_cast<service_id>(static_cast<std::uint32_t>(made_.services.size()));
-  auto const [at, is_new] = service_ids_.emplace(key, next);
-  if (is_new) {
-    made_.services.emplace_back();
-  }
-  return at->second;
-}
-
-service timetable_builder::service_from(merged_run const& run) {
+unmatched_service timetable_builder::service_from(merged_run const& run) {
   auto const& first = drafts_[run.drafts.front()];
   auto out = service{};
-  out.key = key_of(run);
-  out.id = id_for(out.key);
   out.kind = first.kind;
   out.route = first.route;
-  out.formation = formation_index(formation_name(first), first.formation.empty());
+  out.formation =
+      formation_index(formation_name(first), first.formation.empty() || first.formation_assumed);
   out.days = calendar_index(run.days);
   out.zone = first.zone;
   out.calls = first.calls;
@@ -190,6 +196,7 @@ service timetable_builder::service_from(merged_run const& run) {
   out.distance_usable = first.distance_usable;
   for (auto const i : run.drafts) {
     auto const& draft = drafts_[i];
+    out.other_keys.push_back(draft.key);
     if (!out.distance_usable && draft.distance_usable) {
       out.calls = draft.calls;
       out.distance_usable = true;
@@ -205,7 +212,64 @@ service timetable_builder::service_from(merged_run const& run) {
   std::ranges::sort(out.numbers, number_less);
   auto const doubles = std::ranges::unique(out.numbers);
   out.numbers.erase(doubles.begin(), doubles.end());
-  return out;
+  auto const lowest = std::ranges::min_element(out.other_keys);
+  out.key = std::move(*lowest);
+  out.other_keys.erase(lowest);
+  out.other_keys.insert(out.other_keys.end(), first.other_keys.begin(), first.other_keys.end());
+  std::ranges::sort(out.other_keys);
+  return {.run = std::move(out), .days = run.days, .number_from_id = first.number_from_id};
+}
+
+void timetable_builder::assign_ids(std::vector<unmatched_service>& services,
+                                   import_report& report,
+                                   service_day today) {
+  auto const matches = previous_ != nullptr
+                           ? match_services(services, *previous_, today)
+                           : std::vector<std::optional<service_id>>(services.size());
+  auto renamed = std::size_t{0};
+  for (auto i = std::size_t{0}; i < services.size(); ++i) {
+    auto& run = services[i].run;
+    if (!matches[i]) {
+      run.id = service_id{static_cast<std::uint32_t>(made_.services.size())};
+      made_.services.emplace_back();
+      continue;
+    }
+    auto const& old = previous_->services[position(*matches[i])];
+    run.id = old.id;
+    if (rule_ != merge_rule::none) {
+      prefer_key(run, old.key);
+    }
+    renamed += run.key != old.key ? 1 : 0;
+    if (!old.calls.empty() && keeps_number(services[i], old, previous_->calendars[old.days])) {
+      run.numbers = old.numbers;
+      run.number_assumed = old.number_assumed;
+    }
+  }
+  if (renamed > 0) {
+    report.note({"", 0, "trains_recognised",
+                 fmt::format("{} trains have a new key and keep their sold seats", renamed)});
+  }
+}
+
+// Merged trips may be measured apart. New trip ids must not choose another one, and so move prices.
+void timetable_builder::keep_distances(merged_run const& run, service& made) const {
+  auto const* const old = previous_ != nullptr ? previous_->find(made.id) : nullptr;
+  for (auto const i : run.drafts) {
+    auto const& draft = drafts_[i];
+    if (old != nullptr && draft.distance_usable &&
+        std::ranges::equal(draft.calls, old->calls, {}, &call::distance_m, &call::distance_m)) {
+      made.calls = draft.calls;
+    }
+  }
+}
+
+// Keys stay unique when another train has taken that of a withdrawn one.
+void timetable_builder::rename_withdrawn_keys() {
+  for (auto& s : made_.services) {
+    while (s.calls.empty() && draft_keys_.contains(s.key)) {
+      s.key += fmt::format("~{}", std::to_underlying(s.id));
+    }
+  }
 }
 
 timetable timetable_builder::finish(import_report& report, service_day today, int presale_days) {
@@ -222,9 +286,16 @@ timetable timetable_builder::finish(import_report& report, service_day today, in
   report.stop_times = 0;
   report.formations_assumed = false;
   draft_services_.resize(drafts_.size());
+  auto services = std::vector<unmatched_service>{};
+  services.reserve(runs.size());
   for (auto const& run : runs) {
-    auto made = service_from(run);
-    for (auto const draft : run.drafts) {
+    services.push_back(service_from(run));
+  }
+  assign_ids(services, report, today);
+  for (auto i = std::size_t{0}; i < runs.size(); ++i) {
+    auto& made = services[i].run;
+    keep_distances(runs[i], made);
+    for (auto const draft : runs[i].drafts) {
       draft_services_[draft] = made.id;
     }
     auto const days = days_running(made_.calendars[made.days], today, presale_days);
@@ -232,6 +303,7 @@ timetable timetable_builder::finish(import_report& report, service_day today, in
     report.formations_assumed |= made_.formations[made.formation].assumed;
     made_.services[position(made.id)] = std::move(made);
   }
+  rename_withdrawn_keys();
   for (auto const& draft : drafts_) {
     report.stop_times += draft.calls.size();
     report.services += 1 + draft.more_numbers.size();

@@ -61,6 +61,11 @@ bool have_common_day(calendar const& a, calendar const& b) {
   return false;
 }
 
+bool same_days(calendar const& a, calendar const& b) {
+  return a.weekdays == b.weekdays && a.from == b.from && a.until == b.until && a.added == b.added &&
+         a.removed == b.removed;
+}
+
 std::optional<calendar> union_of(calendar const& a, calendar const& b) {
   auto special = std::vector<service_day>{};
   add_exceptions(a, special);

@@ -9,6 +9,9 @@ namespace chepiao {
 // Is there a day on which both run?
 bool have_common_day(calendar const&, calendar const&);
 
+// Whether the patterns and the lists are equal.
+bool same_days(calendar const&, calendar const&);
+
 // Runs when either runs. Nothing when that needs too many single days (two long ranges that
 // differ).
 std::optional<calendar> union_of(calendar const&, calendar const&);

@@ -1,6 +1,7 @@
 #include "catalog/timetable/coach_drawing.h"
 
 #include <algorithm>
+#include <array>
 #include <stdexcept>
 #include <string_view>
 #include <utility>
@@ -8,12 +9,17 @@
 #include <fmt/format.h>
 
 #include "platform/text/ascii.h"
+#include "platform/text/scan.h"
 
 namespace chepiao {
 namespace {
 
 constexpr auto kRowsMax = 200;
 constexpr auto kAcrossMax = std::size_t{12};
+
+// By seat_position.
+constexpr auto kSeatPositionNames = std::to_array<std::string_view>(
+    {"window", "middle", "aisle", "lower_berth", "middle_berth", "upper_berth", "other"});
 
 struct place_across {
   char letter;
@@ -104,6 +110,32 @@ std::vector<seat> drawn(berth_bays const& block) {
     }
   }
   return out;
+}
+
+std::string seat_text(seat const& s) {
+  return fmt::format("{} {} {} {}", s.row, s.column,
+                     kSeatPositionNames[std::to_underlying(s.position)], s.label);
+}
+
+seat parse_seat(std::string_view text) {
+  constexpr auto kLabelBytesMax = std::size_t{8};
+  auto label = text;
+  auto const take_word = [&label] {
+    auto const word = label.substr(0, label.find(' '));
+    label = trim(label.substr(word.size()), " ");
+    return word;
+  };
+  auto const row = parse_integer<std::uint8_t>(take_word());
+  auto const column = parse_integer<std::uint8_t>(take_word());
+  auto const* const place = std::ranges::find(kSeatPositionNames, take_word());
+  if (!row || *row < 1 || *row > kRowsMax || !column || *column >= kAcrossMax ||
+      place == kSeatPositionNames.end() || label.empty() || label.size() > kLabelBytesMax ||
+      !std::ranges::all_of(label, [](char c) { return is_digit(c) || is_upper(c); })) {
+    throw std::invalid_argument{fmt::format(
+        R"(the seat "{}" is not row, column, position and label, as in "12 0 window 12A")", text)};
+  }
+  return {0, *row, *column, static_cast<seat_position>(place - kSeatPositionNames.begin()),
+          std::string{label}};
 }
 
 }  // namespace chepiao

@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "catalog/timetable/timetable.h"
@@ -35,5 +36,10 @@ struct berth_bays {
 // Seats in order of row and column. Throws std::invalid_argument that says what is wrong.
 std::vector<seat> drawn(seat_rows const&);
 std::vector<seat> drawn(berth_bays const&);
+
+// One seat as "ROW COLUMN POSITION LABEL", such as "12 0 window 12A", and the reverse. Reading
+// throws std::invalid_argument.
+std::string seat_text(seat const&);
+seat parse_seat(std::string_view);
 
 }  // namespace chepiao

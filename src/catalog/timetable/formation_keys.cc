@@ -44,6 +44,7 @@ constexpr auto kFormationKeys = std::to_array<formation_key>({
     {"blocks", "sides", key_type::number},
     {"blocks", "compartments", key_type::number},
     {"blocks", "numbering"},
+    {"blocks", "seats", key_type::texts},
     {"formation", "name"},
     {"formation", "coaches", key_type::texts},
     {"formation", "numbers", key_type::texts},

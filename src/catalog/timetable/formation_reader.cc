@@ -1,6 +1,7 @@
 #include "catalog/timetable/formation_reader.h"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <ranges>
 #include <set>
@@ -68,7 +69,12 @@ formation_catalog::block formation_reader::read_block(toml_reader const& e) cons
         did_you_mean(out.place_class, std::views::transform(made_.classes_, &place_class::code)));
   }
   try {
-    if (e.table().contains("berths")) {
+    if (e.has("seats") && !e.has("letters") && !e.has("berths")) {
+      std::ranges::transform(e.texts("seats"), std::back_inserter(out.seats), parse_seat);
+      if (out.seats.empty()) {
+        e.fail("seats is empty");
+      }
+    } else if (e.table().contains("berths")) {
       using numbers = berth_bays::numbers;
       out.seats =
           drawn(berth_bays{e.required_text("berths"), whole_number(e.table(), "sides", 2),

@@ -61,6 +61,11 @@ bool formation_catalog::has(std::string_view name) const {
   return formations_.contains(name);
 }
 
+formation_catalog::coach_type const* formation_catalog::find_type(std::string_view name) const {
+  auto const at = types_.find(name);
+  return at == types_.end() ? nullptr : &at->second;
+}
+
 std::vector<std::string_view> formation_catalog::names() const {
   auto const keys = std::views::keys(formations_);
   return {keys.begin(), keys.end()};

@@ -50,6 +50,8 @@ class formation_catalog {
   bool has(std::string_view name) const;
   std::vector<std::string_view> names() const;  // of the formations
 
+  coach_type const* find_type(std::string_view name) const;  // null when there is none
+
   // The keys of the file that mean nothing, for an import's report.
   std::vector<import_report::finding> const& notes() const { return notes_; }
 

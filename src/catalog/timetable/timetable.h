@@ -17,6 +17,13 @@
 
 namespace chepiao {
 
+// A position in WGS 84 degrees.
+struct geo_point {
+  double latitude = 0;
+  double longitude = 0;
+  friend bool operator==(geo_point const&, geo_point const&) = default;
+};
+
 struct station {
   std::string code;           // telecode or feed id, unique: "BJP"
   std::string name;           // "北京"
@@ -28,6 +35,9 @@ struct station {
 
   std::string name_en{};                   // "Beijing South"; empty when the feed has none
   std::vector<std::string> other_names{};  // translations and aliases, for searching only
+  std::optional<geo_point> location{};
+  std::vector<std::string> stop_ids{};  // of its platforms in a GTFS feed, for realtime feeds
+  bool is_deleted = false;              // by a draft; the entry stays because ids are never reused
 };
 
 // A seat or berth within a coach type. Its place in the list is its seat_index within the class.
@@ -97,12 +107,13 @@ struct calendar {
   service_day until;                 // inclusive
   std::vector<service_day> added;    // sorted
   std::vector<service_day> removed;  // sorted
+  std::string name{};                // given in a draft, so that services can share it
   bool runs_on(service_day) const;
 };
 
 struct service {
   service_id id{};
-  std::string key;                   // stable over imports: the same key keeps its id
+  std::string key;                   // unique; an import may give the same train a new one
   std::vector<std::string> numbers;  // of one physical run: {"D48", "D49"}; never empty
   std::string kind;                  // "G", "D", "K" ...; the feed's route name otherwise
   std::uint32_t formation = 0;       // index
@@ -113,6 +124,7 @@ struct service {
   bool distance_usable = true;  // kilometres rise along the run
   // The route_id of a GTFS feed, which its fares refer to; empty in other formats and older data.
   std::string route{};
+  std::vector<std::string> other_keys{};  // of the trips merged into it, for realtime feeds
 
   std::uint16_t segments() const { return static_cast<std::uint16_t>(calls.size() - 1); }
 };
@@ -132,6 +144,7 @@ struct timetable {
   std::vector<station> stations;
   std::vector<service> services;
   std::shared_ptr<transfer_table const> transfers{};  // null when the feed has none
+  std::string operator_url{};                         // the operator's website; may be empty
 
   service const* find(service_id) const;  // null when there is none or it was withdrawn
   station const* find(station_id) const;

@@ -73,10 +73,12 @@ calendar calendar_from(schedule::v1::Calendar const& from) {
           {from.from()},
           {from.until()},
           days_from(from.added()),
-          days_from(from.removed())};
+          days_from(from.removed()),
+          from.name()};
 }
 
 station station_from(schedule::v1::Station const& from) {
+  auto const location = geo_point{from.location().latitude(), from.location().longitude()};
   return {.code = from.code(),
           .name = from.name(),
           .pinyin = from.pinyin(),
@@ -85,7 +87,10 @@ station station_from(schedule::v1::Station const& from) {
           .zone = from.zone(),
           .code_assumed = from.code_assumed(),
           .name_en = from.name_en(),
-          .other_names = {from.other_names().begin(), from.other_names().end()}};
+          .other_names = {from.other_names().begin(), from.other_names().end()},
+          .location = from.has_location() ? std::optional{location} : std::nullopt,
+          .stop_ids = {from.stop_ids().begin(), from.stop_ids().end()},
+          .is_deleted = from.is_deleted()};
 }
 
 std::vector<call> calls_from(schedule::v1::Service const& from, std::size_t stations) {
@@ -110,6 +115,7 @@ service service_from(schedule::v1::Service const& from, timetable const& t) {
   out.id = static_cast<service_id>(static_cast<std::uint32_t>(t.services.size()));
   out.key = from.key();
   out.numbers.assign(from.numbers().begin(), from.numbers().end());
+  out.other_keys.assign(from.other_keys().begin(), from.other_keys().end());
   out.kind = from.kind();
   out.route = from.route();
   out.formation = from.formation();
@@ -197,6 +203,7 @@ timetable decode_timetable(std::span<std::byte const> bytes) {
   demand(message.currency().size() == 3);
   auto out = timetable{};
   out.name = message.name();
+  out.operator_url = message.operator_url();
   std::ranges::copy(message.currency(), out.money.code.begin());
   out.operator_zone = message.operator_zone();
   out.zones.assign(message.zones().begin(), message.zones().end());

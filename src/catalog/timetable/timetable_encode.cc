@@ -33,6 +33,7 @@ void put(formation const& f, schedule::v1::Formation& out) {
 }
 
 void put(calendar const& c, schedule::v1::Calendar& out) {
+  out.set_name(c.name);
   out.set_weekdays(c.weekdays);
   out.set_from(c.from.days);
   out.set_until(c.until.days);
@@ -56,12 +57,23 @@ void put(station const& s, schedule::v1::Station& out) {
   for (auto const& name : s.other_names) {
     out.add_other_names(name);
   }
+  if (s.location) {
+    out.mutable_location()->set_latitude(s.location->latitude);
+    out.mutable_location()->set_longitude(s.location->longitude);
+  }
+  for (auto const& id : s.stop_ids) {
+    out.add_stop_ids(id);
+  }
+  out.set_is_deleted(s.is_deleted);
 }
 
 void put(service const& s, schedule::v1::Service& out) {
   out.set_key(s.key);
   for (auto const& number : s.numbers) {
     out.add_numbers(number);
+  }
+  for (auto const& key : s.other_keys) {
+    out.add_other_keys(key);
   }
   out.set_kind(s.kind);
   out.set_route(s.route);
@@ -120,6 +132,7 @@ void put(transfer_table const& table, schedule::v1::Transfers& out) {
 std::vector<std::byte> encode_timetable(timetable const& t, std::size_t in_front) {
   auto message = schedule::v1::Timetable{};
   message.set_name(t.name);
+  message.set_operator_url(t.operator_url);
   message.set_currency(std::string{t.money.text()});
   message.set_operator_zone(t.operator_zone);
   for (auto const& zone : t.zones) {

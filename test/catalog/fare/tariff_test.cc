@@ -78,6 +78,15 @@ TEST(fare, never_goes_below_the_minimum) {
   EXPECT_EQ(price(sample(), run_of("G", {0, 1'000, 2'000}), kStart, kMiddle), minor_units{500});
 }
 
+TEST(fare, is_not_rounded_to_a_free_journey) {
+  auto t = sample();
+  t.rounding_step = 2'000;
+  t.passengers = {{passenger_type::child, 40}};
+  auto const run = run_of("G", {0, 1'000, 2'000});
+  EXPECT_EQ(price(t, run, kStart, kMiddle), minor_units{2'000});
+  EXPECT_EQ(price(t, run, kStart, kMiddle, kSecond, passenger_type::child), minor_units{800});
+}
+
 TEST(fare, gives_passenger_rates_of_the_adult_price) {
   auto const run = run_of("G", {0, 500'000, 1'318'000});
   EXPECT_EQ(price(sample(), run, kStart, kEnd, kSecond, passenger_type::child),

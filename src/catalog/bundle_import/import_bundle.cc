@@ -1,0 +1,263 @@
+#include "catalog/bundle_import/import_bundle.h"
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+#include <vector>
+
+#include <fmt/format.h>
+
+#include "catalog/bundle/side_files.h"
+#include "catalog/bundle_import/side_text.h"
+#include "catalog/bundle_import/unpacked_archive.h"
+#include "catalog/fare/assumed_tariff.h"
+#include "catalog/fare/builtin_rules.toml.h"
+#include "catalog/fare/gtfs_fares.h"
+#include "catalog/fare/native_tariff.h"
+#include "catalog/fare/rulebook_reader.h"
+#include "catalog/feed/feed_source.h"
+#include "catalog/feed/table_files.h"
+#include "catalog/feed/table_folder.h"
+#include "catalog/import/import.h"
+#include "catalog/timetable/builtin_formations.toml.h"
+#include "catalog/timetable/toml_names.h"
+#include "platform/text/ascii.h"
+
+namespace chepiao {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr auto kBaseRulesMax = std::size_t{100};
+
+bool is_toml_name(std::string_view name) {
+  return lower_case(name).contains(".toml");
+}
+
+bool is_side_file_name(std::string_view name) {
+  auto const file = std::string{name};
+  return is_toml_name(name) || std::ranges::any_of(kSideFiles, [&](side_file const& side) {
+           return !is_toml_name(side.name) && find_table(std::span{&file, 1}, side.name);
+         });
+}
+
+// Before the first import the operator's zone is not known; the default does for counting
+// departures.
+service_day today_for(catalog_bundle const* base, instant now) {
+  if (base != nullptr) {
+    return base->schedule->today(now);
+  }
+  auto none = timetable{};
+  none.build_index();
+  return none.today(now);
+}
+
+class bundle_importer {
+ public:
+  // `folder` has the source's files, of a GTFS archive only those beside the feed; empty: none.
+  bundle_importer(import_request const& request, catalog_bundle const* base, fs::path folder)
+      : request_{request},
+        base_{base},
+        today_{today_for(base, request.now)},
+        folder_{std::move(folder)},
+        feed_{request.format == feed_format::gtfs || folder_.empty() ? request.source : folder_} {
+    if (!folder_.empty()) {
+      names_ = file_names_in(folder_);
+    }
+  }
+
+  imported_bundle run(import_progress const& progress) && {
+    auto const rules_file = request_.rules ? request_.rules : find_loosely("rules.toml");
+    auto rules = read_rules(rules_file);
+    auto const mapping = request_.mapping                         ? request_.mapping
+                         : request_.format == feed_format::native ? find_loosely("formations.toml")
+                                                                  : find("formations.toml");
+    auto feed = read_feed(mapping, progress);
+    auto prices = read_tariff(feed);
+    feed.report.fares_assumed = prices.assumed;
+    // The built-in rules, which an export may bring, name stations that most networks lack.
+    if (rules_file && rules.sources.back() != kBuiltinRules) {
+      report_unknown_codes(*rules_file, feed.schedule, feed.report);
+    }
+    rules.bind(feed.schedule);
+    auto bundle = catalog_bundle{
+        .schedule = std::make_shared<timetable const>(std::move(feed.schedule)),
+        .prices = std::make_shared<tariff const>(std::move(prices)),
+        .rules = std::make_shared<rulebook const>(std::move(rules)),
+        .formations = mapping ? toml_side_text(*mapping, "bad_formations") : kBuiltinFormations};
+    for (auto const& side : kSideFiles) {
+      bundle.*side.text = read_side_file(side, feed.report);
+    }
+    drop_notes_about_used_files(feed.report);
+    return {std::move(bundle), std::move(feed.report)};
+  }
+
+ private:
+  // As table_folder finds files, which takes rules.txt for rules.toml.
+  std::optional<fs::path> find_loosely(std::string_view name) {
+    auto unused = import_report{};
+    auto found = folder_.empty() ? std::nullopt : table_folder{folder_, unused, {}}.find(name);
+    if (found) {
+      used_.push_back(*found);
+    }
+    return found;
+  }
+
+  // An invoices.csv that happens to lie beside a feed is not meant as invoices.toml.
+  std::optional<fs::path> find(std::string_view name) {
+    auto candidates = names_;
+    std::erase_if(candidates, [&](auto const& n) { return is_toml_name(n) != is_toml_name(name); });
+    auto const found = std::ranges::find(candidates, name) != candidates.end()
+                           ? std::string{name}
+                           : find_table(candidates, name);
+    return found ? std::optional{used_.emplace_back(folder_ / *found)} : std::nullopt;
+  }
+
+  rulebook load_rules(fs::path const& file) {
+    auto texts = std::vector<std::string>{};
+    while (!request_.rules && texts.size() < kBaseRulesMax) {
+      auto const earlier = find(base_rules_name(texts.size() + 1));
+      if (!earlier) {
+        break;
+      }
+      texts.push_back(toml_side_text(*earlier, "bad_rules"));
+    }
+    if (texts.empty()) {
+      return rulebook::load(file);
+    }
+    texts.push_back(toml_side_text(file, "bad_rules"));
+    auto const views = std::vector<std::string_view>{texts.begin(), texts.end()};
+    return rulebook_reader{file.filename().string()}.read_again(views);
+  }
+
+  rulebook read_rules(std::optional<fs::path> const& file) {
+    if (!file) {
+      return base_ != nullptr ? *base_->rules : rulebook::built_in();
+    }
+    auto next = load_rules(*file);
+    // Nothing can have been sold under the rules of a network that has never had a train.
+    if (base_ != nullptr && !base_->schedule->services.empty()) {
+      auto const conflicts = rulebook_conflicts(*base_->rules, next, today_);
+      if (!conflicts.empty()) {
+        throw unusable_feed{"rules_changed", fmt::format("{}: {}", file->filename().string(),
+                                                         fmt::join(conflicts, "; "))};
+      }
+    }
+    return next;
+  }
+
+  imported read_feed(std::optional<fs::path> const& mapping,
+                     import_progress const& progress) const {
+    auto const options = import_options{.mapping = mapping,
+                                        .stations = request_.stations,
+                                        .today = today_,
+                                        .encoding = request_.encoding,
+                                        .sold = request_.sold};
+    auto const* const previous = base_ != nullptr ? base_->schedule.get() : nullptr;
+    switch (request_.format) {
+      case feed_format::gtfs:
+        return import_gtfs(feed_, previous, options, progress);
+      case feed_format::cn:
+        return import_cn(feed_, previous, options, progress);
+      case feed_format::native:
+        return import_native(feed_, previous, options, progress);
+    }
+    std::unreachable();
+  }
+
+  tariff read_tariff(imported& feed) {
+    auto own = std::optional<tariff>{};
+    if (request_.format == feed_format::native) {
+      own =
+          native_tariff(feed_, feed.schedule, feed.report, request_.encoding, feed.defined_classes);
+    } else if (request_.format == feed_format::gtfs) {
+      auto const file = request_.fare_map ? request_.fare_map : find("fare_map.toml");
+      auto const map = file ? gtfs_fare_map::load(*file) : gtfs_fare_map::built_in();
+      own = gtfs_fares(feed_, feed.schedule, map, feed.report, request_.encoding);
+    }
+    return own ? *std::move(own) : assumed_tariff(feed.schedule);
+  }
+
+  std::string read_side_file(side_file const& side, import_report& report) {
+    auto const file = find(side.name);
+    if (!file) {
+      return base_ != nullptr ? base_->*side.text : std::string{};
+    }
+    auto const code = std::string{side.error_code};
+    return is_toml_name(side.name) ? toml_side_text(*file, code)
+                                   : table_side_text(*file, code, request_.encoding, report);
+  }
+
+  // The importers know only their own files.
+  void drop_notes_about_used_files(import_report& report) {
+    for (auto const& named :
+         {request_.mapping, request_.stations, request_.fare_map, request_.rules}) {
+      if (named) {
+        used_.push_back(*named);
+      }
+    }
+    std::erase_if(report.notes, [this](import_report::finding const& note) {
+      return note.reason == "unknown_file" && std::ranges::any_of(used_, [&](fs::path const& file) {
+               auto failure = std::error_code{};
+               return fs::equivalent(file, folder_ / note.file, failure);
+             });
+    });
+  }
+
+  import_request const& request_;
+  catalog_bundle const* base_;
+  service_day today_;
+  fs::path folder_;
+  fs::path feed_;                   // what the importers read
+  std::vector<std::string> names_;  // of the files in `folder_`
+  std::vector<fs::path> used_;
+};
+
+}  // namespace
+
+feed_format detect_format(fs::path const& source) {
+  auto const names = open_feed(source)->names();
+  auto const has = [&](std::string_view table) {
+    return std::ranges::any_of(names, [&](std::string const& name) {
+      return find_table(std::span{&name, 1}, table).has_value();
+    });
+  };
+  if (has("stop_times.txt") || has("agency.txt")) {
+    return feed_format::gtfs;
+  }
+  if (has("services.csv")) {
+    return feed_format::native;
+  }
+  if (has("info.csv")) {
+    return feed_format::cn;
+  }
+  throw unusable_feed{"unknown_format",
+                      "there is no stop_times.txt (GTFS), services.csv (native) or info.csv (cn)"};
+}
+
+imported_bundle import_bundle(import_request const& request,
+                              catalog_bundle const* base,
+                              import_progress const& progress) {
+  auto failure = std::error_code{};
+  if (!fs::is_regular_file(request.source, failure)) {
+    auto const folder = fs::is_directory(request.source, failure) ? request.source : fs::path{};
+    return bundle_importer{request, base, folder}.run(progress);
+  }
+  // The GTFS importer reads its tables from the archive itself.
+  auto const archive =
+      unpacked_archive{request.source, request.scratch, [&](std::string_view name) {
+                         return request.format != feed_format::gtfs || is_side_file_name(name);
+                       }};
+  try {
+    return bundle_importer{request, base, archive.folder()}.run(progress);
+  } catch (unusable_feed const& error) {
+    auto message = std::string{error.what()};
+    auto const& scratch = archive.folder().native();
+    if (auto const at = message.find(scratch); !scratch.empty() && at != std::string::npos) {
+      message.replace(at, scratch.size(), "the archive");
+    }
+    throw unusable_feed{error.code(), message};
+  }
+}
+
+}  // namespace chepiao

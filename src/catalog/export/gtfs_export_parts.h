@@ -1,0 +1,22 @@
+#pragma once
+
+#include <string_view>
+
+#include "catalog/bundle/catalog_bundle.h"
+#include "catalog/export/export_files.h"
+#include "catalog/export/gtfs_export_trips.h"
+
+// The optional files of a GTFS export. Each leaves out what GTFS would state wrongly.
+
+namespace chepiao {
+
+constexpr auto kGtfsAgencyId = std::string_view{"1"};
+
+// transfers.txt, from the feed's rules and the bundle's transfer times.
+void export_gtfs_transfers(catalog_bundle const&, exported_trips const&, export_files&);
+
+// fare_attributes.txt and fare_rules.txt, in which each station is the zone with its code. Returns
+// whether there are any.
+bool export_gtfs_fares(catalog_bundle const&, exported_trips const&, export_files&);
+
+}  // namespace chepiao

@@ -1,0 +1,140 @@
+#include "catalog/export/gtfs_export_trips.h"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <set>
+#include <string_view>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "catalog/import/native_days.h"
+#include "catalog/timetable/calendar_math.h"
+#include "catalog/timetable/zone_time.h"
+
+namespace chepiao {
+namespace {
+
+// No service is under way for longer.
+constexpr auto kPublishedDaysBack = std::int32_t{14};
+constexpr auto kPublishedDaysAhead = std::int32_t{366};
+
+// The importers write the first and the last possible day for an end that is open.
+calendar with_both_ends(calendar days, service_day today) {
+  if (days.until >= kLastCalendarDay) {
+    days.until = std::min(std::max(days.from, today) + kPublishedDaysAhead, kLastCalendarDay);
+  }
+  if (days.from <= kFirstCalendarDay) {
+    days.from = std::max(std::min(days.until, today) + -kPublishedDaysBack, kFirstCalendarDay);
+  }
+  return normalized(std::move(days));
+}
+
+class gtfs_trip_maker {
+ public:
+  gtfs_trip_maker(timetable const& schedule, service_day today)
+      : schedule_{schedule}, today_{today}, own_days_(schedule.calendars.size()) {
+    for (auto const& s : schedule.services) {
+      keys_.insert(s.key);
+    }
+  }
+
+  exported_trips make() && {
+    for (auto const& s : schedule_.services) {
+      if (s.calls.empty()) {
+        continue;
+      }
+      if (schedule_.zones[s.zone] == schedule_.operator_zone) {
+        add_unshifted(s);
+      } else {
+        add_shifted(s);
+      }
+    }
+    return std::move(made_);
+  }
+
+ private:
+  // Nothing for a calendar without a day.
+  std::optional<std::uint32_t> index_of(calendar days) {
+    if (!have_common_day(days, days)) {
+      return std::nullopt;
+    }
+    auto const next = static_cast<std::uint32_t>(made_.calendars.size());
+    auto const [at, is_new] = indices_.emplace(days_text(days), next);
+    if (is_new) {
+      made_.calendars.push_back(std::move(days));
+    }
+    return at->second;
+  }
+
+  void add_unshifted(service const& s) {
+    auto& days = own_days_[s.days];
+    if (!days) {
+      days = index_of(with_both_ends(schedule_.calendars[s.days], today_));
+    }
+    if (days) {
+      made_.trips.push_back({&s, s.key, *days, 0});
+    }
+  }
+
+  instant day_start(std::string const& zone, service_day day) {
+    auto const [at, is_new] = day_starts_.try_emplace({zone, day});
+    if (is_new) {
+      at->second = service_day_start(*find_zone(zone), day);
+    }
+    return at->second;
+  }
+
+  void add_shifted(service const& s) {
+    auto const& first = s.calls.front();
+    auto const first_s = first.arrives_s != kNoTime ? first.arrives_s : first.departs_s;
+    auto by_shift = std::map<std::int32_t, calendar>{};
+    auto usual = std::optional<std::int32_t>{};  // of the next day on which it runs
+    for (auto day = today_ + -kPublishedDaysBack; day <= today_ + kPublishedDaysAhead;
+         day = day + 1) {
+      if (!schedule_.calendars[s.days].runs_on(day)) {
+        continue;
+      }
+      auto const shift_on = [&](service_day published) {
+        auto const shift =
+            day_start(schedule_.zones[s.zone], day) - day_start(schedule_.operator_zone, published);
+        return static_cast<std::int32_t>(std::chrono::duration_cast<seconds>(shift).count());
+      };
+      // GTFS has no time before the start of a service day.
+      auto published = day;
+      while (first_s + shift_on(published) < 0) {
+        published = published + -1;
+      }
+      by_shift[shift_on(published)].added.push_back(published);
+      usual = !usual && day >= today_ ? shift_on(published) : usual;
+    }
+    for (auto& [shift_s, days] : by_shift) {
+      auto id = s.key;
+      while (shift_s != usual.value_or(by_shift.begin()->first) && keys_.contains(id)) {
+        id += fmt::format("~{}", shift_s / 60);
+      }
+      made_.trips.push_back({&s, std::move(id), *index_of(std::move(days)), shift_s});
+    }
+  }
+
+  timetable const& schedule_;
+  service_day today_;
+  exported_trips made_;
+  std::set<std::string_view> keys_;
+  std::vector<std::optional<std::uint32_t>> own_days_;  // by calendar of the timetable
+  std::map<std::string, std::uint32_t> indices_;        // by days_text
+  std::map<std::pair<std::string_view, service_day>, instant> day_starts_;
+};
+
+}  // namespace
+
+exported_trips gtfs_trips_of(timetable const& schedule, service_day today) {
+  return gtfs_trip_maker{schedule, today}.make();
+}
+
+std::string gtfs_route_id(service const& s) {
+  return !s.route.empty() ? s.route : !s.kind.empty() ? s.kind : "train";
+}
+
+}  // namespace chepiao

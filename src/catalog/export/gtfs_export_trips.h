@@ -1,0 +1,31 @@
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "catalog/timetable/timetable.h"
+
+namespace chepiao {
+
+// A service as a trip of a GTFS feed, whose times are all in the operator's zone.
+struct exported_trip {
+  service const* run = nullptr;
+  std::string id;
+  std::uint32_t days = 0;    // index into exported_trips::calendars
+  std::int32_t shift_s = 0;  // added to the service's times
+};
+
+struct exported_trips {
+  std::vector<exported_trip> trips;  // in order of service
+  std::vector<calendar> calendars;   // each has a day, a first day and a last day
+};
+
+// A service without any day has no trip. One in another zone has a trip for each difference between
+// the two clocks in the coming year.
+exported_trips gtfs_trips_of(timetable const&, service_day today);
+
+// The service's route id, or else its kind.
+std::string gtfs_route_id(service const&);
+
+}  // namespace chepiao

@@ -1,0 +1,295 @@
+#include "catalog/timetable/service_matching.h"
+
+#include <algorithm>
+#include <bit>
+#include <cstdlib>
+#include <string_view>
+#include <tuple>
+#include <unordered_map>
+#include <utility>
+
+#include <boost/container_hash/hash.hpp>
+
+#include "catalog/timetable/calendar_math.h"
+#include "catalog/timetable/position.h"
+
+namespace chepiao {
+namespace {
+
+// Candidates are taken from this many places before and after a service in each index.
+constexpr auto kMatchReach = std::ptrdiff_t{8};
+// A train without a number that moves further than this cannot be told from its neighbours.
+constexpr auto kUnnumberedShiftMaxS = std::int32_t{15 * 60};
+
+// What two services have in common, from the strongest evidence to the weakest.
+enum class likeness : std::uint8_t {
+  calls,  // and no number contradicts it
+  key_and_number,
+  number_and_stops,
+  renumbered_calls,
+  near_times,
+  key_and_stops,
+  withdrawn_key,
+};
+
+std::int32_t first_time_s(service const& s) {
+  auto const& c = s.calls.front();
+  return c.departs_s != kNoTime ? c.departs_s : c.arrives_s;
+}
+
+std::int32_t last_time_s(service const& s) {
+  auto const& c = s.calls.back();
+  return c.arrives_s != kNoTime ? c.arrives_s : c.departs_s;
+}
+
+std::size_t stations_hash(service const& s) {
+  auto hash = std::size_t{0};
+  for (auto const& c : s.calls) {
+    boost::hash_combine(hash, std::to_underlying(c.at));
+  }
+  return hash;
+}
+
+std::size_t calls_and_days_hash(service const& s, calendar const& days) {
+  auto hash = stations_hash(s);
+  for (auto const& c : s.calls) {
+    boost::hash_combine(hash, c.arrives_s);
+    boost::hash_combine(hash, c.departs_s);
+  }
+  for (auto const value : {days.from.days, days.until.days, std::int32_t{days.weekdays}}) {
+    boost::hash_combine(hash, value);
+  }
+  for (auto const* const list : {&days.added, &days.removed}) {
+    for (auto const day : *list) {
+      boost::hash_combine(hash, day.days);
+    }
+  }
+  return hash;
+}
+
+// One bit for each of the next days, which are those that have tickets.
+std::uint32_t coming_days(calendar const& days, service_day today) {
+  auto bits = std::uint32_t{0};
+  for (auto i = 0; i < 32; ++i) {
+    bits |= days.runs_on(today + i) ? std::uint32_t{1} << i : 0;
+  }
+  return bits;
+}
+
+// How many stations both call at in the same order. Of a station that `b` calls at twice, only the
+// first call counts, which keeps this at n log n.
+std::size_t common_stops(service const& a, service const& b) {
+  auto places = std::vector<std::pair<station_id, std::size_t>>{};
+  for (auto const& c : b.calls) {
+    places.emplace_back(c.at, places.size());
+  }
+  std::ranges::sort(places);
+  auto ends = std::vector<std::size_t>{};  // the lowest last place of a rising run of each length
+  for (auto const& c : a.calls) {
+    auto const place = std::ranges::lower_bound(places, std::pair{c.at, std::size_t{0}});
+    if (place == places.end() || place->first != c.at) {
+      continue;
+    }
+    if (auto const end = std::ranges::lower_bound(ends, place->second); end != ends.end()) {
+      *end = place->second;
+    } else {
+      ends.push_back(place->second);
+    }
+  }
+  return ends.size();
+}
+
+std::optional<likeness> likeness_of(unmatched_service const& next,
+                                    service const& old,
+                                    bool same_key) {
+  auto const& run = next.run;
+  auto const lacks_number = next.number_from_id || run.number_assumed || old.number_assumed;
+  auto const same_number =
+      !run.number_assumed && !old.number_assumed &&
+      std::ranges::find_first_of(run.numbers, old.numbers) != run.numbers.end();
+  auto const same_stations = std::ranges::equal(run.calls, old.calls, {}, &call::at, &call::at);
+  auto const times = [](call const& c) { return std::pair{c.arrives_s, c.departs_s}; };
+  auto const same_calls =
+      same_stations && std::ranges::equal(run.calls, old.calls, {}, times, times);
+  if (same_calls && (same_number || lacks_number)) {
+    return likeness::calls;
+  }
+  if (same_key && same_number) {
+    return likeness::key_and_number;
+  }
+  auto const common = same_stations             ? run.calls.size()
+                      : same_number || same_key ? common_stops(run, old)
+                                                : 0;
+  if (same_number && common >= 2 && 2 * common >= std::max(run.calls.size(), old.calls.size())) {
+    return likeness::number_and_stops;
+  }
+  if (same_calls) {
+    return likeness::renumbered_calls;
+  }
+  if (same_stations && lacks_number && run.kind == old.kind &&
+      std::abs(first_time_s(run) - first_time_s(old)) <= kUnnumberedShiftMaxS &&
+      std::abs(last_time_s(run) - last_time_s(old)) <= kUnnumberedShiftMaxS) {
+    return likeness::near_times;
+  }
+  return same_key && common >= 2 ? std::optional{likeness::key_and_stops} : std::nullopt;
+}
+
+// Previous services by something that they share, and then by departure time.
+template <typename Group>
+class candidate_index {
+ public:
+  void add(Group group, service const& s) { entries_.emplace_back(group, first_time_s(s), s.id); }
+  void sort() { std::ranges::sort(entries_); }
+
+  // Appends those of the group that leave nearest to the service. `skipped` moves the window on, so
+  // that many equal services do not all ask for the same few.
+  void collect(Group group,
+               service const& s,
+               std::vector<service_id>& out,
+               std::ptrdiff_t skipped = 0) const {
+    auto const wanted = std::tuple{group, first_time_s(s), service_id{}};
+    auto const at = std::ranges::lower_bound(entries_, wanted) - entries_.begin() + skipped;
+    auto const end = std::min(at + kMatchReach, std::ssize(entries_));
+    for (auto i = std::max(at - kMatchReach, std::ptrdiff_t{0}); i < end; ++i) {
+      if (auto const& entry = entries_[static_cast<std::size_t>(i)]; std::get<0>(entry) == group) {
+        out.push_back(std::get<2>(entry));
+      }
+    }
+  }
+
+ private:
+  std::vector<std::tuple<Group, std::int32_t, service_id>> entries_;
+};
+
+// A service and a previous one that it may be. The lowest is taken first.
+struct service_pairing {
+  bool has_only_key = false;
+  bool has_changed = false;       // in calls, number or days
+  bool misses_most_days = false;  // of the previous service's coming days
+  likeness evidence{};
+  bool has_no_common_day = false;
+  bool has_other_kind = false;
+  int lost_days = 0;
+  bool has_other_key = false;
+  std::int32_t shift_s = 0;
+  service_id old{};
+  std::uint32_t next = 0;
+
+  auto operator<=>(service_pairing const&) const = default;
+};
+
+class service_matcher {
+ public:
+  service_matcher(timetable const& previous, service_day today)
+      : previous_{previous}, today_{today} {
+    for (auto const& days : previous.calendars) {
+      coming_days_.push_back(coming_days(days, today));
+    }
+    for (auto const& s : previous.services) {
+      by_key_.emplace(s.key, s.id);
+      if (s.calls.empty()) {
+        continue;
+      }
+      unchanged_.add(calls_and_days_hash(s, previous.calendars[s.days]), s);
+      by_stations_.add(stations_hash(s), s);
+      for (auto const& number : s.numbers) {
+        by_number_.add(number, s);
+      }
+    }
+    unchanged_.sort();
+    by_stations_.sort();
+    by_number_.sort();
+  }
+
+  void add_pairings(unmatched_service const& next,
+                    std::uint32_t index,
+                    std::vector<service_pairing>& out) {
+    auto const& run = next.run;
+    auto const days = coming_days(next.days, today_);
+    for (auto const id : candidates_of(next)) {
+      auto const& old = previous_.services[position(id)];
+      auto const same_key =
+          old.key == run.key || std::ranges::find(run.other_keys, old.key) != run.other_keys.end();
+      if (old.calls.empty()) {
+        out.push_back({.has_only_key = true,
+                       .has_changed = true,
+                       .misses_most_days = true,
+                       .evidence = likeness::withdrawn_key,
+                       .old = id,
+                       .next = index});
+      } else if (auto const evidence = likeness_of(next, old, same_key)) {
+        auto const& old_days = previous_.calendars[old.days];
+        auto const had = coming_days_[old.days];
+        auto const lost = std::popcount(had & ~days);
+        auto const is_apart = (had & days) == 0 && !have_common_day(next.days, old_days);
+        out.push_back(
+            {.has_only_key = *evidence == likeness::key_and_stops,
+             .has_changed = *evidence != likeness::calls || !same_days(next.days, old_days),
+             .misses_most_days = is_apart || 2 * lost > std::popcount(had),
+             .evidence = *evidence,
+             .has_no_common_day = is_apart,
+             .has_other_kind = run.kind != old.kind,
+             .lost_days = lost,
+             .has_other_key = !same_key,
+             .shift_s = std::abs(first_time_s(run) - first_time_s(old)),
+             .old = id,
+             .next = index});
+      }
+    }
+  }
+
+ private:
+  std::vector<service_id> candidates_of(unmatched_service const& next) {
+    auto const& run = next.run;
+    auto out = std::vector<service_id>{};
+    auto const add_key = [&](std::string const& key) {
+      if (auto const known = by_key_.find(key); known != by_key_.end()) {
+        out.push_back(known->second);
+      }
+    };
+    add_key(run.key);
+    std::ranges::for_each(run.other_keys, add_key);
+    auto const hash = calls_and_days_hash(run, next.days);
+    unchanged_.collect(hash, run, out, equals_seen_[hash]++);
+    by_stations_.collect(stations_hash(run), run, out);
+    for (auto const& number : run.numbers) {
+      by_number_.collect(number, run, out);
+    }
+    std::ranges::sort(out);
+    out.erase(std::ranges::unique(out).begin(), out.end());
+    return out;
+  }
+
+  timetable const& previous_;
+  service_day today_;
+  std::vector<std::uint32_t> coming_days_;  // by previous calendar
+  std::unordered_map<std::string_view, service_id> by_key_;
+  candidate_index<std::size_t> unchanged_;
+  candidate_index<std::size_t> by_stations_;
+  candidate_index<std::string_view> by_number_;
+  std::unordered_map<std::size_t, std::ptrdiff_t> equals_seen_;  // by calls_and_days_hash
+};
+
+}  // namespace
+
+std::vector<std::optional<service_id>> match_services(std::span<unmatched_service const> services,
+                                                      timetable const& previous,
+                                                      service_day today) {
+  auto matcher = service_matcher{previous, today};
+  auto pairings = std::vector<service_pairing>{};
+  for (auto i = std::uint32_t{0}; i < services.size(); ++i) {
+    matcher.add_pairings(services[i], i, pairings);
+  }
+  std::ranges::sort(pairings);
+  auto out = std::vector<std::optional<service_id>>(services.size());
+  auto taken = std::vector<bool>(previous.services.size());
+  for (auto const& each : pairings) {
+    if (!out[each.next] && !taken[position(each.old)]) {
+      out[each.next] = each.old;
+      taken[position(each.old)] = true;
+    }
+  }
+  return out;
+}
+
+}  // namespace chepiao
