@@ -49,36 +49,8 @@ CREATE TABLE tickets (
   public_price  INTEGER NOT NULL,
   rules         INTEGER NOT NULL,
   marks         INTEGER NOT NULL,
-  route_no      INTEGER NOT NULL,
-  sold_route_no INTEGER,
-  sold_from     INTEGER,
-  sold_to       INTEGER,
-  not_run       INTEGER NOT NULL,
-  fee_free      INTEGER NOT NULL,
-  alternative   BLOB,
   PRIMARY KEY (order_no, number)
 ) STRICT, WITHOUT ROWID;
-CREATE TABLE itineraries (
-  itinerary_no  INTEGER PRIMARY KEY,
-  form          BLOB    NOT NULL UNIQUE
-) STRICT;
-CREATE TABLE routes (
-  route_no      INTEGER PRIMARY KEY,
-  run_no        INTEGER NOT NULL,
-  service       INTEGER NOT NULL,
-  day           INTEGER NOT NULL,
-  day_start     INTEGER NOT NULL,
-  itinerary_no  INTEGER REFERENCES itineraries
-) STRICT;
-CREATE INDEX routes_of_departure ON routes (service, day);
-CREATE TABLE runs (
-  run_no        INTEGER PRIMARY KEY,
-  route_no      INTEGER NOT NULL REFERENCES routes,
-  stops         INTEGER NOT NULL,
-  runs_from     INTEGER NOT NULL,
-  runs_to       INTEGER NOT NULL,
-  status        BLOB
-) STRICT;
 CREATE TABLE notices (
   notice_no     INTEGER PRIMARY KEY,
   account       INTEGER NOT NULL,
@@ -87,9 +59,7 @@ CREATE TABLE notices (
   order_id      BLOB    NOT NULL,
   other         BLOB,
   amount        INTEGER NOT NULL,
-  currency      TEXT    NOT NULL,
-  delay_s       INTEGER NOT NULL,
-  fee_free      INTEGER NOT NULL
+  currency      TEXT    NOT NULL
 ) STRICT;
 CREATE INDEX notices_of_account ON notices (account, notice_no);
 CREATE TABLE money (
@@ -121,6 +91,9 @@ CREATE TABLE applied (
   seq           INTEGER NOT NULL
 ) STRICT;
 INSERT INTO applied VALUES (1, 0);
+)sql";
+
+constexpr auto kReversalsTable = R"sql(
 CREATE TABLE reversals (
   reversal_no   INTEGER PRIMARY KEY AUTOINCREMENT,
   payment       BLOB    NOT NULL,
@@ -138,11 +111,51 @@ CREATE TABLE reversals (
 ) STRICT;
 )sql";
 
+// The departures of earlier tickets get routes without stops, which departure_described fills in.
+// Their number of stops is unknown, so they count as running in full.
+constexpr auto kRoutes = R"sql(
+CREATE TABLE itineraries (
+  itinerary_no  INTEGER PRIMARY KEY,
+  form          BLOB    NOT NULL UNIQUE
+) STRICT;
+CREATE TABLE routes (
+  route_no      INTEGER PRIMARY KEY,
+  run_no        INTEGER NOT NULL,
+  service       INTEGER NOT NULL,
+  day           INTEGER NOT NULL,
+  day_start     INTEGER NOT NULL,
+  itinerary_no  INTEGER REFERENCES itineraries
+) STRICT;
+CREATE INDEX routes_of_departure ON routes (service, day);
+CREATE TABLE runs (
+  run_no        INTEGER PRIMARY KEY,
+  route_no      INTEGER NOT NULL REFERENCES routes,
+  stops         INTEGER NOT NULL,
+  runs_from     INTEGER NOT NULL,
+  runs_to       INTEGER NOT NULL,
+  status        BLOB
+) STRICT;
+ALTER TABLE tickets ADD route_no      INTEGER NOT NULL DEFAULT 0;
+ALTER TABLE tickets ADD sold_route_no INTEGER;
+ALTER TABLE tickets ADD sold_from     INTEGER;
+ALTER TABLE tickets ADD sold_to       INTEGER;
+ALTER TABLE tickets ADD not_run       INTEGER NOT NULL DEFAULT 0;
+ALTER TABLE tickets ADD fee_free      INTEGER NOT NULL DEFAULT 0;
+ALTER TABLE tickets ADD alternative   BLOB;
+ALTER TABLE notices ADD delay_s       INTEGER NOT NULL DEFAULT 0;
+ALTER TABLE notices ADD fee_free      INTEGER NOT NULL DEFAULT 0;
+INSERT INTO routes (run_no, service, day, day_start)
+  SELECT row_number() OVER (), service, day, 0 FROM tickets GROUP BY service, day;
+INSERT INTO runs SELECT run_no, route_no, 0, 0, 65535, NULL FROM routes;
+UPDATE tickets AS t
+  SET route_no = (SELECT r.route_no FROM routes r WHERE r.service = t.service AND r.day = t.day);
+)sql";
+
 }  // namespace
 
 // A file of an earlier version is refused, and the server rebuilds it from the journal.
 std::vector<migration> order_migrations() {
-  return {{6, kTables}};
+  return {{4, kTables}, {5, kReversalsTable}, {6, kRoutes}};
 }
 
 std::vector<std::byte> stored_form(event const& happened) {

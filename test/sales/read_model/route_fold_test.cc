@@ -4,6 +4,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sales/read_model/order_schema.h"
 #include "test/sales/read_model/some_orders.h"
 #include "test/support/temporary_folder.h"
 
@@ -124,6 +125,22 @@ TEST(stored_routes, of_release_0_1_0_are_those_of_the_first_description) {
   wish.to = stop_index{5};
   events[1] = waits;
   EXPECT_EQ(folded(events).waits_for.value().wishes[0].leg, sold_leg());
+}
+
+TEST(stored_routes, are_added_to_a_store_of_release_0_1_0) {
+  auto const folder = test::temporary_folder{};
+  auto earlier = order_migrations();
+  earlier.resize(2);
+  open_database(folder.path() / "store.db", durability::in_order, earlier)
+      .execute(
+          "INSERT INTO orders (order_no, id, account, status, currency, total, created_at,"
+          " expires_at, every_ticket)"
+          " VALUES (1, x'F0000000000000010000000000000001', 11, 1, 'CNY', 1, 0, 0, 1);"
+          "INSERT INTO tickets"
+          " VALUES (1, 0, 1, 1, 0, 0, 42, 20779, 0, 2, 5, 0, 1, '', '', 0, 0, 0, 0, 0)");
+  auto store = order_store{folder.path()};
+  test::apply(store, 1, {departure_described{kSoldOn, route_through("ABCDEF")}});
+  EXPECT_EQ(store.find(order_number(1)).value().routes[0], ticket_route{.sold = sold_leg()});
 }
 
 TEST(stored_routes, have_the_rights_and_one_notice_of_a_change) {
