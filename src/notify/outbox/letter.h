@@ -31,7 +31,19 @@ enum class letter_kind : std::uint8_t {
   seats_seen,        // journey: by a watch job that orders nothing
   waitlist_joined,   // order, journey, until: by a watch job, the deposit to be paid
   watch_stopped,     // journey, why: a watch job that cannot succeed
+  // These have order and journey, and may have platform and free_order: the order's number again,
+  // if it can be refunded or changed without a fee.
+  schedule_changed,   // and may have departs, arrives, was, was_arriving, seats
+  train_delayed,      // departs, arrives, delay
+  platform_changed,   // arrival_platform
+  connection_missed,  // offer; late_train with its departs, arrives and delay
 };
+constexpr auto kLastLetterKind = letter_kind::connection_missed;
+
+// Whether it tells of a change to a train on which the tickets stay.
+constexpr bool is_train_change(letter_kind kind) {
+  return kind >= letter_kind::schedule_changed && kind <= letter_kind::connection_missed;
+}
 
 // The optional fact that marks a message about test tickets.
 inline constexpr auto kTestFact = "test";

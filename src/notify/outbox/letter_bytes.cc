@@ -40,7 +40,7 @@ letter letter_in(std::string_view bytes) {
     auto const name = std::string{in.get_text()};
     out.facts[name] = in.get_text();
   }
-  if (out.kind > letter_kind::watch_stopped || out.in > language::en) {
+  if (out.kind > kLastLetterKind || out.in > language::en) {
     throw corrupt_bytes{"a letter of another release"};
   }
   return out;

@@ -9,6 +9,7 @@ namespace {
 
 constexpr auto kPatience = std::chrono::days{3};
 constexpr auto kSeatsLast = std::chrono::minutes{30};
+constexpr auto kDayNewsLasts = std::chrono::hours{12};  // a stale delay would mislead
 
 bool has_code(letter_kind kind) {
   return kind == letter_kind::confirm_email || kind == letter_kind::recover_password;
@@ -17,6 +18,10 @@ bool has_code(letter_kind kind) {
 bool is_of_watch_job(letter_kind kind) {
   return kind == letter_kind::seats_held || kind == letter_kind::seats_seen ||
          kind == letter_kind::waitlist_joined;
+}
+
+bool is_of_the_day(letter_kind kind) {
+  return is_train_change(kind) && kind != letter_kind::schedule_changed;
 }
 
 }  // namespace
@@ -28,6 +33,9 @@ bool is_urgent(letter_kind kind) {
 instant worth_until(letter const& about, instant now) {
   if (is_of_watch_job(about.kind)) {
     return std::max(about.deadline, instant{now + kSeatsLast});
+  }
+  if (is_of_the_day(about.kind)) {
+    return now + kDayNewsLasts;
   }
   auto const at = about.facts.find("minutes");
   auto minutes = 0;

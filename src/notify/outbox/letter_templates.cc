@@ -125,6 +125,58 @@ letter_template in_chinese(letter_kind kind) {
 原因：{why}
 
 任务没有下单。如仍需购票，请修改条件后新建任务。)"};
+    case letter_kind::schedule_changed:
+      return {"车次信息有调整：{journey}", R"(您好！
+
+订单 {order} 的车次时刻或座位有调整，车票仍然有效。调整后为：
+
+*{journey}*
+
+?到达时间：{arrives}
+
+?购票时为：{was}，{was_arriving} 到达。
+
+?座位：{seats}
+
+?如果新的时刻不合适，可在“我的订单”中免费退票或改签订单 {free_order}。)"};
+    case letter_kind::train_delayed:
+      return {"列车正晚点提醒：{journey}", R"(您好！
+
+订单 {order} 的列车预计时刻有更新：
+
+*{journey}*
+
+?列车晚点约 {delay} 分钟。晚点时间可能缩短，请提前到站。
+
+?预计 {departs} 发车，{arrives} 到达。
+
+?站台：{platform}
+
+?您可在“我的订单”中免费退票或改签订单 {free_order}。)"};
+    case letter_kind::platform_changed:
+      return {"站台变更：{journey}", R"(您好！
+
+订单 {order} 的列车站台有变更：
+
+*{journey}*
+
+?上车站台：{platform}
+
+?到达站台：{arrival_platform}
+
+请以车站显示屏为准。)"};
+    case letter_kind::connection_missed:
+      return {"您可能赶不上换乘：{journey}", R"(您好！
+
+很抱歉，按目前的时刻，您将赶不上订单 {order} 中的这趟列车：
+
+*{journey}*
+
+?{late_train} 晚点约 {delay} 分钟，预计 {departs} 发车，{arrives} 到达。
+
+?建议改乘：{offer}。我们尚未为您保留座位，请尽快改签。
+
+?您可在“我的订单”中免费退票或改签订单 {free_order}。)"};
   }
   std::unreachable();
 }
@@ -249,6 +301,58 @@ Your watch job cannot succeed and has stopped:
 Reason: {why}
 
 Nothing was ordered. If you still want tickets, create a new job with other details.)"};
+    case letter_kind::schedule_changed:
+      return {"Schedule change: {journey}", R"(Hello,
+
+The times, train number or seats of order {order} have changed. Your tickets are still valid. You now travel on:
+
+*{journey}*
+
+?Arrival: {arrives}
+
+?You booked: {was}, arriving {was_arriving}.
+
+?Seats: {seats}
+
+?If this does not suit you, you can refund or change order {free_order} without a fee, under "My orders".)"};
+    case letter_kind::train_delayed:
+      return {"Delay update: {journey}", R"(Hello,
+
+The expected times of a train in order {order} have changed:
+
+*{journey}*
+
+?It is about {delay} minutes late. It may make up time, so please come to the station early.
+
+?Expected departure: {departs}. Expected arrival: {arrives}.
+
+?Platform: {platform}
+
+?You can refund or change order {free_order} without a fee, under "My orders".)"};
+    case letter_kind::platform_changed:
+      return {"Platform change: {journey}", R"(Hello,
+
+A train in order {order} has a new platform:
+
+*{journey}*
+
+?Departure platform: {platform}
+
+?Arrival platform: {arrival_platform}
+
+Please check the displays at the station.)"};
+    case letter_kind::connection_missed:
+      return {"You will miss a connection: {journey}", R"(Hello,
+
+We are sorry: at the times now expected, you will miss this train of order {order}:
+
+*{journey}*
+
+?{late_train} is about {delay} minutes late. Expected departure: {departs}. Expected arrival: {arrives}.
+
+?You could take this one instead: {offer}. No seats are held, so please change your tickets soon.
+
+?You can refund or change order {free_order} without a fee, under "My orders".)"};
   }
   std::unreachable();
 }

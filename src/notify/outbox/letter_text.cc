@@ -79,11 +79,29 @@ paragraph paragraph_in(std::string_view text) {
   return {.is = paragraph::form::words, .text = text};
 }
 
-std::vector<paragraph> paragraphs_of(std::string_view body) {
+std::optional<std::string> missing_in(std::string_view text, letter const& about) {
+  auto missing = std::optional<std::string>{};
+  walk(
+      text, [](std::string_view) {},
+      [&](std::string_view name) {
+        if (name != kSender && !about.facts.contains(std::string{name})) {
+          missing = name;
+        }
+      });
+  return missing;
+}
+
+// The paragraphs of the template that this letter has.
+std::vector<paragraph> paragraphs_of(std::string_view body, letter const& about) {
   auto out = std::vector<paragraph>{};
   while (!body.empty()) {
     auto const end = body.find("\n\n");
-    out.push_back(paragraph_in(body.substr(0, end)));
+    auto const text = body.substr(0, end);
+    if (!text.starts_with('?')) {
+      out.push_back(paragraph_in(text));
+    } else if (!missing_in(text, about)) {
+      out.push_back(paragraph_in(text.substr(1)));
+    }
     body.remove_prefix(end == std::string_view::npos ? body.size() : end + 2);
   }
   return out;
@@ -133,17 +151,11 @@ constexpr auto kPage =
 
 std::optional<std::string> missing_fact(letter const& about) {
   auto const wanted = template_of(about.kind, about.in);
-  auto missing = std::optional<std::string>{};
-  for (auto const text : {wanted.subject, wanted.body}) {
-    walk(
-        text, [](std::string_view) {},
-        [&](std::string_view name) {
-          if (name != kSender && !about.facts.contains(std::string{name})) {
-            missing = name;
-          }
-        });
+  auto used = std::string{wanted.subject};
+  for (auto const& each : paragraphs_of(wanted.body, about)) {
+    used.append(each.text).append(each.target);
   }
-  return missing;
+  return missing_in(used, about);
 }
 
 letter_text text_of(letter const& about, std::string_view sender) {
@@ -152,7 +164,7 @@ letter_text text_of(letter const& about, std::string_view sender) {
   auto out =
       letter_text{.subject = with.fill(wanted.subject, markup::none), .plain = {}, .html = {}};
   auto body = std::string{};
-  auto paragraphs = paragraphs_of(wanted.body);
+  auto paragraphs = paragraphs_of(wanted.body, about);
   if (about.facts.contains(kTestFact)) {
     paragraphs.insert(paragraphs.begin(),
                       {.is = paragraph::form::code, .text = test_note(about.in)});

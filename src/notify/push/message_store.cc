@@ -110,7 +110,7 @@ notice decode_notice(outbound::letter_row const& row, std::string_view content) 
 }
 
 event stored_event(outbound::letter_row const& row) {
-  return row.kind <= std::to_underlying(event::test) ? static_cast<event>(row.kind) : event::test;
+  return row.kind <= std::to_underlying(kLastEvent) ? static_cast<event>(row.kind) : event::test;
 }
 
 }  // namespace chepiao::channels

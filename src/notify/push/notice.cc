@@ -7,9 +7,10 @@
 namespace chepiao::channels {
 namespace {
 
-constexpr auto kNames = std::array<std::string_view, 7>{
-    "ordered", "waiting", "seats_seen", "sign_in_needed", "trouble", "over", "test"};
-static_assert(kNames.size() == std::to_underlying(event::test) + std::size_t{1});
+constexpr auto kNames =
+    std::array<std::string_view, 8>{"ordered", "waiting", "seats_seen", "sign_in_needed",
+                                    "trouble", "over",    "test",       "trip_changed"};
+static_assert(kNames.size() == std::to_underlying(kLastEvent) + std::size_t{1});
 
 }  // namespace
 

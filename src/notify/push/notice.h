@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-// What a person is told about the jobs that watch for tickets.
+// What a person is told about the jobs that watch for tickets, and about booked trains.
 
 namespace chepiao::channels {
 
@@ -21,7 +21,9 @@ enum class event : std::uint8_t {
   trouble,         // a job does not get on, and tries again
   over,            // a job has ended
   test,
+  trip_changed,  // a booked train is retimed, late, on another platform, missed or cancelled
 };
+constexpr auto kLastEvent = event::trip_changed;
 
 std::string_view name_of(event);  // "ordered", "sign_in_needed" ...
 std::optional<event> event_named(std::string_view);
@@ -30,7 +32,8 @@ struct notice {
   event what{};
   // Texts, each may be missing: job, journey, people, order, until (when it has to be paid),
   // account, host (where that is done), why, number (how many seats are there; or the one to
-  // compare when signing in).
+  // compare when signing in). Of trip_changed also those of the letters about changes, and one of
+  // retimed, late, new_platform, missed, moved and cancelled with the journey.
   std::map<std::string, std::string> facts = {};
   // A PNG, e.g. a QR code to sign in; channels that cannot show it send the words alone.
   std::vector<std::byte> picture = {};

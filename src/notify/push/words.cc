@@ -28,7 +28,7 @@ struct wording {
 };
 
 // In the order of `event`.
-constexpr auto kWordings = std::array<wording, 7>{{
+constexpr auto kWordings = std::array<wording, 8>{{
     {.zh = {"抢到票了，请尽快支付",
             "{journey}\n"
             "乘车人：{people}\n"
@@ -105,8 +105,34 @@ constexpr auto kWordings = std::array<wording, 7>{{
             "If you still want tickets, make a new job."}},
     {.zh = {"测试消息", "收到这条消息，说明通知已经设置好，不用再做什么。"},
      .en = {"Test message", "This channel works. There is nothing to do."}},
+    {.zh = {"行程有变动",
+            "车次信息有调整：{retimed}|正晚点更新：{late}|站台变更：{new_platform}|"
+            "您将赶不上换乘：{missed}|原车次停运，已改签到：{moved}|车次停运，票款全额退回：{"
+            "cancelled}\n"
+            "购票时为：{was}\n"
+            "{late_train} 晚点约 {delay} 分钟|晚点约 {delay} 分钟\n"
+            "预计 {departs} 发车，{arrives} 到达\n"
+            "座位：{seats}\n"
+            "站台：{platform}\n"
+            "到达站台：{arrival_platform}\n"
+            "建议改乘：{offer}\n"
+            "订单 {free_order} 可免费退票或改签。|订单号：{order}\n"
+            "详情：{host}"},
+     .en = {"Your trip has changed",
+            "Schedule change: {retimed}|Delay update: {late}|Platform change: {new_platform}|"
+            "You will miss: {missed}|Your train does not run. You were moved to: {moved}|"
+            "Cancelled and refunded in full: {cancelled}\n"
+            "You booked: {was}\n"
+            "{late_train} is about {delay} minutes late|About {delay} minutes late\n"
+            "Expected departure {departs}, arrival {arrives}\n"
+            "Seats: {seats}\n"
+            "Platform: {platform}\n"
+            "Arrival platform: {arrival_platform}\n"
+            "You could take: {offer}\n"
+            "You can refund or change order {free_order} without a fee.|Order: {order}\n"
+            "Details: {host}"}},
 }};
-static_assert(kWordings.size() == std::to_underlying(event::test) + std::size_t{1});
+static_assert(kWordings.size() == std::to_underlying(kLastEvent) + std::size_t{1});
 
 using fact_list = std::map<std::string, std::string>;
 

@@ -13,8 +13,10 @@
 
 #include "platform/base/bytes.h"
 #include "platform/runtime/bell_thread.h"
+#include "retail/order_notices/change_facts.h"
 #include "retail/order_notices/order_news.h"
 #include "retail/order_notices/order_words.h"
+#include "retail/order_notices/own_channels.h"
 #include "sales/read_model/begun_payments.h"
 
 namespace chepiao {
@@ -31,21 +33,30 @@ constexpr auto kLookAgain = milliseconds{100};
 constexpr auto kPauseAfterRefusal = milliseconds{1000};
 constexpr auto kRoomWithin = seconds{10};  // a sale does not wait for a mail server
 
-letter letter_about(timetable const& schedule,
-                    order_news const& news,
-                    stored_order const& order,
-                    recipient const& to) {
+// Nothing if the tickets whose train changed are gone by now.
+std::optional<letter> letter_about(timetable const& schedule,
+                                   order_news const& news,
+                                   stored_order const& order,
+                                   recipient const& to) {
   auto const amount = news.kind == letter_kind::waitlist_ended ? order.returned : news.amount;
   auto out = letter{.to = to.address,
                     .in = to.speaks,
                     .kind = news.kind,
                     .facts = {{"order", to_text(order.order)},
-                              {"journey", journey_of(schedule, order, news.tickets, to.speaks)},
+                              {"journey", journey_of(order, news.tickets, to.speaks)},
                               {"until", deadline_of(schedule, order)},
                               {"total", words_of(order.total, order.money)},
                               {"amount", words_of(amount, order.money)},
                               {"fee", words_of(news.fee, order.money)}},
                     .deadline = order.expires_at};
+  if (outbound::is_train_change(news.kind)) {
+    auto facts = change_facts(news.kind, order, news.tickets, to.speaks);
+    if (facts.empty()) {
+      return std::nullopt;
+    }
+    facts["order"] = to_text(order.order);
+    out.facts = std::move(facts);
+  }
   if (order.is_test) {
     out.facts[outbound::kTestFact] = "true";
   }
@@ -151,7 +162,9 @@ void order_letters::impl::write(order_news news, std::vector<letter>& out) {
   }
   try {
     for (auto const& to : with.who(order->account, news.kind)) {
-      out.push_back(letter_about(with.schedule, news, *order, to));
+      if (auto one = letter_about(with.catalog.current()->schedule(), news, *order, to)) {
+        out.push_back(*std::move(one));
+      }
     }
   } catch (corrupt_bytes const&) {
     // What is kept of one account is damaged: the letters of all others go on.
@@ -192,8 +205,8 @@ void order_letters::on_durable(std::uint64_t seq, shared_records const& records)
   for (auto const& each : *records) {
     std::ranges::move(news_in(each), std::back_inserter(news));
   }
-  if (impl_->with.only_of_jobs) {
-    std::erase_if(news, [](order_news const& each) { return !each.job; });
+  if (impl_->with.only_pushed) {
+    std::erase_if(news, [](order_news const& each) { return !is_pushed(each.kind); });
   }
   auto lock = std::unique_lock{impl_->mutex};
   impl_->room.wait_for(lock, kRoomWithin, [this] {

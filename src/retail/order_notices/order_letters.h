@@ -7,31 +7,31 @@
 #include <memory>
 #include <vector>
 
-#include "catalog/timetable/timetable.h"
 #include "notify/outbox/letter.h"
 #include "notify/outbox/outbox.h"
 #include "platform/base/clock.h"
 #include "platform/base/ids.h"
 #include "retail/order_notices/recipient.h"
 #include "retail/watch/watch_records.h"
+#include "sales/live_catalog/live_catalog.h"
 #include "sales/pipeline/pipeline.h"
 #include "sales/read_model/order_store.h"
 #include "sales/read_model/projector.h"
 
 namespace chepiao {
 
-// Writes to whoever bought when tickets are issued, returned, moved, found, or not to be had, and
-// to whose watch job has ordered, while that is to be paid. Each letter and its place in the
-// journal are stored together: none is lost, and none is written twice, whenever the process dies.
-// The flush thread only notes what there is to tell; names, trains and addresses are looked up on a
-// thread of its own, as they are then.
+// Writes to whoever bought when tickets are issued, returned, moved, found, or not to be had, when
+// their train changes, and to whose watch job has ordered, while that is to be paid. Each letter
+// and its place in the journal are stored together: none is lost, and none is written twice,
+// whenever the process dies. The flush thread only notes what there is to tell; names, trains and
+// addresses are looked up on a thread of its own, as they are then.
 //
 // Should a quarter of a million be waiting, it gives up until the next start, which goes on from
 // where the letters end: the sale does not wait for them.
 class order_letters final : public durable_listener {
  public:
   struct parts {
-    timetable const& schedule;
+    live_catalog const& catalog;
     projector const& projected;
     order_store& orders;
     std::filesystem::path data_folder;  // where the orders are stored
@@ -41,7 +41,7 @@ class order_letters final : public durable_listener {
     // All addresses to write to; none for who wants, or can have, no such letter. Blocks on the
     // disk at the most.
     std::function<std::vector<recipient>(account_id, outbound::letter_kind)> who;
-    bool only_of_jobs = false;  // nobody hears of anything but what watch jobs did
+    bool only_pushed = false;  // there is no mail, so only what goes to push channels is written
     // Called once when letters are so far behind that the rest is written after a restart. Any
     // thread; must not block.
     std::function<void()> on_given_up = {};

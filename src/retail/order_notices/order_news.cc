@@ -1,6 +1,7 @@
 #include "retail/order_notices/order_news.h"
 
 #include <algorithm>
+#include <utility>
 #include <variant>
 
 #include "retail/watch/watch_order.h"
@@ -16,6 +17,20 @@ std::uint64_t mask_of(std::vector<std::uint8_t> const& tickets) {
     mask |= std::uint64_t{1} << index;
   }
   return mask;
+}
+
+letter_kind letter_of(order_change change) {
+  switch (change) {
+    case order_change::schedule_changed:
+      return letter_kind::schedule_changed;
+    case order_change::delayed:
+      return letter_kind::train_delayed;
+    case order_change::platform_changed:
+      return letter_kind::platform_changed;
+    case order_change::connection_missed:
+      return letter_kind::connection_missed;
+  }
+  std::unreachable();
 }
 
 class reader_of_news {
@@ -64,6 +79,12 @@ class reader_of_news {
   void operator()(payment_received const& e) {
     if (!e.pays_for) {
       news_.push_back({.kind = letter_kind::money_returned, .order = {}, .payment = e.payment});
+    }
+  }
+  void operator()(order_affected const& e) {
+    if (e.notifies) {
+      news_.push_back(
+          {.kind = letter_of(e.change), .order = e.order, .tickets = mask_of(e.tickets)});
     }
   }
   void operator()(auto const&) {}

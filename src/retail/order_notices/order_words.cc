@@ -5,17 +5,30 @@
 
 #include <fmt/format.h>
 
-#include "catalog/timetable/english_name.h"
 #include "platform/text/amount_text.h"
+#include "sales/live_catalog/itinerary_of.h"
+#include "sales/live_catalog/offset_at.h"
 
 namespace chepiao {
 namespace {
 
-struct travelled_way {
-  departure_id departure;
-  stop_index from{};
-  stop_index to{};
-};
+// The legs of these tickets as they run now; without tickets, the order's first wish.
+std::vector<leg_facts> legs_of(stored_order const& order, std::uint64_t tickets) {
+  auto out = std::vector<leg_facts>{};
+  for (auto i = std::size_t{0}; i < order.routes.size(); ++i) {
+    if ((tickets >> i & 1U) != 0) {
+      out.push_back(order.routes[i].current());
+    }
+  }
+  if (order.tickets.empty() && order.waits_for && !order.waits_for->wishes.empty()) {
+    auto const& best = order.waits_for->wishes.front();
+    out.push_back(best.leg.value_or(
+        leg_facts{.departure = best.departure, .numbers = {}, .kind = {}, .from = {}, .to = {}}));
+  }
+  return out;
+}
+
+}  // namespace
 
 std::string clock_of(instant when, seconds utc_offset) {
   constexpr auto kMinutes = std::size_t{16};  // of 2026-11-23T07:00:00+08:00
@@ -24,60 +37,39 @@ std::string clock_of(instant when, seconds utc_offset) {
   return text;
 }
 
-// Null where the timetable does not know it any more.
-service const* run_of(timetable const& schedule, travelled_way const& way) {
-  auto const* const run = schedule.find(way.departure.service);
-  return run != nullptr && std::to_underlying(way.to) < run->calls.size() ? run : nullptr;
-}
-
-std::vector<travelled_way> ways_of(stored_order const& order, std::uint64_t tickets) {
-  auto out = std::vector<travelled_way>{};
-  for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
-    if ((tickets >> i & 1U) != 0) {
-      auto const& t = order.tickets[i];
-      out.push_back({t.departure, t.from, t.to});
-    }
+std::string journey_of(leg_facts const& leg, outbound::language language) {
+  if (leg.numbers.empty()) {
+    return to_text(leg.departure.day);
   }
-  if (order.tickets.empty() && order.waits_for && !order.waits_for->wishes.empty()) {
-    auto const& best = order.waits_for->wishes.front();
-    out.push_back({best.departure, best.from, best.to});
-  }
-  return out;
+  auto const name_of = [&](leg_end const& end) -> std::string const& {
+    return language == outbound::language::en ? end.station.name_en : end.station.name;
+  };
+  return fmt::format("{} {} – {}, {}", leg.numbers.front(), name_of(leg.from), name_of(leg.to),
+                     clock_of(leg.from.at, leg.from.utc_offset));
 }
-
-}  // namespace
 
 std::string journey_of(timetable const& schedule,
                        departure_id departure,
                        stop_index from,
                        stop_index to,
                        outbound::language language) {
-  auto const* const run = run_of(schedule, {departure, from, to});
-  if (run == nullptr) {
+  auto const* const run = schedule.find(departure.service);
+  if (run == nullptr || std::to_underlying(to) >= run->calls.size()) {
     return to_text(departure.day);
   }
-  auto const begins = run->calls[std::to_underlying(from)].at;
-  auto const ends = run->calls[std::to_underlying(to)].at;
-  auto const departs = schedule.departs_at(*run, departure.day, from);
-  auto const name_of = [&](station_id id) {
-    auto const& at = *schedule.find(id);
-    return language == outbound::language::en ? english_name(at) : at.name;
-  };
-  return fmt::format("{} {} – {}, {}", run->numbers.front(), name_of(begins), name_of(ends),
-                     clock_of(departs, schedule.utc_offset(begins, departs)));
+  return journey_of(leg_of(schedule, *run, departure.day, from, to), language);
 }
 
 std::string words_of(minor_units amount, currency const& money) {
   return fmt::format("{} {}", money.text(), amount_text(amount, money));
 }
 
-std::string journey_of(timetable const& schedule,
-                       stored_order const& order,
+std::string journey_of(stored_order const& order,
                        std::uint64_t tickets,
                        outbound::language language) {
   auto legs = std::vector<std::string>{};
-  for (auto const& way : ways_of(order, tickets)) {
-    auto leg = journey_of(schedule, way.departure, way.from, way.to, language);
+  for (auto const& each : legs_of(order, tickets)) {
+    auto leg = journey_of(each, language);
     if (std::ranges::find(legs, leg) == legs.end()) {  // one for all passengers
       legs.push_back(std::move(leg));
     }
@@ -86,13 +78,11 @@ std::string journey_of(timetable const& schedule,
 }
 
 std::string deadline_of(timetable const& schedule, stored_order const& order) {
-  auto const ways = ways_of(order, ~std::uint64_t{0});
-  auto const* const run = ways.empty() ? nullptr : run_of(schedule, ways.front());
+  auto const legs = legs_of(order, ~std::uint64_t{0});
   auto const until = order.expires_at;
-  return clock_of(until, run == nullptr
+  return clock_of(until, legs.empty() || legs.front().numbers.empty()
                              ? schedule.operator_offset(until)
-                             : schedule.utc_offset(
-                                   run->calls[std::to_underlying(ways.front().from)].at, until));
+                             : offset_at(schedule, legs.front().from, until));
 }
 
 }  // namespace chepiao

@@ -25,7 +25,30 @@ constexpr auto kPlace = std::string_view{"@channels.invalid"};
 constexpr auto kNameMax = std::size_t{60};
 constexpr auto kValueMax = std::size_t{2000};
 
+// The name of the fact that selects the first line of a trip_changed message; null for other kinds.
+char const* headline_of(letter_kind about) {
+  switch (about) {
+    case letter_kind::schedule_changed:
+      return "retimed";
+    case letter_kind::train_delayed:
+      return "late";
+    case letter_kind::platform_changed:
+      return "new_platform";
+    case letter_kind::connection_missed:
+      return "missed";
+    case letter_kind::order_moved:
+      return "moved";
+    case letter_kind::train_cancelled:
+      return "cancelled";
+    default:
+      return nullptr;
+  }
+}
+
 std::optional<channels::event> event_of(letter_kind about) {
+  if (headline_of(about) != nullptr) {
+    return channels::event::trip_changed;
+  }
   switch (about) {
     case letter_kind::seats_held:
       return channels::event::ordered;
@@ -104,10 +127,15 @@ result<void> check(channel_settings const& s) {
 
 channels::notice notice_of(outbound::letter const& about, std::string const& site) {
   auto out = channels::notice{.what = event_of(about.kind).value_or(channels::event::test)};
-  for (auto const* const name : {"order", "journey", "until", "why"}) {
+  for (auto const* const name :
+       {"order", "journey", "until", "why", "was", "delay", "departs", "arrives", "seats",
+        "platform", "arrival_platform", "offer", "late_train", "free_order"}) {
     if (auto const fact = about.facts.find(name); fact != about.facts.end()) {
       out.facts.insert(*fact);
     }
+  }
+  if (auto const* const headline = headline_of(about.kind)) {
+    out.facts[headline] = out.facts["journey"];
   }
   if (!site.empty()) {
     out.facts.emplace("host", site);
@@ -116,6 +144,10 @@ channels::notice notice_of(outbound::letter const& about, std::string const& sit
 }
 
 }  // namespace
+
+bool is_pushed(letter_kind about) {
+  return event_of(about).has_value();
+}
 
 bool is_kind_for_people(std::string_view name) {
   return name != "mail";

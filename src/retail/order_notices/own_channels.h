@@ -26,10 +26,10 @@ class channel;
 
 namespace chepiao {
 
-// Besides by mail, people may be told of what their watch jobs did in a chat, by a phone app, a
-// call, a browser or a program: there are only minutes to pay. Letters to such a channel wait in
-// the outbox like all others, addressed to NUMBER@channels.invalid (RFC 2606), and end up here
-// instead of at the mail server. Any thread.
+// Besides by mail, people may be told of what their watch jobs did, and of changes to their trains,
+// in a chat, by a phone app, a call, a browser or a program: there are only minutes to pay. Letters
+// to such a channel wait in the outbox like all others, addressed to NUMBER@channels.invalid (RFC
+// 2606), and end up here instead of at the mail server. Any thread.
 class own_channels final : public outbound::carrier {
  public:
   struct parts {
@@ -78,6 +78,9 @@ class own_channels final : public outbound::carrier {
   parts const with_;
   channels::p256_pair const sender_;
 };
+
+// Whether channels get messages of this kind, too.
+bool is_pushed(outbound::letter_kind);
 
 // Which kinds there are for people: all but mail, which goes to the account's own address.
 bool is_kind_for_people(std::string_view name);

@@ -59,6 +59,14 @@ std::string_view word_for(letter_kind kind) {
       return "waitlist_joined";
     case letter_kind::watch_stopped:
       return "watch_stopped";
+    case letter_kind::schedule_changed:
+      return "schedule_changed";
+    case letter_kind::train_delayed:
+      return "train_delayed";
+    case letter_kind::platform_changed:
+      return "platform_changed";
+    case letter_kind::connection_missed:
+      return "connection_missed";
   }
   std::unreachable();
 }

@@ -1,3 +1,4 @@
+#include <chrono>
 #include <limits>
 #include <utility>
 
@@ -45,6 +46,14 @@ std::string_view word_for(notice_kind kind) {
       return "reseated";
     case notice_kind::waived:
       return "waived";
+    case notice_kind::schedule_changed:
+      return "schedule_changed";
+    case notice_kind::delayed:
+      return "delayed";
+    case notice_kind::platform_changed:
+      return "platform_changed";
+    case notice_kind::connection_missed:
+      return "connection_missed";
   }
   std::unreachable();
 }
@@ -68,6 +77,11 @@ void append_notice(std::string& out, notice const& n) {
   }
   out += ",\"returned\":";
   append_money(out, n.amount, n.money);
+  if (n.kind == notice_kind::delayed || n.kind == notice_kind::connection_missed) {
+    out += ",\"delay_minutes\":";
+    append_number(out, std::chrono::ceil<std::chrono::minutes>(n.delay).count());
+  }
+  out += n.fee_free ? ",\"fee_free\":true" : "";
   out += '}';
 }
 

@@ -16,7 +16,7 @@ using test::some_letter;
 
 template <typename Check>
 void for_every_letter(Check check) {
-  for (auto kind = letter_kind::confirm_email; kind <= letter_kind::watch_stopped;
+  for (auto kind = letter_kind::confirm_email; kind <= kLastLetterKind;
        kind = static_cast<letter_kind>(std::to_underlying(kind) + 1)) {
     for (auto const in : {language::zh, language::en}) {
       check(some_letter(kind, in));

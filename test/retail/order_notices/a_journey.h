@@ -3,6 +3,7 @@
 #include <cstdint>
 
 #include "sales/event/event.h"
+#include "sales/live_catalog/itinerary_of.h"
 #include "test/support/small_world.h"
 
 namespace chepiao::test {
@@ -20,6 +21,13 @@ inline small_world two_trains() {
              .departs_s = 10 * 3600});
   world.finish();
   return world;
+}
+
+inline departure_opened opening_today(small_world const& world, std::uint32_t service) {
+  return {.departure = {.service = service_id{service}, .day = kToday},
+          .stops = 2,
+          .classes = {},
+          .route = itinerary_of(world.schedule, world.schedule.services.at(service), kToday)};
 }
 
 inline held_ticket ticket_from_to(std::uint32_t service, std::uint16_t from, std::uint16_t to) {

@@ -19,6 +19,7 @@
 #include "test/sales/read_model/some_orders.h"
 #include "test/support/manual_clock.h"
 #include "test/support/temporary_folder.h"
+#include "test/support/world_catalog.h"
 
 namespace chepiao {
 namespace {
@@ -61,7 +62,10 @@ class written_letters {
 
 class letters_about_orders : public testing::Test {
  protected:
-  letters_about_orders() { open(); }
+  letters_about_orders() {
+    open();
+    happens({test::opening_today(world_, 0), test::opening_today(world_, 1)});
+  }
   ~letters_about_orders() override { close(); }
 
   void open() {
@@ -70,7 +74,7 @@ class letters_about_orders : public testing::Test {
         folder_.path(), outbound::outbox_options{.from = {"Demo Rail", "tickets@rail.example"}},
         written_.seal(), way_, time_);
     letters_ = std::make_unique<order_letters>(
-        order_letters::parts{.schedule = world_.schedule,
+        order_letters::parts{.catalog = catalog_,
                              .projected = *projected_,
                              .orders = store_,
                              .data_folder = folder_.path(),
@@ -119,6 +123,7 @@ class letters_about_orders : public testing::Test {
   }
 
   test::small_world const world_ = test::two_trains();
+  live_catalog const catalog_{test::catalog_of(world_)};
   test::temporary_folder folder_;
   test::manual_clock time_;
   order_store store_{folder_.path()};
@@ -137,6 +142,42 @@ class letters_about_orders : public testing::Test {
   std::uint64_t seq_ = 0;
   std::uint64_t newest_news_ = 0;
 };
+
+TEST_F(letters_about_orders, give_the_old_and_the_new_time_of_a_retimed_train_once) {
+  buy(1, kAlice);
+  told_of({order_ticketed{order_number(1)}});
+  auto const opened = test::opening_today(world_, 0);
+  auto earlier = opened.route.value();
+  earlier.day_start -= std::chrono::hours{2};
+  auto revised = test::revision(opened.departure, earlier);
+  revised.tickets = {test::update_of(1, 0, 0, 1)};
+  auto affected = order_affected{.order = order_number(1), .tickets = {0}, .fee_free = {0}};
+  auto again = affected;
+  again.notifies = false;
+  auto const all = told_of({revised, affected, again});
+  ASSERT_EQ(all.size(), 1U);
+  auto const text = outbound::text_of(all[0], "Rail");
+  EXPECT_EQ(text.subject, "Schedule change: G1 Aton – Bton, 2026-11-22 06:00");
+  EXPECT_TRUE(text.plain.contains("You booked: G1 Aton – Bton, 2026-11-22 08:00")) << text.plain;
+  EXPECT_TRUE(text.plain.contains("without a fee"));
+}
+
+TEST_F(letters_about_orders, give_a_delay_and_the_offered_train_and_promise_nothing_else) {
+  buy(1, kAlice);
+  told_of({order_ticketed{order_number(1)}});
+  auto const other = leg_of(world_.schedule, world_.schedule.services[1], test::kToday,
+                            stop_index{0}, stop_index{1});
+  auto const all = told_of(
+      {departure_status_set{test::ticket_from_to(0, 0, 1).departure, {{1200, 1200}, {}}},
+       order_affected{order_number(1), order_change::delayed, {0}, {}, true, seconds{1200}},
+       order_affected{order_number(1), order_change::connection_missed, {0}, {}, true, {}, other}});
+  ASSERT_EQ(all.size(), 2U);
+  auto const late = outbound::text_of(all[0], "Rail").plain;
+  EXPECT_TRUE(late.contains("about 20 minutes late")) << late;
+  EXPECT_TRUE(late.contains("Expected departure: 2026-11-22 08:20"));
+  EXPECT_FALSE(late.contains("without a fee"));
+  EXPECT_TRUE(outbound::text_of(all[1], "Rail").plain.contains("instead: G2 Bton – Cton"));
+}
 
 TEST_F(letters_about_orders, mark_tickets_from_the_sandbox) {
   buy(1, kAlice);
@@ -314,7 +355,7 @@ TEST_F(letters_about_orders, are_written_once_though_the_journal_is_read_again) 
   buy(2, kAlice);  // nothing to tell, and not to be read again either
   close();
   open();
-  EXPECT_EQ(box_->position(), 2U + 1U);
+  EXPECT_EQ(box_->position(), seq_);
   EXPECT_TRUE(written_.take().empty());
   EXPECT_EQ(told_of({order_ticketed{order_number(2)}}).size(), 1U);
 }

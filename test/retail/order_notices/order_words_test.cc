@@ -9,7 +9,11 @@ namespace {
 
 using outbound::language;
 using test::kToday;
-using test::ticket_from_to;
+
+ticket_route route_on(test::small_world const& world, std::size_t service) {
+  return {.sold = leg_of(world.schedule, world.schedule.services.at(service), kToday, stop_index{0},
+                         stop_index{1})};
+}
 
 TEST(words, of_money_have_its_smaller_unit) {
   EXPECT_EQ(words_of(minor_units{55'300}, currency{}), "CNY 553.00");
@@ -20,29 +24,25 @@ TEST(words, of_money_have_its_smaller_unit) {
 TEST(words, of_a_journey_name_each_train_once) {
   auto const world = test::two_trains();
   auto order = stored_order{};
-  order.tickets = {ticket_from_to(0, 0, 1), ticket_from_to(0, 0, 1), ticket_from_to(1, 0, 1)};
-  EXPECT_EQ(journey_of(world.schedule, order, ~std::uint64_t{0}, language::zh),
+  order.routes = {route_on(world, 0), route_on(world, 0), route_on(world, 1)};
+  EXPECT_EQ(journey_of(order, ~std::uint64_t{0}, language::zh),
             "G1 Aton – Bton, 2026-11-22 08:00; G2 Bton – Cton, 2026-11-22 10:00");
-  EXPECT_EQ(journey_of(world.schedule, order, 0b100, language::zh),
-            "G2 Bton – Cton, 2026-11-22 10:00");
+  EXPECT_EQ(journey_of(order, 0b100, language::zh), "G2 Bton – Cton, 2026-11-22 10:00");
 }
 
 TEST(words, of_a_journey_name_stations_in_the_language_of_the_message) {
   auto world = test::two_trains();
   world.schedule.stations[0].name_en = "Aton Central";
   auto order = stored_order{};
-  order.tickets = {ticket_from_to(0, 0, 1)};
-  EXPECT_EQ(journey_of(world.schedule, order, 1, language::en),
-            "G1 Aton Central – Bton, 2026-11-22 08:00");
-  EXPECT_EQ(journey_of(world.schedule, order, 1, language::zh), "G1 Aton – Bton, 2026-11-22 08:00");
+  order.routes = {route_on(world, 0)};
+  EXPECT_EQ(journey_of(order, 1, language::en), "G1 Aton Central – Bton, 2026-11-22 08:00");
+  EXPECT_EQ(journey_of(order, 1, language::zh), "G1 Aton – Bton, 2026-11-22 08:00");
 }
 
-// An old order after a new timetable was imported.
-TEST(words, of_a_train_that_is_gone_are_its_day) {
-  auto const world = test::two_trains();
+TEST(words, of_a_train_whose_route_is_unknown_are_its_day) {
   auto order = stored_order{};
-  order.tickets = {ticket_from_to(7, 0, 1)};
-  EXPECT_EQ(journey_of(world.schedule, order, 1, language::zh), to_text(kToday));
+  order.routes.emplace_back().sold.departure = {service_id{7}, kToday};
+  EXPECT_EQ(journey_of(order, 1, language::zh), to_text(kToday));
 }
 
 }  // namespace

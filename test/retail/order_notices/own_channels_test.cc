@@ -80,6 +80,17 @@ TEST_F(own_channels_of_people, ring_when_seats_are_held) {
   EXPECT_NE(said.find("请在 21:10 前到 https://tickets.example 支付"), std::string::npos) << said;
 }
 
+TEST_F(own_channels_of_people, say_how_a_booked_train_has_changed) {
+  here.calls.answer_with({channels::test::ntfy_takes_it()});
+  ASSERT_TRUE(add(kLina, some_ntfy()));
+  auto const to = ways.recipients(kLina, letter_kind::connection_missed);
+  ASSERT_EQ(to.size(), 1U);
+  carry(to.front().address, letter_kind::connection_missed);
+  auto const& said = here.calls.calls.at(0).body;
+  EXPECT_TRUE(said.contains("您将赶不上换乘：G1 北京南 – 上海虹桥")) << said;
+  EXPECT_FALSE(said.contains("免费"));
+}
+
 TEST_F(own_channels_of_people, are_left_in_peace_otherwise) {
   auto only_places_in_line = some_ntfy("line");
   only_places_in_line.events = {channels::event::waiting};

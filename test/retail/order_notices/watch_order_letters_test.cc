@@ -16,6 +16,7 @@
 #include "test/notify/outbox/letters.h"
 #include "test/sales/pipeline/rig.h"
 #include "test/support/temporary_folder.h"
+#include "test/support/world_catalog.h"
 
 // A watch job has ordered, and its owner is to pay: that is told once, whenever the program dies.
 
@@ -70,7 +71,7 @@ class program {
              nobody_answers_,
              things_.time},
         letters_{
-            {.schedule = things_.world->schedule,
+            {.catalog = catalog_,
              .projected = projected_,
              .orders = orders_,
              .data_folder = folder_.path(),
@@ -80,9 +81,7 @@ class program {
              .who = [](account_id,
                        letter_kind) { return std::vector{recipient{"lina@example.org", {}}}; }},
             box_.position().value_or(0)},
-        watch_{{.schedule = things_.world->schedule,
-                .prices = things_.world->prices,
-                .limits = things_.world->limits,
+        watch_{{.catalog = catalog_,
                 .sales = life_.sales,
                 .records = records_,
                 .time = things_.time}} {
@@ -138,6 +137,7 @@ class program {
   watch_records records_;
   outbound::test::patient_carrier nobody_answers_;
   outbound::outbox box_;
+  live_catalog const catalog_{catalog_of(*things_.world)};
   order_letters letters_;
   life life_{things_};
   watchman watch_;
