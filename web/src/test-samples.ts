@@ -1,4 +1,4 @@
-import type { BoardingTicket, DepartureRun, Job, Leg, Letter, LogbookEntry, Me, Notice, Order, SaleEntry, Ticket, WatchJob } from '@/api/types'
+import type { BoardingTicket, DepartureRun, Job, Leg, Letter, LogbookEntry, Me, Notice, Order, OrderLeg, SaleEntry, Ticket, WatchJob } from '@/api/types'
 
 // What specs start from; each names only what it is about.
 const from = { code: 'VNP', name: '北京南', name_en: 'Beijing South' }
@@ -7,12 +7,20 @@ export const yuan = (amount: number) => ({ amount: amount * 100, currency: 'CNY'
 
 export const sampleLeg = (changes: Partial<Leg> = {}): Leg => ({
   departure_id: '24-20261231', service: 'G101', numbers: ['G101'], kind: 'G', from, to, distance_km: 1318, duration_minutes: 325,
-  departs_at: '2026-12-31T06:15:00+08:00', arrives_at: '2026-12-31T11:40:00+08:00', ...changes,
+  departs_at: '2026-12-31T06:15:00+08:00', arrives_at: '2026-12-31T11:40:00+08:00', status: 'scheduled', sales_closed: false,
+  expected_departs_at: '2026-12-31T06:15:00+08:00', expected_arrives_at: '2026-12-31T11:40:00+08:00', ...changes,
 })
 
-export const sampleTicket = (n: number, changes: Partial<Ticket> = {}): Ticket => ({
-  ticket_id: `abc-${n}`, leg: 1, departure_id: '24-20261231', service: 'G101', from, to,
+const onTime = {
+  leg: 1, departure_id: '24-20261231', service: 'G101', from, to,
   departs_at: '2026-12-31T06:15:00+08:00', arrives_at: '2026-12-31T11:40:00+08:00',
+  expected_departs_at: '2026-12-31T06:15:00+08:00', expected_arrives_at: '2026-12-31T11:40:00+08:00',
+}
+
+export const sampleOrderLeg = (changes: Partial<OrderLeg> = {}): OrderLeg => ({ ...onTime, status: 'scheduled', fee_free: false, ...changes })
+
+export const sampleTicket = (n: number, changes: Partial<Ticket> = {}): Ticket => ({
+  ticket_id: `abc-${n}`, ...onTime,
   class: 'second', class_name: '二等座', class_name_en: 'Second class', coach: '02', seat: `${n}A`, place: 'seat',
   passenger: { name: `Passenger ${n}`, document_type: 'passport', document_number: 'E1***67', type: 'adult' },
   price: yuan(553), status: 'TICKETED', ...changes,
@@ -20,7 +28,7 @@ export const sampleTicket = (n: number, changes: Partial<Ticket> = {}): Ticket =
 
 export const sampleOrder = (changes: Partial<Order> = {}): Order => ({
   order_id: 'abc', status: 'TICKETED', created_at: '2026-12-17T18:00:00+08:00', hold_expires_at: null, refunded: yuan(0),
-  total: yuan(553), due: null, replaces: null, tickets: [sampleTicket(1)], waits_for: null, ...changes,
+  total: yuan(553), due: null, replaces: null, legs: [sampleOrderLeg()], tickets: [sampleTicket(1)], waits_for: null, ...changes,
 })
 
 export const sampleNotice = (number: number, changes: Partial<Notice> = {}): Notice => ({
@@ -29,7 +37,8 @@ export const sampleNotice = (number: number, changes: Partial<Notice> = {}): Not
 
 export const sampleRun = (changes: Partial<DepartureRun> = {}): DepartureRun => ({
   departure_id: '24-20261231', service: 'G101', numbers: ['G101'], kind: 'G', status: 'runs', runs_from: from, runs_to: to,
-  formation: 'CR400AF', tickets: 12, waiting: 3, settled: true, ...changes,
+  formation: 'CR400AF', tickets: 12, waiting: 3, settled: true,
+  sales_closed: false, stops: [from, to].map((station) => ({ station, delay_minutes: 0 })), blocked: [], ...changes,
 })
 
 export const sampleJob = (changes: Partial<Job> = {}): Job => ({

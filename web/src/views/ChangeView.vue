@@ -7,11 +7,13 @@ import { useLoad } from '@/composables/useLoad'
 import JourneyList from '@/features/journey/JourneyList.vue'
 import ChangeDialog from '@/features/order/ChangeDialog.vue'
 import DateStrip from '@/features/search/DateStrip.vue'
+import { asItRuns } from '@/features/ticket/asItRuns'
 import { isUnused } from '@/features/ticket/isUnused'
 import { clockTime, dayOf, dayText } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 import { useOrderStore } from '@/stores/orders'
 import { useSettingsStore } from '@/stores/settings'
+import UiButton from '@/ui/UiButton.vue'
 import UiEmpty from '@/ui/UiEmpty.vue'
 import UiLoading from '@/ui/UiLoading.vue'
 import UiProblem from '@/ui/UiProblem.vue'
@@ -35,24 +37,30 @@ const first = computed(() => {
 const candidates = computed(
   () => order.value?.tickets.filter((ticket) => isUnused(ticket) && ticket.leg === first.value?.leg) ?? [],
 )
+const now = computed(() => first.value && asItRuns(first.value))
+// The train that was offered for a missed connection is shown alone, until others are asked for.
+const onlyOffered = ref(Boolean(route.query['offered']))
+const offered = computed(() => (onlyOffered.value ? order.value?.legs.find(({ leg }) => leg === first.value?.leg)?.alternative : undefined))
 const chosen = ref<string[]>([])
 const date = ref('')
 watch(
   first,
   (ticket) => {
     if (!ticket || chosen.value.length) return
-    chosen.value = [ticket.ticket_id]
-    date.value = store.clampDate(ticket.departs_at ? dayOf(ticket.departs_at) : undefined)
+    chosen.value = (offered.value ? candidates.value : [ticket]).map(({ ticket_id }) => ticket_id)
+    const departs = now.value?.departs_at
+    date.value = offered.value ? dayOf(offered.value.departs_at) : store.clampDate(departs ? dayOf(departs) : undefined)
   },
   { immediate: true },
 )
 
 const { data: journeys, problem, pending, load } = useLoad(async (signal) => {
-  if (!first.value || !date.value) return undefined
-  const found = await api.journeys({ from: first.value.from.code, to: first.value.to.code, date: date.value }, signal)
-  return found.filter(({ legs }) => legs.length === 1)
+  const way = offered.value ?? now.value
+  if (!way || !date.value) return undefined
+  const found = await api.journeys({ from: way.from.code, to: way.to.code, date: date.value }, signal)
+  return found.filter(({ legs }) => legs.length === 1 && (!offered.value || legs[0]?.departure_id === offered.value.departure_id))
 })
-watch([date, () => first.value?.ticket_id], () => void load(), { immediate: true })
+watch([date, onlyOffered, () => first.value?.ticket_id], () => void load(), { immediate: true })
 
 const picked = ref<{ journey: Journey; offer: ClassOffer }>()
 
@@ -78,13 +86,13 @@ function changed(to: Order) {
     <h1 class="text-3xl font-semibold tracking-tight">{{ $t('change.heading') }}</h1>
     <UiProblem v-if="noOrder" :problem="noOrder" :retry="loadOrder" />
     <UiLoading v-else-if="!order" :label="$t('common.loading')" />
-    <template v-else-if="first">
+    <template v-else-if="now">
       <fieldset class="card p-5">
         <legend class="sr-only">{{ $t('change.who') }}</legend>
         <p class="mb-2 font-semibold">
-          {{ first.service }} {{ placeName(first.from) }} → {{ placeName(first.to) }}
-          <span v-if="first.departs_at" class="font-normal text-muted">
-            {{ dayText(dayOf(first.departs_at), 'long') }} {{ clockTime(first.departs_at) }}
+          {{ now.service }} {{ placeName(now.from) }} → {{ placeName(now.to) }}
+          <span v-if="now.departs_at" class="font-normal text-muted">
+            {{ dayText(dayOf(now.departs_at), 'long') }} {{ clockTime(now.departs_at) }}
           </span>
         </p>
         <label v-for="ticket in candidates" :key="ticket.ticket_id" class="flex min-h-11 cursor-pointer items-center gap-3">
@@ -93,8 +101,9 @@ function changed(to: Order) {
         </label>
       </fieldset>
       <h2 class="text-xl font-semibold">{{ $t('change.choose') }}</h2>
+      <UiButton v-if="offered" @click="onlyOffered = false">{{ $t('change.others') }}</UiButton>
       <DateStrip
-        v-if="store.settings && date"
+        v-else-if="store.settings && date"
         v-model="date"
         :first="store.settings.first_date"
         :last="store.settings.last_date"

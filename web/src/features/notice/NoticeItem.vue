@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { Notice } from '@/api/types'
 import { orderLegs } from '@/features/order/orderLegs'
-import { instantText, money } from '@/i18n/format'
+import { duration, instantText, money } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 import { useOrderStore } from '@/stores/orders'
 import { useSettingsStore } from '@/stores/settings'
@@ -20,6 +20,10 @@ const order = computed(() => {
   const legs = known ? orderLegs(known) : []
   return legs.map(({ service, from, to }) => `${service} ${placeName(from)} → ${placeName(to)}`).join(' · ') || t('notice.order')
 })
+const details = computed(() => {
+  const delay = notice.delay_minutes ? t('notice.late', { delay: duration(notice.delay_minutes) }) : t('notice.onTime')
+  return [notice.kind === 'delayed' && delay, notice.fee_free && t('leg.feeFree')].filter(Boolean).join(' ')
+})
 const link = 'inline-flex min-h-11 items-center text-rail underline underline-offset-4'
 </script>
 
@@ -28,6 +32,7 @@ const link = 'inline-flex min-h-11 items-center text-rail underline underline-of
     <p>
       <span v-if="fresh" class="me-1 rounded-full bg-stripe px-2 py-0.5 text-sm font-medium text-rail-deep">{{ $t('notice.fresh') }}</span>
       {{ $t(`notice.kinds.${notice.kind}`) }}
+      {{ details }}
       <template v-if="notice.returned.amount">{{ $t('notice.returned', { amount: money(notice.returned) }) }}</template>
       <span class="text-sm whitespace-nowrap text-muted">{{ instantText(notice.at, store.settings?.zone) }}</span>
     </p>

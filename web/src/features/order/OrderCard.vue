@@ -27,6 +27,13 @@ const people = computed(() => [...new Set(order.tickets.map(({ passenger }) => p
             {{ leg.service }}
             <template v-if="leg.departs_at"> · {{ dayText(dayOf(leg.departs_at)) }} {{ clockTime(leg.departs_at) }}</template>
           </span>
+          <span
+            v-if="leg.news"
+            class="ms-2 inline-block rounded-full px-2 py-0.5 text-sm font-medium"
+            :class="leg.news === 'cancelled' ? 'bg-danger-soft text-danger' : 'bg-warn-soft text-warn'"
+          >
+            {{ $t(`leg.badges.${leg.news}`) }}
+          </span>
         </p>
         <p class="text-muted">{{ people }}</p>
       </div>

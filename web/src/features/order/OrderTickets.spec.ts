@@ -1,10 +1,12 @@
-import { flushPromises, mount } from '@vue/test-utils'
+import { config, flushPromises, mount } from '@vue/test-utils'
 import { createPinia, setActivePinia } from 'pinia'
 import { beforeEach, expect, it, vi } from 'vitest'
 import { api } from '@/api/endpoints'
 import { ApiError } from '@/api/problem'
-import { sampleOrder, sampleTicket } from '@/test-samples'
+import { sampleOrder, sampleOrderLeg, sampleTicket } from '@/test-samples'
 import OrderTickets from './OrderTickets.vue'
+
+config.global.stubs['RouterLink'] = true
 
 beforeEach(() => {
   setActivePinia(createPinia())
@@ -19,6 +21,16 @@ it('refunds all tickets but those that were used at a gate', async () => {
   await flushPromises()
   expect(view.findAll('dialog li').map((item) => item.text().slice(0, 11))).toEqual(['Passenger 2', 'Passenger 3'])
   expect(quote).toHaveBeenCalledWith('abc', ['abc-2', 'abc-3'])
+})
+
+it('leads to the new time, and shows what was booked beside it', () => {
+  const { departure_id, service, from, to } = sampleTicket(1)
+  const schedule_change = { departure_id, service, from, to, departs_at: '2026-12-31T05:00:00+08:00', arrives_at: '2026-12-31T10:25:00+08:00' }
+  const late = { schedule_change, expected_departs_at: '2026-12-31T05:20:00+08:00', expected_arrives_at: '2026-12-31T10:45:00+08:00' }
+  const legs = [sampleOrderLeg({ ...late, status: 'delayed', fee_free: true })]
+  const view = mount(OrderTickets, { props: { order: sampleOrder({ legs, tickets: [sampleTicket(1, late)] }) } })
+  expect(view.find('[role=status]').text()).toMatch(/05:00–10:25.*06:15–11:40.*20 min late.*without a fee/)
+  expect(view.find('article').text()).toMatch(/05:20\s*Booked 06:15/)
 })
 
 it('says what to do when a refund would leave a child alone', async () => {

@@ -5,6 +5,7 @@ import { isUnused } from '@/features/ticket/isUnused'
 import RefundDialog from '@/features/ticket/RefundDialog.vue'
 import TicketCard from '@/features/ticket/TicketCard.vue'
 import UiButton from '@/ui/UiButton.vue'
+import LegNews from './LegNews.vue'
 import { useOrderActions } from './useOrderActions'
 
 const { order } = defineProps<{ order: Order }>()
@@ -25,6 +26,7 @@ async function confirm(ticketIds: string[], quote: string) {
 
 <template>
   <section class="space-y-4">
+    <LegNews v-for="leg in order.legs" :key="leg.leg" :order="order" :leg="leg" />
     <TicketCard
       v-for="ticket in order.tickets"
       :key="ticket.ticket_id"

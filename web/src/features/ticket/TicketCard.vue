@@ -4,6 +4,7 @@ import { useI18n } from 'vue-i18n'
 import type { Ticket } from '@/api/types'
 import { clockTime, dayOf, dayShift, dayText, money } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
+import { asItRuns } from './asItRuns'
 import { usePlaceText } from './placeText'
 import TicketCode from './TicketCode.vue'
 
@@ -14,12 +15,15 @@ defineEmits<{ change: []; refund: [] }>()
 const { locale } = useI18n()
 const placeText = usePlaceText()
 
+const now = computed(() => asItRuns(ticket))
+// The time that was sold, where it is no longer the one to travel by.
+const soldTime = (end: 'departs_at' | 'arrives_at') => (ticket[end] && ticket[end] !== now.value[end] ? clockTime(ticket[end]) : '')
 const valid = computed(() => ticket.status === 'TICKETED')
 const checkedIn = computed(() => valid.value && ticket.checked_in)
 const over = computed(() => ['CANCELLED', 'CHANGED', 'EXPIRED', 'REFUNDED'].includes(ticket.status))
 const className = computed(() => (locale.value === 'en' ? ticket.class_name_en : ticket.class_name))
 const days = computed(() =>
-  ticket.departs_at && ticket.arrives_at ? dayShift(ticket.departs_at, ticket.arrives_at) : 0,
+  now.value.departs_at && now.value.arrives_at ? dayShift(now.value.departs_at, now.value.arrives_at) : 0,
 )
 </script>
 
@@ -27,33 +31,35 @@ const days = computed(() =>
   <article
     class="ticket flex flex-col overflow-hidden rounded-2xl border bg-card sm:flex-row"
     :class="over ? 'border-line text-muted' : 'border-rail/40'"
-    :aria-label="`${ticket.service} ${ticket.passenger.name}`"
+    :aria-label="`${now.service} ${ticket.passenger.name}`"
   >
     <div class="min-w-0 grow">
       <header
         class="flex items-center justify-between gap-3 px-5 py-2 text-sm"
         :class="over ? 'bg-line/50' : 'bg-rail-soft text-rail-deep'"
       >
-        <span>{{ ticket.departs_at ? dayText(dayOf(ticket.departs_at), 'long') : $t('ticket.withdrawn') }}</span>
+        <span>{{ now.departs_at ? dayText(dayOf(now.departs_at), 'long') : $t('ticket.withdrawn') }}</span>
         <span class="font-medium">{{ checkedIn ? $t('ticket.checkedIn') : $t(`ticket.status.${ticket.status}`) }}</span>
       </header>
       <p v-if="ticket.test" class="bg-warn-soft px-5 py-1 text-sm font-semibold text-warn">{{ $t('ticket.test') }}</p>
       <div class="grid grid-cols-[1fr_auto_1fr] items-center gap-3 px-5 pt-4">
         <div class="min-w-0">
-          <p class="text-xl font-semibold sm:text-2xl">{{ placeName(ticket.from) }}</p>
-          <p v-if="ticket.departs_at" class="text-lg">{{ clockTime(ticket.departs_at) }}</p>
+          <p class="text-xl font-semibold sm:text-2xl">{{ placeName(now.from) }}</p>
+          <p v-if="now.departs_at" class="text-lg">{{ clockTime(now.departs_at) }}</p>
+          <p v-if="soldTime('departs_at')" class="text-sm text-muted">{{ $t('leg.sold') }} <s>{{ soldTime('departs_at') }}</s></p>
         </div>
         <div class="text-center">
-          <p class="text-lg font-semibold">{{ ticket.service }}</p>
+          <p class="text-lg font-semibold">{{ now.service }}</p>
           <svg viewBox="0 0 96 8" class="w-20 sm:w-28" :class="over ? 'text-line-strong' : 'text-rail'" aria-hidden="true">
             <path d="M0 4h92M87 1l5 3-5 3" fill="none" stroke="currentColor" stroke-width="1.5" />
           </svg>
         </div>
         <div class="min-w-0 text-end">
-          <p class="text-xl font-semibold sm:text-2xl">{{ placeName(ticket.to) }}</p>
-          <p v-if="ticket.arrives_at" class="text-lg">
-            {{ clockTime(ticket.arrives_at) }}<sup v-if="days" class="ms-1 text-xs">{{ $t('journey.nextDay', { days }, days) }}</sup>
+          <p class="text-xl font-semibold sm:text-2xl">{{ placeName(now.to) }}</p>
+          <p v-if="now.arrives_at" class="text-lg">
+            {{ clockTime(now.arrives_at) }}<sup v-if="days" class="ms-1 text-xs">{{ $t('journey.nextDay', { days }, days) }}</sup>
           </p>
+          <p v-if="soldTime('arrives_at')" class="text-sm text-muted">{{ $t('leg.sold') }} <s>{{ soldTime('arrives_at') }}</s></p>
         </div>
       </div>
       <div class="flex flex-wrap items-end justify-between gap-x-6 gap-y-2 px-5 py-4">

@@ -1,16 +1,19 @@
 <script setup lang="ts">
+import { computed } from 'vue'
 import type { Ticket } from '@/api/types'
 import { clockTime, dayOf, dayText } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 import UiDialog from '@/ui/UiDialog.vue'
+import { asItRuns } from './asItRuns'
 import CodePicture from './CodePicture.vue'
 import { usePlaceText } from './placeText'
 
 // Held to a gate: on a phone the whole screen is white, which scanners like.
-defineProps<{ svg: string; ticket: Ticket }>()
+const { ticket } = defineProps<{ svg: string; ticket: Ticket }>()
 defineEmits<{ close: [] }>()
 
 const placeText = usePlaceText()
+const now = computed(() => asItRuns(ticket))
 </script>
 
 <template>
@@ -21,10 +24,10 @@ const placeText = usePlaceText()
   >
     <CodePicture :svg="svg" :label="$t('ticket.code', { id: ticket.ticket_id })" class="mx-auto aspect-square max-h-[60dvh]" />
     <div class="mt-5 text-center text-lg">
-      <p class="text-2xl font-semibold">{{ ticket.service }} · {{ placeText(ticket) }}</p>
+      <p class="text-2xl font-semibold">{{ now.service }} · {{ placeText(ticket) }}</p>
       <p>{{ ticket.passenger.name }}</p>
-      <p class="text-muted">{{ placeName(ticket.from) }} → {{ placeName(ticket.to) }}</p>
-      <p v-if="ticket.departs_at" class="text-muted">{{ dayText(dayOf(ticket.departs_at), 'long') }} {{ clockTime(ticket.departs_at) }}</p>
+      <p class="text-muted">{{ placeName(now.from) }} → {{ placeName(now.to) }}</p>
+      <p v-if="now.departs_at" class="text-muted">{{ dayText(dayOf(now.departs_at), 'long') }} {{ clockTime(now.departs_at) }}</p>
     </div>
   </UiDialog>
 </template>
