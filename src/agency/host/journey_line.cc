@@ -6,6 +6,8 @@
 
 #include <fmt/format.h>
 
+#include "sales/live_catalog/itinerary_of.h"
+
 namespace chepiao::host {
 
 std::string shown_way::arrival_text() const {
@@ -37,18 +39,50 @@ std::optional<shown_way> way_shown(timetable const& schedule,
       std::to_underlying(to) >= run->calls.size()) {
     return std::nullopt;
   }
-  auto const at_start = run->calls[std::to_underlying(from)].at;
-  auto const at_end = run->calls[std::to_underlying(to)].at;
-  auto const departs = schedule.departs_at(*run, id.day, from);
-  auto const arrives = schedule.arrives_at(*run, id.day, to);
-  return shown_way{.departure = id,
-                   .train = run->numbers.front(),
-                   .from = schedule.find(at_start)->code,
-                   .to = schedule.find(at_end)->code,
-                   .departs_at = departs,
-                   .arrives_at = arrives,
-                   .departs = wall_time_of(departs, schedule.utc_offset(at_start, departs)),
-                   .arrives = wall_time_of(arrives, schedule.utc_offset(at_end, arrives))};
+  return way_shown(leg_of(schedule, *run, id.day, from, to));
+}
+
+std::optional<shown_way> way_shown(leg_facts const& leg) {
+  if (leg.numbers.empty()) {
+    return std::nullopt;
+  }
+  return shown_way{.departure = leg.departure,
+                   .train = leg.numbers.front(),
+                   .from = leg.from.station.code,
+                   .to = leg.to.station.code,
+                   .departs_at = leg.from.at,
+                   .arrives_at = leg.to.at,
+                   .departs = wall_time_of(leg.from.at, leg.from.utc_offset),
+                   .arrives = wall_time_of(leg.to.at, leg.to.utc_offset)};
+}
+
+std::vector<std::string> change_lines(ticket_route const& route) {
+  auto const line = [](std::string_view title, shown_way const& way) {
+    return fmt::format("{} {} {} {} {}", title, way.train, long_date(way.departs.day),
+                       in_digits(way.departs.minutes), way.arrival_text());
+  };
+  auto out = std::vector<std::string>{};
+  if (auto const sold = way_shown(route.sold); sold && route.changed) {
+    out.push_back(line("SCHEDULE CHANGE - SOLD AS", *sold));
+  }
+  auto expected = route.current();
+  expected.from.at += route.status.departure_delay;
+  expected.to.at += route.status.arrival_delay;
+  if (route.status.cancelled) {
+    out.emplace_back("TRAIN CANCELLED");
+  } else if (auto const late = way_shown(expected); late && expected != route.current()) {
+    out.push_back(line("DELAYED - EXPECTED", *late));
+  }
+  if (!route.status.departure_platform.empty()) {
+    out.push_back("PLATFORM " + route.status.departure_platform);
+  }
+  if (auto const offered = route.alternative ? way_shown(*route.alternative) : std::nullopt) {
+    out.push_back(line("CONNECTION AT RISK - OFFERED", *offered));
+  }
+  if (route.fee_free) {
+    out.emplace_back("REFUND OR CHANGE WITHOUT FEE");
+  }
+  return out;
 }
 
 std::string journey_line::text() const {

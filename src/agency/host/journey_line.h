@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include <boost/json.hpp>
 
@@ -11,6 +12,7 @@
 #include "platform/base/ids.h"
 #include "platform/base/money.h"
 #include "platform/text/amount_text.h"
+#include "sales/command/reply.h"
 
 namespace chepiao::host {
 
@@ -30,6 +32,12 @@ struct shown_way {
 };
 // Nothing when the timetable knows the service no more, or it no longer calls there.
 std::optional<shown_way> way_shown(timetable const&, departure_id, stop_index from, stop_index to);
+// Of a leg that an order holds; nothing if it is unknown.
+std::optional<shown_way> way_shown(leg_facts const&);
+
+// What has changed since a ticket was sold, one line each: "SCHEDULE CHANGE - SOLD AS G1 25NOV26
+// 0700 1129", "DELAYED - EXPECTED G1 25NOV26 0720 1149".
+std::vector<std::string> change_lines(ticket_route const&);
 
 // One journey of a booking: "  G1    O   WE25NOV26BJPSHH HK2   0700 1129".
 struct journey_line {

@@ -53,9 +53,24 @@ bool is_of(pnr_text const& text, held_ticket const& t) {
   return std::ranges::find(text.people, t.passenger, &person::id) != text.people.end();
 }
 
-bool same_journey(held_ticket const& a, held_ticket const& b) {
-  return a.leg == b.leg && a.departure == b.departure && a.from == b.from && a.to == b.to &&
-         a.place_class == b.place_class;
+// By what was sold: a ticket that is gone does not follow later changes.
+bool same_journey(order_view const& order, std::size_t one, std::size_t other) {
+  auto const& a = order.tickets[one];
+  auto const& b = order.tickets[other];
+  return a.leg == b.leg && a.place_class == b.place_class &&
+         order.routes.at(one).sold == order.routes.at(other).sold;
+}
+
+// The ticket that tells how a journey runs: a live one, if there is any.
+ticket_route const& leading_route(order_view const& order, booked_journey const& journey) {
+  auto const live =
+      std::ranges::find_if(journey.tickets, [&](std::size_t i) { return !is_gone(order, i); });
+  return order.routes.at(live != journey.tickets.end() ? *live : journey.tickets.front());
+}
+
+std::vector<std::string> changes_of(draft const& work, booked_journey const& journey) {
+  return journey.tickets.empty() ? std::vector<std::string>{}
+                                 : change_lines(leading_route(*work.order, journey));
 }
 
 // Of a new booking: nothing is held yet.
@@ -76,7 +91,7 @@ std::vector<booked_journey> wanted_journeys(turn const& t, draft const& work) {
 std::vector<booked_journey> waiting_journeys(turn const& t, draft const& work) {
   auto out = std::vector<booked_journey>{};
   for (auto const& wish : work.order->waits_for->wishes) {
-    out.push_back({.line = {.way = way_shown(t.with.schedule, wish.departure, wish.from, wish.to),
+    out.push_back({.line = {.way = wish.leg ? way_shown(*wish.leg) : std::nullopt,
                             .letter = t.letters.of(wish.place_class),
                             .status = action_of(work.order->status),
                             .people = work.text.people.size()},
@@ -89,22 +104,19 @@ std::vector<booked_journey> waiting_journeys(turn const& t, draft const& work) {
 std::vector<booked_journey> held_journeys(turn const& t, draft const& work) {
   auto out = std::vector<booked_journey>{};
   auto const& order = *work.order;
-  auto const* last = static_cast<held_ticket const*>(nullptr);
   for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
     auto const& ticket = order.tickets[i];
     if (!is_of(work.text, ticket)) {
       continue;
     }
-    if (last == nullptr || !same_journey(*last, ticket)) {
-      out.push_back(
-          {.line = {.way = way_shown(t.with.schedule, ticket.departure, ticket.from, ticket.to),
-                    .letter = t.letters.of(ticket.place_class),
-                    .status = action_of(order.status),
-                    .people = 0},
-           .seats = {},
-           .tickets = {}});
+    if (out.empty() || !same_journey(order, out.back().tickets.back(), i)) {
+      out.push_back({.line = {.way = {},
+                              .letter = t.letters.of(ticket.place_class),
+                              .status = action_of(order.status),
+                              .people = 0},
+                     .seats = {},
+                     .tickets = {}});
     }
-    last = &ticket;
     out.back().tickets.push_back(i);
     if (!is_gone(order, i)) {
       ++out.back().line.people;
@@ -112,6 +124,7 @@ std::vector<booked_journey> held_journeys(turn const& t, draft const& work) {
     }
   }
   for (auto& each : out) {
+    each.line.way = way_shown(leading_route(order, each).current());
     each.line.status = each.line.people == 0 ? "HX" : each.line.status;
   }
   return out;
@@ -307,6 +320,9 @@ boost::json::array journeys_json(turn const& t, draft const& work) {
       seats.push_back(boost::json::value(seat));
     }
     each["seats"] = std::move(seats);
+    if (auto const changes = changes_of(work, journey); !changes.empty()) {
+      each["changes"] = boost::json::value_from(changes);
+    }
     out.push_back(std::move(each));
   }
   return out;
@@ -416,6 +432,7 @@ page booking_page(turn const& t, draft const& work) {
   } else if (work.order && work.order->status == order_status::ticketed) {
     out.lines.emplace_back(" **ELECTRONIC TICKET PNR**");
   }
+  auto const journeys = journeys_of(t, work);
   auto names = std::string{};
   for (auto i = std::size_t{0}; i < all.size(); ++i) {
     if (all[i].kind == element_kind::person) {
@@ -427,6 +444,11 @@ page booking_page(turn const& t, draft const& work) {
       names.clear();
     }
     out.lines.push_back(fmt::format("{:>2}.{}", i + 1, all[i].text));
+    if (all[i].kind == element_kind::journey) {
+      for (auto const& change : changes_of(work, journeys.at(all[i].index))) {
+        out.lines.push_back("     " + change);
+      }
+    }
   }
   if (!names.empty()) {
     out.lines.push_back(std::move(names));

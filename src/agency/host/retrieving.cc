@@ -124,7 +124,9 @@ void add_panel(turn const& t,
   auto const number = t.names.ticket_number(
       {.series = what.booking.saved->series, .index = static_cast<std::uint8_t>(what.index)});
   auto const code = t.names.pnr_code(what.booking.saved->number);
-  auto const way = way_shown(t.with.schedule, ticket.departure, ticket.from, ticket.to);
+  auto const& route = order.routes.at(what.index);
+  auto const way = way_shown(route.current());
+  auto const changes = change_lines(route);
   auto const status = ticket_status(order, what.index);
   auto const price = amount_text(ticket.price, order.money);
   out.lines.push_back(fmt::format("ISSUED BY: {:<24} ORG/DST: {}/{}", t.with.schedule.name,
@@ -137,6 +139,9 @@ void add_panel(turn const& t,
                                     ticket.coach, ticket.label, status));
     out.lines.push_back(fmt::format("  TO: {}   RL:{}", way->to, code));
   }
+  for (auto const& change : changes) {
+    out.lines.push_back("  " + change);
+  }
   if (with_document && what.booking.saved->office == t.office->number) {
     out.lines.push_back(fmt::format("FOID: {}", who.document_number));
   }
@@ -148,6 +153,9 @@ void add_panel(turn const& t,
   each["status"] = status;
   each["price"] = price;
   each["seat"] = ticket.coach + "/" + ticket.label;
+  if (!changes.empty()) {
+    each["changes"] = boost::json::value_from(changes);
+  }
   tickets.push_back(std::move(each));
 }
 

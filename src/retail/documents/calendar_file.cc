@@ -68,6 +68,9 @@ std::string calendar_of(paper_order const& order, instant now) {
                               t.place);
       }
     }
+    for (auto const& change : first.changes) {
+      places += '\n' + change;
+    }
     line(out, "BEGIN", "VEVENT");
     line(out, "UID", first.number + "@chepiao");
     line(out, "DTSTAMP", stamp(now));

@@ -28,9 +28,10 @@ struct paper_ticket {
   std::string document;  // masked
   std::string price;
   std::string barcode;  // what it says
-  // For calendars.
+  // For calendars; with any delay.
   instant departs_at{};
   instant arrives_at{};
+  std::vector<std::string> changes = {};  // since the sale, a sentence each; at most three
 };
 
 struct paper_order {

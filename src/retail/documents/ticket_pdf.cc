@@ -83,6 +83,9 @@ class ticket_layout {
                                        add_station(kSecondColumn, y, t.to, t.to_other));
     y = std::max(add(kFirstColumn, stations_end, t.departs, {.size = 18}, {kColumnWidth, 30}),
                  add(kSecondColumn, stations_end, t.arrives, {.size = 18}, {kColumnWidth, 30}));
+    for (auto const& change : t.changes) {
+      y = add(kFirstColumn, y, change, {.size = 10, .bold = true}, {kTextRight - kFirstColumn, 44});
+    }
 
     y += 4;
     auto const name_end = add_field(kFirstColumn, y, l.passenger, t.passenger);

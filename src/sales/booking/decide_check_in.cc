@@ -1,3 +1,4 @@
+#include <algorithm>
 #include <chrono>
 
 #include "sales/booking/decide.h"
@@ -18,19 +19,24 @@ bool is_carried(departure_row const& d, ticket_row const& t) {
   return d.carries(t.from, t.to) && t.place != ticket_place::none;
 }
 
-// Can it have been this departure that somebody went to? Yes where the timetable cannot tell.
-bool is_time_to_board(timetable const& schedule, departure_id id, ticket_row const& t, instant at) {
-  auto const* const train = schedule.find(id.service);
-  if (train == nullptr || std::to_underlying(t.to) >= train->calls.size()) {
+// Can it have been this departure that somebody went to? Yes if its route is unknown.
+bool is_time_to_board(departure_row const& d, ticket_row const& t, instant at) {
+  auto const* const run = d.route.run.get();
+  if (run == nullptr || std::to_underlying(t.to) >= run->stops.size()) {
     return true;
   }
-  return schedule.departs_at(*train, id.day, t.from) - kOpens <= at &&
-         at < schedule.arrives_at(*train, id.day, stop_index{train->segments()}) + kLate;
+  auto const last = static_cast<stop_index>(run->stops.size() - 1);
+  auto const departs =
+      d.route.day_start + seconds{run->stops[std::to_underlying(t.from)].departs_s};
+  auto const ends =
+      d.route.day_start + seconds{run->stops.back().arrives_s} +
+      (d.status ? std::max(d.status->delay_at(t.from), d.status->delay_at(last)) : seconds{0});
+  return departs - kOpens <= at && at < ends + kLate;
 }
 
 }  // namespace
 
-result<outcome> decide(book const& b, sale const& s, check_in const& asked, instant now) {
+result<outcome> decide(book const& b, sale const&, check_in const& asked, instant now) {
   auto const slot = TRY(any_order(b, asked.order));
   auto const& o = b.order(slot);
   if (asked.ticket >= o.tickets) return refuse(refusal_code::unknown_ticket);
@@ -50,7 +56,7 @@ result<outcome> decide(book const& b, sale const& s, check_in const& asked, inst
   if (!is_carried(d, t)) return refuse(refusal_code::departure_cancelled);
   auto const seen_at = asked.seen_at == instant{} ? now : asked.seen_at;
   if (seen_at > now) return refuse(refusal_code::invalid_field, "seen_at");
-  if (!is_time_to_board(s.rules.schedule, d.id, t, seen_at)) {
+  if (!is_time_to_board(d, t, seen_at)) {
     return refuse(refusal_code::check_in_closed);
   }
   auto out = outcome{

@@ -8,6 +8,9 @@
 #include "platform/base/bytes.h"
 #include "platform/text/json_text.h"
 #include "platform/text/utf8.h"
+#include "sales/live_catalog/offset_at.h"
+#include "server/common/leg_facts_text.h"
+#include "server/common/order_legs_text.h"
 #include "server/common/place_class_text.h"
 #include "server/common/waiting_text.h"
 
@@ -33,30 +36,6 @@ void append_passenger(std::string& out, order_text const& with, held_ticket cons
   out += "\"}";
 }
 
-void append_way(std::string& out,
-                timetable const& schedule,
-                wire_names const& names,
-                held_ticket const& ticket) {
-  auto const* run = run_of(schedule, ticket);
-  if (run == nullptr) {
-    out +=
-        R"(,"from":{"code":"","name":""},"to":{"code":"","name":""},"departs_at":null,"arrives_at":null)";
-    return;
-  }
-  auto const from = run->calls[std::to_underlying(ticket.from)].at;
-  auto const to = run->calls[std::to_underlying(ticket.to)].at;
-  auto const departs = schedule.departs_at(*run, ticket.departure.day, ticket.from);
-  auto const arrives = schedule.arrives_at(*run, ticket.departure.day, ticket.to);
-  out += ",\"from\":";
-  out += names.station(from);
-  out += ",\"to\":";
-  out += names.station(to);
-  out += ",\"departs_at\":";
-  append_time(out, departs, schedule.utc_offset(from, departs));
-  out += ",\"arrives_at\":";
-  append_time(out, arrives, schedule.utc_offset(to, arrives));
-}
-
 void append_ticket(std::string& out,
                    order_text const& with,
                    order_view const& order,
@@ -72,9 +51,8 @@ void append_ticket(std::string& out,
   append_number(out, ticket.leg + 1);
   out += ",\"departure_id\":\"";
   append_text(out, ticket.departure);
-  out += "\",\"service\":";
-  out += with.names.service_title(ticket.departure.service);
-  append_way(out, with.schedule, with.names, ticket);
+  out += '"';
+  append_ticket_route(out, with.names, order.routes.at(index));
   append_class(out, with.schedule, ticket.place_class);
   out += ",\"coach\":";
   append_quoted(out, ticket.coach);
@@ -117,9 +95,9 @@ void append_replaced(std::string& out, order_view const& order) {
 // Offset to show an order's own times with: that of its first boarding, or of the one that is liked
 // best where it waits.
 seconds offset_of(timetable const& schedule, order_view const& order) {
-  for (auto const& ticket : order.tickets) {
-    if (auto const* run = run_of(schedule, ticket)) {
-      return schedule.utc_offset(run->calls[std::to_underlying(ticket.from)].at, order.created_at);
+  for (auto const& route : order.routes) {
+    if (is_known(route.sold)) {
+      return offset_at(schedule, route.sold.from, order.created_at);
     }
   }
   return order.waits_for ? offset_at(schedule, order.waits_for->wishes.front(), order.created_at)
@@ -170,15 +148,9 @@ std::optional<masked_traveller> readable(identity const& people, passenger_id id
   }
 }
 
-service const* run_of(timetable const& schedule, held_ticket const& ticket) {
-  auto const* run = schedule.find(ticket.departure.service);
-  auto const last = std::to_underlying(ticket.to);
-  return run != nullptr && last < run->calls.size() ? run : nullptr;
-}
-
 std::string order_text::operator()(order_view const& order) const {
   auto out = std::string{};
-  out.reserve(512 + 640 * order.tickets.size());
+  out.reserve(1024 + 768 * order.tickets.size());
   append(out, order);
   return out;
 }
@@ -208,6 +180,8 @@ void order_text::append(std::string& out, order_view const& order) const {
   out += ",\"refunded\":";
   append_money(out, order.returned, order.money);
   append_replaced(out, order);
+  out += ",\"legs\":";
+  append_order_legs(out, names, order);
   out += ",\"tickets\":[";
   for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
     out += i == 0 ? "" : ",";

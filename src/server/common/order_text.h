@@ -34,7 +34,5 @@ std::string masked_name(std::string_view);
 // Nothing for somebody who was erased. One damaged row must not hide the order it belongs to: that
 // is nothing, too. Throws sqlite::error.
 std::optional<masked_traveller> readable(identity const&, passenger_id);
-// Null: the service was withdrawn, or cut short, since the ticket was sold.
-service const* run_of(timetable const&, held_ticket const&);
 
 }  // namespace chepiao::api

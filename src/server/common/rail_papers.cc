@@ -7,7 +7,7 @@
 
 #include "platform/base/currency_digits.h"
 #include "platform/text/utf8.h"
-#include "server/common/order_text.h"
+#include "server/common/leg_facts_text.h"
 
 namespace chepiao::api {
 namespace {
@@ -66,16 +66,12 @@ std::optional<rail_ticket> rail_ticket_of(timetable const& schedule,
                                           order_view const& order,
                                           std::size_t ticket) {
   auto const& t = order.tickets.at(ticket);
-  auto const* const run = run_of(schedule, t);
-  if (run == nullptr) {
+  auto const& leg = order.routes.at(ticket).current();
+  if (!is_known(leg)) {
     return std::nullopt;
   }
-  auto const from = run->calls[std::to_underlying(t.from)].at;
-  auto const to = run->calls[std::to_underlying(t.to)].at;
-  auto const departs = schedule.departs_at(*run, t.departure.day, t.from);
-  auto const arrives = schedule.arrives_at(*run, t.departure.day, t.to);
-  auto const leaves = local_at(departs, schedule.utc_offset(from, departs));
-  auto const reaches = local_at(arrives, schedule.utc_offset(to, arrives));
+  auto const leaves = local_at(leg.from.at, leg.from.utc_offset);
+  auto const reaches = local_at(leg.to.at, leg.to.utc_offset);
   auto const index = std::size_t{std::to_underlying(t.place_class)};
   auto const known = index < schedule.place_classes.size();
   auto const in = known ? schedule.place_classes[index].code : std::string{};
@@ -87,15 +83,13 @@ std::optional<rail_ticket> rail_ticket_of(timetable const& schedule,
       .currency_digits = written_digits,
       .reference = to_text(order.order),
       .who = rail_ticket::traveller{.kind = kind_of(t.type)},
-      .train = code_text(run->numbers.front()),
+      .train = code_text(leg.numbers.front()),
       .departs_after_days = days_between(std::chrono::floor<days>(order.created_at), leaves.day),
       .departs_minute = leaves.minute,
       .arrives_after_days = days_between(leaves.day, reaches.day),
       .arrives_minute = reaches.minute,
-      .from = {.code = code_text(schedule.find(from)->code),
-               .name = short_name(schedule.find(from)->name)},
-      .to = {.code = code_text(schedule.find(to)->code),
-             .name = short_name(schedule.find(to)->name)},
+      .from = {.code = code_text(leg.from.station.code), .name = short_name(leg.from.station.name)},
+      .to = {.code = code_text(leg.to.station.code), .name = short_name(leg.to.station.name)},
       .in = class_of(in),
       .coach = code_text(t.coach),
       .place = code_text(t.label),

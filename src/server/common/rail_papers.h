@@ -9,8 +9,8 @@
 
 namespace chepiao::api {
 
-// A ticket in the words of European railways, without names; nothing for a service that is no
-// longer in the timetable. Requires a ticket of the order.
+// A ticket in the words of European railways, without names; nothing if its route is unknown.
+// Requires a ticket of the order.
 std::optional<rail_ticket> rail_ticket_of(timetable const&, order_view const&, std::size_t ticket);
 
 }  // namespace chepiao::api

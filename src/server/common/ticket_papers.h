@@ -31,8 +31,8 @@ struct ticket_papers {
 
   // Can somebody travel with it? Requires a ticket of the order.
   static bool is_usable(order_view const&, std::size_t ticket);
-  // What its barcode says: a text, or bytes. Empty for a service that is no longer in the
-  // timetable.
+  // What its barcode says: a text, or bytes, with the present schedule. The rail form is empty if
+  // the ticket's route is unknown.
   std::string barcode(order_view const&, std::size_t ticket, barcode_form) const;
   // All that can be used. Throws sqlite::error.
   paper_order printed(order_view const&, paper_language, barcode_form) const;

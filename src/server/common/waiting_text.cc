@@ -1,33 +1,21 @@
 #include "server/common/waiting_text.h"
 
 #include "platform/text/json_text.h"
+#include "sales/live_catalog/offset_at.h"
+#include "server/common/leg_facts_text.h"
 #include "server/common/place_class_text.h"
 
 namespace chepiao::api {
 namespace {
 
-// The service may have been withdrawn, or cut short, since somebody asked for it.
-service const* run_of(timetable const& schedule, waiting_wish const& wish) {
-  auto const* const run = schedule.find(wish.departure.service);
-  return run != nullptr && std::to_underlying(wish.to) < run->calls.size() ? run : nullptr;
-}
-
-void append_way(std::string& out,
-                timetable const& schedule,
-                wire_names const& names,
-                waiting_wish const& wish) {
-  auto const* const run = run_of(schedule, wish);
-  if (run == nullptr) {
-    out += R"(,"from":{"code":"","name":""},"to":{"code":"","name":""},"departs_at":null)";
-    return;
+void append_wish_leg(std::string& out, wire_names const& names, waiting_wish const& wish) {
+  if (wish.leg) {
+    return append_leg_facts(out, *wish.leg);
   }
-  auto const departs = schedule.departs_at(*run, wish.departure.day, wish.from);
-  out += ",\"from\":";
-  out += names.station(run->calls[std::to_underlying(wish.from)].at);
-  out += ",\"to\":";
-  out += names.station(run->calls[std::to_underlying(wish.to)].at);
-  out += ",\"departs_at\":";
-  append_time(out, departs, offset_at(schedule, wish, departs));
+  out += ",\"service\":";
+  out += names.service_title(wish.departure.service);
+  out += R"(,"from":{"code":"","name":"","name_en":""},"to":{"code":"","name":"","name_en":""})";
+  out += ",\"departs_at\":null";
 }
 
 void append_wish(std::string& out,
@@ -42,9 +30,8 @@ void append_wish(std::string& out,
   }
   out += "{\"departure_id\":\"";
   append_text(out, wish.departure);
-  out += "\",\"service\":";
-  out += names.service_title(wish.departure.service);
-  append_way(out, schedule, names, wish);
+  out += '"';
+  append_wish_leg(out, names, wish);
   append_class(out, schedule, wish.place_class);
   out += ",\"standing\":";
   out += json_bool(wish.standing);
@@ -66,9 +53,7 @@ void append_wish(std::string& out,
 }  // namespace
 
 seconds offset_at(timetable const& schedule, waiting_wish const& wish, instant at) {
-  auto const* const run = run_of(schedule, wish);
-  return run == nullptr ? seconds{0}
-                        : schedule.utc_offset(run->calls[std::to_underlying(wish.from)].at, at);
+  return wish.leg ? offset_at(schedule, wish.leg->from, at) : seconds{0};
 }
 
 void append_waiting(std::string& out,

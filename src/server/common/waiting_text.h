@@ -12,7 +12,7 @@ namespace chepiao::api {
 // order.waits_for.
 void append_waiting(std::string&, timetable const&, wire_names const&, order_view const& order);
 
-// Offset from UTC of the clock where the wish is boarded; none where its train runs no longer.
+// Offset from UTC of the clock where the wish is boarded; 0 if its leg is unknown.
 seconds offset_at(timetable const&, waiting_wish const&, instant);
 
 }  // namespace chepiao::api

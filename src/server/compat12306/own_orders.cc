@@ -17,24 +17,28 @@ namespace {
 
 namespace json = boost::json;
 
+// Clients have one place for a time, and it must be the one at which the train leaves.
 json::object ticket_of(json::object const& ticket, std::string_view state) {
+  auto const* const change = ticket.if_contains("schedule_change");
+  auto const& leg = change != nullptr ? change->get_object() : ticket;
   auto const& from = ticket.at("from").as_object();
   auto const& to = ticket.at("to").as_object();
-  auto const train = json::object{{"station_train_code", string_at(ticket, "service")},
-                                  {"from_station_telecode", string_at(from, "code")},
-                                  {"from_station_name", string_at(from, "name")},
-                                  {"to_station_telecode", string_at(to, "code")},
-                                  {"to_station_name", string_at(to, "name")},
-                                  {"start_time", clock_of(string_at(ticket, "departs_at"))},
-                                  {"arrive_time", clock_of(string_at(ticket, "arrives_at"))}};
+  auto const departs = string_at(ticket, "expected_departs_at");
+  auto const train =
+      json::object{{"station_train_code", string_at(leg, "service")},
+                   {"from_station_telecode", string_at(from, "code")},
+                   {"from_station_name", string_at(from, "name")},
+                   {"to_station_telecode", string_at(to, "code")},
+                   {"to_station_name", string_at(to, "name")},
+                   {"start_time", clock_of(departs)},
+                   {"arrive_time", clock_of(string_at(ticket, "expected_arrives_at"))}};
   auto const& who = ticket.at("passenger").as_object();
   return {{"stationTrainDTO", train},
           {"passengerDTO", json::object{{"passenger_name", string_at(who, "name")},
                                         {"passenger_id_no", string_at(who, "document_number")}}},
           {"ticket_no", string_at(ticket, "ticket_id")},
-          {"train_date", date_of(string_at(ticket, "departs_at"))},
-          {"start_train_date_page", date_of(string_at(ticket, "departs_at")) + ' ' +
-                                        clock_of(string_at(ticket, "departs_at"))},
+          {"train_date", date_of(departs)},
+          {"start_train_date_page", date_of(departs) + ' ' + clock_of(departs)},
           {"coach_name", string_at(ticket, "coach")},
           {"seat_name", string_at(ticket, "seat")},
           {"seat_type_name", string_at(ticket, "class_name")},
@@ -42,11 +46,24 @@ json::object ticket_of(json::object const& ticket, std::string_view state) {
           {"ticket_status_name", state}};
 }
 
+// Of a ticket whose train or times are not those sold: "原定 G1 2026-11-30 09:00".
+std::string sold_note(json::object const& ticket) {
+  auto const sold = string_at(ticket, "departs_at");
+  if (!ticket.contains("schedule_change") && sold == string_at(ticket, "expected_departs_at")) {
+    return {};
+  }
+  return fmt::format("原定 {} {} {}", string_at(ticket, "service"), date_of(sold), clock_of(sold));
+}
+
 json::object order_of(json::object const& order) {
   auto const state = name_of_status(string_at(order, "status"));
   auto tickets = json::array{};
   for (auto const& each : order.at("tickets").as_array()) {
-    tickets.push_back(ticket_of(each.as_object(), state));
+    auto ticket = ticket_of(each.as_object(), state);
+    if (auto const note = sold_note(each.as_object()); !note.empty()) {
+      ticket["change_note"] = note;
+    }
+    tickets.push_back(std::move(ticket));
   }
   auto const placed = string_at(order, "created_at");
   return {{"sequence_no", string_at(order, "order_id")},
@@ -59,7 +76,8 @@ json::object order_of(json::object const& order) {
 
 std::string travel_day_of(json::object const& order) {
   auto const& tickets = order.at("tickets").get_array();
-  return tickets.empty() ? "" : date_of(string_at(tickets.front().get_object(), "departs_at"));
+  return tickets.empty() ? ""
+                         : date_of(string_at(tickets.front().get_object(), "expected_departs_at"));
 }
 
 // By its number, its train or somebody who travels; nothing typed names all.

@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 
 #include "retail/documents/invoice_rules.h"
-#include "server/common/order_text.h"
+#include "server/common/leg_facts_text.h"
 
 namespace chepiao::api::v1 {
 namespace {
@@ -16,20 +16,15 @@ bool is_set(std::uint64_t bits, std::size_t index) {
 }
 
 // "G1 北京南 - 上海虹桥, 2026-11-23, 05 12F"
-std::string invoice_line_text(timetable const& schedule, held_ticket const& t) {
-  auto const* const run = run_of(schedule, t);
-  if (run == nullptr) {
+std::string invoice_line_text(held_ticket const& t, leg_facts const& sold) {
+  if (!is_known(sold)) {
     return "车票 Ticket, " + to_text(t.departure.day + t.boards_after);
   }
   // The date at the boarding station, as on the ticket.
-  auto const departs = schedule.departs_at(*run, t.departure.day, t.from);
-  auto const offset = schedule.utc_offset(run->calls[std::to_underlying(t.from)].at, departs);
-  auto const day = to_rfc3339(departs, offset).substr(0, std::string_view{"2026-11-23"}.size());
-  auto const name = [&](stop_index at) {
-    return schedule.find(run->calls[std::to_underlying(at)].at)->name;
-  };
-  return fmt::format("{} {} - {}, {}{}{} {}", run->numbers.front(), name(t.from), name(t.to), day,
-                     t.label.empty() ? "" : ", ", t.coach, t.label);
+  auto const day = to_rfc3339(sold.from.at, sold.from.utc_offset)
+                       .substr(0, std::string_view{"2026-11-23"}.size());
+  return fmt::format("{} {} - {}, {}{}{} {}", sold.numbers.front(), sold.from.station.name,
+                     sold.to.station.name, day, t.label.empty() ? "" : ", ", t.coach, t.label);
 }
 
 // What came back when the order was made: too much was paid for a wish, or for the tickets before.
@@ -51,13 +46,13 @@ bool is_seller_corrected(paper_invoice const& issued, invoice_party const& selle
 
 }  // namespace
 
-std::vector<invoice_line> lines_of(timetable const& schedule, order_view const& o) {
+std::vector<invoice_line> lines_of(order_view const& o) {
   auto out = std::vector<invoice_line>{};
   auto given_back = minor_units{};  // what those tickets had cost
   for (auto i = std::size_t{0}; i < o.tickets.size(); ++i) {
     auto const& t = o.tickets[i];
     if (!is_set(o.refunded, i)) {
-      out.push_back({.text = invoice_line_text(schedule, t), .gross = t.price});
+      out.push_back({.text = invoice_line_text(t, o.routes.at(i).sold), .gross = t.price});
     } else if (!is_set(o.changed, i)) {
       given_back += t.price;
     }

@@ -5,7 +5,6 @@
 #include <string>
 #include <vector>
 
-#include "catalog/timetable/timetable.h"
 #include "retail/documents/invoice_terms.h"
 #include "retail/documents/paper_invoice.h"
 #include "sales/command/reply.h"
@@ -14,7 +13,7 @@ namespace chepiao::api::v1 {
 
 // What an order stands for by now: its tickets, and what was kept of those that were given back. An
 // order that was changed for another one is invoiced there.
-std::vector<invoice_line> lines_of(timetable const&, order_view const&);
+std::vector<invoice_line> lines_of(order_view const&);
 
 // What is to be written so that the invoices of an order say what it stands for: nothing, an
 // invoice, a credit note, or both when it is made out to somebody else or the seller's details

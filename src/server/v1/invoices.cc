@@ -55,7 +55,7 @@ result<invoices> settled(order_invoices const& with,
                        order.status == order_status::refunded ||
                        order.status == order_status::changed;
   auto kept = with.people.invoices().of(order.order);
-  auto const lines = is_sold ? lines_of(with.schedule, order) : std::vector<invoice_line>{};
+  auto const lines = is_sold ? lines_of(order) : std::vector<invoice_line>{};
   if (kept.empty() && (!buyer || lines.empty())) return refuse(refusal_code::unknown_ticket);
   auto const missing = invoice_maker{with.terms, read_kept(kept), date}.next(
       to_text(order.order), order.money, lines, buyer);

@@ -15,6 +15,7 @@
 #include "server/common/answers.h"
 #include "server/common/caller.h"
 #include "server/common/json_body.h"
+#include "server/common/leg_facts_text.h"
 #include "server/v1/credential_sizes.h"
 #include "server/v1/own_travellers.h"
 #include "server/v1/personal_data_routes.h"
@@ -113,14 +114,14 @@ bool is_open(timetable const& schedule, order_view const& order, instant now) {
       order.status == order_status::paid) {
     return true;
   }
-  auto still_runs = [&](held_ticket const& t) {
-    auto const* const run = run_of(schedule, t);
-    return run == nullptr ? t.departure.day >= schedule.today(now)
-                          : schedule.arrives_at(*run, t.departure.day, t.to) > now;
+  auto still_runs = [&](ticket_route const& route) {
+    auto const& leg = route.current();
+    return is_known(leg) ? leg.to.at + route.status.arrival_delay > now
+                         : leg.departure.day >= schedule.today(now);
   };
   for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
     if (order.status == order_status::ticketed && (order.refunded >> i & 1U) == 0 &&
-        still_runs(order.tickets[i])) {
+        still_runs(order.routes.at(i))) {
       return true;
     }
   }

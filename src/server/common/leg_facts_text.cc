@@ -1,0 +1,42 @@
+#include "server/common/leg_facts_text.h"
+
+#include "platform/text/json_text.h"
+
+namespace chepiao::api {
+
+void append_station(std::string& out, station_facts const& station) {
+  out += "{\"code\":";
+  append_quoted(out, station.code);
+  out += ",\"name\":";
+  append_quoted(out, station.name);
+  out += ",\"name_en\":";
+  append_quoted(out, station.name_en);
+  out += '}';
+}
+
+void append_leg_facts(std::string& out, leg_facts const& leg) {
+  out += ",\"service\":";
+  if (leg.numbers.size() == 1) {
+    append_quoted(out, leg.numbers.front());
+  } else {
+    append_quoted(out, train_title(leg.numbers));
+  }
+  out += ",\"from\":";
+  append_station(out, leg.from.station);
+  out += ",\"to\":";
+  append_station(out, leg.to.station);
+  out += ",\"departs_at\":";
+  append_time(out, leg.from.at, leg.from.utc_offset);
+  out += ",\"arrives_at\":";
+  append_time(out, leg.to.at, leg.to.utc_offset);
+}
+
+void append_scheduled_leg(std::string& out, leg_facts const& leg) {
+  out += "{\"departure_id\":\"";
+  append_text(out, leg.departure);
+  out += '"';
+  append_leg_facts(out, leg);
+  out += '}';
+}
+
+}  // namespace chepiao::api

@@ -1,0 +1,133 @@
+#include "server/common/order_legs_text.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+
+#include "platform/text/json_text.h"
+#include "server/common/leg_facts_text.h"
+#include "server/common/leg_status_text.h"
+
+namespace chepiao::api {
+namespace {
+
+void append_unknown_route(std::string& out, wire_names const& names, ticket_route const& route) {
+  out += ",\"service\":";
+  out += names.service_title(route.sold.departure.service);
+  out += R"(,"from":{"code":"","name":"","name_en":""},"to":{"code":"","name":"","name_en":""})";
+  out += R"(,"departs_at":null,"arrives_at":null)";
+  out += R"(,"expected_departs_at":null,"expected_arrives_at":null)";
+}
+
+void append_schedule_change(std::string& out, ticket_route const& route) {
+  if (route.changed) {
+    out += ",\"schedule_change\":";
+    append_scheduled_leg(out, *route.changed);
+  }
+}
+
+// A passenger who changes seats on the way has several tickets for one leg.
+struct leg_tickets {
+  std::size_t first = 0;  // the one that is boarded first
+  std::size_t last = 0;   // the one that is left last
+};
+
+// Tickets that are gone count only if the leg has no others, since they miss later changes.
+std::optional<leg_tickets> tickets_on_leg(order_view const& order, std::uint8_t leg) {
+  auto out = std::optional<leg_tickets>{};
+  for (auto const skipped : {order.refunded, std::uint64_t{0}}) {
+    for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
+      if (order.tickets[i].leg != leg || (skipped >> i & 1U) != 0) {
+        continue;
+      }
+      if (!out) {
+        out = {.first = i, .last = i};
+      }
+      auto const& sold = order.routes.at(i).sold;
+      out->first = sold.from.at < order.routes[out->first].sold.from.at ? i : out->first;
+      out->last = sold.to.at > order.routes[out->last].sold.to.at ? i : out->last;
+    }
+    if (out) {
+      break;
+    }
+  }
+  return out;
+}
+
+ticket_route joined_route(ticket_route const& first, ticket_route const& last) {
+  auto out = first;
+  out.sold.to = last.sold.to;
+  if (first.changed || last.changed) {
+    out.changed = first.current();
+    out.changed->to = last.current().to;
+  }
+  out.status.cancelled = first.status.cancelled || last.status.cancelled;
+  out.status.arrival_delay = last.status.arrival_delay;
+  out.status.arrival_platform = last.status.arrival_platform;
+  out.fee_free = first.fee_free || last.fee_free;
+  return out;
+}
+
+void append_leg_route(std::string& out, wire_names const& names, ticket_route const& route) {
+  if (is_known(route.sold)) {
+    auto const& now = route.current();
+    append_leg_facts(out, route.sold);
+    append_leg_status(out, route.status, now.from.at, now.from.utc_offset, now.to.at,
+                      now.to.utc_offset);
+  } else {
+    append_unknown_route(out, names, route);
+    out += route.status.cancelled ? R"(,"status":"cancelled")" : R"(,"status":"scheduled")";
+  }
+  append_schedule_change(out, route);
+  out += ",\"fee_free\":";
+  out += json_bool(route.fee_free);
+  if (route.alternative) {
+    out += ",\"alternative\":";
+    append_scheduled_leg(out, *route.alternative);
+  }
+}
+
+}  // namespace
+
+void append_ticket_route(std::string& out, wire_names const& names, ticket_route const& route) {
+  if (!is_known(route.sold)) {
+    return append_unknown_route(out, names, route);
+  }
+  auto const& now = route.current();
+  append_leg_facts(out, route.sold);
+  out += ",\"expected_departs_at\":";
+  append_time(out, now.from.at + route.status.departure_delay, now.from.utc_offset);
+  out += ",\"expected_arrives_at\":";
+  append_time(out, now.to.at + route.status.arrival_delay, now.to.utc_offset);
+  append_schedule_change(out, route);
+}
+
+void append_order_legs(std::string& out, wire_names const& names, order_view const& order) {
+  auto legs = 0;
+  for (auto const& ticket : order.tickets) {
+    legs = std::max(legs, ticket.leg + 1);
+  }
+  out += '[';
+  for (auto leg = 0; leg < legs; ++leg) {
+    auto const ends = tickets_on_leg(order, static_cast<std::uint8_t>(leg));
+    if (!ends) {
+      continue;
+    }
+    out += out.back() == '[' ? "{\"leg\":" : ",{\"leg\":";
+    append_number(out, leg + 1);
+    out += ",\"departure_id\":\"";
+    append_text(out, order.tickets[ends->first].departure);
+    out += '"';
+    if (ends->first == ends->last) {
+      append_leg_route(out, names, order.routes[ends->first]);
+    } else {
+      append_leg_route(out, names,
+                       joined_route(order.routes[ends->first], order.routes[ends->last]));
+    }
+    out += '}';
+  }
+  out += ']';
+}
+
+}  // namespace chepiao::api
