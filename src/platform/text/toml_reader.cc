@@ -25,11 +25,48 @@ namespace {
                                fmt::arg("reason", error.description())));
 }
 
+// The position of the last quote of the string that begins at `at`, or the end of the text.
+std::size_t end_of_string(std::string_view text, std::size_t at) {
+  auto const quote = text[at];
+  auto const length = text.substr(at, 3) == std::string(3, quote) ? 3U : 1U;
+  auto const delimiter = text.substr(at, length);
+  for (at += length; at < text.size() && !text.substr(at).starts_with(delimiter);) {
+    at += quote == '"' && text[at] == '\\' ? 2U : 1U;
+  }
+  while (length == 3 && at + 1 < text.size() && text[at + 1] == quote) {
+    ++at;
+  }
+  return std::min(at, text.size());
+}
+
+// toml++ limits the nesting of values but not the parts of a dotted key, and recurses over both.
+void check_key_depth(toml_file const& file, std::string_view text) {
+  constexpr auto kDotsMax = 16;
+  auto dots = 0;
+  for (auto at = std::size_t{0}; at < text.size(); ++at) {
+    auto const c = text[at];
+    if (c == '"' || c == '\'') {
+      at = end_of_string(text, at);
+    } else if (c == '#') {
+      at = std::min(text.find('\n', at), text.size()) - 1;
+    } else if (c == '\n' || c == '=' || c == ',') {
+      dots = 0;
+    } else if (c == '.' && ++dots > kDotsMax) {
+      throw_file_error(
+          file, fmt::format(fmt::runtime(file.dialect.syntax_error), fmt::arg("file", file.name),
+                            fmt::arg("line", 1 + std::ranges::count(text.substr(0, at), '\n')),
+                            fmt::arg("reason", "a key has too many dots")));
+    }
+  }
+}
+
 }  // namespace
 
 toml::table toml_file::parse(std::string_view text) const {
   try {
-    return toml::parse(settings_text(text, name));
+    auto const plain = settings_text(text, name);
+    check_key_depth(*this, plain);
+    return toml::parse(plain);
   } catch (unreadable_settings const& error) {
     throw_file_error(*this, error.what());
   } catch (toml::parse_error const& error) {

@@ -34,6 +34,18 @@ TEST(toml_reader, reads_values_and_defaults) {
   EXPECT_FALSE(top.subtable("missing"));
 }
 
+TEST(toml_reader, refuses_a_key_that_would_overflow_the_stack) {
+  auto key = std::string{"k"};
+  while (key.size() < 400'000) {
+    key += ".k";
+  }
+  auto const nothing = [](toml_reader const&) {};
+  EXPECT_NE(toml_error({}, "[" + key + "]", nothing).find("too many dots"), std::string::npos);
+  EXPECT_EQ(
+      toml_error({}, "a = \"\\\"" + key + "\" # " + key + "\nb = '''" + key + "''''\n", nothing),
+      "");
+}
+
 TEST(toml_reader, names_file_line_table_and_key) {
   auto const check = [](toml_reader const& top) {
     auto const t = top.subtable("t").value();
