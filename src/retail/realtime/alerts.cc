@@ -63,8 +63,9 @@ std::optional<alert_subject> subject_of(Alert::EntitySelector const& given, feed
     if (run == nullptr) {
       return std::nullopt;
     }
-    out.run = run->id;
     out.day = parse_compact_service_day(given.trip().start_date());
+    auto const* const on_day = out.day ? ids.on_day(*run, *out.day) : nullptr;
+    out.run = on_day != nullptr ? on_day->id : run->id;
   } else {
     out.route =
         bounded(given.route_id().empty() ? given.trip().route_id() : given.route_id(), kIdBytesMax);

@@ -67,6 +67,14 @@ service const* feed_ids::trip(TripDescriptor const& trip) const {
   return starts ? find_trip(fmt::format("{}@{}", trip.trip_id(), *starts)) : nullptr;
 }
 
+service const* feed_ids::on_day(service const& run, service_day day) const {
+  if (schedule_.runs({run.id, day})) {
+    return &run;
+  }
+  auto const* const own = find_trip(fmt::format("{}@{}", run.key, to_compact_text(day)));
+  return own != nullptr && schedule_.runs({own->id, day}) ? own : nullptr;
+}
+
 std::optional<station_id> feed_ids::stop(std::string_view stop_id) const {
   auto const found = platforms_.find(stop_id);
   return found != platforms_.end() ? found->second : schedule_.station_by_code(stop_id);

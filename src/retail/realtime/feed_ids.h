@@ -28,6 +28,9 @@ class feed_ids {
   timetable const& schedule() const { return schedule_; }
   // Null if the trip is unknown, or if several agencies use its id.
   service const* trip(TripDescriptor const&) const;
+  // The service that runs the trip that day: itself, or the one that a draft gave that day. Null if
+  // the trip does not run.
+  service const* on_day(service const&, service_day) const;
   std::optional<station_id> stop(std::string_view stop_id) const;
 
  private:

@@ -20,16 +20,19 @@ stop_index stop_at(std::size_t n) {
 }
 
 // The day of the run that is under way, or else nearest to it.
-std::optional<service_day> nearest_day(timetable const& schedule, service const& run, instant now) {
+std::optional<service_day> nearest_day(feed_ids const& ids, service const& trip, instant now) {
+  auto const& schedule = ids.schedule();
   auto best = std::optional<service_day>{};
   auto least = milliseconds{kUndatedDistanceMax};
   for (auto ahead = -kUndatedDaysBack; ahead <= 1; ++ahead) {
     auto const day = schedule.today(now) + ahead;
-    if (!schedule.runs({run.id, day})) {
+    auto const* const run = ids.on_day(trip, day);
+    if (run == nullptr) {
       continue;
     }
-    auto const distance = std::max({milliseconds{0}, schedule.departs_at(run, day, {}) - now,
-                                    now - schedule.arrives_at(run, day, stop_at(run.segments()))});
+    auto const distance =
+        std::max({milliseconds{0}, schedule.departs_at(*run, day, {}) - now,
+                  now - schedule.arrives_at(*run, day, stop_at(run->segments()))});
     if (distance == least && least == milliseconds{0}) {
       return std::nullopt;  // two runs of a long journey are under way
     }
@@ -177,12 +180,10 @@ std::optional<departure_id> departure_meant(TripDescriptor const& trip,
   if (run == nullptr) {
     return std::nullopt;
   }
-  auto const day = trip.start_date().empty() ? nearest_day(ids.schedule(), *run, now)
+  auto const day = trip.start_date().empty() ? nearest_day(ids, *run, now)
                                              : parse_compact_service_day(trip.start_date());
-  if (!day || !ids.schedule().runs({run->id, *day})) {
-    return std::nullopt;
-  }
-  return departure_id{run->id, *day};
+  auto const* const runs = day ? ids.on_day(*run, *day) : nullptr;
+  return runs != nullptr ? std::optional{departure_id{runs->id, *day}} : std::nullopt;
 }
 
 }  // namespace

@@ -84,6 +84,17 @@ TEST_F(trip_updates, without_a_date_mean_the_nearest_run) {
   EXPECT_TRUE(read(hours{23}).by_departure.contains({kLoop.service, test::kToday + 1}));
 }
 
+TEST_F(trip_updates, reach_a_day_that_has_a_service_of_its_own) {
+  auto changed = imported_world().schedule;
+  changed.calendars.push_back(changed.calendars.front());
+  changed.calendars.back().removed = {test::kToday};
+  changed.services[0].days = 1;
+  changed.services[1].key = "gtfs:x:loop@" + to_compact_text(test::kToday);
+  update("loop");
+  auto const reports = read_trip_updates(feed, feed_ids{changed}, seats, midnight + hours{7});
+  EXPECT_TRUE(reports.by_departure.contains({service_id{1}, test::kToday}));
+}
+
 TEST_F(trip_updates, match_only_an_unambiguous_trip_of_the_timetable) {
   update("same");
   EXPECT_EQ(read(hours{7}).unmatched, 1U);
