@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "catalog/bundle/departure_exceptions.h"
 #include "catalog/bundle/side_files.h"
 #include "catalog/bundle_import/side_text.h"
 #include "catalog/bundle_import/unpacked_archive.h"
@@ -73,6 +74,9 @@ class bundle_importer {
                          : request_.format == feed_format::native ? find_loosely("formations.toml")
                                                                   : find("formations.toml");
     auto feed = read_feed(mapping, progress);
+    if (base_ != nullptr) {
+      keep_exceptions(feed.schedule, *base_->schedule, today_, feed.report);
+    }
     auto prices = read_tariff(feed);
     feed.report.fares_assumed = prices.assumed;
     // The built-in rules, which an export may bring, name stations that most networks lack.
@@ -153,7 +157,10 @@ class bundle_importer {
                                         .today = today_,
                                         .encoding = request_.encoding,
                                         .sold = request_.sold};
-    auto const* const previous = base_ != nullptr ? base_->schedule.get() : nullptr;
+    auto const plain = base_ != nullptr ? without_exceptions(*base_->schedule) : std::nullopt;
+    auto const* const previous = plain              ? &*plain
+                                 : base_ != nullptr ? base_->schedule.get()
+                                                    : nullptr;
     switch (request_.format) {
       case feed_format::gtfs:
         return import_gtfs(feed_, previous, options, progress);
