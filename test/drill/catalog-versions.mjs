@@ -2,13 +2,14 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { Client, day, order } from './client.mjs'
 import { newFolder, program, removeFolder, run, Server, writeLine } from './server.mjs'
 
 export const title = 'catalog-versions: the catalog changes while selling, and a crash loses no version'
 
 const versions = '/api/v1/admin/catalog/versions'
+const shim = process.env.CHEPIAO_FORGET ?? join(dirname(program), 'chepiao_forget.so')
 const said = (done) => `${done.code} ${done.out}${done.err}`
 const inBackground = async (...args) => (await once(spawn(program, args, { stdio: 'ignore' }), 'exit'))[0]
 
@@ -141,6 +142,21 @@ async function stoppedServer(check, shop) {
     verified.code === 5 && JSON.parse(verified.out).catalog.includes('version 5') && !started && stale.output.includes('catalog_version_missing'), said(verified) + stale.output)
 }
 
+async function fullDisk(check, shop) {
+  const full = join(shop.folder, 'full')
+  await shop.server.stop()
+  shop.server.env = { LD_PRELOAD: shim, FORGET_FOLDER: shop.data, FORGET_HOW: 'enospc', FORGET_WHILE: full, FORGET_ONLY: 'journal.db' }
+  await shop.start()
+  writeFileSync(full, '')
+  const waiting = run(...shop.importOf(23_000))
+  const stopped = await shop.server.stop()
+  rmSync(full)
+  shop.server.env = {}
+  await shop.start()
+  check('on a full disk an import says so, the server still stops, and the next start completes it',
+    waiting.code === 1 && waiting.err.includes('disk is full') && stopped.signal === null && await shop.fare() === 23_000, said(waiting))
+}
+
 // Each round kills the server as soon as the store names the new version, or else after the import.
 async function crashes(check, shop, rounds) {
   const wrong = []
@@ -149,7 +165,7 @@ async function crashes(check, shop, rounds) {
     const [before, fare] = [current(), 30_000 + 100 * round]
     let code
     const imported = inBackground(...shop.importOf(fare)).then((ended) => { code = ended })
-    while (code === undefined && (round % 3 === 2 || current() === before)) await new Promise(setImmediate)
+    while (code === undefined && (round % 2 === 1 || current() === before)) await new Promise(setImmediate)
     await shop.server.kill()
     await imported
     await shop.start()
@@ -180,7 +196,8 @@ export async function drill(check, { short }) {
     await liveImports(check, shop)
     await rollbacks(check, shop)
     await stoppedServer(check, shop)
-    await crashes(check, shop, short ? 3 : 30)
+    await fullDisk(check, shop)
+    await crashes(check, shop, short ? 2 : 30)
   } finally {
     await shop.server.kill()
     removeFolder(shop.folder)

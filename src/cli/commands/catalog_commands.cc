@@ -102,16 +102,21 @@ int list_catalog_versions(catalog_arguments const& a) {
     fmt::print("There is no catalog version yet.\n");
   }
   for (auto const& each : kept) {
-    fmt::print("{}{:>5}  {}  {:<16}{}\n", each.number == kept.front().number ? '*' : ' ',
-               std::to_underlying(each.number), to_rfc3339(each.created_at, seconds{0}),
-               source_text(each.origin), each.origin.comment);
+    auto const line =
+        fmt::format("{}{:>5}  {}  {:<16}{}", each.number == kept.front().number ? '*' : ' ',
+                    std::to_underlying(each.number), to_rfc3339(each.created_at, seconds{0}),
+                    source_text(each.origin), each.origin.comment);
+    fmt::print("{}\n", line.substr(0, line.find_last_not_of(' ') + 1));
   }
   return kDone;
 }
 
 int print_catalog_difference(catalog_arguments const& a) {
   auto const to = read_version(a.data, a.version);
-  auto const from = a.from != 0 ? a.from : std::to_underlying(to.info.parent);
+  auto files = system_io{};
+  auto const from =
+      a.from != 0 ? a.from
+                  : std::to_underlying(kept_ancestor(to.info, store_in(files, a.data).list()));
   auto const before = from == 0 ? empty_bundle() : read_version(a.data, from).content;
   auto const difference = difference_of(before, to.content);
   if (a.print == import_arguments::output::json) {

@@ -68,8 +68,10 @@ changed_items compare_items(std::map<Key, Item const*> const& before,
 changed_items station_difference(timetable const& from, timetable const& to) {
   auto const by_id = [](timetable const& schedule) {
     auto out = std::map<std::size_t, station const*>{};
-    for (auto const& each : schedule.stations) {
-      out.emplace(out.size(), &each);
+    for (auto id = std::size_t{0}; id < schedule.stations.size(); ++id) {
+      if (!schedule.stations[id].is_deleted) {
+        out.emplace(id, &schedule.stations[id]);
+      }
     }
     return out;
   };
@@ -171,6 +173,17 @@ std::vector<std::byte> encoded_transfers(timetable const& schedule) {
   return encode_timetable(alone, 0);
 }
 
+// Those that a draft has named, which may have no service yet.
+std::map<std::string, calendar> shared_calendars(timetable const& schedule) {
+  auto out = std::map<std::string, calendar>{};
+  for (auto const& each : schedule.calendars) {
+    if (!each.name.empty() && !each.name.starts_with('@')) {
+      out.emplace(each.name, each);
+    }
+  }
+  return out;
+}
+
 field_list network_difference(timetable const& a, timetable const& b) {
   auto const class_of = [](place_class const& c) {
     return std::tie(c.code, c.name_zh, c.name_en, c.standing_percent);
@@ -180,6 +193,11 @@ field_list network_difference(timetable const& a, timetable const& b) {
                     {"currency", a.money == b.money},
                     {"zone", a.operator_zone == b.operator_zone},
                     {"classes", same_by(a.place_classes, b.place_classes, class_of)},
+                    {"calendars", std::ranges::equal(shared_calendars(a), shared_calendars(b),
+                                                     [](auto const& x, auto const& y) {
+                                                       return x.first == y.first &&
+                                                              same_days(x.second, y.second);
+                                                     })},
                     {"transfers", encoded_transfers(a) == encoded_transfers(b)}});
 }
 

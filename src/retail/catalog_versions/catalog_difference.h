@@ -37,7 +37,8 @@ struct changed_items {
 
 // What differs between two catalogs that share their ids.
 struct catalog_difference {
-  std::vector<std::string> network;  // "name", "url", "currency", "zone", "classes", "transfers"
+  // "name", "url", "currency", "zone", "classes", "calendars", "transfers"
+  std::vector<std::string> network;
   changed_items stations;
   changed_items services;
   changed_items formations;

@@ -357,6 +357,9 @@ result<activation_outcome> catalog_service::activate(version_request request) {
       !is_utf8(request.origin.comment)) {
     return refuse(refusal_code::invalid_field, "comment");
   }
+  if (impl_->pause.is_over()) {
+    return refuse(refusal_code::stopping);
+  }
   if (!impl_->has_caught_up || impl_->sales.figures().storage_full) {
     return refuse(refusal_code::storage_full);
   }

@@ -32,10 +32,14 @@ void append_newer(std::vector<Item>& items,
 }
 
 std::shared_ptr<timetable const> with_all_ids(timetable schedule, timetable const& in_force) {
+  auto const stations_before = schedule.stations.size();
   auto const services_before = schedule.services.size();
   append_newer(schedule.stations, in_force.stations, &station::code);
   append_newer(schedule.place_classes, in_force.place_classes, &place_class::code);
   append_newer(schedule.services, in_force.services, &service::key);
+  for (auto id = stations_before; id < schedule.stations.size(); ++id) {
+    schedule.stations[id].is_deleted = true;
+  }
   for (auto id = services_before; id < schedule.services.size(); ++id) {
     auto withdrawn = service{};
     withdrawn.id = schedule.services[id].id;

@@ -16,9 +16,9 @@ std::vector<catalog_problem> succession_problems(catalog_bundle const& previous,
                                                  catalog_bundle const& next,
                                                  instant now);
 
-// The content of an earlier version, made able to follow `in_force`. Stations and classes that were
-// added since stay, and services are withdrawn. If a rule set has come into force since, the rules
-// in force stay.
+// The content of an earlier version, made able to follow `in_force`. What was added since keeps its
+// id: stations are deleted, services withdrawn, and classes stay. If a rule set has come into force
+// since, the rules in force stay.
 catalog_bundle rolled_back(catalog_bundle earlier, catalog_bundle const& in_force, instant now);
 
 }  // namespace chepiao

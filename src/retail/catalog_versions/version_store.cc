@@ -214,13 +214,28 @@ void version_store::remove(catalog_version number) {
 
 void version_store::prune(catalog_version keep) {
   auto kept = numbers();
+  auto forecasts = std::vector<catalog_version>{};
+  for (auto const& each : list()) {
+    if (each.origin.source == version_source::forecast) {
+      forecasts.push_back(each.number);
+      std::erase(kept, each.number);
+    }
+  }
   kept.resize(std::min(kept.size(), kKeptMax));
+  forecasts.resize(std::min(forecasts.size(), kForecastsKeptMax));
+  kept.insert(kept.end(), forecasts.begin(), forecasts.end());
   kept.push_back(keep);
   for (auto const each : folders()) {
     if (std::ranges::find(kept, each) == kept.end()) {
       remove(each);
     }
   }
+}
+
+catalog_version kept_ancestor(version_info const& version, std::span<version_info const> kept) {
+  auto const found = std::ranges::find_if(
+      kept, [&](version_info const& each) { return each.number <= version.parent; });
+  return found == kept.end() ? catalog_version{} : found->number;
 }
 
 }  // namespace chepiao

@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <filesystem>
 #include <optional>
+#include <span>
 #include <vector>
 
 #include "platform/base/io.h"
@@ -21,6 +22,8 @@ class version_store {
  public:
   static constexpr auto kFolder = "catalogue";
   static constexpr auto kKeptMax = std::size_t{50};
+  // Counted apart, so that the daily forecasts do not displace the operator's versions.
+  static constexpr auto kForecastsKeptMax = std::size_t{3};
 
   version_store(io&, std::filesystem::path const& data_folder);
 
@@ -41,7 +44,7 @@ class version_store {
   version_info add(catalog_bundle const&, version_info);
   // Makes an earlier version (or 0) current again, and removes the later ones.
   void revert_to(catalog_version);
-  // Removes all but the newest kKeptMax versions and `keep`, and what a crash left behind.
+  // Removes the versions beyond those limits except `keep`, and what a crash left behind.
   void prune(catalog_version keep);
 
  private:
@@ -55,5 +58,9 @@ class version_store {
   io& files_;
   std::filesystem::path root_;
 };
+
+// What a version is compared with by default: its parent, or else the newest kept version before
+// that. `kept` is newest first. 0: there is none.
+catalog_version kept_ancestor(version_info const&, std::span<version_info const> kept);
 
 }  // namespace chepiao

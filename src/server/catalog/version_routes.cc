@@ -13,6 +13,7 @@
 #include "retail/catalog_versions/catalog_json.h"
 #include "retail/catalog_versions/empty_bundle.h"
 #include "retail/catalog_versions/succession.h"
+#include "retail/catalog_versions/version_store.h"
 #include "server/catalog/activation_answer.h"
 #include "server/catalog/version_number.h"
 #include "server/common/caller.h"
@@ -65,7 +66,7 @@ boost::json::object network_json(timetable const& schedule) {
   return {{"name", schedule.name},
           {"currency", schedule.money.text()},
           {"zone", schedule.operator_zone},
-          {"stations", schedule.stations.size()},
+          {"stations", std::ranges::count(schedule.stations, false, &station::is_deleted)},
           {"services", running}};
 }
 
@@ -106,7 +107,7 @@ struct version_api {
   result<http::response> difference(catalog_version from, catalog_version to) const {
     auto const after = TRY(service.load(to));
     if (from == catalog_version{}) {
-      from = after.info.parent;
+      from = kept_ancestor(after.info, service.list());
     }
     auto const before =
         from == catalog_version{} ? empty_bundle() : TRY(service.load(from)).content;

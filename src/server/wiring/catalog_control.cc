@@ -77,9 +77,18 @@ std::optional<json::object> ask_catalog(std::filesystem::path const& data_folder
 }
 
 json::object ask_running(std::filesystem::path const& data_folder, json::object const& request) {
-  auto answer = ask_catalog(data_folder, request);
+  auto answer = std::optional<json::object>{};
+  try {
+    answer = ask_catalog(data_folder, request);
+  } catch (boost::system::system_error const&) {
+    throw std::runtime_error{
+        "the server stopped before it answered; start it, and see `chepiao catalog list` for the "
+        "result (服务在答复前已停止，请启动后用 chepiao catalog list 查看结果)"};
+  }
   if (!answer) {
-    throw std::runtime_error{"the server has stopped, and nothing was changed; try again"};
+    throw std::runtime_error{
+        "the server has stopped, and nothing was changed; try again "
+        "(服务已停止，未作任何更改，请重试)"};
   }
   return *std::move(answer);
 }
@@ -228,22 +237,33 @@ bool is_catalog_request(std::string_view line) {
 }
 
 std::string answer_catalog_request(server& s, std::string_view line) {
-  auto const asked = json::parse(line.substr(kCatalogPrefix.size())).as_object();
-  auto task = std::packaged_task<json::object()>{[&] {
-    auto const action = text_at(asked, "do");
-    if (action == "state") {
-      return state_json(s.catalogs.service);
-    }
-    return action == "schedule" ? schedule_json(s, asked) : activation_json(s, asked);
-  }};
+  auto task = std::packaged_task<json::object()>{
+      [&s, asked = json::parse(line.substr(kCatalogPrefix.size())).as_object()] {
+        auto const action = text_at(asked, "do");
+        if (action == "state") {
+          return state_json(s.catalogs.service);
+        }
+        return action == "schedule" ? schedule_json(s, asked) : activation_json(s, asked);
+      }};
   auto answer = task.get_future();
-  // The service's thread waits for room on a full disk, and this one must not.
-  auto const is_full = s.sales.writer.figures().storage_full;
-  auto const is_queued = !is_full && s.catalogs.service.run(std::move(task));
-  return std::string{kOkPrefix} +
-         json::serialize(is_queued ? answer.get()
-                                   : refusal_json(is_full ? refusal_code::storage_full
-                                                          : refusal_code::overloaded));
+  auto const ok = [](json::object const& body) {
+    return std::string{kOkPrefix} + json::serialize(body);
+  };
+  if (s.sales.writer.figures().storage_full) {
+    return ok(refusal_json(refusal_code::storage_full));
+  }
+  if (!s.catalogs.service.run(std::move(task))) {
+    return ok(refusal_json(refusal_code::overloaded));
+  }
+  // A decided activation waits for room on the disk. This thread must not: a stop waits for it.
+  while (answer.wait_for(milliseconds{100}) != std::future_status::ready) {
+    if (s.sales.writer.figures().storage_full) {
+      return "failed: the disk is full, and the change may take effect once there is room; then "
+             "see "
+             "`chepiao catalog list` (磁盘已满，变更可能在腾出空间后生效，请届时查看版本列表)";
+    }
+  }
+  return ok(answer.get());
 }
 
 }  // namespace chepiao::app

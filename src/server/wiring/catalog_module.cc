@@ -1,13 +1,17 @@
 #include "server/wiring/catalog_module.h"
 
+#include <algorithm>
 #include <functional>
+#include <iterator>
 #include <utility>
+#include <vector>
 
 #include <fmt/format.h>
 #include <spdlog/spdlog.h>
 
 #include "retail/catalog_versions/catalog_start.h"
 #include "retail/catalog_versions/snapshot_builder.h"
+#include "sales/read_model/routeless_departures.h"
 #include "server/wiring/catalogue.h"
 #include "server/wiring/store_registry.h"
 
@@ -20,6 +24,16 @@ stored_version opening_version(module_environment const& env, version_store cons
     return env.config.stored->version_with(in_effect);
   }
   return store.load(store.current()).value_or(stored_version{.info = {}, .content = in_effect});
+}
+
+// The order store also knows those whose journal rows are damaged, which a snapshot may cover.
+std::vector<departure_id> undescribed_in(std::filesystem::path const& folder,
+                                         pipeline const& sales) {
+  auto ids = sales.departures_without_route();
+  std::ranges::copy(routeless_departures(folder), std::back_inserter(ids));
+  std::ranges::sort(ids);
+  ids.erase(std::ranges::unique(ids).begin(), ids.end());
+  return ids;
 }
 
 }  // namespace
@@ -41,7 +55,7 @@ catalog_start catalog_module::prepare_start(module_environment const& env, pipel
   auto journal = journal_catalog{.version = sales.recovered().catalog,
                                  .digest = sales.recovered().catalog_digest};
   if (journal.version == catalog_version{} && current.info.number != catalog_version{}) {
-    journal.undescribed = sales.departures_without_route();
+    journal.undescribed = undescribed_in(env.config.folder, sales);
   }
   auto plan = plan_start(store_, std::move(current), std::move(journal));
   auto const& selling = plan.selling.info;

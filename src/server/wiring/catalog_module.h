@@ -12,6 +12,7 @@ namespace chepiao::app {
 // are backed up with the plain files. Thread: the service's.
 class catalog_module final : public server_module {
  public:
+  // The order store must be open.
   catalog_module(module_environment const&, pipeline&);
   void start() override { service.start(); }
   void stop() override { service.stop(); }

@@ -102,8 +102,8 @@ TEST(catalog_content, rollback_keeps_ids_and_rule_sets_that_came_into_force) {
   EXPECT_NE(back.rules->find(rule_set_id{100}), nullptr);
   EXPECT_EQ(back.schedule->find(service_id{1}), nullptr);
   auto const d = difference_of(network(), back);
-  EXPECT_TRUE(d.services.empty() && d.fares.empty());
-  EXPECT_EQ(d.stations.added, 1U);
+  EXPECT_TRUE(d.stations.empty() && d.services.empty() && d.fares.empty());
+  EXPECT_EQ(difference_of(in_force, back).stations.removed, 1U);
 }
 
 }  // namespace
