@@ -11,7 +11,6 @@ place_counts live_places::of(service const& run, departure_id id, free_counts co
     auto const leaves = schedule.departs_at(run, id.day, stop_index{});
     out.sale = {.stops = {},
                 .channel = quotas->channel(sales_channel::web),
-                .fare = {},
                 .before_departure = std::chrono::ceil<seconds>(leaves - now)};
   }
   return out;

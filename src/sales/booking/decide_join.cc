@@ -82,9 +82,7 @@ bool is_untouched_to_be_had(moment_of_sale const& at, std::size_t people) {
   if (quota.policy == nullptr) {
     return true;
   }
-  auto const fare = leg_fare(at, place.stops, passenger_type::adult, 0, std::nullopt);
   quota.sale.stops = place.stops;
-  quota.sale.fare = fare ? fare->executed : minor_units{};
   auto const all = untouched_view{place.train->segments(),
                                   static_cast<std::uint16_t>(place.seats->seats.size())};
   return quota.policy->admitted(all, place.seats->place_class, quota.sale) >= people;

@@ -30,11 +30,9 @@ result<party_fares> fares_of(moment_of_sale const& at,
 
 place_seekers seekers_of(moment_of_sale const& at,
                          std::span<passenger_ref const> party,
-                         party_fares const& fares,
                          sales_channel channel) {
   auto out = place_seekers{.people = 0};
   out.quota = quota_for(at.rules, *at.place.train, at.place.id, channel, at.now);
-  out.quota.sale.fare = fares.front().executed;
   for (auto const& who : party) {
     if (!who.on_lap) {
       out.children[out.people++] = who.type == passenger_type::child;
@@ -113,7 +111,7 @@ result<void> add_tickets(sale const& s,
                          sales_channel channel) {
   auto const at = moment_of_sale{.rules = s.rules, .place = place, .now = now, .field = field};
   auto fares = TRY(fares_of(at, place.stops, party));
-  auto const parts = TRY(find_seats(s, place, asked, seekers_of(at, party, fares, channel), field));
+  auto const parts = TRY(find_seats(s, place, asked, seekers_of(at, party, channel), field));
   auto const make = ticket_maker{s, place, leg, now};
   for (auto const& part : parts) {
     auto const first = part.stops.from == place.stops.from;

@@ -17,7 +17,6 @@ quota_question quota_for(selling_rules const& rules,
   return {.policy = policy,
           .sale = {.stops = {},
                    .channel = rules.quotas->channel(channel),
-                   .fare = {},
                    .before_departure = std::chrono::ceil<seconds>(leaves - now)}};
 }
 

@@ -10,7 +10,7 @@ namespace chepiao {
 // Whether quotas let somebody have free seats of a departure.
 struct quota_question {
   admission_policy const* policy = nullptr;  // null: whoever comes has what is free
-  sale_request sale{};                       // but for the stretch and the fare
+  sale_request sale{};                       // but for the stretch
 };
 quota_question quota_for(
     selling_rules const&, service const&, departure_id, sales_channel, instant now);

@@ -46,12 +46,7 @@ std::uint16_t admitted_to(awaited_departure const& d,
   if (quota.policy == nullptr || free == 0) {
     return free;
   }
-  auto const leg = leg_on(d, place_class, on);
-  CHECK(leg.seats != nullptr);
-  auto const fare = leg_fare({.rules = d.rules, .place = leg, .now = d.now, .field = {}}, on,
-                             passenger_type::adult, load_permille(leg, on), std::nullopt);
   quota.sale.stops = on;
-  quota.sale.fare = fare ? fare->executed : minor_units{};
   return std::min(
       free, quota.policy->admitted(counts_view{counts, place_class}, place_class, quota.sale));
 }

@@ -20,7 +20,6 @@ constexpr auto kChannelsMax = std::size_t{64};
 struct sale_request {
   stretch stops;
   channel_id channel{};
-  minor_units fare{};           // for one person
   seconds before_departure{0};  // of the run, from its first stop; may be negative
 };
 

@@ -101,7 +101,7 @@ class free_counts {
       cells_;  // a triangle from < to for each class, then one for each with standing
 };
 
-// Where readers find them: 64 days for each service. It grows when a catalog version adds services.
+// Where readers find them, by service and day. It grows when a catalog version adds services.
 class availability {
  public:
   explicit availability(std::size_t services);
@@ -114,7 +114,7 @@ class availability {
   // Any thread. The version of its counts; 0 while find() gives null.
   std::uint64_t version(departure_id) const;
 
-  // Writer only. Replaces the departure's earlier counts, or those of one 64 days earlier.
+  // Writer only. Replaces the departure's earlier counts.
   void publish(departure_id, std::shared_ptr<free_counts const>);
   // Writer only. Its counts are found no more.
   void withdraw(departure_id);

@@ -44,15 +44,14 @@ struct repeated {
 
 void append_classes(std::string& out, journeys_text const& with, offer const& o, instant now) {
   auto first = true;
-  auto places = live_places{with.schedule, with.limits, with.quotas, now}.of(o.run, o.way.departure,
-                                                                             o.counts);
+  auto const places = live_places{with.schedule, with.limits, with.quotas, now}.of(
+      o.run, o.way.departure, o.counts);
   for (auto const& each : o.coaches.classes) {
     out += first ? "{" : ",{";
     first = false;
     out += with.names.place_class(each.place_class);
     out += ',';
     auto const fare = live_fare(with.prices, with.schedule, o.run, o.way, each, o.counts, now);
-    places.sale.fare = fare ? fare->executed : minor_units{};
     append_places(out, places, o.run, each, o.way.from, o.way.to);
     out += ",\"price\":";
     if (fare) {
