@@ -65,6 +65,12 @@ std::string roomiest_class(json::array const& classes) {
   return text_of(*best, "class");
 }
 
+// Real timetables have trains without distances, which are shown but cannot be bought.
+bool has_fare(json::array const& classes) {
+  return std::ranges::any_of(classes,
+                             [](json::value const& each) { return !each.at("price").is_null(); });
+}
+
 class visitor {
  public:
   visitor(api_client& api, market_settings const& wish, market& found)
@@ -92,6 +98,9 @@ class visitor {
                             percent_encoded(line.to), date);
     auto const answer = must(api_.get(path), 200, path);
     for (auto const& journey : answer.at("journeys").as_array()) {
+      if (!has_fare(journey.at("classes").as_array())) {
+        continue;
+      }
       auto const id = text_of(journey.at("legs").as_array().at(0), "departure_id");
       found_.departures.push_back(
           {.id = id,

@@ -37,8 +37,9 @@ function must(done) {
 
 const serverOn = (data) => new Server(data, '--unpaid-orders-per-account', '1000000', '--open-orders-per-account', '1000000000', '--log-level', 'warn')
 
+// The whole way, because the national tables have no fare between a few stops.
 const loadOn = (server, plan, ...options) =>
-  startLoad(['--port', server.port, '--accounts', 4, '--first-day', 2, '--last-day', plan.lastDay, '--warm-up', 0, ...plan.lines.flatMap((each) => ['--line', each]), ...options])
+  startLoad(['--port', server.port, '--accounts', 4, '--first-day', 2, '--last-day', plan.lastDay, '--warm-up', 0, '--whole-way', ...plan.lines.flatMap((each) => ['--line', each]), ...options])
 
 // The import shares the machine with the server, so it runs at low priority, as an operator would run it.
 const importInto = (data, feed, ...options) => promisify(execFile)('nice', ['-n', '19', program, 'import', 'native', feed, '--data', data, ...options], { maxBuffer: 1 << 28 })
@@ -167,8 +168,9 @@ export async function drill(check, { short }) {
     }
     const busy = await measure(server, plan, slotMs, feeds)
     checkAnswers(check, 'with activations', busy)
+    console.log(`    ${busy.underLoad} activations ended under load, one every ${(slotMs / 1000).toFixed(1)} s`)
     if (calm) {
-      check(`all ${plan.activations} activations ended under load, one every ${(slotMs / 1000).toFixed(1)} s`, busy.underLoad === plan.activations, `${busy.underLoad}`)
+      check(`those were all ${plan.activations}`, busy.underLoad === plan.activations)
       compare(check, plan, calm, busy)
     }
 

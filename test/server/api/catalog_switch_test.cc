@@ -141,7 +141,7 @@ TEST_F(catalog_switch, a_waiting_room_guards_a_departure_that_got_a_service_of_i
   auto one_day = schedule.services[1];
   one_day.id = service_id{2};
   one_day.key = "G1 on one day";
-  one_day.calendar = 1;
+  one_day.days = 1;
   schedule.services.push_back(one_day);
   schedule.calendars.push_back(schedule.calendars[0]);
   schedule.calendars[0].removed = {kToday + 9};
