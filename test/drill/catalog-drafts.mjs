@@ -1,5 +1,5 @@
 // Catalog drafts through the API: from an empty server to a sale, two editors, bad input, uploads, schedules and single departures.
-import { readdirSync, readFileSync } from 'node:fs'
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { Client, day, order } from './client.mjs'
@@ -74,6 +74,13 @@ class Draft {
     const answer = await fetch(`http://127.0.0.1:${this.office.server.port}${this.path}/feed`, { method: 'PUT', headers, body: bytes })
     const text = await answer.text()
     return { status: answer.status, text, body: JSON.parse(text) }
+  }
+
+  alterFile(change) {
+    const file = join(this.office.server.data, 'catalogue', 'drafts', `${this.path.split('/').pop()}.json`)
+    const stored = JSON.parse(readFileSync(file, 'utf8'))
+    change(stored)
+    writeFileSync(file, JSON.stringify(stored))
   }
 
   async settled() {
@@ -211,8 +218,18 @@ async function schedules(check, office) {
   await raise.put(fare, { amount: 6000 })
   await failing.write('DELETE', '/services/C1')
   const scheduled = await raise.activate({ at: `${day(30)}T03:00:00+08:00` })
+  const [importing, damaged] = [await office.draft('导入中'), await office.draft('损坏')]
+  await damaged.put(fare, { amount: 1 })
   await office.server.kill()
+  importing.alterFile((stored) => { stored.upload = { folder: 'ab', format: 'gtfs', encoding: '', uploaded_onto: 0, report: {} } })
+  damaged.alterFile((stored) => {
+    stored.edits[0].value = '{'
+    stored.schedule = { at: stored.created_at, comment: '', on_conflict: 'refuse', author: null }
+  })
   await office.start()
+  const [interrupted, broken] = [await importing.settled(), await damaged.settled()]
+  check('an import that a crash interrupted has failed', interrupted.failure?.reason === 'import_interrupted', JSON.stringify(interrupted))
+  check('a due draft that cannot be built is given up', broken.failure?.code === 'catalog_invalid' && broken.state === 'open', JSON.stringify(broken))
   const locked = await raise.write('PUT', fare, { amount: 1 })
   check('a scheduled draft survives a crash, and is locked', scheduled.status === 202 && (await raise.get()).body.state === 'scheduled' &&
     locked.body.code === 'draft_locked' && await office.fare() === 5100, said(scheduled) + said(locked))
@@ -225,6 +242,31 @@ async function schedules(check, office) {
   check('it is activated when it is due', (await soon(raise)).state === 'activated' && await office.fare() === 6000)
   const failed = await soon(failing)
   check('a refused activation is shown on its draft', failed.failure?.code === 'catalog_conflict' && failed.state === 'open', JSON.stringify(failed))
+}
+
+async function keptExceptions(check, office, feed) {
+  const draft = await office.draft('单日调整')
+  const { stops: usual } = (await draft.get('/services/X1')).body
+  await draft.put(`/departures/X1,${day(3)}`, { stops: [{ ...usual[0], depart: '23:00' }, ...usual.slice(1)] })
+  await draft.write('DELETE', `/departures/X1,${day(4)}`)
+  await draft.activate()
+  const days = () => Promise.all([3, 4, 5].map(async (n) => {
+    const leg = (await office.journey(day(n), 'S0', 'S4'))?.legs[0]
+    return leg ? `${leg.departure_id} ${leg.departs_at.slice(11, 16)}` : 'none'
+  }))
+  const before = await days()
+  const kept = async (source, notes) => {
+    const done = run('import', 'native', source, '--data', office.server.data, '--json')
+    const { exceptions } = (await (await office.draft('查看')).get('/services')).body.items[0]
+    return [done.code === 0 && done.out.split('"exception_kept"').length - 1 === notes && exceptions.length === 2 &&
+      (await days()).join() === before.join(), `${before} ${await days()} ${done.out}${done.err}`]
+  }
+  check('one day is earlier and one removed', before[0].endsWith('23:00') && before[1] === 'none' && before[2].endsWith('23:52'), before.join())
+  for (const name of ['services.csv', 'stops.csv']) writeFileSync(join(feed, name), readFileSync(join(feed, name), 'utf8').replace(/^X1,/gm, 'new,'))
+  check('both survive an import of the feed, also under a new key, and are reported', ...await kept(feed, 2))
+  const exported = join(office.folder, 'exported')
+  run('catalog', 'export', exported, '--data', office.server.data)
+  check('and an export and import', ...await kept(exported, 0))
 }
 
 async function uploads(check, office) {
@@ -245,9 +287,18 @@ async function uploads(check, office) {
   check('a bad feed gives its cause and leaves the draft as it was',
     kept.failure?.reason === 'missing_column' && kept.revision === imported.revision && (await draft.get('/services/X1')).status === 200, JSON.stringify(kept))
   await draft.put('/fares/S0,S4,second', { amount: 777 })
-  const done = await draft.activate({ on_conflict: 'refund' })
+  const meanwhile = await office.draft('删除票价')
+  await meanwhile.write('DELETE', fare)
+  const parent = (await meanwhile.activate()).body.version?.number
+  check('without its own fare, a journey costs the rate', await office.fare() === 4800)
+  const outdated = await draft.activate({ on_conflict: 'refund' })
+  check('a feed does not silently undo a later version', outdated.body.code === 'catalog_outdated', said(outdated))
+  const done = await draft.activate({ on_conflict: 'refund', parent })
   check('the feed and the edits on top of it go on sale', (await office.journey(day(3), 'S0', 'S4'))?.classes[0].price.amount === 777, said(done))
 
+  await keptExceptions(check, office, feed)
+
+  writeFileSync(join(feed, 'fares.csv'), 'kind,from,to,class,amount\n,S0,S1,second,100\n')
   const later = run('import', 'native', feed, '--data', office.server.data, '--at', `${day(30)}T03:00:00+08:00`)
   const copy = join(office.folder, 'backup')
   run('backup', copy, '--data', office.server.data)
@@ -258,7 +309,7 @@ async function uploads(check, office) {
   await office.start()
   const restored = new Draft(office, (await office.call('GET', drafts)).body.drafts.find((each) => each.state === 'scheduled')?.id)
   const difference = await restored.get('/difference')
-  check('a backup has the draft of `import --at` with its feed', difference.body.difference?.fares.removed === 1, later.err + said(difference))
+  check('a backup has the draft of `import --at` with its feed', difference.body.difference?.fares.added === 1, later.err + said(difference))
 }
 
 export async function drill(check) {

@@ -4,12 +4,11 @@
 #include <limits>
 #include <utility>
 
+#include "catalog/bundle/service_days.h"
 #include "catalog/timetable/builder.h"
-#include "catalog/timetable/calendar_math.h"
 #include "catalog/timetable/position.h"
 #include "catalog/timetable/transfer_table.h"
 #include "retail/catalog_drafts/draft_error.h"
-#include "retail/catalog_drafts/service_days.h"
 #include "retail/catalog_drafts/toml_json.h"
 
 namespace chepiao {
@@ -182,7 +181,6 @@ void catalog_editor::set_calls(service_id id, std::vector<call> calls) {
 }
 
 void catalog_editor::set_days(service_id id, calendar days, std::vector<service_day> exceptions) {
-  auto& all = schedule().calendars;
   auto const key = schedule().services[position(id)].key;
   std::erase_if(exceptions, [&](service_day day) {
     if (!days.runs_on(day)) {
@@ -190,21 +188,8 @@ void catalog_editor::set_days(service_id id, calendar days, std::vector<service_
     }
     return !days.runs_on(day);
   });
-  if (!is_shared(days)) {
-    days.name = exceptions.empty() ? std::string{} : kExceptionMark + key;
-  }
-  auto index =
-      calendar_named(schedule(), days.name).value_or(static_cast<std::uint32_t>(all.size()));
-  (index == all.size() ? all.emplace_back() : all[index]) = days;
-  if (!exceptions.empty()) {
-    std::ranges::sort(exceptions);
-    std::erase_if(days.added,
-                  [&](service_day day) { return std::ranges::binary_search(exceptions, day); });
-    days.removed.insert(days.removed.end(), exceptions.begin(), exceptions.end());
-    index = static_cast<std::uint32_t>(all.size());
-    all.push_back(normalized(std::move(days)));
-  }
-  schedule().services[position(id)].days = index;
+  set_service_days(schedule(), schedule().services[position(id)], std::move(days),
+                   std::move(exceptions));
 }
 
 void catalog_editor::withdraw(std::string const& key) {
@@ -220,6 +205,11 @@ void catalog_editor::withdraw(std::string const& key) {
   withdrawn.id = run->id;
   withdrawn.key = key;
   *run = std::move(withdrawn);
+}
+
+void catalog_editor::remove_pair(std::size_t index) {
+  prices();  // finish() looks only at the parts that were copied
+  removed_pairs_.insert(index);
 }
 
 void catalog_editor::set_row(std::string catalog_bundle::* table,

@@ -45,7 +45,7 @@ class catalog_editor {
   void withdraw(std::string const& key);  // with its exceptions; nothing if it does not run
 
   void redraw_formation(std::string name) { redrawn_.insert(std::move(name)); }
-  void remove_pair(std::size_t index) { removed_pairs_.insert(index); }
+  void remove_pair(std::size_t index);
   // A null value removes the row.
   void set_row(std::string catalog_bundle::* table, entity_key, std::optional<std::string> value);
 

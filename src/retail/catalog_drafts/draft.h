@@ -30,8 +30,9 @@ using draft_edits = std::map<std::pair<std::string, entity_key>, draft_edit>;
 struct draft_feed {
   std::string folder;  // in the drafts' folder
   feed_format format{};
-  std::string encoding{};        // as in import_request
-  boost::json::object report{};  // of its first import; empty before that
+  std::string encoding{};           // as in import_request
+  catalog_version uploaded_onto{};  // the version in force at its first import
+  boost::json::object report{};     // of its first import; empty before that
 };
 
 // When and how a draft is activated.

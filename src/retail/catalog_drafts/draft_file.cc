@@ -34,6 +34,7 @@ boost::json::value stored_feed(std::optional<draft_feed> const& feed) {
   return boost::json::object{{"folder", feed->folder},
                              {"format", name_of(feed->format)},
                              {"encoding", feed->encoding},
+                             {"uploaded_onto", std::to_underlying(feed->uploaded_onto)},
                              {"report", feed->report}};
 }
 
@@ -42,10 +43,12 @@ std::optional<draft_feed> feed_from(boost::json::value const& stored) {
     return std::nullopt;
   }
   auto const& in = stored.as_object();
-  auto out = draft_feed{.folder = text_in(in, "folder"),
-                        .format = feed_format_named(text_in(in, "format")).value(),
-                        .encoding = text_in(in, "encoding"),
-                        .report = in.at("report").as_object()};
+  auto out = draft_feed{
+      .folder = text_in(in, "folder"),
+      .format = feed_format_named(text_in(in, "format")).value(),
+      .encoding = text_in(in, "encoding"),
+      .uploaded_onto = catalog_version{in.at("uploaded_onto").to_number<std::uint32_t>()},
+      .report = in.at("report").as_object()};
   // The folder is removed with the draft.
   if (out.folder.empty() || out.folder.find_first_not_of("0123456789abcdef") != std::string::npos) {
     throw std::runtime_error{"the folder of its feed has a wrong name"};

@@ -8,15 +8,18 @@
 #include <spdlog/spdlog.h>
 
 #include "catalog/feed/cell_values.h"
+#include "platform/text/utf8.h"
 #include "retail/catalog_drafts/refusals.h"
 #include "retail/catalog_versions/catalog_json.h"
 #include "retail/catalog_versions/import_report_json.h"
+#include "retail/catalog_versions/refusals.h"
 #include "sales/command/refusals.h"
 
 namespace chepiao {
 namespace {
 
 constexpr auto kActivationRetryWait = seconds{10};
+constexpr auto kActivationRetryTime = std::chrono::minutes{5};
 
 // Thrown from an import's progress to end it.
 struct import_cancelled : std::exception {};
@@ -27,14 +30,29 @@ bool is_temporary(refusal_id code) {
 
 void check_parent(stored_version const& in_force, std::optional<catalog_version> reviewed) {
   if (reviewed && *reviewed != in_force.info.number) {
-    throw draft_error{refusal_code::catalog_outdated};
+    auto const now = std::to_underlying(in_force.info.number);
+    throw draft_error{
+        {refusal_code::catalog_outdated, "parent"},
+        fmt::format("Version {} is in force now; review the difference, and send it as parent",
+                    now),
+        fmt::format("现行版本已是 {}，请重新查看差异，并在 parent 中填写该版本号", now)};
   }
+}
+
+// A feed replaces all services and fares, so it would silently undo the versions since its upload.
+std::optional<catalog_version> parent_required(draft const& d, reviewed_draft const& seen) {
+  return seen.parent || !d.feed ? seen.parent : d.feed->uploaded_onto;
 }
 
 draft_error error_of(activation_outcome const& refused) {
   auto error = draft_error{refused.refusal()};
   error.details["problems"] = problems_json(refused.problems);
   return error;
+}
+
+draft_error unexpected_error(refusal_id code, std::exception const& cause) {
+  auto const text = shortened(repaired_utf8(cause.what()), 1000);
+  return {code, "The draft cannot be activated: " + text, fmt::format("草稿无法生效（{}）", text)};
 }
 
 boost::json::object failure_json(draft_error const& error, std::string_view during, instant at) {
@@ -78,7 +96,12 @@ void draft_service::start(bool with_timer) {
   for (auto const& each : store_.list()) {
     auto const lock = std::lock_guard{edit_mutex_};
     if (!close_if_activated(*each) && each->upload) {
-      queue_import(each->id, *each->upload);
+      // It is not resumed, because it may be what stopped the server.
+      auto error = draft_error{refusal_code::feed_unusable,
+                               "The server stopped during the import; upload the feed again",
+                               "导入期间服务器已停止，请重新上传"};
+      error.details["reason"] = "import_interrupted";
+      finish_upload(each->id, *each->upload, error);
     }
   }
   if (with_timer) {
@@ -238,18 +261,13 @@ shared_draft draft_service::upload(std::string const& id,
     changed.upload = feed;
     changed.failure = {};
     auto saved = store_.save(std::move(changed));
-    queue_import(id, feed);
+    // The queue has room for many times the drafts, so it refuses only after stop().
+    importer_.run(urgency::money, [this, id, feed] { import_upload(id, feed); });
     return saved;
   } catch (unusable_feed const& wrong) {
     store_.drop_feed(feed);
     throw feed_error(wrong.code(), wrong.what());
   }
-}
-
-// The queue has room for many times the drafts, so it refuses only after stop(). The next start
-// resumes the import then.
-void draft_service::queue_import(std::string const& id, draft_feed const& feed) {
-  importer_.run(urgency::money, [this, id, feed] { import_upload(id, feed); });
 }
 
 void draft_service::import_upload(std::string const& id, draft_feed feed) {
@@ -264,7 +282,9 @@ void draft_service::import_upload(std::string const& id, draft_feed feed) {
       }
       set_activity(id, draft_activity{.percent = percent, .stage = stage});
     };
-    feed.report = import_report_json(feeds_.import(feed, versions_.in_force(), progress).report);
+    auto const onto = versions_.in_force();
+    feed.uploaded_onto = onto.info.number;
+    feed.report = import_report_json(feeds_.import(feed, onto, progress).report);
   } catch (draft_error const& error) {
     failure = error;
   } catch (std::exception const& error) {
@@ -272,9 +292,14 @@ void draft_service::import_upload(std::string const& id, draft_feed feed) {
   }
   auto const lock = std::lock_guard{edit_mutex_};
   set_activity(id, std::nullopt);
-  if (!is_wanted()) {
-    return;
+  if (is_wanted()) {
+    finish_upload(id, std::move(feed), failure);
   }
+}
+
+void draft_service::finish_upload(std::string const& id,
+                                  draft_feed feed,
+                                  std::optional<draft_error> const& failure) {
   auto changed = *store_.get(id);
   changed.upload.reset();
   try {
@@ -287,8 +312,7 @@ void draft_service::import_upload(std::string const& id, draft_feed feed) {
       save_revision(std::move(changed));
     }
   } catch (std::system_error const& error) {
-    spdlog::error("draft {} cannot be saved; the next start imports its upload again: {}", id,
-                  error.what());
+    spdlog::error("the upload to draft {} cannot be saved: {}", id, error.what());
   }
 }
 
@@ -389,7 +413,8 @@ result<activation_outcome> draft_service::activate_locked(shared_draft const& so
 result<activation_outcome> draft_service::activate(reviewed_draft const& seen,
                                                    draft_schedule const& how) {
   auto lock = std::unique_lock{edit_mutex_};
-  return activate_locked(std::make_shared<draft const>(reviewed(seen)), how, lock, seen.parent);
+  auto const source = std::make_shared<draft const>(reviewed(seen));
+  return activate_locked(source, how, lock, parent_required(*source, seen));
 }
 
 shared_draft draft_service::schedule(reviewed_draft const& seen, draft_schedule const& how) {
@@ -401,7 +426,7 @@ shared_draft draft_service::schedule(reviewed_draft const& seen, draft_schedule 
   auto source = std::make_shared<draft const>(reviewed(seen));
   lock.unlock();
   auto const built = build(std::move(source));
-  check_parent(built.parent, seen.parent);
+  check_parent(built.parent, parent_required(*built.source, seen));
   if (auto problems = versions_.check(built.content); !problems.empty()) {
     throw error_of(
         {.version = {}, .problems = std::move(problems), .impact = {}, .overridden = {}});
@@ -450,24 +475,38 @@ void draft_service::activate_due() {
   if (!due || due->schedule->at > time_.now()) {
     return;
   }
+  auto failure = std::optional<draft_error>{};
   try {
     auto const outcome = activate_locked(due, *due->schedule, lock, std::nullopt);
-    if (!outcome || !outcome->version) {
-      throw outcome ? error_of(*outcome) : draft_error{outcome.error()};
+    if (outcome && outcome->version) {
+      spdlog::info("the scheduled draft {} was activated as catalog version {}", due->id,
+                   std::to_underlying(outcome->version->number));
+      return;
     }
-    spdlog::info("the scheduled draft {} was activated as catalog version {}", due->id,
-                 std::to_underlying(outcome->version->number));
+    failure = outcome ? error_of(*outcome) : draft_error{outcome.error()};
   } catch (draft_error const& error) {
-    if (is_temporary(error.why.code) || close_if_activated(*due)) {
-      throw;
-    }
-    spdlog::error("the scheduled draft {} was not activated ({}): {}", due->id,
-                  row_of(error.why.code).wire_code, error.what());
-    auto changed = *due;
-    changed.schedule.reset();
-    changed.failure = failure_json(error, "activation", time_.now());
-    store_.save(std::move(changed));
+    failure = error;
+  } catch (std::system_error const& error) {
+    failure = unexpected_error(refusal_code::overloaded, error);
+  } catch (std::exception const& error) {
+    failure = unexpected_error(refusal_code::catalog_invalid, error);
   }
+  auto const now = time_.now();
+  if (failing_.first != due->id) {
+    failing_ = {due->id, now};
+  }
+  auto const may_pass =
+      is_temporary(failure->why.code) && now - failing_.second < kActivationRetryTime;
+  if (may_pass || is_stopping_ || close_if_activated(*due)) {
+    throw draft_error{*failure};
+  }
+  spdlog::error("the scheduled draft {} was not activated ({}): {}", due->id,
+                row_of(failure->why.code).wire_code, failure->what());
+  auto changed = *due;
+  changed.schedule.reset();
+  changed.failure = failure_json(*failure, "activation", now);
+  store_.save(std::move(changed));
+  failing_ = {};
 }
 
 milliseconds draft_service::on_timer() {

@@ -73,7 +73,7 @@ class draft_service {
 
   explicit draft_service(parts const&);
 
-  // Resumes imports. `with_timer`: scheduled drafts are activated when they are due.
+  // Ends interrupted imports. `with_timer`: scheduled drafts are activated when they are due.
   void start(bool with_timer);
   // Call it before the catalog service stops, and destroy this after that.
   void stop();
@@ -126,9 +126,9 @@ class draft_service {
   draft reviewed(reviewed_draft const&) const;
   shared_draft save_revision(draft);
   bool close_if_activated(draft const&);
+  void finish_upload(std::string const& id, draft_feed, std::optional<draft_error> const& failure);
 
   void set_activity(std::string const& id, std::optional<draft_activity>);
-  void queue_import(std::string const& id, draft_feed const&);
   void import_upload(std::string const& id, draft_feed feed);
   result<activation_outcome> activate_locked(shared_draft const&,
                                              draft_schedule const&,
@@ -148,6 +148,8 @@ class draft_service {
   std::atomic<bool> is_stopping_ = false;
   std::atomic<bool> is_due_queued_ = false;
   std::atomic<instant> retry_at_{};
+  std::pair<std::string, instant>
+      failing_;  // a due draft and its first failure; under the edit mutex
   api::worker_pool editor_;
   api::worker_pool importer_;
   bell_thread timer_{"draft-timer"};

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "catalog/bundle/service_days.h"
 #include "catalog/feed/cell_values.h"
 #include "catalog/import/native_days.h"
 #include "catalog/timetable/builder.h"
@@ -16,7 +17,6 @@
 #include "retail/catalog_drafts/draft_error.h"
 #include "retail/catalog_drafts/draft_view.h"
 #include "retail/catalog_drafts/field_reader.h"
-#include "retail/catalog_drafts/service_days.h"
 
 // Calendars, services, and the single departures that differ from their service.
 
@@ -174,14 +174,6 @@ void put_formation_and_stops(catalog_editor& out, service_id id, boost::json::ob
   out.set_calls(id, std::move(calls));
 }
 
-void copy_train_identity(service const& from, service& to) {
-  to.numbers = from.numbers;
-  to.number_assumed = from.number_assumed;
-  to.kind = from.kind;
-  to.route = from.route;
-  to.zone = from.zone;
-}
-
 service const* running_in(base_catalog const& base, std::string_view key) {
   auto const* const found = base.service_with_key(key);
   return found == nullptr || found->calls.empty() ? nullptr : found;
@@ -194,14 +186,9 @@ bool has_exception(base_catalog const& base, service const& run, service_day day
 
 // The service of which this one is a changed departure, if any.
 service const* parent_of(base_catalog const& base, service const& run) {
-  auto const mark = run.key.rfind(kExceptionMark);
-  if (mark == std::string::npos) {
-    return nullptr;
-  }
-  auto const key = std::string_view{run.key};
-  auto const day = parse_compact_service_day(key.substr(mark + 1));
-  auto const* const parent = running_in(base, key.substr(0, mark));
-  return day && parent != nullptr && has_exception(base, *parent, *day) ? parent : nullptr;
+  auto const named = parse_day_service_key(run.key);
+  auto const* const parent = named ? running_in(base, named->first) : nullptr;
+  return parent != nullptr && has_exception(base, *parent, named->second) ? parent : nullptr;
 }
 
 void check_no_mark(std::string const& field, std::string_view name) {

@@ -4,6 +4,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "catalog/timetable/timetable.h"
@@ -26,5 +27,13 @@ calendar const& defined_days(timetable const&, service const&);
 std::vector<service_day> exception_days(timetable const&, service const&);  // sorted
 
 std::string day_service_key(std::string_view service_key, service_day);  // "G1@20261228"
+// The service's key, which refers to the argument, and the day.
+std::optional<std::pair<std::string_view, service_day>> parse_day_service_key(std::string_view);
+
+// Requires that `days` includes the exceptions. Calendars that the service no longer uses stay.
+void set_service_days(timetable&, service&, calendar days, std::vector<service_day> exceptions);
+
+// What a changed day always has in common with its service.
+void copy_train_identity(service const& from, service& to);
 
 }  // namespace chepiao
