@@ -187,7 +187,11 @@ void session::route_request() {
     request_.captures = std::move(match->captures);
     auto const& found = *match->found;
     if (auto const refused = found.admit ? found.admit(request_) : std::nullopt) {
-      refuse(problem(*refused));
+      auto answer = problem(*refused);
+      if (answer.status == 401) {
+        answer.headers.emplace_back("WWW-Authenticate", "Bearer");
+      }
+      refuse(std::move(answer));
       return;
     }
     accept_request(found.handle, found.body_max);

@@ -60,6 +60,16 @@ std::optional<stretch> stretch_between(service const& train, station_pair statio
   return std::nullopt;
 }
 
+stretch current_stretch(timetable const& schedule,
+                        departure_id departure,
+                        stretch stops,
+                        std::optional<station_pair> stations) {
+  auto part = wish_request{
+      .departure = departure, .from = stops.from, .to = stops.to, .stations = stations};
+  refresh_stops(schedule, part);
+  return {part.from, part.to};
+}
+
 std::optional<hold_seats> with_current_stops(timetable const& schedule, hold_seats const& asked) {
   return with_refreshed_parts(schedule, asked, &hold_seats::legs);
 }

@@ -13,6 +13,9 @@ namespace chepiao {
 // The first ride between the stations: the last boarding before the first alighting.
 std::optional<stretch> stretch_between(service const&, station_pair);
 
+// The stops themselves if they are at these stations, else the stretch between the stations.
+stretch current_stretch(timetable const&, departure_id, stretch, std::optional<station_pair>);
+
 // The command with the stop indices that its `stations` have in this timetable; nothing if they are
 // right already. Stations that the train does not serve give a stretch that is refused as
 // not_served.

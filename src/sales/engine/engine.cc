@@ -123,9 +123,11 @@ result<seat_map_view> engine::seat_map(departure_id departure,
                                        place_class_id place_class,
                                        stop_index from,
                                        stop_index to,
-                                       instant now) const {
+                                       instant now,
+                                       std::optional<station_pair> stations) const {
+  auto const stops = current_stretch(state_->rules().schedule, departure, {from, to}, stations);
   auto const place =
-      TRY(check_leg(state_->book, state_->sale(), departure, {from, to}, place_class, now, {}));
+      TRY(check_leg(state_->book, state_->sale(), departure, stops, place_class, now, {}));
   auto const seats = static_cast<std::uint16_t>(place.seats->seats.size());
   if (place.opened == nullptr) {
     return seat_map_view{.seats = seats,

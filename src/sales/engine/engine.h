@@ -89,8 +89,12 @@ class engine {
   result<quote_view> quote(hold_seats const&, instant now) const;
   result<quote_view> quote(refund_tickets const&, instant now) const;
   result<quote_view> quote(change_tickets const&, instant now) const;
-  result<seat_map_view> seat_map(
-      departure_id, place_class_id, stop_index from, stop_index to, instant now) const;
+  result<seat_map_view> seat_map(departure_id,
+                                 place_class_id,
+                                 stop_index from,
+                                 stop_index to,
+                                 instant now,
+                                 std::optional<station_pair> = {}) const;
 
   // When the next timer command (see kIsTimer) is due, and that command.
   struct due_timer {

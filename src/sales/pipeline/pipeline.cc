@@ -280,12 +280,14 @@ void pipeline::seat_map(departure_id departure,
                         place_class_id place_class,
                         stop_index from,
                         stop_index to,
-                        on_seats tell) {
+                        on_seats tell,
+                        std::optional<station_pair> stations) {
   impl_->enqueue(seats_request{.departure = departure,
                                .place_class = place_class,
                                .from = from,
                                .to = to,
-                               .tell = std::move(tell)});
+                               .tell = std::move(tell),
+                               .stations = stations});
 }
 
 availability const& pipeline::seats() const {

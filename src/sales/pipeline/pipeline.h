@@ -179,7 +179,12 @@ class pipeline {
   void quote(refund_tickets, on_quote);
   void quote(change_tickets, on_quote);
   // Seats of a departure that may never have been held from. Refusals as for a hold.
-  void seat_map(departure_id, place_class_id, stop_index from, stop_index to, on_seats);
+  void seat_map(departure_id,
+                place_class_id,
+                stop_index from,
+                stop_index to,
+                on_seats,
+                std::optional<station_pair> = {});
 
   // Would a request be refused as `overloaded` now? If so it counts as refused. Any thread; cheap:
   // asked before what a request costs, so that a refusal does not cost the same.

@@ -56,6 +56,7 @@ struct seats_request {
   stop_index from{};
   stop_index to{};
   on_seats tell;
+  std::optional<station_pair> stations{};
 };
 struct departure_request {
   departure_id departure;

@@ -223,8 +223,9 @@ void writer::take(quote_request& r) {
 }
 
 void writer::take(seats_request& r) {
-  answer(waiting_seats{.tell = std::move(r.tell),
-                       .answer = engine_.seat_map(r.departure, r.place_class, r.from, r.to, now_)});
+  answer(waiting_seats{
+      .tell = std::move(r.tell),
+      .answer = engine_.seat_map(r.departure, r.place_class, r.from, r.to, now_, r.stations)});
 }
 
 void writer::decide(request&& r) {
@@ -234,8 +235,8 @@ void writer::decide(request&& r) {
 
 void writer::decide_without_room(request&& r, std::vector<order_id> const& stuck) {
   if (auto* const seats = std::get_if<seats_request>(&r)) {
-    seats->tell(
-        engine_.seat_map(seats->departure, seats->place_class, seats->from, seats->to, now_));
+    seats->tell(engine_.seat_map(seats->departure, seats->place_class, seats->from, seats->to, now_,
+                                 seats->stations));
     return;
   }
   auto const waits = [&](order_id order) {

@@ -3,6 +3,7 @@
 
 #include "platform/text/json_text.h"
 #include "sales/availability/coaches_run.h"
+#include "sales/live_catalog/ride.h"
 #include "server/common/answers.h"
 #include "server/common/query.h"
 #include "server/common/stretch.h"
@@ -117,7 +118,8 @@ void get_seats::operator()(http::request request, reply_to reply) const {
                      [with, asked, map = std::move(*map)] {
                        return private_json(200, seats_text(with, asked, map));
                      });
-      });
+      },
+      stations_of(*asked->departure.run, asked->stretch.from, asked->stretch.to));
 }
 
 }  // namespace chepiao::api::v1

@@ -63,9 +63,9 @@ server::server(server_config settings, server_overrides overrides)
       notify{env, accounts.service, trusted_client.dialer,
              override_or(overrides_.external_calls, external_client.dialer)},
       sales{env, journal_},
+      read_model{env, journal_.end().seq},
       catalogs{env, sales.writer},
       drafts{env, catalogs.service},
-      read_model{env, journal_.end().seq},
       abuse{env, accounts.service, sales.writer},
       watch{env, sales.writer, read_model, accounts.service, notify},
       order_notices{env, journal_.end().seq, read_model, watch.records, notify},
@@ -113,7 +113,7 @@ void server::start() {
 // `agencies` and the read model.
 void server::stop() {
   for (auto* const each :
-       module_list{&drafts, &catalogs, &realtime, &payments, &jobs, &watch, &abuse, &waiting_rooms,
+       module_list{&catalogs, &drafts, &realtime, &payments, &jobs, &watch, &abuse, &waiting_rooms,
                    &agencies, &sign_in, &accounts, &sales, &order_notices, &notify, &handlers}) {
     each->stop();
   }

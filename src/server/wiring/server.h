@@ -71,9 +71,9 @@ class server {
   client_module trusted_client;   // to addresses that the operator gave
   notify_module notify;
   sales_module sales;
+  read_model_module read_model;
   catalog_module catalogs;
   drafts_module drafts;
-  read_model_module read_model;
   abuse_module abuse;
   watch_module watch;
   order_notices_module order_notices;

@@ -370,8 +370,13 @@ TEST_F(catalog_change, following_resumes_from_a_snapshot) {
   auto restarted = test::reloaded(world, d.machine);
   restarted.use_catalog(next);
   while (restarted.is_following()) {
-    restarted.apply(
-        restarted.decide({{}, restarted.next_due()->body}, d.clock.now())->happened.value());
+    auto const step =
+        restarted.decide({{}, restarted.next_due()->body}, d.clock.now())->happened.value();
+    for (auto const& each : step.events) {
+      auto const* const affected = std::get_if<order_affected>(&each);
+      EXPECT_FALSE(affected != nullptr && affected->notifies) << "a second notice";
+    }
+    restarted.apply(step);
   }
   d.run_timers();
   EXPECT_EQ(restarted.state_root(), d.machine.state_root());

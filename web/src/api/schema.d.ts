@@ -953,6 +953,77 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/admin/catalog/versions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The catalog versions */
+        get: operations["listCatalogVersions"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/catalog/versions/{n}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** A catalog version */
+        get: operations["getCatalogVersion"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/catalog/versions/{n}/difference": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** What differs between two catalog versions */
+        get: operations["compareCatalogVersions"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/catalog/versions/{n}/rollback": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Activate a new version with the content of this one
+         * @description Stations and classes that were added since stay, and so do after-sale rules that have come into force. If tickets would lose their place and `on_conflict` is `refuse`, the answer is `catalog_conflict` with the `impact`.
+         */
+        post: operations["rollBackCatalog"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/admin/clients": {
         parameters: {
             query?: never;
@@ -1051,6 +1122,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/admin/departures/{id}/block": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Withhold seats from sale
+         * @description A named seat that is held or sold is refused with `seat_taken`, and nothing is blocked. Of a whole coach, what is free is blocked and tickets stay valid.
+         */
+        post: operations["blockSeats"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/admin/departures/{id}/boarding": {
         parameters: {
             query?: never;
@@ -1085,6 +1176,106 @@ export interface paths {
          * @description Who has tickets is moved, or gets all of the price back; everybody is told. Asked twice it is refused as `already_cancelled`.
          */
         post: operations["cancelRun"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/departures/{id}/close": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Stop selling a departure
+         * @description Tickets and holds stay valid.
+         */
+        post: operations["closeRunSales"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/departures/{id}/delay": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Announce a delay
+         * @description Passengers are notified from 5 minutes on, and again only when the delay changes substantially. Those who will miss a connection are offered another train. See docs/operations/delays-and-disruptions.md.
+         */
+        post: operations["delayRun"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/departures/{id}/open": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Sell a departure again
+         * @description The waitlist is served first.
+         */
+        post: operations["openRunSales"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/departures/{id}/platform": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Announce the platform at a station
+         * @description Passengers who board there are notified when it replaces another one.
+         */
+        post: operations["setPlatform"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/departures/{id}/release": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Put blocked seats on sale again
+         * @description The waitlist is served first.
+         */
+        post: operations["releaseSeats"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2113,6 +2304,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/alerts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Messages about disruptions, from GTFS Realtime feeds
+         * @description Without parameters, all that have not ended. With `from`, `to` and `date`, those that apply on that day to these stations, their direct trains or the whole network.
+         */
+        get: operations["listAlerts"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/balance": {
         parameters: {
             query?: never;
@@ -2340,6 +2551,26 @@ export interface paths {
         put?: never;
         /** Show what the letter said */
         post: operations["confirmEmail"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/gtfs-rt/trip-updates": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Delays and cancellations as a GTFS Realtime feed
+         * @description Its ids are those of `/api/v1/gtfs.zip`. At most a second old. See docs/reference/gtfs-realtime.md.
+         */
+        get: operations["getTripUpdates"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -4411,6 +4642,50 @@ export interface components {
             /** @description "查明天北京到上海的高铁". At most 1,000 bytes. */
             text: string;
         };
+        Alert: {
+            concerns: {
+                /** @description GTFS agency_id. */
+                agency?: string;
+                /**
+                 * Format: date
+                 * @description Service day.
+                 */
+                date?: string;
+                /** @description GTFS route_id. */
+                route?: string;
+                /** @description Train number as shown. */
+                service?: string;
+                /** @description Station code. */
+                station?: string;
+            }[];
+            description: components["schemas"]["Translation"][];
+            header: components["schemas"]["Translation"][];
+            /** @description As in its feed; two feeds may use the same. */
+            id: string;
+            /** @description Empty: for as long as it is listed. */
+            periods: {
+                /**
+                 * Format: date-time
+                 * @description Null: open.
+                 */
+                from: string | null;
+                /**
+                 * Format: date-time
+                 * @description Null: open.
+                 */
+                until: string | null;
+            }[];
+            /** @enum {string} */
+            severity: "severe" | "warning" | "info";
+            /** @description Only http and https addresses. */
+            url: components["schemas"]["Translation"][];
+        };
+        Alerts: {
+            /** @description The most severe first; at most 200. */
+            alerts: components["schemas"]["Alert"][];
+            /** @description There are further ones. */
+            more: boolean;
+        };
         ApiClient: {
             client_id: string;
             /** Format: date-time */
@@ -4463,6 +4738,8 @@ export interface components {
         } | unknown | unknown;
         /** @description The data of an `availability` event; its id is the journal position it was read at. */
         AvailabilityEvent: {
+            /** @description Only where it is known. */
+            arrival_platform?: string;
             classes: {
                 /** @description Seats free on all of the way. */
                 available: number;
@@ -4471,11 +4748,38 @@ export interface components {
             }[];
             /** @description As asked. */
             departure_id: string;
+            /** @description Only where it is known. */
+            departure_platform?: string;
+            /**
+             * Format: date-time
+             * @description The scheduled time plus the announced delay.
+             */
+            expected_arrives_at: string;
+            /**
+             * Format: date-time
+             * @description The scheduled time plus the announced delay.
+             */
+            expected_departs_at: string;
             from: components["schemas"]["StationRef"];
+            /** @description The operator has stopped selling it for now: seats are still counted, but orders and waitlist requests are refused with `sales_closed`. */
+            sales_closed: boolean;
+            status: components["schemas"]["LegStatus"];
             to: components["schemas"]["StationRef"];
         };
         Balance: {
             balance: components["schemas"]["Money"];
+        };
+        BlockSeats: {
+            /** @description Station; default: the first. */
+            from?: string;
+            seats: {
+                /** @description As printed. */
+                coach: string;
+                /** @description As printed; left out: the whole coach. */
+                seat?: string;
+            }[];
+            /** @description Station; default: the last. */
+            to?: string;
         };
         Boarding: {
             /** @description The departure. */
@@ -4484,6 +4788,11 @@ export interface components {
             tickets: components["schemas"]["BoardingTicket"][];
         };
         BoardingTicket: {
+            /**
+             * Format: date-time
+             * @description When the passenger gets off, likewise.
+             */
+            arrives_at?: string;
             /** @description Somebody passed a gate with it. */
             checked_in: boolean;
             /** @description Class code. */
@@ -4492,7 +4801,7 @@ export interface components {
             coach: string;
             /**
              * Format: date-time
-             * @description When the passenger gets on. Absent like `from` and `to` where the timetable does not know the run any more.
+             * @description When the passenger gets on, by the present schedule. Absent like `from` and `to` if the route is unknown.
              */
             departs_at?: string;
             /** @description Which run. */
@@ -4600,6 +4909,138 @@ export interface components {
             /** @description Departures that may take passengers, best first; who finds no seat there gets all of the price back. */
             move_to?: string[];
         };
+        CatalogActivation: {
+            impact: components["schemas"]["CatalogImpact"];
+            /** @description The parts and settings for which the server's flags and files take precedence in this run, such as `quotas` or `settings.hold-seconds`. */
+            overridden: string[];
+            /** @description Only a dry run answers 200 with problems. Its impact is then empty. */
+            problems: components["schemas"]["CatalogProblem"][];
+            /** @description The new version; null for a dry run. */
+            version: components["schemas"]["CatalogVersion"] | null;
+        };
+        CatalogChanges: {
+            added: number;
+            changed: number;
+            /** @description The first 1,000. */
+            items: {
+                amount_after?: number;
+                /** @description Of a fare between two stations, in minor units. */
+                amount_before?: number;
+                /** @enum {string} */
+                change: "added" | "removed" | "changed";
+                /** @description What changed, such as `times`, `stops` or `days`. */
+                fields: string[];
+                /** @description A station's code, a service's key, a rule set's id. */
+                key: string;
+                /** @description A station's name, a train's numbers, a fare's stations and class. */
+                name: string;
+            }[];
+            removed: number;
+        };
+        CatalogDepartureImpact: {
+            coaches_changed: boolean;
+            /** @description Tickets or waitlist requests lose their place. */
+            conflict: boolean;
+            counts: components["schemas"]["CatalogImpactCounts"];
+            /** Format: date */
+            date: string;
+            departure_id: string;
+            /** @enum {string} */
+            fate: "runs" | "service_removed" | "day_removed";
+            /** @description At a stop that stays; negative is earlier. */
+            largest_shift_seconds: number;
+            /** @description If another service runs the train that day. */
+            new_departure_id?: string;
+            /** @description Its new numbers, if they differ. */
+            new_train?: string;
+            /** @description Station names. */
+            stops_added: string[];
+            /** @description Station names. */
+            stops_removed: string[];
+            /** @description Its numbers as they were sold: `D48/D49`. */
+            train: string;
+        };
+        CatalogDifference: {
+            fares: components["schemas"]["CatalogChanges"];
+            formations: components["schemas"]["CatalogChanges"];
+            /** @description Those of `name`, `url`, `currency`, `zone`, `classes` and `transfers` that differ. */
+            network: string[];
+            rules: components["schemas"]["CatalogChanges"];
+            services: components["schemas"]["CatalogChanges"];
+            stations: components["schemas"]["CatalogChanges"];
+            /** @description The texts that differ, such as `quotas` or `settings`. */
+            texts: string[];
+        };
+        /** @description What a catalog version does to departures that have tickets or a waitlist. */
+        CatalogImpact: {
+            /** @description Those on which tickets or waitlist requests lose their place. */
+            conflicts: number;
+            /** @description Departures on which passengers see a difference. */
+            departures: number;
+            /** @description At most 10,000: conflicts first, then by day and train. */
+            listed: components["schemas"]["CatalogDepartureImpact"][];
+            totals: components["schemas"]["CatalogImpactCounts"];
+        };
+        /** @description One ticket can count in several ways. */
+        CatalogImpactCounts: {
+            /** @description Retimed enough for a free refund or change. */
+            fee_free: number;
+            /** @description Without a train, stop or seat: to be moved or refunded. */
+            lost: number;
+            /** @description With another seat. */
+            reseated: number;
+            /** @description With another time or train number. */
+            retimed: number;
+            /** @description Held or sold, whether affected or not. */
+            tickets: number;
+            /** @description Waitlist requests. */
+            waiting: number;
+            /** @description Waitlist requests that can no longer be served on the departure. */
+            waiting_lost: number;
+        };
+        /** @description A reason why a catalog cannot be activated. */
+        CatalogProblem: {
+            /** @description Stable, such as `bad_quotas` or `rules_changed`. */
+            code: string;
+            /** @description A key, a line or an item of the part; empty for all of it. */
+            field: string;
+            message: string;
+            /** @description `timetable`, `rules`, or the name of a text such as `quotas`. */
+            part: string;
+        };
+        CatalogRollback: {
+            /** @description At most 1,000 bytes. */
+            comment?: string;
+            /** @description Only compute the impact. */
+            dry_run?: boolean;
+            on_conflict?: components["schemas"]["ConflictPolicy"];
+            /** @description The version that must be in force, else `catalog_outdated`. It makes a retry safe. */
+            parent?: number;
+        };
+        CatalogVersion: {
+            /** @description A user name; null for the command line or an erased account. */
+            author: string | null;
+            comment: string;
+            /** Format: date-time */
+            created_at: string;
+            /** @description SHA-256 of the content, in hex. */
+            digest: string;
+            /** @description The draft that was activated. */
+            draft: string | null;
+            in_force: boolean;
+            /** @description Rises in order of activation. */
+            number: number;
+            on_conflict: components["schemas"]["ConflictPolicy"];
+            /** @description The version that it was made from. */
+            parent: number | null;
+            /** @description The version that a rollback returned to. */
+            restores: number | null;
+            /**
+             * @description `upgrade` is the catalog that release 0.1.0 left.
+             * @enum {string}
+             */
+            source: "upgrade" | "import" | "draft" | "rollback";
+        };
         Challenge: {
             /** Format: date-time */
             expires_at: string;
@@ -4687,6 +5128,17 @@ export interface components {
             /** @description Coach type. */
             type: string;
         };
+        /**
+         * @description What happens to tickets that would lose their train, stop or seat. `refuse`: the version is not activated. `move`: to another train that has room, else refunded. `refund`: in full.
+         * @enum {string}
+         */
+        ConflictPolicy: "refuse" | "move" | "refund";
+        DelayRun: {
+            /** @description The station from which on the delay applies, by code or name; default: the first. Earlier stops keep their delays. */
+            from?: string;
+            /** @description 0 clears the delay. */
+            minutes: number;
+        };
         DemoAccount: {
             /** @description Password. */
             password: string;
@@ -4714,10 +5166,13 @@ export interface components {
             /** @description The feed has no train numbers. */
             number_assumed: boolean;
             numbers: string[];
-            /** @description Inside the presale window and not yet left its first stop. */
+            /** @description Inside the presale window, not yet left its first stop, not cancelled, and its sales are open. */
             on_sale: boolean;
+            /** @description The operator has stopped selling it for now: seats are still counted, but orders and waitlist requests are refused with `sales_closed`. */
+            sales_closed: boolean;
             /** @description Train number as shown. */
             service: string;
+            status: components["schemas"]["LegStatus"];
             stops: components["schemas"]["Stop"][];
         };
         DepartureClass: {
@@ -4732,6 +5187,13 @@ export interface components {
         };
         /** @description How a departure is run, and what hangs on it. */
         DepartureRun: {
+            /** @description Seats withheld from sale, by coach and stretch. */
+            blocked: {
+                coach: string;
+                from: components["schemas"]["StationRef"];
+                seats: string[];
+                to: components["schemas"]["StationRef"];
+            }[];
             departure_id: string;
             /** @description The coaches. */
             formation: string;
@@ -4739,11 +5201,19 @@ export interface components {
             numbers: string[];
             runs_from: components["schemas"]["StationRef"];
             runs_to: components["schemas"]["StationRef"];
+            /** @description The operator has stopped selling it for now: seats are still counted, but orders and waitlist requests are refused with `sales_closed`. */
+            sales_closed: boolean;
             service: string;
             /** @description Everybody who lost something by a change was moved or refunded. */
             settled: boolean;
             /** @enum {string} */
             status: "runs" | "shortened" | "cancelled" | "over";
+            stops: {
+                delay_minutes: number;
+                /** @description Only where it is known. */
+                platform?: string;
+                station: components["schemas"]["StationRef"];
+            }[];
             /** @description Held or sold, and not given back. */
             tickets: number;
             /** @description Orders that wait for seats. */
@@ -5042,6 +5512,8 @@ export interface components {
             type: components["schemas"]["PassengerType"];
         };
         Leg: {
+            /** @description Only where it is known. */
+            arrival_platform?: string;
             /**
              * Format: date-time
              * @description At `to`, in its local offset.
@@ -5056,10 +5528,22 @@ export interface components {
             departs_at: string;
             /** @description The service on its service day. */
             departure_id: string;
+            /** @description Only where it is known. */
+            departure_platform?: string;
             /** @description Whole kilometres; null when the feed has no usable distances. */
             distance_km: number | null;
             /** @description From departure to arrival. */
             duration_minutes: number;
+            /**
+             * Format: date-time
+             * @description The scheduled time plus the announced delay.
+             */
+            expected_arrives_at: string;
+            /**
+             * Format: date-time
+             * @description The scheduled time plus the announced delay.
+             */
+            expected_departs_at: string;
             from: components["schemas"]["StationRef"];
             /** @description Kind of service. */
             kind: string;
@@ -5070,10 +5554,18 @@ export interface components {
              * @description Only where it is not on sale yet: when it will be.
              */
             on_sale_at?: string;
+            /** @description The operator has stopped selling it for now: seats are still counted, but orders and waitlist requests are refused with `sales_closed`. */
+            sales_closed: boolean;
             /** @description Train number as shown; the numbers of one run are joined by a slash. */
             service: string;
+            status: components["schemas"]["LegStatus"];
             to: components["schemas"]["StationRef"];
         };
+        /**
+         * @description How a leg runs on the day. `delayed`: it leaves or arrives late. `cancelled`: the train does not run, or not between these stations.
+         * @enum {string}
+         */
+        LegStatus: "scheduled" | "delayed" | "cancelled";
         Letter: {
             attempts: number;
             /** @description Its text is still there. */
@@ -5084,7 +5576,7 @@ export interface components {
              */
             ended_at?: string;
             /** @enum {string} */
-            kind: "confirm_email" | "recover_password" | "password_changed" | "new_sign_in" | "order_ticketed" | "order_refunded" | "order_moved" | "seats_found" | "train_cancelled" | "money_returned" | "waitlist_ended" | "seats_held" | "seats_seen" | "waitlist_joined" | "watch_stopped";
+            kind: "confirm_email" | "recover_password" | "password_changed" | "new_sign_in" | "order_ticketed" | "order_refunded" | "order_moved" | "seats_found" | "train_cancelled" | "money_returned" | "waitlist_ended" | "seats_held" | "seats_seen" | "waitlist_joined" | "watch_stopped" | "schedule_changed" | "train_delayed" | "platform_changed" | "connection_missed";
             letter_id: string;
             /**
              * Format: date-time
@@ -5296,7 +5788,7 @@ export interface components {
         };
         NewNotificationChannel: {
             /** @description Only these; none: all of them. */
-            events?: ("ordered" | "waiting" | "seats_seen" | "over")[];
+            events?: ("ordered" | "waiting" | "seats_seen" | "over" | "trip_changed")[];
             /** @description One of `kinds`. */
             kind: string;
             /** @enum {string} */
@@ -5489,11 +5981,18 @@ export interface components {
         Notice: {
             /** Format: date-time */
             at: string;
+            /** @description Of `delayed` and `connection_missed`. */
+            delay_minutes?: number;
             /**
-             * @description moved: tickets of a departure that does not run were changed for those of new_order_id. refunded: they were refunded in full. hold_ended: an unpaid order on it was cancelled. waitlist_granted: a waiting order has its seats. waitlist_ended: it waited in vain, its deposit went back. reseated: other coaches are run, some seats of the order have other numbers. waived: staff gave money back without a fee.
+             * @description Present if the change gave a right to a refund or change without a fee.
+             * @constant
+             */
+            fee_free?: true;
+            /**
+             * @description moved: tickets of a departure that does not run were changed for those of new_order_id. refunded: they were refunded in full. hold_ended: an unpaid order on it was cancelled. waitlist_granted: a waiting order has its seats. waitlist_ended: it waited in vain, its deposit went back. reseated: other coaches are run, some seats of the order have other numbers. waived: staff gave money back without a fee. schedule_changed: a catalog version changed its times, train number or seats. delayed: a train is late, or less late than was said. platform_changed: a train has a new platform. connection_missed: one of its trains can no longer be reached.
              * @enum {string}
              */
-            kind: "moved" | "refunded" | "hold_ended" | "waitlist_granted" | "waitlist_ended" | "reseated" | "waived";
+            kind: "moved" | "refunded" | "hold_ended" | "waitlist_granted" | "waitlist_ended" | "reseated" | "waived" | "schedule_changed" | "delayed" | "platform_changed" | "connection_missed";
             new_order_id: string | null;
             /** @description Rises. */
             number: number;
@@ -5562,6 +6061,8 @@ export interface components {
              * @description When the seats, or the place in the waitlist, are lost unless paid; null unless RESERVED or INIT.
              */
             hold_expires_at: string | null;
+            /** @description The trains of the tickets, in order of travel. Empty without tickets. */
+            legs: components["schemas"]["OrderLeg"][];
             /** @description 32 hex digits. */
             order_id: string;
             refunded: components["schemas"]["Money"];
@@ -5576,6 +6077,48 @@ export interface components {
             tickets: components["schemas"]["Ticket"][];
             total: components["schemas"]["Money"];
             waits_for: components["schemas"]["Waiting"] | null;
+        };
+        /** @description One train of an order. `service`, `from`, `to`, `departs_at` and `arrives_at` are what was sold, and never change. */
+        OrderLeg: {
+            /** @description A train that is offered because this one will be missed. No seats are held: change the tickets to take it. */
+            alternative?: components["schemas"]["ScheduledLeg"];
+            /** @description Likewise. */
+            arrival_platform?: string;
+            /**
+             * Format: date-time
+             * @description Likewise.
+             */
+            arrives_at: string | null;
+            /**
+             * Format: date-time
+             * @description As sold. Null only for a ticket of release 0.1.0 whose service had left the timetable before the upgrade.
+             */
+            departs_at: string | null;
+            /** @description The departure's present id. */
+            departure_id: string;
+            /** @description Present if it is known. */
+            departure_platform?: string;
+            /**
+             * Format: date-time
+             * @description When it arrives, likewise.
+             */
+            expected_arrives_at: string | null;
+            /**
+             * Format: date-time
+             * @description When the train leaves: the present schedule plus any delay. Null like `departs_at`.
+             */
+            expected_departs_at: string | null;
+            /** @description Its tickets can be refunded or changed without a fee. */
+            fee_free: boolean;
+            from: components["schemas"]["StationRef"];
+            /** @description As in the tickets. */
+            leg: number;
+            /** @description The train and scheduled times now. Present if they are not those that were sold. */
+            schedule_change?: components["schemas"]["ScheduledLeg"];
+            /** @description Train number as sold. */
+            service: string;
+            status: components["schemas"]["LegStatus"];
+            to: components["schemas"]["StationRef"];
         };
         OrderQuote: {
             /** @description To be sent with the same body to orders. */
@@ -5753,13 +6296,16 @@ export interface components {
              * @description Stable code to program against.
              * @enum {string}
              */
-            code: "malformed_json" | "invalid_field" | "missing_idempotency_key" | "invalid_idempotency_key" | "idempotency_key_reused" | "unsupported_media_type" | "body_too_large" | "headers_too_large" | "bad_framing" | "request_timeout" | "method_not_allowed" | "not_found" | "unauthenticated" | "wrong_credentials" | "username_taken" | "unknown_account" | "weak_password" | "too_many_attempts" | "rate_limited" | "challenge_required" | "challenge_failed" | "automated_request" | "waiting_room" | "admission_invalid" | "unknown_sale" | "not_allowed" | "own_order" | "second_factor_required" | "code_invalid" | "session_reused" | "unknown_session" | "unknown_sign_in" | "email_not_verified" | "identity_provider_failed" | "unknown_role" | "unknown_client" | "journeys_ahead" | "unknown_station" | "ambiguous_station" | "unknown_departure" | "unknown_class" | "unknown_seat" | "not_served" | "past_date" | "departed" | "departure_cancelled" | "not_on_sale" | "not_on_sale_yet" | "no_fare" | "sold_out" | "seat_taken" | "seats_available" | "waitlist_closed" | "too_many_wishes" | "duplicate_wish" | "too_many_waiting" | "wish_not_met" | "not_admitted" | "overlapping_legs" | "too_many_passengers" | "duplicate_passenger" | "unpaid_order_exists" | "too_many_orders" | "too_many_cancellations" | "ticket_exists" | "journey_conflict" | "child_alone" | "age_does_not_fit" | "student_trips_used_up" | "unknown_order" | "unknown_ticket" | "hold_expired" | "not_payable" | "not_cancellable" | "already_cancelled" | "unknown_formation" | "same_formation" | "not_refundable" | "already_refunded" | "not_changeable" | "already_changed" | "change_too_late" | "destination_change_too_late" | "station_change_not_allowed" | "too_many_lap_children" | "change_pending" | "quote_outdated" | "quote_expired" | "quote_invalid" | "unsupported_payment_method" | "unknown_payment" | "payment_pending" | "payment_mismatch" | "notice_invalid" | "payment_provider_failed" | "insufficient_balance" | "unknown_payout" | "ticket_invalid" | "already_checked_in" | "other_departure" | "conflicting_headers" | "check_in_closed" | "watched_station_unknown" | "watched_trains_removed" | "unknown_job" | "job_running" | "unknown_message" | "address_not_allowed" | "overloaded" | "stopping" | "storage_full" | "too_many_streams" | "internal";
+            code: "malformed_json" | "invalid_field" | "missing_idempotency_key" | "invalid_idempotency_key" | "idempotency_key_reused" | "unsupported_media_type" | "body_too_large" | "headers_too_large" | "bad_framing" | "request_timeout" | "method_not_allowed" | "not_found" | "unauthenticated" | "wrong_credentials" | "username_taken" | "unknown_account" | "weak_password" | "too_many_attempts" | "rate_limited" | "challenge_required" | "challenge_failed" | "automated_request" | "waiting_room" | "admission_invalid" | "unknown_sale" | "not_allowed" | "own_order" | "second_factor_required" | "code_invalid" | "session_reused" | "unknown_session" | "unknown_sign_in" | "email_not_verified" | "identity_provider_failed" | "unknown_role" | "unknown_client" | "journeys_ahead" | "unknown_station" | "ambiguous_station" | "unknown_departure" | "unknown_class" | "unknown_seat" | "not_served" | "past_date" | "departed" | "departure_cancelled" | "not_on_sale" | "not_on_sale_yet" | "no_fare" | "sold_out" | "seat_taken" | "seats_available" | "waitlist_closed" | "too_many_wishes" | "duplicate_wish" | "too_many_waiting" | "wish_not_met" | "not_admitted" | "overlapping_legs" | "too_many_passengers" | "duplicate_passenger" | "unpaid_order_exists" | "too_many_orders" | "too_many_cancellations" | "ticket_exists" | "journey_conflict" | "child_alone" | "age_does_not_fit" | "student_trips_used_up" | "unknown_order" | "unknown_ticket" | "hold_expired" | "not_payable" | "not_cancellable" | "already_cancelled" | "unknown_formation" | "same_formation" | "not_refundable" | "already_refunded" | "not_changeable" | "already_changed" | "change_too_late" | "destination_change_too_late" | "station_change_not_allowed" | "too_many_lap_children" | "change_pending" | "quote_outdated" | "quote_expired" | "quote_invalid" | "unsupported_payment_method" | "unknown_payment" | "payment_pending" | "payment_mismatch" | "notice_invalid" | "payment_provider_failed" | "insufficient_balance" | "unknown_payout" | "ticket_invalid" | "already_checked_in" | "other_departure" | "conflicting_headers" | "check_in_closed" | "watched_station_unknown" | "watched_trains_removed" | "unknown_job" | "job_running" | "unknown_message" | "address_not_allowed" | "overloaded" | "stopping" | "storage_full" | "too_many_streams" | "internal" | "unknown_version" | "catalog_invalid" | "version_damaged";
             /** @description Text for people, in English. */
             detail: string;
             /** @description The same in Chinese. */
             detail_zh: string;
             /** @description The offending input, e.g. passengers[1].name. */
             field?: string;
+            impact?: components["schemas"]["CatalogImpact"];
+            /** @description With `catalog_invalid`. */
+            problems?: components["schemas"]["CatalogProblem"][];
             /** @description With `payment_provider_failed`: `provider_unavailable`, `provider_refused`, `amount_too_small` or `amount_too_large`. Only the first is worth a retry. */
             reason?: string;
             /** @description HTTP status. */
@@ -5965,6 +6511,25 @@ export interface components {
         Sales: {
             sales: components["schemas"]["Sale"][];
         };
+        /** @description One train from one station to another, with its scheduled times. */
+        ScheduledLeg: {
+            /**
+             * Format: date-time
+             * @description Scheduled arrival.
+             */
+            arrives_at: string;
+            /**
+             * Format: date-time
+             * @description Scheduled departure.
+             */
+            departs_at: string;
+            /** @description The departure. */
+            departure_id: string;
+            from: components["schemas"]["StationRef"];
+            /** @description Train number as shown. */
+            service: string;
+            to: components["schemas"]["StationRef"];
+        };
         Seat: {
             /** @description Across the coach from 0, aisles not counted. */
             column: number;
@@ -6021,7 +6586,7 @@ export interface components {
             /** @enum {string} */
             reason: "unavailable" | "credentials" | "not_permitted" | "configuration" | "untrusted_response" | "invalid_notice" | "amount_too_small" | "amount_too_large" | "insufficient_funds" | "refused";
             /** @enum {string} */
-            service: "alipay" | "wechat_pay" | "stripe" | "sign_on";
+            service: "alipay" | "wechat_pay" | "stripe" | "sign_on" | "gtfs_realtime";
         };
         Session: {
             /**
@@ -6036,6 +6601,12 @@ export interface components {
         };
         Sessions: {
             sessions: components["schemas"]["OpenSession"][];
+        };
+        SetPlatform: {
+            /** @description At most 32 bytes; null or empty clears it. */
+            platform: string | null;
+            /** @description By code or name. */
+            station: string;
         };
         Settings: {
             /** @description ISO 4217 code of all prices. */
@@ -6053,6 +6624,8 @@ export interface components {
              * @description First date that a search accepts: today, or yesterday while that is still the date at some station.
              */
             first_date: string;
+            /** @description False while the timetable has no trains, so nothing is on sale. */
+            has_trains: boolean;
             /** @description Time to pay. */
             hold_seconds: number;
             /**
@@ -6236,10 +6809,23 @@ export interface components {
             departs_at: string | null;
             /** @description From the first stop. */
             distance_km: number | null;
+            /**
+             * Format: date-time
+             * @description With the announced delay; null at the first stop.
+             */
+            expected_arrives_at: string | null;
+            /**
+             * Format: date-time
+             * @description With the announced delay; null at the last stop.
+             */
+            expected_departs_at: string | null;
             /** @description Station name. */
             name: string;
             /** @description English name. Where the timetable has none, one derived from the pinyin, or else `name`. */
             name_en: string;
+            /** @description Only where it is known. */
+            platform?: string;
+            status: components["schemas"]["LegStatus"];
         };
         TaskStatusRequest: {
             api_key?: string;
@@ -6282,11 +6868,21 @@ export interface components {
             coach: string;
             /**
              * Format: date-time
-             * @description Null only when the service was withdrawn from the timetable.
+             * @description As sold. Null only for a ticket of release 0.1.0 whose service had left the timetable before the upgrade.
              */
             departs_at: string | null;
-            /** @description The departure. */
+            /** @description The departure's present id; of a ticket that is gone, its last. */
             departure_id: string;
+            /**
+             * Format: date-time
+             * @description When it arrives, likewise.
+             */
+            expected_arrives_at: string | null;
+            /**
+             * Format: date-time
+             * @description When the train leaves: the present schedule plus any delay. Null like `departs_at`.
+             */
+            expected_departs_at: string | null;
             from: components["schemas"]["StationRef"];
             /** @description Which leg of the order, from 1. */
             leg: number;
@@ -6297,9 +6893,11 @@ export interface components {
              */
             place: "seat" | "standing" | "lap" | "none";
             price: components["schemas"]["Money"];
+            /** @description The train and scheduled times now. Present if they are not those that were sold. */
+            schedule_change?: components["schemas"]["ScheduledLeg"];
             /** @description Seat label. */
             seat: string;
-            /** @description Train number as shown. */
+            /** @description Train number as sold. */
             service: string;
             status: components["schemas"]["TicketStatus"];
             /**
@@ -6330,6 +6928,12 @@ export interface components {
         };
         /** @enum {string} */
         TicketStatus: "RESERVED" | "PAID" | "TICKETED" | "CANCELLED" | "EXPIRED" | "REFUNDED" | "CHANGED";
+        Translation: {
+            /** @description BCP 47; empty when the feed names none. */
+            language: string;
+            /** @description Plain text. */
+            text: string;
+        };
         Travellers: {
             travellers: components["schemas"]["KnownTraveller"][];
         };
@@ -6350,6 +6954,11 @@ export interface components {
         WaitingWish: {
             /** @description Orders that come first for this departure and class; null where it does not wait, or was not asked for. */
             ahead: number | null;
+            /**
+             * Format: date-time
+             * @description Absent where `departs_at` is null.
+             */
+            arrives_at?: string;
             class: string;
             class_name: string;
             class_name_en: string;
@@ -8730,6 +9339,155 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    listCatalogVersions: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The newest 50, newest first. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description 0 before the first version. */
+                        in_force: number;
+                        /** @description The parts and settings for which the server's flags and files take precedence in this run, such as `quotas` or `settings.hold-seconds`. */
+                        overridden: string[];
+                        versions: components["schemas"]["CatalogVersion"][];
+                    };
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getCatalogVersion: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The number of a catalog version. */
+                n: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Its metadata, its size and its texts. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        network: {
+                            currency: string;
+                            name: string;
+                            services: number;
+                            stations: number;
+                            zone: string;
+                        };
+                        /** @description Each in the format of its file; empty means the default. */
+                        texts: {
+                            forecasts: string;
+                            formations: string;
+                            invoice_terms: string;
+                            quotas: string;
+                            sale_times: string;
+                            settings: string;
+                            transfer_times: string;
+                        };
+                        version: components["schemas"]["CatalogVersion"];
+                    };
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    compareCatalogVersions: {
+        parameters: {
+            query?: {
+                /** @description The version to compare with; by default the parent. */
+                from?: number;
+            };
+            header?: never;
+            path: {
+                /** @description The number of a catalog version. */
+                n: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The changes that lead from one version to the other. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        difference: components["schemas"]["CatalogDifference"];
+                        /** @description 0 is an empty network. */
+                        from: number;
+                        to: number;
+                    };
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    rollBackCatalog: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The number of a catalog version. */
+                n: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["CatalogRollback"];
+            };
+        };
+        responses: {
+            /** @description The new version is in force, or this was a dry run. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CatalogActivation"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     listClients: {
         parameters: {
             query?: never;
@@ -8899,6 +9657,42 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    blockSeats: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description A departure_id. */
+                id: components["parameters"]["DepartureId"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BlockSeats"];
+            };
+        };
+        responses: {
+            /** @description As it is now. Repeating the request changes nothing. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DepartureRun"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     getBoarding: {
         parameters: {
             query?: never;
@@ -8943,6 +9737,186 @@ export interface operations {
         };
         responses: {
             /** @description As it is now; passengers are moved or refunded next. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DepartureRun"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    closeRunSales: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description A departure_id. */
+                id: components["parameters"]["DepartureId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["Empty"];
+            };
+        };
+        responses: {
+            /** @description As it is now. Repeating the request changes nothing. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DepartureRun"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    delayRun: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description A departure_id. */
+                id: components["parameters"]["DepartureId"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DelayRun"];
+            };
+        };
+        responses: {
+            /** @description As it is now. Repeating the request changes nothing. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DepartureRun"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    openRunSales: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description A departure_id. */
+                id: components["parameters"]["DepartureId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["Empty"];
+            };
+        };
+        responses: {
+            /** @description As it is now. Repeating the request changes nothing. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DepartureRun"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    setPlatform: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description A departure_id. */
+                id: components["parameters"]["DepartureId"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SetPlatform"];
+            };
+        };
+        responses: {
+            /** @description As it is now. Repeating the request changes nothing. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DepartureRun"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    releaseSeats: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description A departure_id. */
+                id: components["parameters"]["DepartureId"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BlockSeats"];
+            };
+        };
+        responses: {
+            /** @description As it is now. Repeating the request changes nothing. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -10876,6 +11850,38 @@ export interface operations {
             };
         };
     };
+    listAlerts: {
+        parameters: {
+            query?: {
+                /** @description Local date of departure at `from`. */
+                date?: string;
+                /** @description Station code, or the whole name of a station or city, in any spelling that `/stations` takes. */
+                from?: string;
+                /** @description Station code, or the whole name of a station or city, in any spelling that `/stations` takes. */
+                to?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The alerts. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Alerts"];
+                };
+            };
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["Unprocessable"];
+            429: components["responses"]["TooManyAttempts"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     getBalance: {
         parameters: {
             query?: never;
@@ -11257,6 +12263,28 @@ export interface operations {
             413: components["responses"]["BodyTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getTripUpdates: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A FeedMessage of GTFS Realtime 2.0. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/x-protobuf": string;
+                };
+            };
+            429: components["responses"]["TooManyAttempts"];
             503: components["responses"]["Unavailable"];
         };
     };
