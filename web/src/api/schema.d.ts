@@ -953,6 +953,208 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/admin/catalog/drafts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List catalog drafts */
+        get: operations["listDrafts"];
+        put?: never;
+        /** Create a catalog draft */
+        post: operations["createDraft"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/catalog/drafts/{draft}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get a draft */
+        get: operations["getDraft"];
+        put?: never;
+        post?: never;
+        /** Delete a draft */
+        delete: operations["deleteDraft"];
+        options?: never;
+        head?: never;
+        /** Change the name or comment of a draft */
+        patch: operations["renameDraft"];
+        trace?: never;
+    };
+    "/api/v1/admin/catalog/drafts/{draft}/{collection}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get a list or a document of a draft */
+        get: operations["getDraftCollection"];
+        /** Replace a document of a draft */
+        put: operations["putDraftDocument"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/catalog/drafts/{draft}/{collection}/{key}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get an entity of a draft */
+        get: operations["getDraftEntity"];
+        /** Create or replace an entity of a draft */
+        put: operations["putDraftEntity"];
+        post?: never;
+        /** Delete an entity of a draft */
+        delete: operations["deleteDraftEntity"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/catalog/drafts/{draft}/activation": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Activate a draft, now or at a set time */
+        post: operations["activateDraft"];
+        /** Cancel the scheduled activation of a draft */
+        delete: operations["cancelDraftActivation"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/catalog/drafts/{draft}/changes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the edits of a draft */
+        get: operations["listDraftChanges"];
+        put?: never;
+        post?: never;
+        /** Discard an edit of a draft */
+        delete: operations["discardDraftChange"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/catalog/drafts/{draft}/difference": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Compare a draft with the version in force */
+        get: operations["getDraftDifference"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/catalog/drafts/{draft}/feed": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Upload a feed into a draft
+         * @description A zip archive of at most 64 MiB. It is imported in the background: the draft shows `progress`, and then `feed.report` or `failure`. `If-Match` is needed to replace a feed.
+         */
+        put: operations["uploadDraftFeed"];
+        post?: never;
+        /** Remove the feed of a draft */
+        delete: operations["deleteDraftFeed"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/catalog/drafts/{draft}/impact": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the impact of a draft on sold tickets */
+        get: operations["getDraftImpact"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/catalog/drafts/{draft}/services/{key}/stops": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the stops of a service in a draft */
+        get: operations["getDraftStops"];
+        /** Replace the stops of a service in a draft */
+        put: operations["putDraftStops"];
+        /** Add a stop in a draft */
+        post: operations["addDraftStop"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/catalog/drafts/{draft}/services/{key}/stops/{index}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /** Change a stop in a draft */
+        put: operations["putDraftStop"];
+        post?: never;
+        /** Delete a stop in a draft */
+        delete: operations["deleteDraftStop"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/admin/catalog/versions": {
         parameters: {
             query?: never;
@@ -1004,6 +1206,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/admin/catalog/versions/{n}/export": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * A catalog version in the native format
+         * @description `chepiao import native` reads the archive. See docs/reference/timetable-format.md.
+         */
+        get: operations["exportCatalogVersion"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/admin/catalog/versions/{n}/rollback": {
         parameters: {
             query?: never;
@@ -1015,7 +1237,7 @@ export interface paths {
         put?: never;
         /**
          * Activate a new version with the content of this one
-         * @description Stations and classes that were added since stay, and so do after-sale rules that have come into force. If tickets would lose their place and `on_conflict` is `refuse`, the answer is `catalog_conflict` with the `impact`.
+         * @description Classes that were added since stay, and so do after-sale rules that have come into force. If tickets would lose their place and `on_conflict` is `refuse`, the answer is `catalog_conflict` with the `impact`.
          */
         post: operations["rollBackCatalog"];
         delete?: never;
@@ -2405,7 +2627,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Live counts as server-sent events */
+        /**
+         * Live counts as server-sent events
+         * @description The stream ends when another catalog version comes into force. Connect again to go on.
+         */
         get: operations["watchAvailability"];
         put?: never;
         post?: never;
@@ -2569,6 +2794,26 @@ export interface paths {
          * @description Its ids are those of `/api/v1/gtfs.zip`. At most a second old. See docs/reference/gtfs-realtime.md.
          */
         get: operations["getTripUpdates"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/gtfs.zip": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The timetable as a GTFS Schedule feed
+         * @description Of the catalog version in force. See docs/reference/gtfs.md.
+         */
+        get: operations["getGtfsFeed"];
         put?: never;
         post?: never;
         delete?: never;
@@ -4963,7 +5208,7 @@ export interface components {
         CatalogDifference: {
             fares: components["schemas"]["CatalogChanges"];
             formations: components["schemas"]["CatalogChanges"];
-            /** @description Those of `name`, `url`, `currency`, `zone`, `classes` and `transfers` that differ. */
+            /** @description Those of `name`, `url`, `currency`, `zone`, `classes`, `calendars` and `transfers` that differ. */
             network: string[];
             rules: components["schemas"]["CatalogChanges"];
             services: components["schemas"]["CatalogChanges"];
@@ -5039,7 +5284,7 @@ export interface components {
              * @description `upgrade` is the catalog that release 0.1.0 left.
              * @enum {string}
              */
-            source: "upgrade" | "import" | "draft" | "rollback";
+            source: "upgrade" | "import" | "draft" | "rollback" | "forecast";
         };
         Challenge: {
             /** Format: date-time */
@@ -5248,6 +5493,286 @@ export interface components {
         };
         /** @enum {string} */
         DocumentType: "resident_id" | "passport" | "hk_macau_permit" | "taiwan_permit" | "foreigner_residence";
+        Draft: {
+            /** @description Null: the command line. */
+            author: string | null;
+            /** @description The number of edited entities. */
+            changes: number;
+            comment: string;
+            /** Format: date-time */
+            created_at: string;
+            failure: {
+                /** Format: date-time */
+                at: string;
+                code: string;
+                conflicts?: components["schemas"]["DraftEntityName"][];
+                detail: string;
+                detail_zh: string;
+                /** @enum {string} */
+                during: "upload" | "activation";
+                field?: string;
+                problems?: components["schemas"]["CatalogProblem"][];
+                reason?: string;
+                remedy?: string;
+                remedy_zh?: string;
+            } | null;
+            feed: {
+                format: string;
+                /** @description As `chepiao import --json` prints it. Only in the answer of `getDraft`. */
+                report?: {
+                    [key: string]: unknown;
+                };
+            } | null;
+            id: string;
+            name: string;
+            progress: {
+                percent: number;
+                stage: string;
+            } | null;
+            /** @description Rises with each change. In quotes, it is the draft's ETag. */
+            revision: number;
+            schedule: {
+                /** Format: date-time */
+                at: string;
+                comment: string;
+                on_conflict: components["schemas"]["ConflictPolicy"];
+            } | null;
+            /** @enum {string} */
+            state: "open" | "importing" | "scheduled" | "activating" | "activated";
+            /** Format: date-time */
+            updated_at: string;
+            /** @description The version that it was activated as. */
+            version: number | null;
+        };
+        /** @description `areas/{name}` */
+        DraftArea: {
+            name?: string;
+            stations: string[];
+        };
+        /** @description `area-fares/{from},{to}[,{class}[,{type}]]` */
+        DraftAreaFare: {
+            /** @description In minor units. */
+            amount: number;
+            class?: string | null;
+            from?: string | null;
+            to?: string | null;
+            type?: string | null;
+        };
+        /** @description `bands/{class}[,{kind}[,{berth}]]` */
+        DraftBands: {
+            berth?: string | null;
+            class?: string;
+            kind?: string | null;
+            rows: {
+                /** @description In minor units. */
+                amount?: number;
+                km_from: number;
+                km_to: number;
+                parts?: {
+                    air_conditioning?: number;
+                    fast?: number;
+                    fees?: number;
+                    seat?: number;
+                    sleeper?: number;
+                } | null;
+            }[];
+        };
+        /** @description `calendars/{name}`, and without a name the `days` of a service. */
+        DraftCalendar: {
+            added?: string[];
+            /** Format: date */
+            from?: string | null;
+            name?: string;
+            removed?: string[];
+            /** Format: date */
+            until?: string | null;
+            /** @description 1 is Monday. */
+            weekdays?: number[];
+        };
+        DraftChange: {
+            collection: components["schemas"]["DraftCollection"];
+            /** @description Another version has changed the entity since. */
+            conflict: boolean;
+            /** @enum {string} */
+            edit: "added" | "changed" | "removed";
+            key: string;
+        };
+        /** @description `classes/{code}` */
+        DraftClass: {
+            code?: string;
+            name_en: string;
+            name_zh: string;
+            standing_percent?: number;
+        };
+        /** @description `coach-layouts/{type}` */
+        DraftCoachLayout: {
+            blocks: {
+                berths?: string;
+                class: string;
+                compartments?: number;
+                first_row?: number;
+                /** @enum {string} */
+                labels?: "letter" | "number";
+                letters?: string;
+                missing?: string[];
+                /** @enum {string} */
+                numbering?: "side" | "berth";
+                rows?: number;
+                seats?: string[];
+                sides?: number;
+            }[];
+            type?: string;
+        };
+        /** @enum {string} */
+        DraftCollection: "network" | "stations" | "transfer-times" | "sale-times" | "classes" | "coach-layouts" | "formations" | "formation-rules" | "calendars" | "services" | "departures" | "fare-settings" | "fares" | "rates" | "discounts" | "areas" | "area-fares" | "bands" | "festivals" | "rule-sets" | "quotas" | "invoice-terms" | "selling-settings";
+        /** @description `departures/{departure_id}` or `departures/{service},{date}`. What is left out is as in the service. */
+        DraftDeparture: {
+            /** Format: date */
+            date?: string;
+            formation?: string | null;
+            runs?: boolean;
+            service?: string;
+            stops?: components["schemas"]["DraftStop"][] | null;
+        };
+        /** @description `discounts/{type}` */
+        DraftDiscount: {
+            /** @description Of the adult price. */
+            percent: number;
+            type?: string;
+        };
+        DraftEntity: components["schemas"]["DraftValue"] & {
+            /** @description `added`, `changed` or `removed` if the draft has edited it. */
+            edit: string | null;
+            etag: string;
+            /** @description For its path. */
+            key: string;
+        };
+        DraftEntityName: {
+            collection: components["schemas"]["DraftCollection"];
+            key: string;
+        };
+        /** @description `fares/{from},{to},{class}[,{kind}]` */
+        DraftFare: {
+            /** @description In minor units. */
+            amount: number;
+            class?: string;
+            from?: string;
+            kind?: string | null;
+            to?: string;
+        };
+        /** @description `fare-settings` */
+        DraftFareSettings: {
+            assumed?: boolean;
+            rounding_step: number;
+        };
+        /** @description `festivals/{name}` */
+        DraftFestival: {
+            name?: string;
+            periods: {
+                /** Format: date */
+                from: string;
+                /** Format: date */
+                until: string;
+            }[];
+        };
+        /** @description `formations/{name}` */
+        DraftFormation: {
+            coaches: {
+                number?: string | null;
+                type: string;
+            }[];
+            name?: string;
+        };
+        /** @description `formation-rules` */
+        DraftFormationRules: {
+            default: string;
+            rules?: {
+                formation: string;
+                kind?: string | null;
+                number?: string | null;
+            }[];
+        };
+        /** @description `network` */
+        DraftNetwork: {
+            currency: string;
+            name: string;
+            url?: string | null;
+            zone: string;
+        };
+        /** @description `rates/{class}[,{kind}]` */
+        DraftRate: {
+            class?: string;
+            kind?: string | null;
+            /** @description In minor units. */
+            minimum?: number;
+            minor_per_1000_km: number;
+        };
+        /** @description `sale-times/{station}` */
+        DraftSaleTime: {
+            station?: string;
+            time: string;
+        };
+        /** @description `services/{key}` */
+        DraftService: {
+            calendar?: string | null;
+            /** @description Instead of `calendar`. A text as in services.csv is accepted too. */
+            days?: components["schemas"]["DraftCalendar"] | string | null;
+            readonly exceptions?: {
+                /** Format: date */
+                date: string;
+                key: string;
+                runs: boolean;
+            }[];
+            formation: string;
+            kind?: string | null;
+            numbers: string[];
+            route?: string | null;
+            readonly service_id?: number | null;
+            stops: components["schemas"]["DraftStop"][];
+            zone?: string | null;
+        };
+        /** @description `stations/{code}` */
+        DraftStation: {
+            city?: string | null;
+            code?: string;
+            initials?: string | null;
+            latitude?: number | null;
+            longitude?: number | null;
+            name: string;
+            name_en?: string | null;
+            other_names?: string[];
+            pinyin?: string | null;
+            zone?: string | null;
+        };
+        DraftStop: {
+            alights?: boolean;
+            /** @description `08:05`; the second day starts at `24:00`. */
+            arrive?: string | null;
+            boards?: boolean;
+            depart?: string | null;
+            distance_m?: number | null;
+            /** @description Instead of `distance_m`. */
+            km?: number;
+            station: string;
+        };
+        DraftStops: {
+            /** @description That of the service. */
+            etag: string;
+            stops: components["schemas"]["DraftStop"][];
+        };
+        /** @description `rule-sets/{id}`, `quotas`, `invoice-terms` and `selling-settings` have the keys of their TOML files, with dates as texts. */
+        DraftTomlDocument: {
+            [key: string]: unknown;
+        };
+        /** @description `transfer-times/{from},{to}` */
+        DraftTransferTime: {
+            allowed?: boolean;
+            from?: string;
+            minutes?: number | null;
+            to?: string;
+        };
+        /** @description The fields of an entity, by collection. Those of its key may be left out. */
+        DraftValue: components["schemas"]["DraftNetwork"] | components["schemas"]["DraftStation"] | components["schemas"]["DraftTransferTime"] | components["schemas"]["DraftSaleTime"] | components["schemas"]["DraftClass"] | components["schemas"]["DraftCoachLayout"] | components["schemas"]["DraftFormation"] | components["schemas"]["DraftFormationRules"] | components["schemas"]["DraftCalendar"] | components["schemas"]["DraftService"] | components["schemas"]["DraftDeparture"] | components["schemas"]["DraftFareSettings"] | components["schemas"]["DraftFare"] | components["schemas"]["DraftRate"] | components["schemas"]["DraftDiscount"] | components["schemas"]["DraftArea"] | components["schemas"]["DraftAreaFare"] | components["schemas"]["DraftBands"] | components["schemas"]["DraftFestival"] | components["schemas"]["DraftTomlDocument"];
         EmailWish: {
             /** @description Another address. */
             email?: string;
@@ -6296,18 +6821,24 @@ export interface components {
              * @description Stable code to program against.
              * @enum {string}
              */
-            code: "malformed_json" | "invalid_field" | "missing_idempotency_key" | "invalid_idempotency_key" | "idempotency_key_reused" | "unsupported_media_type" | "body_too_large" | "headers_too_large" | "bad_framing" | "request_timeout" | "method_not_allowed" | "not_found" | "unauthenticated" | "wrong_credentials" | "username_taken" | "unknown_account" | "weak_password" | "too_many_attempts" | "rate_limited" | "challenge_required" | "challenge_failed" | "automated_request" | "waiting_room" | "admission_invalid" | "unknown_sale" | "not_allowed" | "own_order" | "second_factor_required" | "code_invalid" | "session_reused" | "unknown_session" | "unknown_sign_in" | "email_not_verified" | "identity_provider_failed" | "unknown_role" | "unknown_client" | "journeys_ahead" | "unknown_station" | "ambiguous_station" | "unknown_departure" | "unknown_class" | "unknown_seat" | "not_served" | "past_date" | "departed" | "departure_cancelled" | "not_on_sale" | "not_on_sale_yet" | "no_fare" | "sold_out" | "seat_taken" | "seats_available" | "waitlist_closed" | "too_many_wishes" | "duplicate_wish" | "too_many_waiting" | "wish_not_met" | "not_admitted" | "overlapping_legs" | "too_many_passengers" | "duplicate_passenger" | "unpaid_order_exists" | "too_many_orders" | "too_many_cancellations" | "ticket_exists" | "journey_conflict" | "child_alone" | "age_does_not_fit" | "student_trips_used_up" | "unknown_order" | "unknown_ticket" | "hold_expired" | "not_payable" | "not_cancellable" | "already_cancelled" | "unknown_formation" | "same_formation" | "not_refundable" | "already_refunded" | "not_changeable" | "already_changed" | "change_too_late" | "destination_change_too_late" | "station_change_not_allowed" | "too_many_lap_children" | "change_pending" | "quote_outdated" | "quote_expired" | "quote_invalid" | "unsupported_payment_method" | "unknown_payment" | "payment_pending" | "payment_mismatch" | "notice_invalid" | "payment_provider_failed" | "insufficient_balance" | "unknown_payout" | "ticket_invalid" | "already_checked_in" | "other_departure" | "conflicting_headers" | "check_in_closed" | "watched_station_unknown" | "watched_trains_removed" | "unknown_job" | "job_running" | "unknown_message" | "address_not_allowed" | "overloaded" | "stopping" | "storage_full" | "too_many_streams" | "internal" | "unknown_version" | "catalog_invalid" | "version_damaged";
+            code: "malformed_json" | "invalid_field" | "missing_idempotency_key" | "invalid_idempotency_key" | "idempotency_key_reused" | "unsupported_media_type" | "body_too_large" | "headers_too_large" | "bad_framing" | "request_timeout" | "method_not_allowed" | "not_found" | "unauthenticated" | "wrong_credentials" | "username_taken" | "unknown_account" | "weak_password" | "too_many_attempts" | "rate_limited" | "challenge_required" | "challenge_failed" | "automated_request" | "waiting_room" | "admission_invalid" | "unknown_sale" | "not_allowed" | "own_order" | "second_factor_required" | "code_invalid" | "session_reused" | "unknown_session" | "unknown_sign_in" | "email_not_verified" | "identity_provider_failed" | "unknown_role" | "unknown_client" | "journeys_ahead" | "unknown_station" | "ambiguous_station" | "unknown_departure" | "unknown_class" | "unknown_seat" | "not_served" | "past_date" | "departed" | "departure_cancelled" | "not_on_sale" | "not_on_sale_yet" | "no_fare" | "sold_out" | "seat_taken" | "seats_available" | "waitlist_closed" | "too_many_wishes" | "duplicate_wish" | "too_many_waiting" | "wish_not_met" | "not_admitted" | "overlapping_legs" | "too_many_passengers" | "duplicate_passenger" | "unpaid_order_exists" | "too_many_orders" | "too_many_cancellations" | "ticket_exists" | "journey_conflict" | "child_alone" | "age_does_not_fit" | "student_trips_used_up" | "unknown_order" | "unknown_ticket" | "hold_expired" | "not_payable" | "not_cancellable" | "already_cancelled" | "unknown_formation" | "same_formation" | "not_refundable" | "already_refunded" | "not_changeable" | "already_changed" | "change_too_late" | "destination_change_too_late" | "station_change_not_allowed" | "too_many_lap_children" | "change_pending" | "quote_outdated" | "quote_expired" | "quote_invalid" | "unsupported_payment_method" | "unknown_payment" | "payment_pending" | "payment_mismatch" | "notice_invalid" | "payment_provider_failed" | "insufficient_balance" | "unknown_payout" | "ticket_invalid" | "already_checked_in" | "other_departure" | "conflicting_headers" | "check_in_closed" | "watched_station_unknown" | "watched_trains_removed" | "unknown_job" | "job_running" | "unknown_message" | "address_not_allowed" | "overloaded" | "stopping" | "storage_full" | "too_many_streams" | "internal" | "unknown_version" | "catalog_invalid" | "version_damaged" | "unknown_draft" | "unknown_entity" | "precondition_required" | "precondition_failed" | "entity_in_use" | "draft_conflict" | "draft_locked" | "draft_empty" | "draft_too_large" | "too_many_drafts" | "feed_unusable" | "catalog_conflict" | "catalog_outdated" | "sales_closed";
+            /** @description With `draft_conflict`. */
+            conflicts?: components["schemas"]["DraftEntityName"][];
             /** @description Text for people, in English. */
             detail: string;
             /** @description The same in Chinese. */
             detail_zh: string;
+            entity?: components["schemas"]["DraftEntityName"];
             /** @description The offending input, e.g. passengers[1].name. */
             field?: string;
             impact?: components["schemas"]["CatalogImpact"];
             /** @description With `catalog_invalid`. */
             problems?: components["schemas"]["CatalogProblem"][];
-            /** @description With `payment_provider_failed`: `provider_unavailable`, `provider_refused`, `amount_too_small` or `amount_too_large`. Only the first is worth a retry. */
+            /** @description With `payment_provider_failed`: `provider_unavailable`, `provider_refused`, `amount_too_small` or `amount_too_large`. Only the first is worth a retry. With `feed_unusable`: the importer's code. */
             reason?: string;
+            /** @description With `feed_unusable`: what to do. */
+            remedy?: string;
+            remedy_zh?: string;
             /** @description HTTP status. */
             status: number;
             /** @description With `unknown_station` and `ambiguous_station` from a journey search or a new watch job: what may have been meant, the likeliest first. */
@@ -6316,6 +6847,9 @@ export interface components {
             title: string;
             /** @description URI reference of the kind of problem. */
             type: string;
+            /** @description With `entity_in_use`: the first 100 of `users_total`. */
+            users?: components["schemas"]["DraftEntityName"][];
+            users_total?: number;
         };
         ProviderReturn: {
             /** @description From the address. */
@@ -7144,6 +7678,24 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
+        /** @description precondition_failed: it has changed since it was read */
+        PreconditionFailed: {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/problem+json": components["schemas"]["Problem"];
+            };
+        };
+        /** @description precondition_required: `If-Match` is missing */
+        PreconditionRequired: {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/problem+json": components["schemas"]["Problem"];
+            };
+        };
         /** @description A provider, of payments or of identities, cannot be reached or does not answer as it should. Nothing was paid, nobody is signed in. Ask again, for a payment with the same key. */
         ProviderFailed: {
             headers: {
@@ -7213,8 +7765,18 @@ export interface components {
         Admission: string;
         /** @description A departure_id. */
         DepartureId: string;
+        /** @description A kind of entity, or a document. */
+        DraftCollection: components["schemas"]["DraftCollection"];
+        /** @description The id of a draft. */
+        DraftId: string;
+        /** @description The parts of the key, joined by commas. A comma, slash, backslash or tilde within a part is written as `~2C`, `~2F`, `~5C` or `~7E`. */
+        DraftKey: string;
+        /** @description The position of a stop, from 0. */
+        DraftStopIndex: number;
         /** @description 1 to 255 visible ASCII characters, e.g. a UUID; new for every new wish, the same for every repetition of it. */
         IdempotencyKey: string;
+        /** @description The ETag that was read. Required to change or delete what exists. */
+        IfMatch: string;
         /** @description As the list of jobs names it. */
         JobName: string;
         /** @description A letter_id. One whose text is gone cannot be sent again. */
@@ -9339,6 +9901,898 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    listDrafts: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        drafts: components["schemas"]["Draft"][];
+                    };
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    createDraft: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    comment?: string;
+                    name: string;
+                };
+            };
+        };
+        responses: {
+            /** @description Created. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Draft"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getDraft: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The id of a draft. */
+                draft: components["parameters"]["DraftId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Draft"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    deleteDraft: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag that was read. Required to change or delete what exists. */
+                "If-Match"?: components["parameters"]["IfMatch"];
+            };
+            path: {
+                /** @description The id of a draft. */
+                draft: components["parameters"]["DraftId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Done. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            422: components["responses"]["Unprocessable"];
+            428: components["responses"]["PreconditionRequired"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    renameDraft: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag that was read. Required to change or delete what exists. */
+                "If-Match"?: components["parameters"]["IfMatch"];
+            };
+            path: {
+                /** @description The id of a draft. */
+                draft: components["parameters"]["DraftId"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    comment?: string;
+                    name?: string;
+                };
+            };
+        };
+        responses: {
+            /** @description OK. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Draft"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            428: components["responses"]["PreconditionRequired"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getDraftCollection: {
+        parameters: {
+            query?: {
+                /** @description Items to return. */
+                limit?: number;
+                /** @description Items to skip. */
+                offset?: number;
+                /** @description Only items whose key or names contain this text. */
+                q?: string;
+            };
+            header?: never;
+            path: {
+                /** @description A kind of entity, or a document. */
+                collection: components["parameters"]["DraftCollection"];
+                /** @description The id of a draft. */
+                draft: components["parameters"]["DraftId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        items: components["schemas"]["DraftEntity"][];
+                        total: number;
+                    } | components["schemas"]["DraftEntity"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    putDraftDocument: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag that was read. Required to change or delete what exists. */
+                "If-Match"?: components["parameters"]["IfMatch"];
+            };
+            path: {
+                /** @description A kind of entity, or a document. */
+                collection: components["parameters"]["DraftCollection"];
+                /** @description The id of a draft. */
+                draft: components["parameters"]["DraftId"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DraftValue"];
+            };
+        };
+        responses: {
+            /** @description OK. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DraftEntity"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            428: components["responses"]["PreconditionRequired"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getDraftEntity: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description A kind of entity, or a document. */
+                collection: components["parameters"]["DraftCollection"];
+                /** @description The id of a draft. */
+                draft: components["parameters"]["DraftId"];
+                /** @description The parts of the key, joined by commas. A comma, slash, backslash or tilde within a part is written as `~2C`, `~2F`, `~5C` or `~7E`. */
+                key: components["parameters"]["DraftKey"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DraftEntity"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    putDraftEntity: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag that was read. Required to change or delete what exists. */
+                "If-Match"?: components["parameters"]["IfMatch"];
+            };
+            path: {
+                /** @description A kind of entity, or a document. */
+                collection: components["parameters"]["DraftCollection"];
+                /** @description The id of a draft. */
+                draft: components["parameters"]["DraftId"];
+                /** @description The parts of the key, joined by commas. A comma, slash, backslash or tilde within a part is written as `~2C`, `~2F`, `~5C` or `~7E`. */
+                key: components["parameters"]["DraftKey"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DraftValue"];
+            };
+        };
+        responses: {
+            /** @description OK. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DraftEntity"];
+                };
+            };
+            /** @description Created. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DraftEntity"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            428: components["responses"]["PreconditionRequired"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    deleteDraftEntity: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag that was read. Required to change or delete what exists. */
+                "If-Match"?: components["parameters"]["IfMatch"];
+            };
+            path: {
+                /** @description A kind of entity, or a document. */
+                collection: components["parameters"]["DraftCollection"];
+                /** @description The id of a draft. */
+                draft: components["parameters"]["DraftId"];
+                /** @description The parts of the key, joined by commas. A comma, slash, backslash or tilde within a part is written as `~2C`, `~2F`, `~5C` or `~7E`. */
+                key: components["parameters"]["DraftKey"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Done. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            422: components["responses"]["Unprocessable"];
+            428: components["responses"]["PreconditionRequired"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    activateDraft: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The id of a draft. */
+                draft: components["parameters"]["DraftId"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    /**
+                     * Format: date-time
+                     * @description Default: now.
+                     */
+                    at?: string;
+                    /** @description Of the version. Default: the draft's comment, or its name. */
+                    comment?: string;
+                    on_conflict?: components["schemas"]["ConflictPolicy"];
+                    /** @description The version that was in force then. If given, it must still be in force. */
+                    parent?: number;
+                    /** @description The revision of the draft that was reviewed. */
+                    revision: number;
+                };
+            };
+        };
+        responses: {
+            /** @description OK. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CatalogActivation"];
+                };
+            };
+            /** @description Accepted, and stored durably. */
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Draft"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    cancelDraftActivation: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The id of a draft. */
+                draft: components["parameters"]["DraftId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Done. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    listDraftChanges: {
+        parameters: {
+            query?: {
+                /** @description Items to return. */
+                limit?: number;
+                /** @description Items to skip. */
+                offset?: number;
+                /** @description Only items whose key or names contain this text. */
+                q?: string;
+            };
+            header?: never;
+            path: {
+                /** @description The id of a draft. */
+                draft: components["parameters"]["DraftId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        items: components["schemas"]["DraftChange"][];
+                        total: number;
+                    };
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    discardDraftChange: {
+        parameters: {
+            query: {
+                /** @description The collection of the edit. */
+                collection: components["schemas"]["DraftCollection"];
+                /** @description Its key; none for a document. */
+                key?: string;
+            };
+            header?: {
+                /** @description The ETag that was read. Required to change or delete what exists. */
+                "If-Match"?: components["parameters"]["IfMatch"];
+            };
+            path: {
+                /** @description The id of a draft. */
+                draft: components["parameters"]["DraftId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Done. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            422: components["responses"]["Unprocessable"];
+            428: components["responses"]["PreconditionRequired"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getDraftDifference: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The id of a draft. */
+                draft: components["parameters"]["DraftId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        difference: components["schemas"]["CatalogDifference"];
+                        parent: number;
+                        revision: number;
+                    };
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    uploadDraftFeed: {
+        parameters: {
+            query?: {
+                /** @description Of all tables, such as `GB18030`. Default: detected. */
+                encoding?: string;
+                /** @description Default: told from the names of the files. */
+                format?: "gtfs" | "native" | "cn";
+            };
+            header?: {
+                /** @description The ETag that was read. Required to change or delete what exists. */
+                "If-Match"?: components["parameters"]["IfMatch"];
+            };
+            path: {
+                /** @description The id of a draft. */
+                draft: components["parameters"]["DraftId"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/zip": string;
+            };
+        };
+        responses: {
+            /** @description Accepted, and stored durably. */
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Draft"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["BodyTooLarge"];
+            422: components["responses"]["Unprocessable"];
+            428: components["responses"]["PreconditionRequired"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    deleteDraftFeed: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag that was read. Required to change or delete what exists. */
+                "If-Match"?: components["parameters"]["IfMatch"];
+            };
+            path: {
+                /** @description The id of a draft. */
+                draft: components["parameters"]["DraftId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Done. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            422: components["responses"]["Unprocessable"];
+            428: components["responses"]["PreconditionRequired"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getDraftImpact: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The id of a draft. */
+                draft: components["parameters"]["DraftId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        impact: components["schemas"]["CatalogImpact"];
+                        overridden: string[];
+                        parent: number;
+                        problems: components["schemas"]["CatalogProblem"][];
+                        revision: number;
+                    };
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getDraftStops: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The id of a draft. */
+                draft: components["parameters"]["DraftId"];
+                /** @description The parts of the key, joined by commas. A comma, slash, backslash or tilde within a part is written as `~2C`, `~2F`, `~5C` or `~7E`. */
+                key: components["parameters"]["DraftKey"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DraftStops"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    putDraftStops: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag that was read. Required to change or delete what exists. */
+                "If-Match"?: components["parameters"]["IfMatch"];
+            };
+            path: {
+                /** @description The id of a draft. */
+                draft: components["parameters"]["DraftId"];
+                /** @description The parts of the key, joined by commas. A comma, slash, backslash or tilde within a part is written as `~2C`, `~2F`, `~5C` or `~7E`. */
+                key: components["parameters"]["DraftKey"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    stops: components["schemas"]["DraftStop"][];
+                };
+            };
+        };
+        responses: {
+            /** @description OK. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DraftStops"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            428: components["responses"]["PreconditionRequired"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    addDraftStop: {
+        parameters: {
+            query?: {
+                /** @description Its position, from 0. Default: last. */
+                index?: number;
+            };
+            header?: {
+                /** @description The ETag that was read. Required to change or delete what exists. */
+                "If-Match"?: components["parameters"]["IfMatch"];
+            };
+            path: {
+                /** @description The id of a draft. */
+                draft: components["parameters"]["DraftId"];
+                /** @description The parts of the key, joined by commas. A comma, slash, backslash or tilde within a part is written as `~2C`, `~2F`, `~5C` or `~7E`. */
+                key: components["parameters"]["DraftKey"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DraftStop"];
+            };
+        };
+        responses: {
+            /** @description OK. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DraftStops"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            428: components["responses"]["PreconditionRequired"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    putDraftStop: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag that was read. Required to change or delete what exists. */
+                "If-Match"?: components["parameters"]["IfMatch"];
+            };
+            path: {
+                /** @description The id of a draft. */
+                draft: components["parameters"]["DraftId"];
+                /** @description The position of a stop, from 0. */
+                index: components["parameters"]["DraftStopIndex"];
+                /** @description The parts of the key, joined by commas. A comma, slash, backslash or tilde within a part is written as `~2C`, `~2F`, `~5C` or `~7E`. */
+                key: components["parameters"]["DraftKey"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DraftStop"];
+            };
+        };
+        responses: {
+            /** @description OK. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DraftStops"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            428: components["responses"]["PreconditionRequired"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    deleteDraftStop: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag that was read. Required to change or delete what exists. */
+                "If-Match"?: components["parameters"]["IfMatch"];
+            };
+            path: {
+                /** @description The id of a draft. */
+                draft: components["parameters"]["DraftId"];
+                /** @description The position of a stop, from 0. */
+                index: components["parameters"]["DraftStopIndex"];
+                /** @description The parts of the key, joined by commas. A comma, slash, backslash or tilde within a part is written as `~2C`, `~2F`, `~5C` or `~7E`. */
+                key: components["parameters"]["DraftKey"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DraftStops"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            422: components["responses"]["Unprocessable"];
+            428: components["responses"]["PreconditionRequired"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     listCatalogVersions: {
         parameters: {
             query?: never;
@@ -9449,6 +10903,34 @@ export interface operations {
             404: components["responses"]["NotFound"];
             409: components["responses"]["Conflict"];
             422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    exportCatalogVersion: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The number of a catalog version. */
+                n: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A zip archive. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/zip": string;
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
             503: components["responses"]["Unavailable"];
         };
     };
@@ -12283,6 +13765,35 @@ export interface operations {
                 content: {
                     "application/x-protobuf": string;
                 };
+            };
+            429: components["responses"]["TooManyAttempts"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getGtfsFeed: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A zip archive, with an ETag. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/zip": string;
+                };
+            };
+            /** @description The feed is the one that If-None-Match names. */
+            304: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             429: components["responses"]["TooManyAttempts"];
             503: components["responses"]["Unavailable"];
