@@ -272,7 +272,7 @@ class sale_day {
   test::memory_records records_;
   waiting_hall hall_;
   api::admission_seal seal_;
-  api::doorkeeper door_{hall_, seal_, time_};
+  api::doorkeeper door_{world_.schedule, hall_, seal_, time_};
   departure_id train_{.service = service_id{0}, .day = test::kToday + 1};
   sale_id sale_{};
   instant doors_at_{};

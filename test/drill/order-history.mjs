@@ -169,6 +169,9 @@ async function checkDelay(check, shop) {
   check('and the missed one offers another train', legs[1].alternative?.service === 'G9' && legs[1].fee_free, JSON.stringify(legs))
   const kinds = await shop.notices(path)
   check('a delay that is announced twice is told once', kinds === 'connection_missed', kinds)
+  await shop.call('POST', `admin/departures/${g3.departure_id}/delay`, { from: 'CCC', minutes: 0 })
+  const [ticket] = (await shop.order(path)).tickets
+  check('a delay that is cleared further on never puts the arrival first', ticket.expected_arrives_at >= ticket.expected_departs_at, JSON.stringify(ticket))
 }
 
 export async function drill(check) {

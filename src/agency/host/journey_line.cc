@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "sales/command/expected_times.h"
 #include "sales/live_catalog/itinerary_of.h"
 
 namespace chepiao::host {
@@ -67,7 +68,7 @@ std::vector<std::string> change_lines(ticket_route const& route) {
   }
   auto expected = route.current();
   expected.from.at += route.status.departure_delay;
-  expected.to.at += route.status.arrival_delay;
+  expected.to.at = expected_arrival(route);
   if (route.status.cancelled) {
     out.emplace_back("TRAIN CANCELLED");
   } else if (auto const late = way_shown(expected); late && expected != route.current()) {

@@ -21,6 +21,8 @@
 #include "catalog/feed/table_folder.h"
 #include "catalog/import/import.h"
 #include "catalog/timetable/builtin_formations.toml.h"
+#include "catalog/timetable/formations.h"
+#include "catalog/timetable/formations_text.h"
 #include "catalog/timetable/toml_names.h"
 #include "platform/text/ascii.h"
 
@@ -51,6 +53,13 @@ service_day today_for(catalog_bundle const* base, instant now) {
   auto none = timetable{};
   none.build_index();
   return none.today(now);
+}
+
+// A day that a draft changed keeps its coaches through an import, even if the feed lacks them.
+bool uses_undefined_formation(timetable const& schedule, formation_catalog const& defined) {
+  return std::ranges::any_of(schedule.services, [&](service const& each) {
+    return !each.calls.empty() && !defined.has(schedule.formation_of(each).name);
+  });
 }
 
 class bundle_importer {
@@ -89,6 +98,9 @@ class bundle_importer {
         .prices = std::make_shared<tariff const>(std::move(prices)),
         .rules = std::make_shared<rulebook const>(std::move(rules)),
         .formations = mapping ? toml_side_text(*mapping, "bad_formations") : kBuiltinFormations};
+    if (uses_undefined_formation(*bundle.schedule, formation_catalog::load(mapping))) {
+      bundle.formations = formations_text(*bundle.schedule);
+    }
     for (auto const& side : kSideFiles) {
       bundle.*side.text = read_side_file(side, feed.report);
     }

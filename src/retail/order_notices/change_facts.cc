@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include "retail/order_notices/order_words.h"
+#include "sales/command/expected_times.h"
 
 namespace chepiao {
 namespace {
@@ -40,7 +41,7 @@ class fact_lists {
 void add_times(fact_lists& facts, ticket_route const& route) {
   auto const& now = route.current();
   facts.add("departs", clock_of(now.from.at + route.status.departure_delay, now.from.utc_offset));
-  facts.add("arrives", clock_of(now.to.at + route.status.arrival_delay, now.to.utc_offset));
+  facts.add("arrives", clock_of(expected_arrival(route), now.to.utc_offset));
 }
 
 void add_schedule(fact_lists& facts,

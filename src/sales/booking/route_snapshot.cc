@@ -159,6 +159,7 @@ void book::load_departure_routes(byte_reader& in, itinerary_list const& known) {
       continue;
     }
     row.route = get_route(in, known);
+    require_intact(!row.route.run || row.route.run->stops.size() >= 2, "routes: one without stops");
     row.withdrawn = get_flag(in);
     row.withdrawn_to = in.get<stop_index>();
     require_intact(std::to_underlying(row.withdrawn_to) < row.stops, "routes: it ran too far");

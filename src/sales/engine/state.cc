@@ -226,7 +226,10 @@ void engine::state::publish(departure_row const& row) {
   // Counts of another layout say nothing of the stops and seats that readers ask about, except that
   // a cancelled departure has none.
   auto const* const train = rules().schedule.find(row.id.service);
-  if (train == nullptr || row.is_cancelled() || is_as_opened(rules().schedule, *train, row)) {
+  // Readers never ask for a service beyond the timetable, and the table grows up to the id.
+  auto const is_listed = std::to_underlying(row.id.service) < rules().schedule.services.size();
+  if (is_listed &&
+      (train == nullptr || row.is_cancelled() || is_as_opened(rules().schedule, *train, row))) {
     published->publish(row.id, row.stock->counts());
     unpublished.erase(row.id);
   } else {

@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "platform/text/json_text.h"
+#include "sales/command/expected_times.h"
 #include "server/common/leg_facts_text.h"
 #include "server/common/leg_status_text.h"
 
@@ -99,7 +100,7 @@ void append_ticket_route(std::string& out, wire_names const& names, ticket_route
   out += ",\"expected_departs_at\":";
   append_time(out, now.from.at + route.status.departure_delay, now.from.utc_offset);
   out += ",\"expected_arrives_at\":";
-  append_time(out, now.to.at + route.status.arrival_delay, now.to.utc_offset);
+  append_time(out, expected_arrival(route), now.to.utc_offset);
   append_schedule_change(out, route);
 }
 

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "platform/text/amount_text.h"
+#include "sales/command/expected_times.h"
 #include "server/common/leg_facts_text.h"
 #include "server/common/order_text.h"
 #include "server/common/rail_papers.h"
@@ -61,8 +62,10 @@ printed_station printed_names(station_facts const& at, paper_language language) 
 // "2026-11-23 07:00 – 11:29"
 std::string times_text(leg_facts const& leg, leg_status const& status = {}) {
   auto const leaves = local(leg.from, status.departure_delay);
+  auto arrival = leg.to;
+  arrival.at = expected_arrival(leg, status);
   return fmt::format("{} {} – {}", leaves.substr(0, kDate), leaves.substr(kDate + 1, kTime),
-                     arrival_text(leaves, local(leg.to, status.arrival_delay)));
+                     arrival_text(leaves, local(arrival, seconds{})));
 }
 
 // What has changed since the sale, a sentence each.
@@ -181,7 +184,7 @@ paper_order ticket_papers::printed(order_view const& order,
          .price = std::string{order.money.text()} + " " + amount_text(t.price, order.money),
          .barcode = barcode(order, i, form),
          .departs_at = leg.from.at + route.status.departure_delay,
-         .arrives_at = leg.to.at + route.status.arrival_delay,
+         .arrives_at = expected_arrival(route),
          .changes = change_notes(route, language)});
   }
   return out;

@@ -12,6 +12,7 @@
 #include "platform/text/json_text.h"
 #include "retail/documents/invoice_ubl.h"
 #include "retail/watch/watchman.h"
+#include "sales/command/expected_times.h"
 #include "server/common/answers.h"
 #include "server/common/caller.h"
 #include "server/common/json_body.h"
@@ -116,8 +117,7 @@ bool is_open(timetable const& schedule, order_view const& order, instant now) {
   }
   auto still_runs = [&](ticket_route const& route) {
     auto const& leg = route.current();
-    return is_known(leg) ? leg.to.at + route.status.arrival_delay > now
-                         : leg.departure.day >= schedule.today(now);
+    return is_known(leg) ? expected_arrival(route) > now : leg.departure.day >= schedule.today(now);
   };
   for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
     if (order.status == order_status::ticketed && (order.refunded >> i & 1U) == 0 &&

@@ -10,16 +10,18 @@ const { leg } = defineProps<{ leg: Leg; named?: boolean }>()
 
 // That of the departure comes first, because people decide by it when to be at the station.
 const delay = computed(() => minutesBetween(leg.departs_at, leg.expected_departs_at) || minutesBetween(leg.arrives_at, leg.expected_arrives_at))
+// A new catalog version has moved the train since the page was loaded.
+const isRetimed = computed(() => leg.status === 'scheduled' && (leg.expected_departs_at !== leg.departs_at || leg.expected_arrives_at !== leg.arrives_at))
 </script>
 
 <template>
-  <p v-if="leg.status === 'delayed' || !isSold(leg) || leg.departure_platform" class="flex flex-wrap items-center gap-x-2 gap-y-1 text-sm">
+  <p v-if="leg.status === 'delayed' || isRetimed || !isSold(leg) || leg.departure_platform" class="flex flex-wrap items-center gap-x-2 gap-y-1 text-sm">
     <span v-if="named" class="font-semibold">{{ leg.service }}</span>
     <span v-if="leg.status === 'cancelled'" class="rounded-full bg-danger-soft px-2.5 py-0.5 font-semibold text-danger">
       {{ $t('leg.badges.cancelled') }}
     </span>
-    <template v-if="leg.status === 'delayed'">
-      <span class="rounded-full bg-warn-soft px-2.5 py-0.5 font-semibold text-warn">{{ $t('journey.late', { delay: duration(delay) }) }}</span>
+    <template v-if="leg.status === 'delayed' || isRetimed">
+      <span v-if="!isRetimed" class="rounded-full bg-warn-soft px-2.5 py-0.5 font-semibold text-warn">{{ $t('journey.late', { delay: duration(delay) }) }}</span>
       <span class="text-warn">
         {{ $t('journey.expected', { times: `${clockTime(leg.expected_departs_at)}–${clockTime(leg.expected_arrives_at)}` }) }}
       </span>
