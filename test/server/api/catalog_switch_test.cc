@@ -76,8 +76,8 @@ TEST_F(catalog_switch, serves_every_request_and_frees_old_versions) {
   };
   {
     auto const searches = std::jthread{read_on, kSearch + "&changes=1"};
-    auto const seats =
-        std::jthread{read_on, "/api/v1/departures/" + departure(1) + "/seats?class=second"};
+    auto const seats = std::jthread{
+        read_on, "/api/v1/departures/" + departure(1) + "/seats?class=second&from=BJP&to=SHH"};
     for (auto i = 0; i < 6; ++i) {
       ASSERT_TRUE(eventually([&, before = answered.load()] { return answered > before + 2; }));
       old.push_back(world.backend().catalog.current()->content.schedule);
