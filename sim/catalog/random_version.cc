@@ -36,7 +36,7 @@ class editor {
  public:
   editor(plan& p, dice& random) : plan_{p}, random_{random}, id_{pick_service()} {}
 
-  void change_fare() { plan_.minor_per_segment = 500 * (1 + pick(4)); }
+  void change_fare() { plan_.minor_per_segment = std::int64_t{500} * (1 + pick(4)); }
   void change_threshold() { plan_.fee_free_shift = seconds{15 * kMinuteS * (1 + pick(3))}; }
   void change_standing() { plan_.standing_percent = static_cast<std::uint8_t>(25 * pick(3)); }
   void rename_station() { any_of(plan_.station_names) += "'"; }

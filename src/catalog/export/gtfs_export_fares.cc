@@ -63,7 +63,7 @@ using route_prices =
 
 void add_prices(catalog_bundle const& bundle, service const& run, route_prices& out) {
   auto const route = gtfs_route_id(run);
-  for (auto to = std::uint16_t{1}; to < run.calls.size(); ++to) {
+  for (auto to = std::uint16_t{1}; to <= run.segments(); ++to) {
     for (auto from = std::uint16_t{0}; from < to && out.size() <= kGtfsFareRulesMax; ++from) {
       if (run.calls[from].boards && run.calls[to].alights) {
         auto const price = lowest_adult_price(bundle, run, from, to);

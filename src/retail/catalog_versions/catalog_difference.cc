@@ -43,7 +43,7 @@ changed_items compare_items(std::map<Key, Item const*> const& before,
                             Label label,
                             Compare compare) {
   auto out = changed_items{};
-  auto const add = [&](changed_item::kind change, Item const& item, field_list fields) {
+  auto const add = [&](changed_item::kind change, Item const& item, field_list&& fields) {
     auto [name, key] = label(item);
     out.add({.change = change,
              .name = std::move(name),

@@ -237,9 +237,10 @@ struct draft_api {
 
   http::response put_entity(http::request const& request) const {
     auto const& of = addressed_in(request);
-    auto const body = draft_body(request);
-    auto const written = drafts.edit(request.captures[0], of, key_in(request),
-                                     precondition_of(request), [&](auto const&) { return body; });
+    auto body = draft_body(request);
+    auto const written =
+        drafts.edit(request.captures[0], of, key_in(request), precondition_of(request),
+                    [&](auto const&) { return std::move(body); });
     return entity_answer(written.is_new ? 201 : 200, written.shown);
   }
 

@@ -129,7 +129,7 @@ std::vector<std::int64_t> prices_of(catalog_bundle const& bundle,
     auto const berths = places->seats.front().position < lower_berth
                             ? std::vector{window}
                             : std::vector{lower_berth, middle_berth, upper_berth};
-    for (auto to = std::uint16_t{1}; to < run.calls.size(); ++to) {
+    for (auto to = std::uint16_t{1}; to <= run.segments(); ++to) {
       for (auto from = std::uint16_t{0}; from < to; ++from) {
         for (auto const berth : berths) {
           add({.run = run,
