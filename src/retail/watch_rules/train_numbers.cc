@@ -43,7 +43,7 @@ std::string with_train_separators(std::string_view typed) {
   auto text = upper_case(half_width(typed));
   for (std::string_view const word : {"次", "和", "与", "及", "或"}) {
     for (auto at = text.find(word); at != std::string::npos; at = text.find(word, at)) {
-      text.replace(at, word.size(), word == "次" ? " " : ",");
+      text.replace(at, word.size(), 1, word == "次" ? ' ' : ',');
     }
   }
   auto out = std::string{};
