@@ -14,13 +14,13 @@ class book;
 
 // An open departure that a timetable has otherwise than the book recorded it.
 struct changed_departure {
-  struct wish_ref {
+  struct waitlist_option_ref {
     std::uint32_t order = 0;  // slot
     std::uint16_t index = 0;
   };
   departure_id id;
   std::optional<service_id> run_by;  // its own service or a successor; none: it does not run
-  std::vector<wish_ref> wishes{};    // of the waitlist, for this departure
+  std::vector<waitlist_option_ref> wishes{};  // of the waitlist, for this departure
 };
 
 // A timetable that the open departures are known to agree with, where they run in it.

@@ -11,7 +11,7 @@
 #include "sales/booking/new_course.h"
 #include "sales/booking/recorded_route.h"
 #include "sales/booking/sale.h"
-#include "sales/booking/wish_updates.h"
+#include "sales/booking/waitlist_change.h"
 #include "sales/command/catalog_impact.h"
 #include "sales/event/event.h"
 

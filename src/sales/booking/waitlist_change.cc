@@ -1,4 +1,4 @@
-#include "sales/booking/wish_updates.h"
+#include "sales/booking/waitlist_change.h"
 
 #include <algorithm>
 #include <map>
