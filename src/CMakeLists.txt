@@ -66,6 +66,10 @@ chepiao_library(sales/pipeline
   PRIVATE platform/crypto sales/engine)
 chepiao_library(sales/orders PUBLIC sales/pipeline PRIVATE platform/crypto)
 chepiao_library(sales/read_model PUBLIC platform/db sales/pipeline)
+chepiao_library(sales/reporting
+  PUBLIC platform/db platform/journal sales/event
+  EXTERNAL SQLite::SQLite3 spdlog::spdlog)
+chepiao_library(sales/dashboard PUBLIC sales/reporting)
 chepiao_library(sales/verify
   PUBLIC platform/journal
   PRIVATE platform/crypto platform/text sales/event)
@@ -96,6 +100,7 @@ chepiao_library(identity/oidc
   EXTERNAL Boost::json OpenSSL::Crypto tomlplusplus::tomlplusplus)
 
 chepiao_domain(retail USES identity)
+chepiao_library(retail/back_office PUBLIC platform/db)
 chepiao_library(retail/documents
   PUBLIC platform/base
   PRIVATE platform/crypto platform/render platform/text
@@ -176,11 +181,11 @@ chepiao_library(server/compat12306
   EXTERNAL Boost::json)
 chepiao_library(server/ops
   PUBLIC server/middleware
-  PRIVATE agency/service identity/oidc
+  PRIVATE agency/service identity/oidc sales/reporting
   EXTERNAL Boost::json prometheus-cpp::core)
 chepiao_library(server/wiring
-  PUBLIC identity/abuse identity/oidc retail/catalog_drafts retail/realtime
-    server/common
+  PUBLIC identity/abuse identity/oidc retail/back_office retail/catalog_drafts retail/realtime
+    sales/reporting server/common
   PRIVATE agency/service retail/order_notices server/admin server/agency server/catalog
     server/compat12306
     server/ops

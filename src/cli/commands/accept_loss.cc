@@ -20,7 +20,7 @@ std::vector<std::string_view> dependents_of(std::string_view name) {
             "host.db",     "agency/bureau.db", "agency/traces.db", "identity.keyring"};
   }
   if (name == "journal.db") {
-    return {"store.db", "snapshots", "journal.mark"};
+    return {"store.db", "reporting.db", "snapshots", "journal.mark"};
   }
   if (name == "agency/journal.db") {
     return {"agency/bureau.db", "agency/snapshots", "agency/journal.mark"};

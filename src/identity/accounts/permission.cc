@@ -185,6 +185,19 @@ constexpr auto kTable = std::to_array<permission_row>({
     {"getPassengers", "查看乘车人姓名和证件", "See names and documents of passengers",
      staff({support})},
     {"waiveFee", "免费退票", "Refund without a fee", staff({support})},
+    // Orders.
+    // Customers.
+    // Counter sales and cash shifts.
+    // The departures board.
+    // Reports.
+    // The dashboard.
+    // Catalog editors.
+    {"editDraftEntities", "在草稿中批量修改", "Edit several entities of a draft at once",
+     staff({dispatcher})},
+    {"matchDraftStations", "按名称查找草稿中的车站", "Find the stations of a draft by name",
+     staff({dispatcher, finance, auditor})},
+    {"getDraftDiagram", "查看运行图", "See the time-distance diagram of a line",
+     staff({dispatcher, finance, auditor})},
     // Sales with a waiting room.
     {"announceSale", "公布起售", "Announce a sale with a waiting room", staff({dispatcher})},
     {"changeSalePace", "调整放行速度", "Change how many are let in", staff({dispatcher})},

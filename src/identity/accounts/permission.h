@@ -9,8 +9,8 @@
 namespace chepiao {
 
 // An operation of the API that not everybody may ask for: its place in permission_table().
-enum class permission : std::uint8_t {};
-using permission_set = std::bitset<256>;
+enum class permission : std::uint16_t {};
+using permission_set = std::bitset<512>;
 
 // The roles that are there from the start.
 enum class standard_role : std::uint8_t {

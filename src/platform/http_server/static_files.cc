@@ -70,7 +70,13 @@ asset const* choose(std::span<asset const> files, request const& asked) {
   if (auto const* const file = find(files, asked.path)) {
     return file;
   }
-  return is_navigation(asked) ? find(files, "/index.html") : nullptr;
+  if (!is_navigation(asked)) {
+    return nullptr;
+  }
+  // An application other than the shop owns the paths under its name: /console.html, /console/...
+  auto const path = std::string_view{asked.path};
+  auto const* const entry = find(files, std::string{path.substr(0, path.find('/', 1))} + ".html");
+  return entry != nullptr ? entry : find(files, "/index.html");
 }
 
 // A compressed answer is another one as far as caches are concerned.
@@ -94,7 +100,10 @@ response serve(asset const& file, request const& asked) {
     answer.headers.emplace_back("Vary", "Accept-Encoding");
   }
   if (file.mime.starts_with("text/html")) {
-    answer.headers.emplace_back("Content-Security-Policy", std::string{kPolicy});
+    // The gate's barcode decoder is WebAssembly.
+    auto const* const scripts =
+        file.path == "/console.html" ? "; script-src 'self' 'wasm-unsafe-eval'" : "";
+    answer.headers.emplace_back("Content-Security-Policy", std::string{kPolicy} + scripts);
   }
   auto const unchanged = has_already(asked, etag);
   answer.headers.emplace_back("ETag", std::move(etag));

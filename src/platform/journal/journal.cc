@@ -33,6 +33,18 @@ corrupt_journal::corrupt_journal(std::uint64_t seq, std::string const& why)
                          why},
       seq_{seq} {}
 
+std::vector<row> log::some_after(std::uint64_t seq, std::size_t bytes) {
+  auto out = std::vector<row>{};
+  auto size = std::size_t{0};
+  read_after(seq, [&](row const& next) {
+    if (size < bytes) {
+      size += next.payload.size() + sizeof(row);
+      out.push_back(next);
+    }
+  });
+  return out;
+}
+
 void log::backup_to(std::filesystem::path const& target) {
   throw std::runtime_error{"this journal has no files to copy to " + target.string()};
 }

@@ -99,6 +99,10 @@ class log {
   // corrupt_journal.
   virtual void read_after(std::uint64_t seq, std::function<void(row const&)> const& visit) = 0;
 
+  // The rows after `seq`, for readers that follow the log bit by bit: at least one if there are
+  // any, and no more than about so many bytes. The caller checks them against the chain.
+  virtual std::vector<row> some_after(std::uint64_t seq, std::size_t bytes);
+
   // One row's place; nothing when there is no such row.
   virtual std::optional<position> find(std::uint64_t seq) = 0;
 

@@ -39,10 +39,8 @@ class sqlite_log final : public log {
   std::optional<position> find(std::uint64_t seq) override;
   void keep_house(lull) override;
   void backup_to(std::filesystem::path const& target) override;
+  std::vector<row> some_after(std::uint64_t seq, std::size_t bytes) override;
 
-  // For copies that are made bit by bit while this log goes on growing: the rows after `seq`, at
-  // least one if there are any, and no more than of about so many bytes.
-  std::vector<row> some_after(std::uint64_t seq, std::size_t bytes);
   // Adds rows as another log holds them, durable when it returns. Throws corrupt_journal when they
   // do not follow the last one, append_failed, sqlite::error; then this log is of no more use.
   void adopt(std::span<row const>);

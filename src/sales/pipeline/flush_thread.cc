@@ -37,7 +37,10 @@ pipeline::impl::work pipeline::impl::next_work() {
       return next;
     }
   }
-  if (slot) {
+  // Batches go first, but a sale that never pauses must not starve backups and reports.
+  constexpr auto kBatchesBeforeJobMax = 16;
+  batches_before_job = jobs.empty() ? 0 : batches_before_job + 1;
+  if (slot && batches_before_job <= kBatchesBeforeJobMax) {
     next.sealed = std::exchange(slot, std::nullopt);
     flusher_idle = false;
     house_kept = false;
@@ -47,6 +50,7 @@ pipeline::impl::work pipeline::impl::next_work() {
   } else if (!jobs.empty()) {
     next.asked = std::move(jobs.front());
     jobs.pop_front();
+    batches_before_job = 0;
   } else {
     next.done = true;
   }

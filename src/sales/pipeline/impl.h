@@ -62,6 +62,7 @@ struct pipeline::impl {
     bool done = false;
   };
   work next_work();
+  void run_between_batches(std::move_only_function<void()>);
   void flush(batch&&);
   bool make_durable(batch&);
   bool wait_for_room(batch&);
@@ -98,7 +99,8 @@ struct pipeline::impl {
   bool decider_waits_for_slot = false;
   bool decider_done = false;
   bool flusher_idle = false;
-  bool house_kept = false;  // since the last flush
+  bool house_kept = false;     // since the last flush
+  int batches_before_job = 0;  // flushed while a job waited
   bool clock_was_moved = false;
   bool started = false;
 

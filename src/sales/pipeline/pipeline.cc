@@ -329,15 +329,36 @@ void pipeline::backup(std::filesystem::path target,
     }
     done(failure);
   };
+  impl_->run_between_batches(std::move(job));
+}
+
+void pipeline::read_journal(std::uint64_t after, std::size_t bytes, on_rows done) {
+  impl_->run_between_batches([this, after, bytes, done = std::move(done)]() mutable {
+    auto rows = std::vector<journal::row>{};
+    auto failure = std::exception_ptr{};
+    try {
+      if (impl_->stopping) {
+        throw std::runtime_error{"the server is stopping"};
+      }
+      rows = impl_->given.log.some_after(after, bytes);
+    } catch (...) {
+      failure = std::current_exception();
+    }
+    done(std::move(rows), failure);
+  });
+}
+
+// Once the pipeline stops, the job runs here and must not touch the journal.
+void pipeline::impl::run_between_batches(std::move_only_function<void()> task) {
   {
-    auto const lock = std::lock_guard{impl_->mutex};
-    if (!impl_->stopping) {
-      impl_->jobs.emplace_back(std::move(job));
-      impl_->flusher_bell.notify_one();
+    auto const lock = std::lock_guard{mutex};
+    if (!stopping) {
+      jobs.emplace_back(std::move(task));
+      flusher_bell.notify_one();
       return;
     }
   }
-  job();
+  task();
 }
 
 }  // namespace chepiao

@@ -32,7 +32,8 @@ namespace chepiao {
 
 namespace journal {
 class log;
-}
+struct row;
+}  // namespace journal
 class quota_policies;
 struct timetable;
 struct tariff;
@@ -200,6 +201,11 @@ class pipeline {
   // replies wait meanwhile. The callback is told what failed, null when nothing did; check the copy
   // with journal::verify_copy.
   void backup(std::filesystem::path target, std::move_only_function<void(std::exception_ptr)> done);
+
+  // Any thread. Reads journal rows as log::some_after does, on the flush thread between two
+  // batches. The callback gets the rows or what failed, and must not block.
+  using on_rows = std::move_only_function<void(std::vector<journal::row>, std::exception_ptr)>;
+  void read_journal(std::uint64_t after, std::size_t bytes, on_rows);
 
   // Any thread. Looks at the clock again: for clocks that are moved by hand.
   void clock_moved();

@@ -64,6 +64,7 @@ server::server(server_config settings, server_overrides overrides)
              override_or(overrides_.external_calls, external_client.dialer)},
       sales{env, journal_},
       read_model{env, journal_.end().seq},
+      back_office{env, journal_, sales.writer, read_model},
       catalogs{env, sales.writer},
       drafts{env, catalogs.service},
       abuse{env, accounts.service, sales.writer},
@@ -102,8 +103,8 @@ void server::start() {
   sales.writer.add_listener(watch.scheduler, journal_end);
   for (auto* const each :
        module_list{&accounts, &external_client, &trusted_client, &notify, &read_model, &abuse,
-                   &sales, &catalogs, &watch, &order_notices, &sign_in, &payments, &agencies, &jobs,
-                   &waiting_rooms, &realtime, &handlers, &drafts}) {
+                   &sales, &back_office, &catalogs, &watch, &order_notices, &sign_in, &payments,
+                   &agencies, &jobs, &waiting_rooms, &realtime, &handlers, &drafts}) {
     each->start();
   }
 }
@@ -112,9 +113,9 @@ void server::start() {
 // `accounts` submit commands to `sales`, and the last replies of `sales` still use `handlers`,
 // `agencies` and the read model.
 void server::stop() {
-  for (auto* const each :
-       module_list{&catalogs, &drafts, &realtime, &payments, &jobs, &watch, &abuse, &waiting_rooms,
-                   &agencies, &sign_in, &accounts, &sales, &order_notices, &notify, &handlers}) {
+  for (auto* const each : module_list{&catalogs, &drafts, &realtime, &payments, &jobs, &back_office,
+                                      &watch, &abuse, &waiting_rooms, &agencies, &sign_in,
+                                      &accounts, &sales, &order_notices, &notify, &handlers}) {
     each->stop();
   }
   agencies.close();
@@ -124,11 +125,13 @@ void server::stop() {
 }
 
 // The journal comes first, so that everybody whom it names is in the later copy of the accounts.
-// Only the outbox is earlier: it must hold no message about an order that the copy lacks.
+// Only the outbox and the back office are earlier: they must not refer to an order or a journal
+// position that the copy lacks.
 void server::copy_to(std::filesystem::path const& folder) {
   std::filesystem::create_directories(folder);
   copy_database(config.folder / "outbox.db", folder / "outbox.db");
-  for (auto* const each : module_list{&sales, &accounts, &waiting_rooms, &watch, &agencies}) {
+  for (auto* const each :
+       module_list{&back_office, &sales, &accounts, &waiting_rooms, &watch, &agencies}) {
     each->backup(folder);
   }
   copy_plain_files(config.folder, folder);

@@ -10,6 +10,7 @@
 #include "server/middleware/request_metrics.h"
 #include "server/wiring/agency_module.h"
 #include "server/wiring/api_module.h"
+#include "server/wiring/back_office_module.h"
 #include "server/wiring/catalog_module.h"
 #include "server/wiring/drafts_module.h"
 #include "server/wiring/identity_modules.h"
@@ -72,6 +73,7 @@ class server {
   notify_module notify;
   sales_module sales;
   read_model_module read_model;
+  back_office_module back_office;
   catalog_module catalogs;
   drafts_module drafts;
   abuse_module abuse;

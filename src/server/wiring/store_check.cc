@@ -211,7 +211,7 @@ store_manifest infer_manifest(std::filesystem::path const& folder, std::int32_t 
     return out;
   }
   for (auto const& s : kStores) {
-    if (is_required(s)) {
+    if (is_required(s) && (s.is_in_first_release || has_bytes(folder / s.name))) {
       out.stores.emplace(s.name, "");
     }
   }

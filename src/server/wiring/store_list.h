@@ -22,6 +22,7 @@ struct store {
   std::string_view name;  // relative to the data folder
   store_kind kind;
   std::string_view loss = {};  // what is gone when its loss is accepted
+  bool is_in_first_release = true;
 };
 
 // All stores. One that is not listed is neither checked, nor restored, nor in the backup of a
@@ -35,6 +36,8 @@ inline constexpr auto kStores = std::to_array<store>({
     {"outbox.db", store_kind::database, "unsent emails and notifications"},
     {"hall.db", store_kind::database, "waiting-room records"},
     {"watch.db", store_kind::database, "watch jobs"},
+    {"back_office.db", store_kind::database, "order notes, cash shifts and report schedules",
+     false},
     {"agency.db", store_kind::database, "agency offices, users, terminals, keys and prices"},
     {"host.db", store_kind::database, "agency booking records (PNRs)"},
     {"agency/bureau.db", store_kind::database, "parameters, results and schedules of agency tasks"},
@@ -42,6 +45,7 @@ inline constexpr auto kStores = std::to_array<store>({
     {"web_push.key", store_kind::key_file, "all Web Push subscriptions"},
     {"catalogue", store_kind::catalogue, "the timetable, fares and rules"},
     {"store.db", store_kind::read_model},
+    {"reporting.db", store_kind::read_model},
     {"jobs", store_kind::optional_file},
     {"quotas.toml", store_kind::optional_file},
     {"invoices.toml", store_kind::optional_file},

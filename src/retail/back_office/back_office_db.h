@@ -1,0 +1,47 @@
+#pragma once
+
+#include <filesystem>
+#include <mutex>
+#include <type_traits>
+
+#include "platform/db/sqlite.h"
+#include "platform/db/transaction.h"
+
+namespace chepiao {
+
+// The database of what staff record beside the journal (DIR/back_office.db): order notes, cash
+// shifts and report schedules. One connection, shared by turns. Any thread; every call blocks.
+class back_office_db {
+ public:
+  // Throws unusable_database, sqlite::error.
+  explicit back_office_db(std::filesystem::path const& data_folder);
+
+  // Returns `query(connection)`.
+  template <typename Query>
+  auto read(Query query) {
+    auto const lock = std::lock_guard{mutex_};
+    return query(db_);
+  }
+
+  // Returns `change(connection)` once its transaction is durable. An exception rolls it back; a
+  // returned refusal does not.
+  template <typename Change>
+  auto write(Change change) {
+    auto const lock = std::lock_guard{mutex_};
+    auto work = transaction{db_};
+    if constexpr (std::is_void_v<std::invoke_result_t<Change&, sqlite::connection&>>) {
+      change(db_);
+      work.commit();
+    } else {
+      auto out = change(db_);
+      work.commit();
+      return out;
+    }
+  }
+
+ private:
+  std::mutex mutex_;
+  sqlite::connection db_;
+};
+
+}  // namespace chepiao

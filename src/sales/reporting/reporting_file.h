@@ -1,0 +1,28 @@
+#pragma once
+
+#include <cstdint>
+#include <filesystem>
+#include <functional>
+#include <optional>
+#include <span>
+
+#include "platform/db/sqlite.h"
+#include "platform/journal/journal.h"
+#include "sales/reporting/reporting_fold.h"
+
+// The file of the reporting store, and its record of how far it has followed the journal.
+
+namespace chepiao {
+
+// Opens it for writing. A file that is unusable, has other tables than these folds define, or
+// followed another journal is replaced with an empty one.
+sqlite::connection open_reporting_file(
+    std::filesystem::path const&,
+    std::span<fold_definition const>,
+    std::function<std::optional<journal::position>(std::uint64_t)> const& row_at);
+
+// Only `seq` and `hash` are kept.
+journal::position reported_position(sqlite::connection&);
+void save_reported_position(sqlite::connection&, journal::position const&);
+
+}  // namespace chepiao
