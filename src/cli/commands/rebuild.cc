@@ -3,6 +3,7 @@
 #include "platform/journal/sqlite_log.h"
 #include "sales/event/record.h"
 #include "sales/read_model/order_store.h"
+#include "sales/reporting/reporting_file.h"
 #include "server/wiring/commands.h"
 #include "server/wiring/data_folder.h"
 #include "server/wiring/exit_code.h"
@@ -19,6 +20,7 @@ int rebuild(rebuild_arguments const& arguments) {
   }
   auto log = journal::sqlite_log{folder.path()};
   order_store::erase_files(folder.path());
+  erase_reporting_file(folder.path() / kReportingFile);  // the next start rebuilds it
   auto orders = order_store{folder.path()};
   auto batches = std::vector<order_store::batch>{};
   auto records = std::uint64_t{0};

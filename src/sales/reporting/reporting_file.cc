@@ -37,6 +37,12 @@ sqlite::connection open_with_tables(std::filesystem::path const& file, std::stri
 
 }  // namespace
 
+void erase_reporting_file(std::filesystem::path const& file) {
+  for (auto const* const tail : {"-wal", "-shm", ""}) {
+    std::filesystem::remove(file.string() + tail);
+  }
+}
+
 sqlite::connection open_reporting_file(
     std::filesystem::path const& file,
     std::span<fold_definition const> folds,
@@ -67,9 +73,7 @@ sqlite::connection open_reporting_file(
     reason = e.what();
   }
   spdlog::info("reports are rebuilt from the journal in the background: {}", reason);
-  for (auto const* const tail : {"-wal", "-shm", ""}) {
-    std::filesystem::remove(file.string() + tail);
-  }
+  erase_reporting_file(file);
   return open_with_tables(file, schema);
 }
 

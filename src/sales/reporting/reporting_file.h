@@ -14,6 +14,11 @@
 
 namespace chepiao {
 
+inline constexpr auto kReportingFile = "reporting.db";
+
+// Only while nobody has it open.
+void erase_reporting_file(std::filesystem::path const&);
+
 // Opens it for writing. A file that is unusable, has other tables than these folds define, or
 // followed another journal is replaced with an empty one.
 sqlite::connection open_reporting_file(

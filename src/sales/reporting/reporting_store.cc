@@ -26,7 +26,7 @@ constexpr auto kChunkBytes = std::size_t{128} << 10U;
 // Long transactions write each page once; short ones let a waiting reader in.
 constexpr auto kTransactionBytes = std::size_t{8} << 20U;
 constexpr auto kPollInterval = milliseconds{1000};
-constexpr auto kRetryInterval = milliseconds{5000};
+constexpr auto kRetryInterval = milliseconds{2000};
 constexpr auto kNiceness = 15;
 constexpr auto kIdleReadersMax = std::size_t{4};
 
@@ -142,7 +142,7 @@ reporting_store::reporting_store(
     std::filesystem::path const& data_folder,
     std::vector<fold_definition> definitions,
     std::function<std::optional<journal::position>(std::uint64_t)> const& row_at)
-    : impl_{std::make_unique<impl>(data_folder / "reporting.db", std::move(definitions), row_at)} {}
+    : impl_{std::make_unique<impl>(data_folder / kReportingFile, std::move(definitions), row_at)} {}
 
 reporting_store::~reporting_store() {
   stop();
