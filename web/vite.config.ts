@@ -1,12 +1,24 @@
 import { fileURLToPath } from 'node:url'
 import tailwindcss from '@tailwindcss/vite'
 import vue from '@vitejs/plugin-vue'
+import type { Plugin } from 'vite'
 import { defineConfig } from 'vitest/config'
 
 const backend = process.env.CHEPIAO_URL ?? 'http://127.0.0.1:8080'
 
+// The development server picks the entry page by path, as the program does.
+const consoleEntry: Plugin = {
+  name: 'console-entry',
+  configureServer(server) {
+    server.middlewares.use((request, _response, next) => {
+      if (/^\/console(\/[^.?]*)?(\?|$)/.test(request.url ?? '')) request.url = '/console.html'
+      next()
+    })
+  },
+}
+
 export default defineConfig({
-  plugins: [vue(), tailwindcss()],
+  plugins: [vue(), tailwindcss(), consoleEntry],
   resolve: { alias: { '@': fileURLToPath(new URL('./src', import.meta.url)) } },
   define: {
     __VUE_OPTIONS_API__: false,
@@ -15,7 +27,14 @@ export default defineConfig({
     __INTLIFY_PROD_DEVTOOLS__: false,
   },
   // Nothing is inlined: the program serves the application with `default-src 'self'`.
-  build: { assetsInlineLimit: 0, target: 'es2022' },
+  build: {
+    assetsInlineLimit: 0,
+    target: 'es2022',
+    reportCompressedSize: false,
+    // The charts are one chunk, which only pages with a chart load.
+    chunkSizeWarningLimit: 800,
+    rollupOptions: { input: ['index.html', 'console.html'] },
+  },
   server: { proxy: { '/api': backend } },
   test: {
     environment: 'jsdom',

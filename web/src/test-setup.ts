@@ -1,12 +1,17 @@
 import { afterEach } from 'vitest'
 import { config, enableAutoUnmount } from '@vue/test-utils'
+import { addConsoleMessages } from '@/console/i18n'
 import { i18n, setLocale } from '@/i18n'
 
 config.global.plugins = [i18n]
+addConsoleMessages()
 setLocale('en')
 
 // jsdom knows the element but not how to open it.
 HTMLDialogElement.prototype.showModal = function () {
   this.open = true
+}
+HTMLDialogElement.prototype.close = function () {
+  this.open = false
 }
 enableAutoUnmount(afterEach)

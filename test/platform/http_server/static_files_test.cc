@@ -11,8 +11,9 @@ namespace {
 
 using chepiao::test::header_list;
 
-constexpr auto kFiles = std::array<asset, 3>{{
+constexpr auto kFiles = std::array<asset, 4>{{
     {"/assets/app-1a2b.js", "text/javascript; charset=utf-8", "\"a\"", "let plain", "zipped"},
+    {"/console.html", "text/html; charset=utf-8", "\"c\"", "<console>", ""},
     {"/favicon.svg", "image/svg+xml", "\"f\"", "<svg/>", ""},
     {"/index.html", "text/html; charset=utf-8", "\"i\"", "<html>", "zip"},
 }};
@@ -65,6 +66,22 @@ TEST_F(files, are_not_sent_twice) {
     EXPECT_FALSE(answer.header("content-length")) << known;
   }
   EXPECT_EQ(get("/", {{"If-None-Match", "\"old\""}}).status, 200);
+}
+
+TEST_F(files, give_another_application_the_paths_under_its_name) {
+  for (auto const* path : {"/console", "/console/", "/console/orders/1"}) {
+    EXPECT_EQ(get(path, kBrowser).body, "<console>") << path;
+  }
+  EXPECT_EQ(get("/consoles", kBrowser).body, "<html>");
+  EXPECT_EQ(get("/orders/console", kBrowser).body, "<html>");
+}
+
+TEST_F(files, let_only_the_console_run_web_assembly) {
+  auto const allows = [&](std::string const& path) {
+    return get(path, kBrowser).header("content-security-policy").value().contains("wasm");
+  };
+  EXPECT_TRUE(allows("/console/gate"));
+  EXPECT_FALSE(allows("/"));
 }
 
 TEST_F(files, send_the_page_for_the_applications_own_addresses) {

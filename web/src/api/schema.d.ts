@@ -1063,6 +1063,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/admin/catalog/drafts/{draft}/diagram": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the time-distance diagram of a line
+         * @description The line is given by a service, or by two stations.
+         */
+        get: operations["getDraftDiagram"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/admin/catalog/drafts/{draft}/difference": {
         parameters: {
             query?: never;
@@ -1074,6 +1094,26 @@ export interface paths {
         get: operations["getDraftDifference"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/catalog/drafts/{draft}/edits": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Edit several entities of a draft at once
+         * @description Makes all of the edits, in order, or none. The refusal of an edit has its position in `index`.
+         */
+        post: operations["editDraftEntities"];
         delete?: never;
         options?: never;
         head?: never;
@@ -1118,6 +1158,46 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/admin/catalog/drafts/{draft}/price-test": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Price a journey in a draft and in the catalog in force
+         * @description Uses the fare code of real sales, and sells nothing. It also gives the cost of a refund, and of a change to the same service on another day.
+         */
+        get: operations["testPrice"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/catalog/drafts/{draft}/services/{key}/fares": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the fares between the stations of a service
+         * @description For one class, and the first 60 stations.
+         */
+        get: operations["getFareMatrix"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/admin/catalog/drafts/{draft}/services/{key}/stops": {
         parameters: {
             query?: never;
@@ -1150,6 +1230,70 @@ export interface paths {
         post?: never;
         /** Delete a stop in a draft */
         delete: operations["deleteDraftStop"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/catalog/drafts/{draft}/station-matches": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Find the stations of a draft by name
+         * @description Matches whole codes and names, in any case and width.
+         */
+        get: operations["matchDraftStations"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/catalog/settings": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the settings with their defaults and bounds
+         * @description The operator's details, invoice terms and selling settings of the catalog in force.
+         */
+        get: operations["getOperatorSettings"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        /**
+         * Change settings
+         * @description Activates a catalog version that differs only in these settings. Drafts are not touched. A refused value is `invalid_field`, with the name of its setting in `field`.
+         */
+        patch: operations["changeOperatorSettings"];
+        trace?: never;
+    };
+    "/api/v1/admin/catalog/settings/history": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the changes of settings
+         * @description Newest first, including those that drafts, imports and rollbacks made.
+         */
+        get: operations["getSettingsHistory"];
+        put?: never;
+        post?: never;
+        delete?: never;
         options?: never;
         head?: never;
         patch?: never;
@@ -5205,6 +5349,40 @@ export interface components {
             /** @description Its numbers as they were sold: `D48/D49`. */
             train: string;
         };
+        CatalogDiagram: {
+            /** Format: date */
+            date: string;
+            /**
+             * @description The unit of `position`. A line without distances is measured in running time.
+             * @enum {string}
+             */
+            scale: "metres" | "seconds";
+            stations: {
+                code: string;
+                name: string;
+                position: number;
+            }[];
+            /** @description Including those that are not listed. */
+            total: number;
+            trains: {
+                /**
+                 * Format: date
+                 * @description The day on which it starts.
+                 */
+                date: string;
+                /** @enum {string} */
+                direction: "outbound" | "inbound";
+                /** @description Its key. */
+                service: string;
+                stops: {
+                    /** @description Seconds from the start of the diagram's day, in the operator's zone. */
+                    arrive: number;
+                    depart: number;
+                    station: string;
+                }[];
+                train: string;
+            }[];
+        };
         CatalogDifference: {
             fares: components["schemas"]["CatalogChanges"];
             formations: components["schemas"]["CatalogChanges"];
@@ -5284,7 +5462,7 @@ export interface components {
              * @description `upgrade` is the catalog that release 0.1.0 left.
              * @enum {string}
              */
-            source: "upgrade" | "import" | "draft" | "rollback" | "forecast";
+            source: "upgrade" | "import" | "draft" | "rollback" | "forecast" | "settings";
         };
         Challenge: {
             /** Format: date-time */
@@ -5518,10 +5696,7 @@ export interface components {
             } | null;
             feed: {
                 format: string;
-                /** @description As `chepiao import --json` prints it. Only in the answer of `getDraft`. */
-                report?: {
-                    [key: string]: unknown;
-                };
+                report?: components["schemas"]["ImportReport"];
             } | null;
             id: string;
             name: string;
@@ -5590,12 +5765,24 @@ export interface components {
             weekdays?: number[];
         };
         DraftChange: {
+            /** @description The entity with the edit; null if it is deleted. */
+            after: {
+                [key: string]: unknown;
+            } | null;
+            /** @description The entity without the edit; null if there is none. */
+            before: {
+                [key: string]: unknown;
+            } | null;
             collection: components["schemas"]["DraftCollection"];
             /** @description Another version has changed the entity since. */
             conflict: boolean;
             /** @enum {string} */
             edit: "added" | "changed" | "removed";
             key: string;
+            /** @description The names of the stations that it refers to, by code. */
+            station_names: {
+                [key: string]: string;
+            };
         };
         /** @description `classes/{code}` */
         DraftClass: {
@@ -5624,7 +5811,7 @@ export interface components {
             type?: string;
         };
         /** @enum {string} */
-        DraftCollection: "network" | "stations" | "transfer-times" | "sale-times" | "classes" | "coach-layouts" | "formations" | "formation-rules" | "calendars" | "services" | "departures" | "fare-settings" | "fares" | "rates" | "discounts" | "areas" | "area-fares" | "bands" | "festivals" | "rule-sets" | "quotas" | "invoice-terms" | "selling-settings";
+        DraftCollection: "network" | "stations" | "transfer-times" | "sale-times" | "classes" | "coach-layouts" | "formations" | "formation-rules" | "calendars" | "services" | "departures" | "fare-settings" | "fares" | "rates" | "discounts" | "areas" | "area-fares" | "bands" | "festivals" | "rule-sets" | "quotas" | "invoice-terms" | "selling-settings" | "fare-rules";
         /** @description `departures/{departure_id}` or `departures/{service},{date}`. What is left out is as in the service. */
         DraftDeparture: {
             /** Format: date */
@@ -5640,12 +5827,25 @@ export interface components {
             percent: number;
             type?: string;
         };
+        DraftEdit: {
+            collection: components["schemas"]["DraftCollection"];
+            /** @description Required if the entity exists. */
+            etag?: string;
+            /** @description As in a path; none for a document. */
+            key?: string;
+            /** @description Null deletes the entity. */
+            value: components["schemas"]["DraftValue"] | null;
+        };
         DraftEntity: components["schemas"]["DraftValue"] & {
             /** @description `added`, `changed` or `removed` if the draft has edited it. */
             edit: string | null;
             etag: string;
             /** @description For its path. */
             key: string;
+            /** @description The names of the stations that it refers to, by code. */
+            station_names?: {
+                [key: string]: string;
+            };
         };
         DraftEntityName: {
             collection: components["schemas"]["DraftCollection"];
@@ -5660,9 +5860,70 @@ export interface components {
             kind?: string | null;
             to?: string;
         };
+        /** @description `fare-rules`, with the keys of fares.toml. */
+        DraftFareRules: {
+            executed?: {
+                cap_percent?: number;
+                floor_percent?: number;
+                rounding?: components["schemas"]["Rounding"];
+            };
+            multiplier?: {
+                classes?: string[];
+                days_ahead?: {
+                    from?: number;
+                    /** @description Exclusive. */
+                    until?: number;
+                };
+                departs?: {
+                    from: string;
+                    until: string;
+                };
+                group: string;
+                kinds?: string[];
+                load_permille?: {
+                    from?: number;
+                    /** @description Exclusive. */
+                    until?: number;
+                };
+                name?: string;
+                numbers?: string[];
+                /** @enum {string} */
+                on?: "executed" | "public";
+                permille: number;
+                travel?: {
+                    /** Format: date */
+                    from: string;
+                    /** Format: date */
+                    until: string;
+                }[];
+                /** @description Digits; 1 is Monday. */
+                weekdays?: string;
+            }[];
+            passenger_rule?: {
+                /** @enum {string} */
+                base?: "public" | "executed";
+                cap_percent?: number;
+                classes?: string[];
+                floor_percent?: number;
+                kinds?: string[];
+                parts?: {
+                    [key: string]: number;
+                };
+                percent?: number;
+                rounding?: components["schemas"]["Rounding"];
+                /** @enum {string} */
+                type: "adult" | "child" | "student" | "disabled";
+                /** Format: date */
+                valid_from?: string;
+                /** Format: date */
+                valid_until?: string;
+            }[];
+        };
         /** @description `fare-settings` */
         DraftFareSettings: {
             assumed?: boolean;
+            /** @description The imported area fares that depend on routes or times. They apply, but are not listed. */
+            readonly conditional_fares?: number;
             rounding_step: number;
         };
         /** @description `festivals/{name}` */
@@ -5699,6 +5960,35 @@ export interface components {
             url?: string | null;
             zone: string;
         };
+        /** @description `quotas`, with the keys of quotas.toml. */
+        DraftQuotas: {
+            channels?: string[];
+            plan?: {
+                /** Format: date */
+                from?: string;
+                kind?: string;
+                name: string;
+                number?: string;
+                /** @enum {string} */
+                policy?: "first_come" | "bid_prices";
+                protect?: {
+                    boards_at?: string[];
+                    channels?: string[];
+                    class?: string;
+                    min_segments?: number;
+                    part?: string[];
+                    percent?: number;
+                    release?: {
+                        hours: number;
+                        left_percent: number;
+                    }[];
+                    seats?: number;
+                }[];
+                /** Format: date */
+                until?: string;
+                version: number;
+            }[];
+        };
         /** @description `rates/{class}[,{kind}]` */
         DraftRate: {
             class?: string;
@@ -5706,6 +5996,87 @@ export interface components {
             /** @description In minor units. */
             minimum?: number;
             minor_per_1000_km: number;
+        };
+        /** @description `rule-sets/{id}`, with the keys of a set in rules.toml. */
+        DraftRuleSet: {
+            /** @description Absent: no changes. */
+            change?: {
+                /** @enum {string} */
+                after_departure?: "refused" | "until_day_ends";
+                /** @enum {string} */
+                boarding_station?: "kept" | "free";
+                /** @enum {string} */
+                cheaper?: "whole" | "by_refund_tiers";
+                /** @enum {string} */
+                destination?: "kept" | "free";
+                /** @description Before departure: `8d`, `48h` or `30min`. */
+                destination_at_least?: string;
+                /** @description In minor units. */
+                difference_minimum?: number;
+                difference_percent_departed?: number;
+                festival?: string;
+                /** @description The deadline before departure: `2h` or `30min`. */
+                last_moment?: string;
+                last_moment_from?: {
+                    last_moment?: string;
+                    stations: string[];
+                }[];
+                rounding?: components["schemas"]["Rounding"];
+                /** @description Before departure: `8d`, `48h` or `30min`. */
+                stain_at_least?: string;
+                tiers?: {
+                    /** @description Before departure: `8d`, `48h` or `30min`. */
+                    at_least?: string;
+                    /** @enum {string} */
+                    base?: "lower" | "old" | "difference";
+                    percent: number;
+                    /** @enum {string} */
+                    to_day?: "any" | "not_later" | "later";
+                    /** @enum {string} */
+                    when?: "before_departure" | "after_departure";
+                }[];
+                /** @enum {string} */
+                times?: "once" | "never" | "any";
+            };
+            channel?: string;
+            id?: string | number;
+            kinds?: string[];
+            name: string;
+            numbers?: string[];
+            pairs?: {
+                ends: string[];
+            }[];
+            /** @description Absent: no refunds. */
+            refund?: {
+                /** @enum {string} */
+                changed_tickets?: "allowed" | "refused";
+                /** @enum {string} */
+                days_are?: "hours" | "calendar";
+                eight_day_stain_percent?: number;
+                festival_stain_percent?: number;
+                /** @description The deadline before departure: `2h` or `30min`. */
+                last_moment?: string;
+                last_moment_from?: {
+                    last_moment?: string;
+                    stations: string[];
+                }[];
+                /** @description In minor units. */
+                minimum?: number;
+                rounding?: components["schemas"]["Rounding"];
+                tiers?: {
+                    /** @description Before departure: `8d`, `48h` or `30min`. */
+                    at_least: string;
+                    percent: number;
+                }[];
+            };
+            stations?: string[];
+            /**
+             * Format: date
+             * @description The first day of sale.
+             */
+            valid_from: string;
+            /** Format: date */
+            valid_until?: string;
         };
         /** @description `sale-times/{station}` */
         DraftSaleTime: {
@@ -5760,7 +6131,7 @@ export interface components {
             etag: string;
             stops: components["schemas"]["DraftStop"][];
         };
-        /** @description `rule-sets/{id}`, `quotas`, `invoice-terms` and `selling-settings` have the keys of their TOML files, with dates as texts. */
+        /** @description `invoice-terms` and `selling-settings` have the keys of their TOML files, with dates as texts. */
         DraftTomlDocument: {
             [key: string]: unknown;
         };
@@ -5772,7 +6143,7 @@ export interface components {
             to?: string;
         };
         /** @description The fields of an entity, by collection. Those of its key may be left out. */
-        DraftValue: components["schemas"]["DraftNetwork"] | components["schemas"]["DraftStation"] | components["schemas"]["DraftTransferTime"] | components["schemas"]["DraftSaleTime"] | components["schemas"]["DraftClass"] | components["schemas"]["DraftCoachLayout"] | components["schemas"]["DraftFormation"] | components["schemas"]["DraftFormationRules"] | components["schemas"]["DraftCalendar"] | components["schemas"]["DraftService"] | components["schemas"]["DraftDeparture"] | components["schemas"]["DraftFareSettings"] | components["schemas"]["DraftFare"] | components["schemas"]["DraftRate"] | components["schemas"]["DraftDiscount"] | components["schemas"]["DraftArea"] | components["schemas"]["DraftAreaFare"] | components["schemas"]["DraftBands"] | components["schemas"]["DraftFestival"] | components["schemas"]["DraftTomlDocument"];
+        DraftValue: components["schemas"]["DraftNetwork"] | components["schemas"]["DraftStation"] | components["schemas"]["DraftTransferTime"] | components["schemas"]["DraftSaleTime"] | components["schemas"]["DraftClass"] | components["schemas"]["DraftCoachLayout"] | components["schemas"]["DraftFormation"] | components["schemas"]["DraftFormationRules"] | components["schemas"]["DraftCalendar"] | components["schemas"]["DraftService"] | components["schemas"]["DraftDeparture"] | components["schemas"]["DraftFareSettings"] | components["schemas"]["DraftFare"] | components["schemas"]["DraftRate"] | components["schemas"]["DraftDiscount"] | components["schemas"]["DraftArea"] | components["schemas"]["DraftAreaFare"] | components["schemas"]["DraftBands"] | components["schemas"]["DraftFestival"] | components["schemas"]["DraftTomlDocument"] | components["schemas"]["DraftFareRules"] | components["schemas"]["DraftRuleSet"] | components["schemas"]["DraftQuotas"];
         EmailWish: {
             /** @description Another address. */
             email?: string;
@@ -5867,6 +6238,39 @@ export interface components {
             /** @description otpauth://, to be scanned. */
             uri: string;
         };
+        FareMatrix: {
+            class: string;
+            classes: string[];
+            /** @description The entities of `fares` between these stations, in both directions. */
+            fares: (components["schemas"]["DraftFare"] & {
+                edit: string | null;
+                etag: string;
+                from: string;
+                key: string;
+                to: string;
+            })[];
+            /** @description How many of them, from the first, `fares` and `prices` cover. */
+            priced_stations: number;
+            /** @description The adult price before multipliers, in the direction of travel, where there is one. */
+            prices: {
+                /** @description In minor units. */
+                amount: number;
+                from: string;
+                /** @description Of a fare for one kind of service. */
+                kind: string | null;
+                /** @enum {string} */
+                source: "fare" | "area" | "band" | "rate";
+                to: string;
+            }[];
+            service: string;
+            service_kind: string | null;
+            /** @description In the order of the first call at each. */
+            stations: {
+                code: string;
+                name: string;
+                name_en: string | null;
+            }[];
+        };
         Farewell: {
             password: string;
             /** @description Typed once more. */
@@ -5926,6 +6330,43 @@ export interface components {
             page: number;
             pages: number;
             text: string;
+        };
+        ImportFinding: {
+            detail: string;
+            file: string;
+            /** @description From 1; 0 is the whole file. */
+            line: number;
+            reason: string;
+            remedy?: string;
+            remedy_zh?: string;
+        };
+        /** @description What an import read. Each list has its first 100 findings, and one of every further reason. */
+        ImportReport: {
+            departures: number;
+            encodings: {
+                [key: string]: string;
+            };
+            fares_assumed: boolean;
+            findings: components["schemas"]["ImportFinding"][];
+            formations_assumed: boolean;
+            ignored: number;
+            ignored_reasons: {
+                [key: string]: number;
+            };
+            ignored_rows: components["schemas"]["ImportFinding"][];
+            notes: components["schemas"]["ImportFinding"][];
+            reasons: {
+                [key: string]: number;
+            };
+            rejected: number;
+            repaired: number;
+            rows_read: {
+                [key: string]: number;
+            };
+            runs: number;
+            services: number;
+            stop_times: number;
+            stops: number;
         };
         InvoiceBuyer: {
             address?: string;
@@ -6573,6 +7014,46 @@ export interface components {
              */
             used_at: string;
         };
+        OperatorSetting: {
+            choices?: {
+                title: {
+                    en: string;
+                    zh: string;
+                };
+                value: string;
+            }[];
+            default: components["schemas"]["SettingValue"];
+            /** @description What the server uses. */
+            effective: components["schemas"]["SettingValue"];
+            /** @enum {string} */
+            group: "operator" | "invoices" | "sales" | "accounts" | "connections" | "disruptions";
+            help: {
+                en: string;
+                zh: string;
+            };
+            /** @description Of tax rates, in thousandths. */
+            max?: number;
+            min?: number;
+            name: string;
+            /** @description The flag or file that takes precedence in this run, such as `--hold-seconds`. */
+            overridden_by: string | null;
+            title: {
+                en: string;
+                zh: string;
+            };
+            /** @enum {string} */
+            type: "text" | "url" | "currency" | "zone" | "country" | "tax_rates" | "integer" | "choice";
+            /** @enum {string} */
+            unit?: "seconds" | "minutes" | "hours" | "days" | "percent";
+            /** @description In the catalog. */
+            value: components["schemas"]["SettingValue"];
+        };
+        OperatorSettings: {
+            etag: string;
+            settings: components["schemas"]["OperatorSetting"][];
+            /** @description The catalog version in force. */
+            version: number;
+        };
         Order: {
             /**
              * Format: date-time
@@ -6815,6 +7296,81 @@ export interface components {
             name: string;
             name_en: string;
         };
+        /** @description One step in the calculation of a price. */
+        PriceStep: {
+            /** @description The price after this step. */
+            amount: number;
+            /** @enum {string} */
+            base?: "public" | "executed";
+            from_area?: string | null;
+            /** @description The kind of service that the row is for. */
+            kind?: string | null;
+            km_from?: number;
+            km_to?: number;
+            minimum?: number;
+            minor_per_1000_km?: number;
+            multipliers?: {
+                group: string;
+                name: string | null;
+                permille: number;
+            }[];
+            percent?: number;
+            rounding_step?: number;
+            /** @enum {string} */
+            step: "fare" | "area" | "band" | "rate" | "public_multipliers" | "multipliers" | "floor" | "cap" | "passenger_area" | "passenger_rule" | "discount";
+            to_area?: string | null;
+        };
+        PriceTest: {
+            /** @description Null for `in-force`. */
+            draft: components["schemas"]["PriceTestResult"] | null;
+            in_force: components["schemas"]["PriceTestResult"];
+            /** @description The version in force. */
+            version: number;
+        };
+        PriceTestResult: {
+            currency: string;
+            /** @description The decimals of the amounts, which are in minor units. */
+            exponent: number;
+            /** @description Why there is no ticket: `unknown_service`, `not_served`, `no_class` or `no_fare`. */
+            refusal: string | null;
+            ticket: {
+                adult_price: number;
+                assumed: boolean;
+                /**
+                 * Format: date-time
+                 * @description Of the refund or change.
+                 */
+                at: string;
+                change: {
+                    fee?: number;
+                    /** @description Of the new ticket. */
+                    price?: number;
+                    /** @description An error code. */
+                    refusal: string | null;
+                    /** @description Negative if money is returned. */
+                    to_pay?: number;
+                };
+                /** Format: date-time */
+                departs_at: string;
+                distance_m: number | null;
+                /** @description What this passenger pays. */
+                price: number;
+                public_price: number;
+                refund: {
+                    fee?: number;
+                    /** @description An error code. */
+                    refusal: string | null;
+                    returned?: number;
+                };
+                rule_set: {
+                    id: number;
+                    name: string;
+                };
+                /** @description Whether the service runs on that day. */
+                runs: boolean;
+                steps: components["schemas"]["PriceStep"][];
+            } | null;
+        };
         /** @description RFC 9457 problem details. */
         Problem: {
             /**
@@ -7004,6 +7560,12 @@ export interface components {
         Roles: {
             permissions: components["schemas"]["Permission"][];
             roles: components["schemas"]["Role"][];
+        };
+        Rounding: {
+            /** @enum {string} */
+            mode?: "half_up" | "down" | "up";
+            /** @description In minor units. */
+            step: number;
         };
         Sale: {
             account_age_hours: number;
@@ -7207,6 +7769,25 @@ export interface components {
             /** @description The operator's time zone. */
             zone: string;
         };
+        SettingsHistoryEntry: {
+            /** Format: date-time */
+            at: string;
+            author: string | null;
+            changes: {
+                after: components["schemas"]["SettingValue"];
+                before: components["schemas"]["SettingValue"];
+                name: string;
+            }[];
+            comment: string;
+            /** @description As in `CatalogVersion`. Null if an earlier version, which is no longer kept, may have made the changes. */
+            source: string | null;
+            version: number;
+        };
+        SettingValue: string | number | {
+            /** Format: date */
+            from: string;
+            permille: number;
+        }[] | null;
         ShortenRun: {
             /** @description The first station it still calls at, by code or name. */
             from: string;
@@ -7303,6 +7884,16 @@ export interface components {
             name_en: string;
             /** @description Pinyin, or the lower-case name. */
             pinyin: string;
+        };
+        StationMatch: {
+            /** @description As it was given. */
+            name: string;
+            /** @description Empty if the name is unknown; several if it is ambiguous. */
+            stations: {
+                city: string | null;
+                code: string;
+                name: string;
+            }[];
         };
         StationRef: {
             /** @description Unique station code. */
@@ -7767,7 +8358,7 @@ export interface components {
         DepartureId: string;
         /** @description A kind of entity, or a document. */
         DraftCollection: components["schemas"]["DraftCollection"];
-        /** @description The id of a draft. */
+        /** @description The id of a draft. For reading entities, `in-force` stands for the catalog in force. */
         DraftId: string;
         /** @description The parts of the key, joined by commas. A comma, slash, backslash or tilde within a part is written as `~2C`, `~2F`, `~5C` or `~7E`. */
         DraftKey: string;
@@ -9966,7 +10557,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description The id of a draft. */
+                /** @description The id of a draft. For reading entities, `in-force` stands for the catalog in force. */
                 draft: components["parameters"]["DraftId"];
             };
             cookie?: never;
@@ -9998,7 +10589,7 @@ export interface operations {
                 "If-Match"?: components["parameters"]["IfMatch"];
             };
             path: {
-                /** @description The id of a draft. */
+                /** @description The id of a draft. For reading entities, `in-force` stands for the catalog in force. */
                 draft: components["parameters"]["DraftId"];
             };
             cookie?: never;
@@ -10031,7 +10622,7 @@ export interface operations {
                 "If-Match"?: components["parameters"]["IfMatch"];
             };
             path: {
-                /** @description The id of a draft. */
+                /** @description The id of a draft. For reading entities, `in-force` stands for the catalog in force. */
                 draft: components["parameters"]["DraftId"];
             };
             cookie?: never;
@@ -10070,18 +10661,26 @@ export interface operations {
     getDraftCollection: {
         parameters: {
             query?: {
+                /** @description The `next_cursor` of the page before. It replaces `offset`. */
+                cursor?: string;
+                /** @description Only items that the draft has edited. */
+                edited?: boolean;
                 /** @description Items to return. */
                 limit?: number;
                 /** @description Items to skip. */
                 offset?: number;
                 /** @description Only items whose key or names contain this text. */
                 q?: string;
+                /** @description A field to sort by, with `-` before it for descending order. A path such as `stops.depart` takes the first value. Default: the key. */
+                sort?: string;
+                /** @description `field:value`: only items with this value, such as `stops.station:LIS`. */
+                where?: string;
             };
             header?: never;
             path: {
                 /** @description A kind of entity, or a document. */
                 collection: components["parameters"]["DraftCollection"];
-                /** @description The id of a draft. */
+                /** @description The id of a draft. For reading entities, `in-force` stands for the catalog in force. */
                 draft: components["parameters"]["DraftId"];
             };
             cookie?: never;
@@ -10096,6 +10695,7 @@ export interface operations {
                 content: {
                     "application/json": {
                         items: components["schemas"]["DraftEntity"][];
+                        next_cursor?: string | null;
                         total: number;
                     } | components["schemas"]["DraftEntity"];
                 };
@@ -10118,7 +10718,7 @@ export interface operations {
             path: {
                 /** @description A kind of entity, or a document. */
                 collection: components["parameters"]["DraftCollection"];
-                /** @description The id of a draft. */
+                /** @description The id of a draft. For reading entities, `in-force` stands for the catalog in force. */
                 draft: components["parameters"]["DraftId"];
             };
             cookie?: never;
@@ -10158,7 +10758,7 @@ export interface operations {
             path: {
                 /** @description A kind of entity, or a document. */
                 collection: components["parameters"]["DraftCollection"];
-                /** @description The id of a draft. */
+                /** @description The id of a draft. For reading entities, `in-force` stands for the catalog in force. */
                 draft: components["parameters"]["DraftId"];
                 /** @description The parts of the key, joined by commas. A comma, slash, backslash or tilde within a part is written as `~2C`, `~2F`, `~5C` or `~7E`. */
                 key: components["parameters"]["DraftKey"];
@@ -10194,7 +10794,7 @@ export interface operations {
             path: {
                 /** @description A kind of entity, or a document. */
                 collection: components["parameters"]["DraftCollection"];
-                /** @description The id of a draft. */
+                /** @description The id of a draft. For reading entities, `in-force` stands for the catalog in force. */
                 draft: components["parameters"]["DraftId"];
                 /** @description The parts of the key, joined by commas. A comma, slash, backslash or tilde within a part is written as `~2C`, `~2F`, `~5C` or `~7E`. */
                 key: components["parameters"]["DraftKey"];
@@ -10248,7 +10848,7 @@ export interface operations {
             path: {
                 /** @description A kind of entity, or a document. */
                 collection: components["parameters"]["DraftCollection"];
-                /** @description The id of a draft. */
+                /** @description The id of a draft. For reading entities, `in-force` stands for the catalog in force. */
                 draft: components["parameters"]["DraftId"];
                 /** @description The parts of the key, joined by commas. A comma, slash, backslash or tilde within a part is written as `~2C`, `~2F`, `~5C` or `~7E`. */
                 key: components["parameters"]["DraftKey"];
@@ -10280,7 +10880,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description The id of a draft. */
+                /** @description The id of a draft. For reading entities, `in-force` stands for the catalog in force. */
                 draft: components["parameters"]["DraftId"];
             };
             cookie?: never;
@@ -10339,7 +10939,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description The id of a draft. */
+                /** @description The id of a draft. For reading entities, `in-force` stands for the catalog in force. */
                 draft: components["parameters"]["DraftId"];
             };
             cookie?: never;
@@ -10365,6 +10965,8 @@ export interface operations {
     listDraftChanges: {
         parameters: {
             query?: {
+                /** @description The `next_cursor` of the page before. It replaces `offset`. */
+                cursor?: string;
                 /** @description Items to return. */
                 limit?: number;
                 /** @description Items to skip. */
@@ -10374,7 +10976,7 @@ export interface operations {
             };
             header?: never;
             path: {
-                /** @description The id of a draft. */
+                /** @description The id of a draft. For reading entities, `in-force` stands for the catalog in force. */
                 draft: components["parameters"]["DraftId"];
             };
             cookie?: never;
@@ -10389,6 +10991,7 @@ export interface operations {
                 content: {
                     "application/json": {
                         items: components["schemas"]["DraftChange"][];
+                        next_cursor?: string | null;
                         total: number;
                     };
                 };
@@ -10414,7 +11017,7 @@ export interface operations {
                 "If-Match"?: components["parameters"]["IfMatch"];
             };
             path: {
-                /** @description The id of a draft. */
+                /** @description The id of a draft. For reading entities, `in-force` stands for the catalog in force. */
                 draft: components["parameters"]["DraftId"];
             };
             cookie?: never;
@@ -10439,12 +11042,50 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    getDraftDiagram: {
+        parameters: {
+            query?: {
+                /** @description Default: today. */
+                date?: string;
+                /** @description The code of the first station. */
+                from?: string;
+                /** @description The key of a service. */
+                service?: string;
+                /** @description The code of the last station. */
+                to?: string;
+            };
+            header?: never;
+            path: {
+                /** @description The id of a draft. For reading entities, `in-force` stands for the catalog in force. */
+                draft: components["parameters"]["DraftId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CatalogDiagram"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     getDraftDifference: {
         parameters: {
             query?: never;
             header?: never;
             path: {
-                /** @description The id of a draft. */
+                /** @description The id of a draft. For reading entities, `in-force` stands for the catalog in force. */
                 draft: components["parameters"]["DraftId"];
             };
             cookie?: never;
@@ -10473,6 +11114,50 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    editDraftEntities: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The id of a draft. For reading entities, `in-force` stands for the catalog in force. */
+                draft: components["parameters"]["DraftId"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    edits: components["schemas"]["DraftEdit"][];
+                };
+            };
+        };
+        responses: {
+            /** @description OK. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description The entity of each edit, or null if it is gone. */
+                        items: (components["schemas"]["DraftEntity"] | null)[];
+                        revision: number;
+                    };
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            428: components["responses"]["PreconditionRequired"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     uploadDraftFeed: {
         parameters: {
             query?: {
@@ -10486,7 +11171,7 @@ export interface operations {
                 "If-Match"?: components["parameters"]["IfMatch"];
             };
             path: {
-                /** @description The id of a draft. */
+                /** @description The id of a draft. For reading entities, `in-force` stands for the catalog in force. */
                 draft: components["parameters"]["DraftId"];
             };
             cookie?: never;
@@ -10526,7 +11211,7 @@ export interface operations {
                 "If-Match"?: components["parameters"]["IfMatch"];
             };
             path: {
-                /** @description The id of a draft. */
+                /** @description The id of a draft. For reading entities, `in-force` stands for the catalog in force. */
                 draft: components["parameters"]["DraftId"];
             };
             cookie?: never;
@@ -10556,7 +11241,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description The id of a draft. */
+                /** @description The id of a draft. For reading entities, `in-force` stands for the catalog in force. */
                 draft: components["parameters"]["DraftId"];
             };
             cookie?: never;
@@ -10587,12 +11272,102 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    testPrice: {
+        parameters: {
+            query: {
+                /** @description Default: the dearest. */
+                berth?: "lower" | "middle" | "upper";
+                /** @description The day to change to. Default: the day after `date`. */
+                change_date?: string;
+                /** @description A class code. */
+                class: string;
+                /** @description The day on which the service leaves its first stop. */
+                date: string;
+                /** @description A station code. */
+                from: string;
+                /** @description The sold share of the class. */
+                load_permille?: number;
+                /** @description When the ticket is refunded or changed, in minutes before departure. Default: now. */
+                minutes_before?: number;
+                /** @description A service's key, or a train number. */
+                service: string;
+                /** @description The day of sale. Default: today. */
+                sold_on?: string;
+                /** @description A station code. */
+                to: string;
+                /** @description The passenger type. Default: adult. */
+                type?: "adult" | "child" | "student" | "disabled";
+            };
+            header?: never;
+            path: {
+                /** @description The id of a draft. For reading entities, `in-force` stands for the catalog in force. */
+                draft: components["parameters"]["DraftId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PriceTest"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getFareMatrix: {
+        parameters: {
+            query?: {
+                /** @description A class code. Default: the class with the most places. */
+                class?: string;
+                /** @description `fares` has the entities for this kind of service. Default: those for any kind. */
+                kind?: string;
+            };
+            header?: never;
+            path: {
+                /** @description The id of a draft. For reading entities, `in-force` stands for the catalog in force. */
+                draft: components["parameters"]["DraftId"];
+                /** @description The parts of the key, joined by commas. A comma, slash, backslash or tilde within a part is written as `~2C`, `~2F`, `~5C` or `~7E`. */
+                key: components["parameters"]["DraftKey"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FareMatrix"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     getDraftStops: {
         parameters: {
             query?: never;
             header?: never;
             path: {
-                /** @description The id of a draft. */
+                /** @description The id of a draft. For reading entities, `in-force` stands for the catalog in force. */
                 draft: components["parameters"]["DraftId"];
                 /** @description The parts of the key, joined by commas. A comma, slash, backslash or tilde within a part is written as `~2C`, `~2F`, `~5C` or `~7E`. */
                 key: components["parameters"]["DraftKey"];
@@ -10626,7 +11401,7 @@ export interface operations {
                 "If-Match"?: components["parameters"]["IfMatch"];
             };
             path: {
-                /** @description The id of a draft. */
+                /** @description The id of a draft. For reading entities, `in-force` stands for the catalog in force. */
                 draft: components["parameters"]["DraftId"];
                 /** @description The parts of the key, joined by commas. A comma, slash, backslash or tilde within a part is written as `~2C`, `~2F`, `~5C` or `~7E`. */
                 key: components["parameters"]["DraftKey"];
@@ -10674,7 +11449,7 @@ export interface operations {
                 "If-Match"?: components["parameters"]["IfMatch"];
             };
             path: {
-                /** @description The id of a draft. */
+                /** @description The id of a draft. For reading entities, `in-force` stands for the catalog in force. */
                 draft: components["parameters"]["DraftId"];
                 /** @description The parts of the key, joined by commas. A comma, slash, backslash or tilde within a part is written as `~2C`, `~2F`, `~5C` or `~7E`. */
                 key: components["parameters"]["DraftKey"];
@@ -10717,7 +11492,7 @@ export interface operations {
                 "If-Match"?: components["parameters"]["IfMatch"];
             };
             path: {
-                /** @description The id of a draft. */
+                /** @description The id of a draft. For reading entities, `in-force` stands for the catalog in force. */
                 draft: components["parameters"]["DraftId"];
                 /** @description The position of a stop, from 0. */
                 index: components["parameters"]["DraftStopIndex"];
@@ -10762,7 +11537,7 @@ export interface operations {
                 "If-Match"?: components["parameters"]["IfMatch"];
             };
             path: {
-                /** @description The id of a draft. */
+                /** @description The id of a draft. For reading entities, `in-force` stands for the catalog in force. */
                 draft: components["parameters"]["DraftId"];
                 /** @description The position of a stop, from 0. */
                 index: components["parameters"]["DraftStopIndex"];
@@ -10790,6 +11565,143 @@ export interface operations {
             412: components["responses"]["PreconditionFailed"];
             422: components["responses"]["Unprocessable"];
             428: components["responses"]["PreconditionRequired"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    matchDraftStations: {
+        parameters: {
+            query: {
+                /** @description Up to 200 codes or names, one on each line. */
+                names: string;
+            };
+            header?: never;
+            path: {
+                /** @description The id of a draft. For reading entities, `in-force` stands for the catalog in force. */
+                draft: components["parameters"]["DraftId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        matches: components["schemas"]["StationMatch"][];
+                    };
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getOperatorSettings: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OperatorSettings"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    changeOperatorSettings: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The `etag` that was read. With it, the request is refused if any setting has changed since. */
+                "If-Match"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    /** @description Of the version. */
+                    comment?: string;
+                    /** @description Only checks the values and reports the impact. */
+                    dry_run?: boolean;
+                    /** @description By name. Null restores the default. */
+                    values: {
+                        [key: string]: components["schemas"]["SettingValue"];
+                    };
+                };
+            };
+        };
+        responses: {
+            /** @description `version` is null for a dry run, and if no value differs. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CatalogActivation"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getSettingsHistory: {
+        parameters: {
+            query?: {
+                /** @description The `next_cursor` of the page before. */
+                cursor?: string;
+                /** @description Entries to return. */
+                limit?: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        entries: components["schemas"]["SettingsHistoryEntry"][];
+                        next_cursor: string | null;
+                    };
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            422: components["responses"]["Unprocessable"];
             503: components["responses"]["Unavailable"];
         };
     };

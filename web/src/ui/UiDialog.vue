@@ -1,8 +1,8 @@
 <script setup lang="ts">
-import { onMounted, useId, useTemplateRef } from 'vue'
+import { onBeforeUnmount, onMounted, useId, useTemplateRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 
-defineProps<{ heading: string }>()
+defineProps<{ heading: string; wide?: boolean }>()
 const emit = defineEmits<{ close: [] }>()
 
 const { t } = useI18n()
@@ -10,13 +10,16 @@ const id = useId()
 const dialog = useTemplateRef<HTMLDialogElement>('dialog')
 
 onMounted(() => dialog.value?.showModal())
+// Closing, unlike removing, gives the focus back to where it was.
+onBeforeUnmount(() => dialog.value?.close())
 </script>
 
 <template>
   <dialog
     ref="dialog"
     :aria-labelledby="id"
-    class="m-auto w-[min(30rem,calc(100vw-2rem))] rounded-2xl bg-card p-0 text-ink shadow-2xl"
+    class="m-auto rounded-2xl bg-card p-0 text-ink shadow-2xl"
+    :class="wide ? 'w-[min(56rem,calc(100vw-2rem))]' : 'w-[min(30rem,calc(100vw-2rem))]'"
     @cancel.prevent="emit('close')"
     @click.self="emit('close')"
   >

@@ -1,13 +1,13 @@
 <script setup lang="ts" generic="Value extends string">
 import UiField from './UiField.vue'
 
-defineProps<{ label: string; options: readonly { value: Value; text: string }[] }>()
+defineProps<{ label: string; error?: string; hint?: string; disabled?: boolean; options: readonly { value: Value; text: string }[] }>()
 const value = defineModel<Value>({ required: true })
 </script>
 
 <template>
-  <UiField v-slot="{ id }" :label="label">
-    <select :id="id" v-model="value" class="control">
+  <UiField v-slot="{ id, describedBy, invalid }" :label="label" :error="error" :hint="hint">
+    <select :id="id" v-model="value" :disabled="disabled" :aria-describedby="describedBy" :aria-invalid="invalid || undefined" class="control">
       <option v-for="option in options" :key="option.value" :value="option.value">{{ option.text }}</option>
     </select>
   </UiField>

@@ -1,0 +1,66 @@
+// What a console story works with: people with browsers of their own, the API, and the checks of a page.
+import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
+import axe from 'axe-core'
+import { devices, fitWidth, open } from '../browser.mjs'
+
+export const demoPassword = 'demo-password'
+
+// Returns api(method, path, body), which gives the JSON of a successful response and throws on any other.
+export function apiClient(url, token) {
+  return async (method, path, body) => {
+    const headers = { ...(token && { authorization: `Bearer ${token}` }), ...(body && { 'content-type': 'application/json' }) }
+    if (method === 'POST') headers['idempotency-key'] = randomUUID()
+    const response = await fetch(`${url}/api/v1${path}`, { method, headers, body: body && JSON.stringify(body) })
+    const text = await response.text()
+    assert(response.ok, `${method} ${path}: ${response.status} ${text}`)
+    return text && JSON.parse(text)
+  }
+}
+
+export async function signInToApi(url, username, password = demoPassword) {
+  const session = await apiClient(url)('POST', '/sessions', { username, password })
+  return { session, api: apiClient(url, session.token) }
+}
+
+async function checkAccessibility(page) {
+  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe.source)
+  const { violations } = await page.evaluate(() => window.axe.run({ resultTypes: ['violations'] }))
+  const serious = violations.filter(({ impact }) => impact === 'serious' || impact === 'critical')
+  const lines = serious.flatMap(({ id, nodes }) => nodes.slice(0, 3).map(({ html, failureSummary }) => `${id}: ${html.slice(0, 160)}\n${failureSummary}`))
+  assert(lines.length === 0, `axe at ${page.url()}:\n${lines.join('\n')}`)
+}
+
+// A browser of its own, signed in as `username` if that is given.
+export async function openPerson({ browser, url, name, language, device, t }, { username, password, options } = {}) {
+  const locale = language === 'zh' ? 'zh-CN' : 'en-GB'
+  const { context, page, complaints, picture } = await open(browser, name, { ...devices[device], deviceScaleFactor: 1, locale, ...options })
+  if (process.env.VITE_URL) page.setDefaultTimeout(40_000)
+
+  const person = {
+    context, page, picture, t, language, url,
+    api: apiClient(url),
+    goto: (path) => page.goto(`${url}/console${path}`),
+    button: (text, scope = page) => scope.getByRole('button', { name: text, exact: true }),
+    field: (text, scope = page) => scope.getByLabel(text, { exact: true }),
+    // Until no placeholder of loading content is left.
+    loaded: () => page.waitForFunction(() => document.querySelector('main h1') && !document.querySelector('[data-state=loading], [aria-busy=true]')),
+    // Takes a screenshot. Fails on a serious axe finding, sideways scrolling, a missing message or a script error.
+    async inspect(what) {
+      await person.loaded()
+      await picture(what)
+      await fitWidth(page)
+      assert.deepEqual((await page.locator('body').innerText()).match(/\bc\.[a-z]+\.[\w.-]+/g) ?? [], [], 'messages are missing')
+      assert.deepEqual(complaints.splice(0).filter((line) => !/^Failed to load resource|\[vite\]|^WebSocket/.test(line)), [], 'the page logged errors')
+      await checkAccessibility(page)
+    },
+  }
+  if (username) {
+    const { session, api } = await signInToApi(url, username, password)
+    person.api = api
+    const stored = JSON.stringify({ username, token: session.token, expiresAt: session.expires_at })
+    await page.goto(`${url}/favicon.svg`)
+    await page.evaluate((value) => localStorage.setItem('chepiao.session', value), stored)
+  }
+  return person
+}

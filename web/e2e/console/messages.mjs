@@ -1,0 +1,28 @@
+// The application's own messages, so that a story finds controls by their text in either language.
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import ts from 'typescript'
+
+const source = new URL('../../src/', import.meta.url)
+
+async function load(path) {
+  const { outputText } = ts.transpileModule(readFileSync(new URL(path, source), 'utf8'), {
+    compilerOptions: { module: ts.ModuleKind.ESNext, target: ts.ScriptTarget.ES2022 },
+  })
+  return import(`data:text/javascript,${encodeURIComponent(outputText)}`)
+}
+
+// Returns t(key, values). Of a message with plural forms it takes the last, or the first for a count of 1.
+export async function translator(language) {
+  const c = { ui: (await load(`console/i18n/${language}.ts`)).default }
+  for (const name of readdirSync(new URL('console/modules', source))) {
+    const path = `console/modules/${name}/${language}.ts`
+    if (existsSync(new URL(path, source))) c[name] = (await load(path)).default
+  }
+  const messages = { ...(await load(`i18n/${language}.ts`))[language], c }
+  return (key, values = {}) => {
+    const message = key.split('.').reduce((node, name) => node?.[name], messages)
+    if (typeof message !== 'string') throw new Error(`there is no message ${key}`)
+    const form = message.split(' | ').at((values.count ?? values.n) === 1 ? 0 : -1)
+    return form.replace(/\{'([^']*)'\}|\{(\w+)\}/g, (_, literal, name) => literal ?? values[name] ?? '')
+  }
+}

@@ -1,0 +1,57 @@
+// Every page of the sidebar, in light and dark: its loading state, its error state and what it shows after a retry.
+import assert from 'node:assert/strict'
+import { visible } from '../browser.mjs'
+import { demoPassword } from './harness.mjs'
+import { followSidebar, sidebarPaths } from './sidebar.steps.mjs'
+
+export default async function ({ open, step, t, device, server }) {
+  const staff = await open({ options: { colorScheme: device === 'phone' ? 'light' : 'dark', serviceWorkers: 'block' } })
+  const { page, button, field } = staff
+  let paths = []
+
+  await step('an old staff address leads through sign-in to its page', async () => {
+    await page.goto(`${server.url}/staff/jobs`)
+    await field(t('account.username')).fill('staff')
+    await field(t('account.password')).fill(demoPassword)
+    await staff.inspect('sign-in')
+    await button(t('account.signIn'), page.locator('main form')).click()
+    await page.waitForURL('**/console/jobs')
+    await staff.loaded()
+    paths = await sidebarPaths(staff)
+    assert(paths.length >= 20, `only ${paths}`)
+  })
+
+  for (const path of paths) {
+    await step(`${path} loads, fails, recovers and passes axe`, async () => {
+      await followSidebar(staff, path === '/console/jobs' ? '/console/roles' : '/console/jobs')
+      await staff.loaded()
+      let fail
+      const failure = new Promise((resolve) => (fail = resolve))
+      await page.route('**/api/v1/**', (route) => failure.then(() => route.fulfill({ status: 500, body: '' })).catch(() => {}))
+      await followSidebar(staff, path)
+      await visible(page.locator('main [data-state=loading]'))
+      fail()
+      const retry = button(t('common.retry'), page.locator('main').getByRole('alert'))
+      await visible(retry)
+      await page.unrouteAll()
+      for (let tries = 0; tries < 8 && (await retry.count()); ++tries) {
+        await retry.first().click()
+        await staff.loaded()
+      }
+      assert.equal(await retry.count(), 0)
+      await staff.inspect(path.slice('/console/'.length).replaceAll('/', '-') || 'dashboard')
+    })
+  }
+
+  await step('a customer gets no page, and the shop loads nothing of the console', async () => {
+    const customer = await open({ username: 'demo' })
+    await customer.goto('/orders')
+    await visible(customer.page.getByText(t('c.ui.forbiddenText')))
+    await customer.inspect('forbidden')
+    const scripts = []
+    customer.page.on('response', (response) => response.request().resourceType() === 'script' && scripts.push(response.text()))
+    await customer.page.goto(server.url)
+    await visible(customer.page.getByRole('combobox'))
+    assert(scripts.length > 0 && !(await Promise.all(scripts)).some((text) => text.includes(t('c.ui.forbiddenText'))))
+  })
+}

@@ -1,0 +1,39 @@
+import type { Component } from 'vue'
+import type { RouteRecordRaw } from 'vue-router'
+
+declare module 'vue-router' {
+  interface RouteMeta {
+    // The message key of the page's title.
+    title?: string
+    // The permission without which the page is refused.
+    needs?: string
+    // Shown without the sidebar and without signing in.
+    standalone?: boolean
+  }
+}
+
+export const navGroups = ['overview', 'sales', 'operations', 'timetable', 'pricing', 'finance', 'system'] as const
+
+// A link in the sidebar. Its text and permission are the `title` and `needs` of the route at `path`.
+export interface NavEntry {
+  group: (typeof navGroups)[number]
+  path: string
+  icon: Component
+  // Lower comes first within the group.
+  order: number
+}
+
+// One area of the console: the default export of modules/NAME/index.ts. The default exports of en.ts
+// and zh.ts beside it are its messages, under the key `NAME` of `c`.
+export interface ConsoleModule {
+  routes: RouteRecordRaw[]
+  nav?: NavEntry[]
+  // Called once when the application starts, for work that goes on behind every page.
+  start?: () => void
+  // Shown in the top bar of every page.
+  header?: () => Promise<Component>
+  // Shown above every page.
+  banner?: () => Promise<Component>
+}
+
+export const modules = Object.values(import.meta.glob<ConsoleModule>('./modules/*/index.ts', { eager: true, import: 'default' }))

@@ -1,0 +1,84 @@
+<script setup lang="ts">
+import { computed, defineAsyncComponent, ref, useTemplateRef, watch, watchEffect } from 'vue'
+import { useRoute, useRouter } from 'vue-router'
+import { Menu } from 'lucide-vue-next'
+import { DialogContent, DialogOverlay, DialogPortal, DialogRoot, DialogTitle, DialogTrigger } from 'reka-ui'
+import { useAccessStore } from '@/stores/access'
+import { useSettingsStore } from '@/stores/settings'
+import UiEmpty from '@/ui/UiEmpty.vue'
+import UiProblem from '@/ui/UiProblem.vue'
+import { modules } from '../module'
+import LoadingRows from '../ui/LoadingRows.vue'
+import LanguageButton from './LanguageButton.vue'
+import PageOutlet from './PageOutlet.vue'
+import SidebarNav from './SidebarNav.vue'
+import UserMenu from './UserMenu.vue'
+import { useNavigation } from './useNavigation'
+
+const route = useRoute()
+const router = useRouter()
+const access = useAccessStore()
+const store = useSettingsStore()
+const { entries } = useNavigation()
+const main = useTemplateRef<HTMLElement>('main')
+const menuIsOpen = ref(false)
+
+const headerItems = modules.flatMap(({ header }) => (header ? [defineAsyncComponent(header)] : []))
+const banners = modules.flatMap(({ banner }) => (banner ? [defineAsyncComponent(banner)] : []))
+const allowed = computed(() => !route.meta.needs || access.may(route.meta.needs))
+const ready = computed(() => access.known && (store.settings !== undefined || store.problem !== undefined))
+
+watchEffect(() => {
+  const first = entries.value[0]
+  if (access.known && !allowed.value && route.path === '/' && first) void router.replace(first.path)
+})
+
+// Before the new page mounts, so that a page which focuses a field keeps that focus.
+watch(
+  () => route.path,
+  () => {
+    menuIsOpen.value = false
+    main.value?.focus({ preventScroll: true })
+  },
+)
+</script>
+
+<template>
+  <a href="#main" class="sr-only focus:not-sr-only focus:absolute focus:z-50 focus:m-2 focus:rounded focus:bg-card focus:p-3" @click.prevent="main?.focus()">
+    {{ $t('app.skip') }}
+  </a>
+  <div class="fixed inset-y-0 start-0 z-20 hidden w-56 lg:block print:hidden"><SidebarNav /></div>
+  <div class="min-h-dvh lg:ps-56 print:ps-0">
+    <header class="sticky top-0 z-30 flex h-14 items-center gap-1 border-b border-line bg-card px-2 sm:gap-2 sm:px-6 print:hidden">
+      <DialogRoot v-model:open="menuIsOpen">
+        <DialogTrigger :aria-label="$t('c.ui.menu')" class="grid size-10 shrink-0 place-items-center rounded-lg hover:bg-rail-soft lg:hidden">
+          <Menu class="size-5" aria-hidden="true" />
+        </DialogTrigger>
+        <DialogPortal>
+          <DialogOverlay class="fixed inset-0 z-40 bg-[#00000080]" />
+          <DialogContent :aria-describedby="undefined" class="fixed inset-y-0 start-0 z-50 w-64">
+            <DialogTitle class="sr-only">{{ $t('c.ui.menu') }}</DialogTitle>
+            <SidebarNav @click="menuIsOpen = false" />
+          </DialogContent>
+        </DialogPortal>
+      </DialogRoot>
+      <div class="flex min-w-0 grow items-center gap-2">
+        <component :is="item" v-for="(item, index) in headerItems" :key="index" />
+      </div>
+      <LanguageButton />
+      <UserMenu />
+    </header>
+    <main id="main" ref="main" tabindex="-1" class="mx-auto w-full max-w-[110rem] px-3 py-5 outline-none sm:px-6 print:p-0">
+      <UiProblem :problem="store.problem" :retry="store.load" class="mb-4" />
+      <LoadingRows v-if="!ready" />
+      <template v-else-if="allowed">
+        <component :is="banner" v-for="(banner, index) in banners" :key="index" />
+        <PageOutlet />
+      </template>
+      <template v-else>
+        <h1 class="sr-only">{{ $t('c.ui.forbidden') }}</h1>
+        <UiEmpty :heading="$t('c.ui.forbidden')" :text="$t('c.ui.forbiddenText')" />
+      </template>
+    </main>
+  </div>
+</template>

@@ -1,0 +1,14 @@
+<script setup lang="ts">
+import { locale, setLocale } from '@/i18n'
+</script>
+
+<template>
+  <button
+    type="button"
+    :lang="locale === 'zh' ? 'en' : 'zh-CN'"
+    class="min-h-10 shrink-0 rounded-lg px-2 hover:bg-rail-soft"
+    @click="setLocale(locale === 'zh' ? 'en' : 'zh')"
+  >
+    {{ locale === 'zh' ? 'English' : '中文' }}
+  </button>
+</template>

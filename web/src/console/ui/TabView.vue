@@ -1,0 +1,25 @@
+<script setup lang="ts" generic="Value extends string">
+// Tabs whose panels are the slots named after their values. Only the open one is mounted.
+import { TabsContent, TabsList, TabsRoot, TabsTrigger } from 'reka-ui'
+
+defineProps<{ label: string; tabs: readonly { value: Value; text: string }[] }>()
+const selected = defineModel<Value>({ required: true })
+</script>
+
+<template>
+  <TabsRoot v-model="selected">
+    <TabsList :aria-label="label" class="flex gap-1 overflow-x-auto shadow-[inset_0_-1px_0_var(--color-line)] print:hidden">
+      <TabsTrigger
+        v-for="tab in tabs"
+        :key="tab.value"
+        :value="tab.value"
+        class="min-h-11 border-b-2 border-transparent px-3 whitespace-nowrap text-muted -outline-offset-3 hover:text-ink aria-selected:border-rail aria-selected:font-semibold aria-selected:text-ink"
+      >
+        {{ tab.text }}
+      </TabsTrigger>
+    </TabsList>
+    <TabsContent v-for="tab in tabs" :key="tab.value" :value="tab.value" class="space-y-4 pt-4 outline-none">
+      <slot :name="tab.value"><slot /></slot>
+    </TabsContent>
+  </TabsRoot>
+</template>
