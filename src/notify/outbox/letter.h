@@ -37,8 +37,9 @@ enum class letter_kind : std::uint8_t {
   train_delayed,      // departs, arrives, delay
   platform_changed,   // arrival_platform
   connection_missed,  // offer; late_train with its departs, arrives and delay
+  report,             // report, period, schedule; has an attachment
 };
-constexpr auto kLastLetterKind = letter_kind::connection_missed;
+constexpr auto kLastLetterKind = letter_kind::report;
 
 // Whether it tells of a change to a train on which the tickets stay.
 constexpr bool is_train_change(letter_kind kind) {
@@ -47,6 +48,11 @@ constexpr bool is_train_change(letter_kind kind) {
 
 // The optional fact that marks a message about test tickets.
 inline constexpr auto kTestFact = "test";
+// The optional facts of an attached file: its bytes, its media type, and a name in plain ASCII.
+inline constexpr auto kAttachmentFact = "attachment";
+inline constexpr auto kAttachmentTypeFact = "attachment_type";
+inline constexpr auto kAttachmentNameFact = "attachment_name";
+constexpr auto kAttachmentBytesMax = std::uint32_t{4} << 20U;
 
 struct letter {
   std::string to;  // an address, with or without a name

@@ -52,6 +52,8 @@ letter_template in_chinese(letter_kind kind) {
 
 订单号 {order}，实付 {total}。车票和检票码可在“我的订单”中查看。乘车时请携带购票时使用的证件。
 
+?车票见附件 {attachment_name}。
+
 祝您旅途愉快！)"};
     case letter_kind::order_refunded:
       return {"退票成功：退款 {amount}", R"(您好！
@@ -177,6 +179,12 @@ letter_template in_chinese(letter_kind kind) {
 ?建议改乘：{offer}。我们尚未为您保留座位，请尽快改签。
 
 ?您可在“我的订单”中免费退票或改签订单 {free_order}。)"};
+    case letter_kind::report:
+      return {"{report}：{period}", R"(您好！
+
+附件是 {period} 的{report}。
+
+本邮件由定时发送任务“{schedule}”发出。如需退订，请联系设置该任务的同事。)"};
   }
   std::unreachable();
 }
@@ -227,6 +235,8 @@ your tickets are issued:
 *{journey}*
 
 Order {order}, paid {total}. The tickets with their codes for the gate are under "My orders". Please bring the identity document that you booked with.
+
+?Your tickets are attached as {attachment_name}.
 
 Have a good journey!)"};
     case letter_kind::order_refunded:
@@ -353,6 +363,12 @@ We are sorry: at the times now expected, you will miss this train of order {orde
 ?You could take this one instead: {offer}. No seats are held, so please change your tickets soon.
 
 ?You can refund or change order {free_order} without a fee, under "My orders".)"};
+    case letter_kind::report:
+      return {"{report}: {period}", R"(Hello,
+
+The attached file is the report "{report}" for {period}.
+
+It was sent by the schedule "{schedule}". To stop these emails, ask the colleague who set it up.)"};
   }
   std::unreachable();
 }

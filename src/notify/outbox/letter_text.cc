@@ -143,6 +143,11 @@ std::string_view test_note(language in) {
                             : "Test ticket: paid through the sandbox, with no real money.";
 }
 
+std::string_view reference_note(language in) {
+  return in == language::zh ? "预订号：{reference}。联系客服或到窗口办理时，请报此号码。"
+                            : "Reference: {reference}. Please quote it when you contact us.";
+}
+
 constexpr auto kPage =
     R"(<!doctype html><html lang="{lang}"><head><meta charset="utf-8"><title>{subject}</title></head><body style="margin:0;background:#f1f5f9"><div style="max-width:560px;margin:0 auto;padding:24px;background:#fff;color:#0f172a;font:16px/1.6 system-ui,'PingFang SC','Microsoft YaHei',sans-serif"><p style="font-weight:700;color:#1d4ed8">{sender}</p>{body}<p style="font-size:13px;color:#475569;border-top:1px solid #e2e8f0;padding-top:16px;margin-top:32px">{end}</p></div></body></html>
 )";
@@ -154,6 +159,9 @@ std::optional<std::string> missing_fact(letter const& about) {
   auto used = std::string{wanted.subject};
   for (auto const& each : paragraphs_of(wanted.body, about)) {
     used.append(each.text).append(each.target);
+  }
+  if (about.facts.contains(kAttachmentFact)) {
+    used += fmt::format("{{{}}}{{{}}}", kAttachmentNameFact, kAttachmentTypeFact);
   }
   return missing_in(used, about);
 }
@@ -169,6 +177,9 @@ letter_text text_of(letter const& about, std::string_view sender) {
     paragraphs.insert(paragraphs.begin(),
                       {.is = paragraph::form::code, .text = test_note(about.in)});
   }
+  if (about.facts.contains("reference")) {  // of an order; emails queued by older releases lack it
+    paragraphs.push_back({.is = paragraph::form::words, .text = reference_note(about.in)});
+  }
   for (auto const& p : paragraphs) {
     out.plain += plain(p, with) + "\n\n";
     body += html(p, with);
@@ -179,6 +190,11 @@ letter_text text_of(letter const& about, std::string_view sender) {
                   fmt::arg("subject", written(out.subject, markup::html)),
                   fmt::arg("sender", written(sender, markup::html)), fmt::arg("body", body),
                   fmt::arg("end", letter_end(about.in)));
+  if (auto const file = about.facts.find(kAttachmentFact); file != about.facts.end()) {
+    out.attachment = {.name = about.facts.at(kAttachmentNameFact),
+                      .type = about.facts.at(kAttachmentTypeFact),
+                      .bytes = file->second};
+  }
   return out;
 }
 

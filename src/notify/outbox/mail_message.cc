@@ -46,14 +46,37 @@ std::string part(std::string_view boundary, std::string_view type, std::string_v
       boundary, type, in_lines(to_base64(chepiao::bytes_of(text))));
 }
 
-std::string with_picture(std::string const& boundary,
-                         std::string_view words,
-                         std::string_view picture) {
+// What could end a quoted string or a header's line becomes an underscore.
+std::string header_safe(std::string text) {
+  std::ranges::replace_if(
+      text, [](char c) { return c < ' ' || c > '~' || c == '"' || c == '\\'; }, '_');
+  return text;
+}
+
+std::string file_part(std::string_view boundary,
+                      std::string_view disposition,
+                      mail_attachment const& file) {
   return fmt::format(
-      "Content-Type: multipart/mixed; boundary=\"{0}\"\r\n\r\n--{0}\r\n{1}--{0}\r\n"
-      "Content-Type: image/png\r\nContent-Transfer-Encoding: base64\r\n"
-      "Content-Disposition: inline; filename=\"picture.png\"\r\n\r\n{2}--{0}--\r\n",
-      boundary, words, in_lines(to_base64(chepiao::bytes_of(picture))));
+      "--{}\r\nContent-Type: {}\r\nContent-Transfer-Encoding: base64\r\n"
+      "Content-Disposition: {}; filename=\"{}\"\r\n\r\n{}",
+      boundary, header_safe(file.type), disposition, header_safe(file.name),
+      in_lines(to_base64(chepiao::bytes_of(file.bytes))));
+}
+
+std::string with_files(std::string const& boundary, std::string words, letter_text const& text) {
+  auto files = std::string{};
+  if (!text.picture.empty()) {
+    files += file_part(boundary, "inline", {"picture.png", "image/png", text.picture});
+  }
+  if (text.attachment) {
+    files += file_part(boundary, "attachment", *text.attachment);
+  }
+  if (files.empty()) {
+    return words;
+  }
+  return fmt::format(
+      "Content-Type: multipart/mixed; boundary=\"{0}\"\r\n\r\n--{0}\r\n{1}{2}--{0}--\r\n", boundary,
+      words, files);
 }
 
 std::string with_crlf(std::string_view text) {
@@ -91,8 +114,7 @@ std::string mail_message(mail_head const& head, letter_text const& text) {
       "Message-ID: <{}@{}>\r\nAuto-Submitted: auto-generated\r\nContent-Language: {}\r\n"
       "MIME-Version: 1.0\r\n{}",
       date, in_header(head.from), in_header(head.to), encoded_header(text.subject), head.id, domain,
-      head.in == language::zh ? "zh-CN" : "en",
-      text.picture.empty() ? words : with_picture("=+" + head.id, words, text.picture));
+      head.in == language::zh ? "zh-CN" : "en", with_files("=+" + head.id, words, text));
 }
 
 }  // namespace chepiao::outbound

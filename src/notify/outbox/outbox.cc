@@ -43,7 +43,7 @@ result<void> check_letter(letter const& about) {
     return refuse(refusal_code::invalid_field, std::move(*missing));
   }
   for (auto const& [name, fact] : about.facts) {
-    if (fact.size() > kFactBytesMax) {
+    if (fact.size() > (name == kAttachmentFact ? kAttachmentBytesMax : kFactBytesMax)) {
       return refuse(refusal_code::invalid_field, name);
     }
   }

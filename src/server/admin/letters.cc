@@ -67,6 +67,8 @@ std::string_view word_for(letter_kind kind) {
       return "platform_changed";
     case letter_kind::connection_missed:
       return "connection_missed";
+    case letter_kind::report:
+      return "report";
   }
   std::unreachable();
 }

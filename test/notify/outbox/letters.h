@@ -33,6 +33,9 @@ inline letter some_letter(letter_kind kind, language in = language::en) {
                     {"amount", "¥500.00"},
                     {"fee", "¥53.00"},
                     {"why", "There is no such station"},
+                    {"report", "Sales"},
+                    {"period", "2026-12-16"},
+                    {"schedule", "Morning sales"},
                     {"until", "2026-12-17 21:10"}}};
 }
 
