@@ -1,0 +1,50 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string_view>
+
+#include "platform/db/sqlite.h"
+#include "sales/departure_board/departure_record.h"
+
+// The departures in the reporting store. Everything here throws sqlite::error and corrupt_bytes.
+//
+//   departures            one row for each departure that was ever opened, under its latest id
+//   departure_itineraries their numbers, stops and times, each once
+//   departure_days        sums over the departures of a service day that have seats
+
+namespace chepiao {
+
+std::string_view departure_tables();
+
+// With its route; nothing if the departure was never opened.
+std::optional<departure_record> find_departure_record(sqlite::connection& reporting, departure_id);
+
+// A departure's row. The record's route has its day_start only: the rest is in the itinerary's row.
+struct departure_row_data {
+  departure_record record;
+  std::optional<std::int64_t> itinerary_no{};
+};
+
+// Reads and writes the rows for the fold, within its transaction.
+class departure_rows {
+ public:
+  explicit departure_rows(sqlite::connection&);
+
+  std::optional<departure_row_data> find(departure_id);
+  void put(departure_row_data const&);
+  void erase(departure_id);
+  std::int64_t itinerary_number(itinerary const&);
+
+ private:
+  void add_to_day(departure_id, int sign);
+
+  sqlite::statement find_;
+  sqlite::statement put_;
+  sqlite::statement erase_;
+  sqlite::statement add_to_day_;
+  sqlite::statement find_itinerary_;
+  sqlite::statement add_itinerary_;
+};
+
+}  // namespace chepiao
