@@ -10,17 +10,13 @@ namespace {
 
 constexpr auto kRolesMax = std::size_t{256};
 constexpr auto kGrantsPerHolderMax = std::ptrdiff_t{64};
-constexpr auto kAdministrator = std::string_view{"administrator"};
-
-bool is_administrator_for_good(grant const& g) {
-  return g.role == kAdministrator && g.where == scope{} && !g.until;
-}
 
 struct rules {
   access_book const& book;
   account_id holder;
   asking by;
   instant now;
+  std::span<account_id const> disabled;
 
   result<void> operator()(put_role const& asked) const {
     if (!is_role_name(asked.name)) return refuse(refusal_code::invalid_field, "name");
@@ -90,7 +86,10 @@ struct rules {
   // At the console somebody can always be appointed.
   template <typename IsGone>
   result<void> an_administrator_stays(IsGone const& is_gone) const {
-    auto const stays = [&](grant const& g) { return is_administrator_for_good(g) && !is_gone(g); };
+    auto const stays = [&](grant const& g) {
+      return is_administrator_for_good(g) && !is_gone(g) &&
+             std::ranges::count(disabled, g.holder) == 0;
+    };
     auto const goes = [&](grant const& g) { return is_administrator_for_good(g) && is_gone(g); };
     auto const is_last =
         std::ranges::any_of(book.grants(), goes) && std::ranges::none_of(book.grants(), stays);
@@ -100,12 +99,18 @@ struct rules {
 
 }  // namespace
 
+bool is_administrator_for_good(grant const& g) {
+  return g.role == kAdministratorRole && g.where == scope{} && !g.until;
+}
+
 result<void> check(access_change const& change,
                    account_id holder,
                    access_book const& book,
                    asking by,
-                   instant now) {
-  return std::visit(rules{.book = book, .holder = holder, .by = by, .now = now}, change);
+                   instant now,
+                   std::span<account_id const> disabled) {
+  return std::visit(
+      rules{.book = book, .holder = holder, .by = by, .now = now, .disabled = disabled}, change);
 }
 
 }  // namespace chepiao

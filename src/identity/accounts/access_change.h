@@ -2,7 +2,9 @@
 
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string>
+#include <string_view>
 #include <variant>
 
 #include "identity/accounts/access_book.h"
@@ -36,14 +38,24 @@ struct dismiss {  // from everything
 };
 using access_change = std::variant<put_role, drop_role, give_role, take_role, dismiss>;
 
+inline constexpr auto kAdministratorRole = std::string_view{"administrator"};
+
+// Whether the grant is the administrator role over the whole operator, without an end date.
+bool is_administrator_for_good(grant const&);
+
 // Who asks: an account, or, when it is nobody, the operator at the console of the machine.
 using asking = std::optional<account_id>;
 
 // May they? Nobody gives, takes or changes more than they have themselves, and the last who is
 // administrator for good stays. `holder`: the account that the change names. Refusals, the first
 // that holds: invalid_field, unknown_role, not_found (no such grant, or none of theirs to see),
-// not_allowed (field "last_administrator" when it is about that one).
-result<void> check(
-    access_change const&, account_id holder, access_book const&, asking by, instant now);
+// not_allowed (field "last_administrator" when it is about that one). An administrator in
+// `disabled` does not count as one who stays.
+result<void> check(access_change const&,
+                   account_id holder,
+                   access_book const&,
+                   asking by,
+                   instant now,
+                   std::span<account_id const> disabled = {});
 
 }  // namespace chepiao

@@ -26,7 +26,8 @@ class access_control::job final : public write_job {
       return;
     }
     auto const now = parts_.access.time_.now();
-    if (auto const allowed = check(parts_.change, *holder, db.access.load(), parts_.by, now);
+    if (auto const allowed = check(parts_.change, *holder, db.access.load(), parts_.by, now,
+                                   db.customers.all_disabled());
         !allowed) {
       outcome_ = std::unexpected{allowed.error()};
       return;
@@ -54,7 +55,9 @@ class access_control::job final : public write_job {
     }
     auto const found =
         db.accounts.find(normal_username(give != nullptr ? give->username : gone->username));
-    if (!found) return refuse(refusal_code::unknown_account, "username");
+    if (!found || db.customers.is_guest(found->id)) {
+      return refuse(refusal_code::unknown_account, "username");
+    }
     return found->id;
   }
 

@@ -31,6 +31,7 @@ class access_control {
   void change(access_change, asking by, std::move_only_function<void(result<std::uint64_t>)>);
 
  private:
+  friend class first_administrator;
   class job;
   void publish(access_book);
 

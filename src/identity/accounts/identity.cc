@@ -12,9 +12,13 @@
 #include "identity/accounts/account_desk.h"
 #include "identity/accounts/api_clients.h"
 #include "identity/accounts/attempt_limit.h"
+#include "identity/accounts/customer_directory.h"
+#include "identity/accounts/customer_search.h"
 #include "identity/accounts/device_sign_ins.h"
 #include "identity/accounts/email_address.h"
+#include "identity/accounts/first_administrator.h"
 #include "identity/accounts/form.h"
+#include "identity/accounts/guest_accounts.h"
 #include "identity/accounts/hashing_pool.h"
 #include "identity/accounts/identity_jobs.h"
 #include "identity/accounts/invoice_book.h"
@@ -149,8 +153,13 @@ struct identity::impl {
   invoice_book invoices{means};
   notification_book notifications{means};
   personal_data personal{means, recent, sessions};
+  customer_directory customers{means, access, sessions};
+  guest_accounts guests{means};
+  first_administrator first_run{means, access};
   key_keeper keeper{key_in(folder), files, seals, means};
-  account_desk accounts{means, sessions};  // the last: it goes to work at once
+  // The last two: they go to work at once.
+  customer_search search{means};
+  account_desk accounts{means, sessions};
   std::atomic<bool> is_stopping = false;
   std::once_flag stopped;
 };
@@ -336,7 +345,8 @@ void identity::sign_out(std::string_view token, answer_to<void> answer) {
 
 std::optional<account_id> identity::account_of(std::string_view token) const {
   if (api_clients::is_token(token)) {
-    return impl_->clients.account_of(token);
+    auto const client = impl_->clients.account_of(token);
+    return client && impl_->customers.is_disabled(*client) ? std::nullopt : client;
   }
   auto const found = impl_->sessions.find(token);
   return found ? std::optional{found->account} : std::nullopt;
@@ -352,6 +362,22 @@ second_factors& identity::factors() const {
 
 device_sign_ins& identity::devices() const {
   return impl_->devices;
+}
+
+customer_directory& identity::customers() const {
+  return impl_->customers;
+}
+
+customer_search const& identity::search() const {
+  return impl_->search;
+}
+
+guest_accounts& identity::guests() const {
+  return impl_->guests;
+}
+
+first_administrator& identity::first_run() const {
+  return impl_->first_run;
 }
 
 session_book& identity::sessions() const {
@@ -408,6 +434,7 @@ void identity::remember(account_id account,
                               .known = *std::move(known),
                               .now = impl_->time.now(),
                               .seals = impl_->seals,
+                              .keys = impl_->keys,
                               .recent = impl_->recent,
                               .answer = std::move(answer)}));
 }

@@ -108,7 +108,11 @@ struct identity_figures {
 };
 
 class account_desk;
+class customer_directory;
+class customer_search;
 class device_sign_ins;
+class first_administrator;
+class guest_accounts;
 class second_factors;
 class session_book;
 
@@ -163,6 +167,11 @@ class identity {
   second_factors& factors() const;
   // Signing in by another device: identity/device_sign_ins.h.
   device_sign_ins& devices() const;
+  // For staff; each is in the header of its name.
+  customer_directory& customers() const;
+  customer_search const& search() const;
+  guest_accounts& guests() const;
+  first_administrator& first_run() const;
 
   // Nothing for an account that is not there. Reads the database.
   std::optional<std::string> username_of(account_id) const;

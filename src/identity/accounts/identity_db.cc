@@ -61,7 +61,8 @@ std::vector<migration> identity_migrations(std::string const& fingerprint) {
   return {{1, fmt::format("{}INSERT INTO installation VALUES (1, '{}');", kTables, fingerprint)},
           {2, kStaffTable},
           {3, fmt::format("{}{}", fmt::join(kOfVersion3, ""), kStaffBecomesAdministrator)},
-          {4, fmt::format("{}{}", kNotificationTable, kListingColumn)}};
+          {4, fmt::format("{}{}", kNotificationTable, kListingColumn)},
+          {5, fmt::format("{}{}", kCustomerColumns, kSearchColumns)}};
 }
 
 }  // namespace
@@ -71,6 +72,7 @@ identity_db::identity_db(sqlite::connection db)
       access{connection},
       accounts{connection},
       contacts{connection},
+      customers{connection},
       factors{connection},
       proofs{connection},
       invoices{connection},
@@ -78,6 +80,7 @@ identity_db::identity_db(sqlite::connection db)
       clients{connection},
       links{connection},
       notifications{connection},
+      search{connection},
       sessions{connection},
       tokens{connection},
       travellers{connection} {}

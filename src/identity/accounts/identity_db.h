@@ -7,12 +7,14 @@
 #include "identity/accounts/account_rows.h"
 #include "identity/accounts/client_rows.h"
 #include "identity/accounts/contact_rows.h"
+#include "identity/accounts/customer_rows.h"
 #include "identity/accounts/factor_rows.h"
 #include "identity/accounts/invoice_rows.h"
 #include "identity/accounts/link_rows.h"
 #include "identity/accounts/notification_rows.h"
 #include "identity/accounts/person_rows.h"
 #include "identity/accounts/proof_rows.h"
+#include "identity/accounts/search_rows.h"
 #include "identity/accounts/session_rows.h"
 #include "identity/accounts/token_rows.h"
 #include "identity/accounts/traveller_rows.h"
@@ -29,6 +31,7 @@ struct identity_db {
   access_rows access;
   account_rows accounts;
   contact_rows contacts;
+  customer_rows customers;
   factor_rows factors;
   proof_rows proofs;
   invoice_rows invoices;
@@ -36,6 +39,7 @@ struct identity_db {
   client_rows clients;
   link_rows links;
   notification_rows notifications;
+  search_rows search;
   session_rows sessions;
   token_rows tokens;
   traveller_rows travellers;

@@ -29,7 +29,8 @@ void store_travellers::write(identity_db& db) {
     if (db.travellers.contains(id)) {
       db.travellers.move(id, listing::named, listing::bought_for);
     } else {
-      db.travellers.insert(id, parts_.account, parts_.travellers[i], parts_.now, parts_.seals);
+      db.travellers.insert(id, parts_.account, parts_.travellers[i], parts_.now, parts_.seals,
+                           parts_.keys);
     }
   }
 }

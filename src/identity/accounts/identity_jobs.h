@@ -37,6 +37,7 @@ class store_travellers final : public write_job {
     std::vector<known_traveller> known;  // the ids of each
     instant now{};
     cipher const& seals;
+    key_ring const& keys;
     recent_travellers& recent;
     answer_to<std::vector<known_traveller>> answer;
   };

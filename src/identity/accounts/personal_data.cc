@@ -5,8 +5,8 @@
 
 #include "identity/accounts/decision.h"
 #include "identity/accounts/phone_number.h"
+#include "identity/accounts/search_keys.h"
 #include "identity/accounts/traveller_ids.h"
-#include "platform/crypto/hash.h"
 #include "sales/command/refusals.h"
 
 namespace chepiao {
@@ -109,9 +109,12 @@ std::optional<personal_record> personal_data::of(account_id account) const {
 }
 
 std::vector<std::pair<passenger_id, traveller>> personal_data::travellers_of(
-    account_id account) const {
-  auto const all = with_.readers.with(
-      [&](identity_db& db) { return read(db, with_.seals, db.travellers.listed(account)); });
+    account_id account, std::size_t limit) const {
+  auto const all = with_.readers.with([&](identity_db& db) {
+    auto ids = db.travellers.listed(account);
+    ids.resize(std::min(ids.size(), limit));
+    return read(db, with_.seals, ids);
+  });
   auto out = std::vector<known_person>{};
   for (auto const& each : all) {
     if (std::ranges::none_of(out, [&](known_person const& known) {
@@ -145,7 +148,8 @@ void personal_data::name_traveller(account_id account,
           unlist(db, old.first);
         }
         if (is_new) {
-          db.travellers.insert(id, account, who, with_.time.now(), with_.seals, listing::named);
+          db.travellers.insert(id, account, who, with_.time.now(), with_.seals, with_.keys,
+                               listing::named);
         } else {
           db.travellers.move(id, listing::taken_off, listing::bought_for);
         }
@@ -183,11 +187,6 @@ std::optional<std::string> personal_data::phone_of(account_id account) const {
   return sealed ? std::optional{with_.seals.open(*sealed, phone_cell(account))} : std::nullopt;
 }
 
-std::int64_t personal_data::hash_of(std::string_view normal) const {
-  auto const hash = with_.keys.phone.of(std::as_bytes(std::span{normal.data(), normal.size()}));
-  return static_cast<std::int64_t>(first_u64(hash));
-}
-
 void personal_data::set_phone(account_id account,
                               std::string_view typed,
                               std::move_only_function<void(result<void>)> tell) {
@@ -197,7 +196,8 @@ void personal_data::set_phone(account_id account,
   }
   auto row = stored_phone{};
   if (normal) {
-    row = {.number = with_.seals.seal(*normal, phone_cell(account)), .hash = hash_of(*normal)};
+    row = {.number = with_.seals.seal(*normal, phone_cell(account)),
+           .hash = phone_search_key(with_.keys, *normal)};
   }
   decide<void>(
       with_.writes,

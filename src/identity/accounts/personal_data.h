@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <functional>
+#include <limits>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -37,8 +38,9 @@ class personal_data {
   // Nothing for an account that is not there.
   std::optional<personal_record> of(account_id) const;
   // Whom the account may choose, each person once: all whom it named or bought for and did not take
-  // off its list.
-  std::vector<std::pair<passenger_id, traveller>> travellers_of(account_id) const;
+  // off its list. Reads the oldest `limit` rows.
+  std::vector<std::pair<passenger_id, traveller>> travellers_of(
+      account_id, std::size_t limit = std::numeric_limits<std::size_t>::max()) const;
   // Puts somebody on it whom identity::validate() accepts; the id. Refusal: too_many_passengers.
   void name_traveller(account_id, traveller, std::move_only_function<void(result<passenger_id>)>);
   static constexpr auto kNamedMax = std::size_t{100};  // for whom nobody has bought yet
@@ -57,8 +59,6 @@ class personal_data {
   void erase(account_id, std::move_only_function<void(result<void>)>);
 
  private:
-  std::int64_t hash_of(std::string_view normal) const;
-
   identity_means const with_;
   recent_travellers& recent_;
   session_book& sessions_;

@@ -1,6 +1,7 @@
 #include "identity/accounts/phone_number.h"
 
 #include <algorithm>
+#include <set>
 
 #include <phonenumbers/phonenumberutil.h>
 
@@ -82,6 +83,31 @@ result<std::string> normal_phone(std::string_view typed) {
   numbers.Format(number, PhoneNumberUtil::E164, &normal);
   if (!can_exist(numbers, number, normal.size() - 1)) return wrong(field_reason::phone_impossible);
   return normal;
+}
+
+std::vector<std::string> possible_phones(std::string_view typed) {
+  constexpr auto kDigitsMin = std::size_t{6};
+  auto const text = without_separators(typed);
+  if (text.starts_with('+')) {
+    auto const normal = normal_phone(typed);
+    return normal ? std::vector{*normal} : std::vector<std::string>{};
+  }
+  if (text.size() < kDigitsMin || text.size() > kE164DigitsMax ||
+      !std::ranges::all_of(text, is_digit)) {
+    return {};
+  }
+  auto calling_codes = std::set<int>{};
+  PhoneNumberUtil::GetInstance()->GetSupportedCallingCodes(&calling_codes);
+  auto out = std::vector{"+" + text};
+  for (auto const code : calling_codes) {
+    auto const prefix = "+" + std::to_string(code);
+    out.push_back(prefix + text);
+    // A leading zero is a trunk prefix in most countries, but part of the number in Italy.
+    if (text.starts_with('0')) {
+      out.push_back(prefix + text.substr(1));
+    }
+  }
+  return out;
 }
 
 }  // namespace chepiao

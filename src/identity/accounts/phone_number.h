@@ -2,6 +2,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "platform/base/result.h"
 
@@ -13,5 +14,9 @@ namespace chepiao {
 // other could belong to several countries. Refuses, naming `phone` and the reason, a number that
 // cannot exist.
 result<std::string> normal_phone(std::string_view typed);
+
+// Every E.164 number that the text may stand for in a search. A number without a country code may
+// be of any country. Empty for text that is no phone number.
+std::vector<std::string> possible_phones(std::string_view typed);
 
 }  // namespace chepiao

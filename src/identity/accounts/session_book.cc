@@ -4,6 +4,7 @@
 #include <memory>
 #include <utility>
 
+#include "identity/accounts/customer_refusals.h"
 #include "identity/accounts/decision.h"
 #include "identity/accounts/refresh_token.h"
 #include "identity/accounts/token.h"
@@ -108,6 +109,9 @@ void session_book::open(opening wish, std::move_only_function<void(result<sessio
       [row = std::move(row), opened = std::move(opened), proven = std::move(wish.still_proven),
        now](identity_db& db) mutable -> result<change> {
         TRY(proven(db));
+        // Every way to sign in ends here.
+        if (db.customers.is_guest(row.account)) return refuse(refusal_code::wrong_credentials);
+        if (db.customers.is_disabled(row.account)) return refuse(refusal_code::account_disabled);
         db.tokens.erase_some_expired(now);
         erase(db, db.sessions.some_expired(now));
         auto gone = erase(db, db.sessions.surplus(row.account, kSessionsPerAccountMax - 1));

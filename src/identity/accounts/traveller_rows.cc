@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "identity/accounts/search_keys.h"
 #include "platform/base/bytes.h"
 #include "platform/db/transaction.h"
 
@@ -29,7 +30,8 @@ Enum enumerator(std::int64_t stored, Enum last) {
 traveller_rows::traveller_rows(sqlite::connection& db)
     : contains_{db.prepare("SELECT 1 FROM travellers WHERE passenger = ?")},
       insert_{db.prepare("INSERT INTO travellers (passenger, account, document, type, name, number,"
-                         " created_at, listing) VALUES (?, ?, ?, ?, ?, ?, ?, ?)")},
+                         " created_at, listing, name_key, number_key)"
+                         " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)")},
       find_{db.prepare("SELECT document, type, name, number FROM travellers WHERE passenger = ?")},
       listed_{db.prepare("SELECT passenger FROM travellers WHERE account = ? AND listing != 2"
                          " ORDER BY created_at, passenger")},
@@ -47,6 +49,7 @@ void traveller_rows::insert(passenger_id id,
                             traveller const& t,
                             instant created_at,
                             cipher const& seals,
+                            key_ring const& keys,
                             listing known_as) {
   auto const name = seals.seal(t.name, name_cell(id));
   auto const number = seals.seal(t.document_number, number_cell(id));
@@ -58,6 +61,8 @@ void traveller_rows::insert(passenger_id id,
       .bind_blob(6, number)
       .bind(7, created_at.time_since_epoch().count())
       .bind(8, std::to_underlying(known_as))
+      .bind(9, name_search_key(keys, t.name))
+      .bind(10, number_search_key(keys, t.document_number))
       .run();
 }
 

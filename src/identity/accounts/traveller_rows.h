@@ -10,6 +10,7 @@
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
 #include "platform/crypto/cipher.h"
+#include "platform/crypto/key_ring.h"
 #include "platform/db/sqlite.h"
 
 namespace chepiao {
@@ -35,6 +36,7 @@ class traveller_rows {
               traveller const&,
               instant created_at,
               cipher const&,
+              key_ring const&,
               listing = listing::bought_for);
   std::optional<traveller> find(passenger_id, cipher const&);
 

@@ -1,0 +1,55 @@
+#pragma once
+
+#include <cstddef>
+#include <functional>
+#include <optional>
+#include <shared_mutex>
+#include <unordered_set>
+#include <vector>
+
+#include "identity/accounts/customer.h"
+#include "identity/accounts/customer_rows.h"
+#include "identity/accounts/means.h"
+#include "platform/base/result.h"
+
+namespace chepiao {
+
+class access_control;
+class session_book;
+
+// The staff's view of accounts: list, read, disable and enable. Any thread; callbacks as those of
+// identity. `find`, `list` and `may_manage` read the database and throw sqlite::error,
+// corrupt_bytes.
+class customer_directory {
+ public:
+  customer_directory(identity_means const&, access_control const&, session_book&);
+
+  // Nothing for an account that was erased or never existed.
+  std::optional<customer> find(account_id) const;
+  std::vector<customer> list(customer_query const&) const;
+
+  // From memory, so it may be called for each request.
+  bool is_disabled(account_id) const;
+
+  // Whether `staff` may disable or erase the account. Refusals: unknown_account, own_account,
+  // last_administrator, more_privileged_account.
+  result<void> may_manage(account_id staff, account_id) const;
+
+  // Disabling ends the account's sessions and keeps new ones from opening. Repeating either
+  // changes nothing. Refusals: as may_manage, overloaded, storage_full, stopping.
+  void set_disabled(account_id staff,
+                    account_id,
+                    bool disabled,
+                    std::move_only_function<void(result<void>)>);
+
+ private:
+  customer decrypted(identity_db&, customer_row const&) const;
+
+  identity_means const with_;
+  access_control const& access_;
+  session_book& sessions_;
+  mutable std::shared_mutex mutex_;
+  std::unordered_set<account_id> disabled_;
+};
+
+}  // namespace chepiao

@@ -1,0 +1,41 @@
+#pragma once
+
+#include <functional>
+#include <string>
+#include <string_view>
+
+#include "identity/accounts/means.h"
+#include "platform/base/result.h"
+
+namespace chepiao {
+
+// The optional contact details of a walk-in, as typed. Empty means none.
+struct guest_contact {
+  std::string email;
+  std::string phone;
+  outbound::language language = outbound::language::zh;
+};
+
+// Accounts for walk-in sales. A guest owns its orders and travellers like any other account, but
+// nobody can sign in to it. Order emails go to its address, which stays free for registration.
+// Any thread; callbacks as those of identity.
+class guest_accounts {
+ public:
+  explicit guest_accounts(identity_means const& with) : with_{with} {}
+
+  // The account that `create` gives for this clerk and key. Stores nothing, so it serves quotes.
+  account_id id_for(account_id clerk, std::string_view key) const;
+
+  // Calls back once the account is durable. A repeated call gives the same account and leaves its
+  // contact details as they are. Refusals: invalid_field ("email", "phone"), overloaded,
+  // storage_full, stopping.
+  void create(account_id clerk,
+              std::string_view key,
+              guest_contact const&,
+              std::move_only_function<void(result<account_id>)>);
+
+ private:
+  identity_means const with_;
+};
+
+}  // namespace chepiao
