@@ -6,6 +6,7 @@
 #include "agency/service/numbers.h"
 #include "identity/accounts/access_control.h"
 #include "identity/accounts/api_clients.h"
+#include "identity/accounts/customer_directory.h"
 #include "platform/crypto/hash.h"
 
 namespace chepiao::agency {
@@ -45,7 +46,9 @@ std::optional<account_id> authenticate_host_user(api::agency_cloud& service,
   auto const name = credentials.substr(0, space);
   auto const secret = credentials.substr(space + 1);
   if (auto const key = service.back.configs.find(name)) {
-    return accepts_secret(key->credential, secret, peer) ? std::optional{key->user} : std::nullopt;
+    auto const is_valid = accepts_secret(key->credential, secret, peer) &&
+                          !service.with.people.customers().is_disabled(key->user);
+    return is_valid ? std::optional{key->user} : std::nullopt;
   }
   auto const terminal = api::cloud::id_in<terminal_id>(name);
   if (!terminal) {

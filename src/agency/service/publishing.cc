@@ -10,6 +10,7 @@
 #include "agency/directory/amount.h"
 #include "agency/service/cloud.h"
 #include "catalog/fare/refusals.h"
+#include "identity/accounts/customer_directory.h"
 
 namespace chepiao::api::cloud {
 namespace {
@@ -30,7 +31,8 @@ result<offices::member> member_who_may(agency_cloud& all,
                                        account_id user,
                                        task_type type) {
   auto const* const known = now.members->find(user);
-  if (known == nullptr || known->status != offices::member_status::active) {
+  if (known == nullptr || known->status != offices::member_status::active ||
+      all.with.people.customers().is_disabled(user)) {
     return refuse(refusal_code::not_allowed, "status");
   }
   return may_have_done(all.with.people.access(), *known, type)

@@ -344,7 +344,7 @@ void watchman::look_after(place_in_line place, live_job& job) {
   if (std::ranges::none_of(job.options, leaves)) {
     return end(place, {.at = now, .what = watch_news::step::over});
   }
-  if (job.rests_until <= now) {
+  if (job.rests_until <= now && !(with_.is_paused && with_.is_paused(job.what.account))) {
     auto const find =
         seat_finder{{catalog_->schedule(), catalog_->limits, catalog_->quotas.get(), now},
                     catalog_->prices(),

@@ -70,6 +70,8 @@ class watchman final : public durable_listener {
     std::function<bool(timetable const&, watch_find const&)> tell = {};
     // Notifies the owner of a job that cannot succeed. Same contract as `tell`.
     std::function<bool(timetable const&, watch_failure const&)> notify_failure = {};
+    // True while the account is disabled: its jobs keep their place in line and do nothing.
+    std::function<bool(account_id)> is_paused = {};
   };
   explicit watchman(parts);
 

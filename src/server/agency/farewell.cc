@@ -5,7 +5,6 @@
 
 #include "agency/service/account_erasure.h"
 #include "agency/service/cloud.h"
-#include "server/common/caller.h"
 
 namespace chepiao::api::cloud {
 namespace {
@@ -49,15 +48,10 @@ class last_reply final : public http::responder {
 
 }  // namespace
 
-http::route with_farewell(http::route plain, agency_cloud& all) {
-  auto const endpoint = std::make_shared<http::handler const>(std::move(plain.handle));
-  plain.handle = [&all, endpoint](http::request request, std::unique_ptr<http::responder> reply) {
-    if (auto const who = account_of(all.with.people, request)) {
-      reply = std::make_unique<last_reply>(all, *who, std::move(reply));
-    }
-    (*endpoint)(std::move(request), std::move(reply));
-  };
-  return plain;
+std::unique_ptr<http::responder> with_farewell(agency_cloud& all,
+                                               account_id who,
+                                               std::unique_ptr<http::responder> reply) {
+  return std::make_unique<last_reply>(all, who, std::move(reply));
 }
 
 }  // namespace chepiao::api::cloud

@@ -1,5 +1,8 @@
 #pragma once
 
+#include <memory>
+
+#include "platform/base/ids.h"
 #include "platform/http_server/server.h"
 
 namespace chepiao::api {
@@ -8,7 +11,10 @@ struct agency_cloud;
 
 namespace chepiao::api::cloud {
 
-// The route that erases an account, which is forgotten here, too, before the answer is given.
-http::route with_farewell(http::route, agency_cloud&);
+// Wraps the responder of an erasure. When it succeeds, the agencies' data about the account is
+// erased before the response is sent.
+std::unique_ptr<http::responder> with_farewell(agency_cloud&,
+                                               account_id,
+                                               std::unique_ptr<http::responder>);
 
 }  // namespace chepiao::api::cloud

@@ -9,7 +9,6 @@
 #include "agency/service/interest.h"
 #include "server/agency/change_stream.h"
 #include "server/agency/endpoints.h"
-#include "server/agency/farewell.h"
 #include "server/agency/host_socket.h"
 #include "server/agency/host_typing.h"
 #include "server/agency/terminal_calls.h"
@@ -233,11 +232,6 @@ route_table agency_routes(agency_cloud& all) {
     out.push_back(table_row(all, each, each.permission));
   }
   return out;
-}
-
-http::handler with_agency_erasure(http::handler erase_account, agency_cloud& all) {
-  return with_farewell({.method = {}, .pattern = {}, .handle = std::move(erase_account)}, all)
-      .handle;
 }
 
 }  // namespace chepiao::api

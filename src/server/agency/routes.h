@@ -14,7 +14,5 @@ struct agency_cloud;
 route_table signed_agency_routes(agency_cloud&);
 // For signed-in users and staff.
 route_table agency_routes(agency_cloud&);
-// Wraps the handler that erases an account, so that the agencies' data about it is erased too.
-http::handler with_agency_erasure(http::handler erase_account, agency_cloud&);
 
 }  // namespace chepiao::api

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "agency/service/cloud.h"
+#include "identity/accounts/customer_directory.h"
 #include "platform/text/utf8.h"
 #include "server/agency/signed_request.h"
 
@@ -91,8 +92,10 @@ std::optional<wire_no> user_call::check(http::request const& request, signing::c
   note_.request_id = at_most(said_.request_id, bureau::kRequestIdMax);
   note_.peer = said_.peer;
   note_.parameters = masked(said_.given);
-  auto const caller = all_.back.configs.find(said_.key);
+  auto caller = all_.back.configs.find(said_.key);
   if (caller) {
+    // The keys of a disabled account are disabled with it.
+    caller->credential.is_enabled &= !all_.with.people.customers().is_disabled(caller->user);
     note_.config = caller->config;
     note_.user = caller->user;  // also of one that is refused: it is forgotten with its user
     is_always_200_ = caller->is_always_200;

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "identity/accounts/api_clients.h"
+#include "identity/accounts/customer_refusals.h"
 #include "platform/http_server/target.h"
 #include "platform/text/base64url.h"
 #include "platform/text/json_text.h"
@@ -74,6 +75,7 @@ result<client_credentials> read_credentials(http::request const& request) {
 outcome issue_client_token::operator()(http::request const& request) const {
   auto const who = TRY(read_credentials(request));
   auto const token = TRY(people.clients().token_for(who.name, who.secret));
+  if (!people.account_of(token.text)) return refuse(refusal_code::account_disabled);
   auto out = std::string{"{\"access_token\":"};
   append_quoted(out, token.text);
   out += ",\"token_type\":\"Bearer\",\"expires_in\":";

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "identity/accounts/access_control.h"
 #include "identity/accounts/invoice_book.h"
 #include "identity/accounts/personal_data.h"
 #include "identity/accounts/personal_text.h"
@@ -69,13 +70,13 @@ bool visit_orders(past_orders const& past, account_id account, Use const& use) {
   return false;
 }
 
-outcome everything(get_personal_data const& with, account_id account) {
+outcome everything(get_personal_data const& with, account_id account, refusal_id if_missing) {
   if (!with.past.catch_up()) {
     return refuse(refusal_code::overloaded);
   }
   auto const record = with.people.personal().of(account);
   if (!record) {
-    return refuse(refusal_code::unauthenticated);
+    return refuse(if_missing);
   }
   auto out = std::string{"{\"account\":"};
   append_account(out, *record);
@@ -167,21 +168,16 @@ outcome may_leave(erase_account const& with, account_id account, std::string con
                       return stored == (typed >= 'A' && typed <= 'Z' ? typed - 'A' + 'a' : typed);
                     });
   if (!same) return refuse(refusal_code::invalid_field, "username");
-  if (!with.past.catch_up()) return refuse(refusal_code::overloaded);
-  auto open = false;
-  visit_orders(with.past, account, [&](order_view const& order) {
-    open = open || is_open(with.schedule, order, with.time.now());
-  });
-  if (open) return refuse(refusal_code::journeys_ahead);
+  TRY(with.check_orders(account));
   return nothing();
 }
 
 // The letters last: who may not leave keeps them. Those that the disk does not let go now end by
 // themselves, in two weeks at the latest.
-void erase(erase_account const& with,
-           account_id account,
-           std::string const& address,
-           std::shared_ptr<http::responder> const& to) {
+void erase_identity(erase_account const& with,
+                    account_id account,
+                    std::string const& address,
+                    std::shared_ptr<http::responder> const& to) {
   with.people.personal().erase(account, [with, account, address, to](result<void> done) {
     if (!done) {
       return to->respond(refused(done.error()));
@@ -201,13 +197,53 @@ void erase(erase_account const& with,
 
 }  // namespace
 
+outcome get_personal_data::file_of(account_id account, refusal_id if_missing) const {
+  return everything(*this, account, if_missing);
+}
+
+result<void> erase_account::check_orders(account_id account) const {
+  if (!past.catch_up()) return refuse(refusal_code::overloaded);
+  auto open = false;
+  visit_orders(past, account, [&](order_view const& order) {
+    open = open || is_open(schedule, order, time.now());
+  });
+  return open ? refuse(refusal_code::journeys_ahead) : result<void>{};
+}
+
+void erase_account::erase(account_id account, reply_to reply) const {
+  // Identity refuses this too, but only after the first hook has erased its part.
+  auto const roles = people.access().book();
+  if (std::ranges::count(roles->grants(), account, &grant::holder) > 0) {
+    return reply->respond(refused({refusal_code::not_allowed, "role"}));
+  }
+  auto const to = std::shared_ptr{hooks.around(account, std::move(reply))};
+  auto const taken = past.readers.run(urgency::money, [with = *this, account, to] {
+    auto address = std::string{};
+    try {
+      if (auto const kept = with.people.personal().of(account)) {
+        address = kept->email;
+      }
+      with.hooks.before(account);
+    } catch (std::exception const&) {
+      to->respond(refused(refusal_code::overloaded));
+      throw;  // the pool counts it
+    }
+    erase_identity(with, account, address, to);
+  });
+  if (!taken) {
+    to->respond(refused(refusal_code::overloaded));
+  }
+}
+
 void get_personal_data::operator()(http::request const& request, reply_to reply) const {
   auto const account = account_of(people, request);
   if (!account) {
     return reply->respond(refused(account.error()));
   }
   respond_from(past.readers, urgency::order_read, std::move(reply),
-               [with = *this, account = *account] { return answer_of(everything(with, account)); });
+               [with = *this, account = *account] {
+                 return answer_of(with.file_of(account, refusal_code::unauthenticated));
+               });
 }
 
 void own_phone::operator()(http::request const& request, reply_to reply) const {
@@ -240,34 +276,30 @@ void erase_account::operator()(http::request const& request, reply_to reply) con
   if (!asked) {
     return reply->respond(refused(asked.error()));
   }
-  auto const to = std::shared_ptr{std::move(reply)};
+  auto const to = std::make_shared<reply_to>(std::move(reply));
   auto const taken = past.readers.run(
       urgency::money,
       [with = *this, account = *account, asked = *std::move(asked), peer = request.peer, to] {
         auto allowed = answer_of(outcome{refuse(refusal_code::overloaded)});
-        auto address = std::string{};
         try {
           allowed = answer_of(may_leave(with, account, asked.username));
-          if (auto const kept = with.people.personal().of(account)) {
-            address = kept->email;
-          }
         } catch (std::exception const&) {
-          to->respond(std::move(allowed));
+          (*to)->respond(std::move(allowed));
           throw;  // the pool counts it
         }
         if (allowed.status != 204) {
-          return to->respond(std::move(allowed));
+          return (*to)->respond(std::move(allowed));
         }
         with.people.sign_in(asked.username, asked.password, peer,
-                            [with, account, address, to](result<session> proof) {
+                            [with, account, to](result<session> proof) {
                               if (!proof) {
-                                return to->respond(refused(proof.error()));
+                                return (*to)->respond(refused(proof.error()));
                               }
-                              erase(with, account, address, to);
+                              with.erase(account, std::move(*to));
                             });
       });
   if (!taken) {
-    to->respond(refused(refusal_code::overloaded));
+    (*to)->respond(refused(refusal_code::overloaded));
   }
 }
 

@@ -23,7 +23,7 @@ route_table personal_data_routes(personal_data_dependencies const& deps) {
       {"GET",
        "/api/v1/me/data",
        {.access = person_needs("getPersonalData"), .priority = urgency::order_read},
-       get_personal_data{deps.accounts, deps.history, deps.renderer.text, deps.watch}},
+       deps.data_export},
       {"GET",
        "/api/v1/me/phone",
        {.access = person_needs("getPhone"), .priority = urgency::order_read},
@@ -40,8 +40,7 @@ route_table personal_data_routes(personal_data_dependencies const& deps) {
       {"POST",
        "/api/v1/me/erasure",
        {.access = person_needs("eraseAccount"), .priority = urgency::order_read},
-       deps.around_erasure(erase_account{deps.schedule, deps.accounts, deps.history, deps.time,
-                                         deps.mail, deps.watch}),
+       deps.erasure,
        kBodyBytesMax},
   };
 }

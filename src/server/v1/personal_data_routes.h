@@ -12,7 +12,6 @@
 #include "server/common/order_text.h"
 #include "server/middleware/route.h"
 #include "server/v1/past_orders.h"
-#include "server/v1/told_order.h"
 
 // Routes for an account's personal data: export, phone number, saved travellers and erasure.
 
@@ -27,6 +26,9 @@ struct get_personal_data {
   order_text text;
   watchman& watch;
   void operator()(http::request const&, reply_to) const;
+
+  // The export file of an account. Refusals: `if_missing`, overloaded. Blocks.
+  outcome file_of(account_id, refusal_id if_missing) const;
 };
 
 struct own_phone {
@@ -37,6 +39,14 @@ struct own_phone {
   void operator()(http::request const&, reply_to) const;
 };
 
+// What other domains do when an account is erased.
+struct erasure_hooks {
+  // Runs first, so that a crash leaves an account that can be erased again. Blocks; may throw.
+  std::function<void(account_id)> before;
+  // Wraps the responder, to act on a successful erasure before the response is sent.
+  std::function<reply_to(account_id, reply_to)> around;
+};
+
 struct erase_account {
   timetable const& schedule;
   identity& people;
@@ -44,20 +54,20 @@ struct erase_account {
   clock const& time;
   outbound::outbox* letters;  // null: there is no mail server
   watchman& watch;
+  erasure_hooks hooks;
   void operator()(http::request const&, reply_to) const;
+
+  // Refusals: journeys_ahead, overloaded. Blocks.
+  result<void> check_orders(account_id) const;
+  // Erases an account that passed check_orders, and responds. Any thread.
+  void erase(account_id, reply_to) const;
 };
 
 struct personal_data_dependencies {
-  timetable const& schedule;
   identity& accounts;
-  watchman& watch;
-  outbound::outbox* mail;
-  order_teller renderer;
-  past_orders history;
-  std::function<http::handler(http::handler)>
-      around_erasure;  // lets other domains erase their data
+  get_personal_data data_export;
+  erase_account erasure;
   worker_pool& readers;
-  clock& time;
 };
 route_table personal_data_routes(personal_data_dependencies const&);
 

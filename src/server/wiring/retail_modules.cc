@@ -6,6 +6,7 @@
 
 #include <spdlog/spdlog.h>
 
+#include "identity/accounts/customer_directory.h"
 #include "retail/order_notices/watch_letter.h"
 #include "retail/payment/bill_check.h"
 #include "retail/waiting_room/sale_gate.h"
@@ -40,6 +41,10 @@ watch_module::watch_module(module_environment const& env,
                  .notify_failure =
                      [this](timetable const& schedule, watch_failure const& failure) {
                        return notify(schedule, failure, outbound::letter_kind::watch_stopped);
+                     },
+                 .is_paused =
+                     [&accounts](account_id account) {
+                       return accounts.customers().is_disabled(account);
                      }}},
       env_{env},
       sales_{sales},
