@@ -1,6 +1,8 @@
 import { ref, watch } from 'vue'
 import { defineStore } from 'pinia'
 import type { Journey, NewPassenger } from '@/api/types'
+import { defaultDocument } from '@/features/passenger/defaultDocument'
+import { isBlank } from '@/features/passenger/passengerRules'
 
 interface Chosen {
   journey: Journey
@@ -19,6 +21,9 @@ export const useDraftStore = defineStore('draft', () => {
     else sessionStorage.removeItem(storageKey)
   })
 
+  // The settings may arrive after this store was created.
+  watch(defaultDocument, () => (passengers.value = passengers.value.map((each) => (isBlank(each) ? blankPassenger() : each))))
+
   function choose(journey: Journey, classes: string[]) {
     chosen.value = { journey, classes }
   }
@@ -33,7 +38,7 @@ export const useDraftStore = defineStore('draft', () => {
 
 export const blankPassenger = (): NewPassenger => ({
   name: '',
-  document_type: 'resident_id',
+  document_type: defaultDocument(),
   document_number: '',
   type: 'adult',
 })

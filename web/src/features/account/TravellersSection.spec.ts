@@ -1,10 +1,14 @@
 import { flushPromises, mount } from '@vue/test-utils'
-import { expect, it, vi } from 'vitest'
+import { createPinia, setActivePinia } from 'pinia'
+import { beforeEach, expect, it, vi } from 'vitest'
 import { api } from '@/api/endpoints'
-import type { KnownTraveller } from '@/api/types'
+import type { KnownTraveller, Settings } from '@/api/types'
+import { useSettingsStore } from '@/stores/settings'
 import TravellersSection from './TravellersSection.vue'
 
 const ann: KnownTraveller = { traveller_id: '1', name: 'Ann', document_type: 'passport', document_number: 'E1234567', type: 'adult' }
+
+beforeEach(() => void setActivePinia(createPinia()))
 
 async function shown(list: KnownTraveller[]) {
   vi.spyOn(api, 'travellers').mockResolvedValue(list)
@@ -13,6 +17,13 @@ async function shown(list: KnownTraveller[]) {
   const button = (text: string) => section.findAll('button').find((each) => each.text() === text)!
   return { section, button }
 }
+
+it.each([['CNY', 'resident_id'], ['EUR', 'passport']])('starts with the usual document where fares are in %s', async (currency, document) => {
+  useSettingsStore().settings = { currency } as Settings
+  const { section, button } = await shown([])
+  await button('Add traveller').trigger('click')
+  expect(section.findAll('select')[1]?.element.value).toBe(document)
+})
 
 it('names somebody before anybody buys for them', async () => {
   const add = vi.spyOn(api, 'addTraveller').mockResolvedValue(ann)
