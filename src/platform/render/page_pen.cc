@@ -135,6 +135,10 @@ void page_pen::next_page() {
   cairo_show_page(cairo_.get());
 }
 
+void page_pen::set_page_size(double width, double height) {
+  cairo_pdf_surface_set_size(cairo_get_target(cairo_.get()), width, height);
+}
+
 std::string pdf_drawn(char const* title, std::function<void(page_pen&)> const& draw) {
   auto out = std::string{};
   auto const surface = std::unique_ptr<cairo_surface_t, decltype(&cairo_surface_destroy)>{

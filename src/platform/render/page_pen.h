@@ -56,6 +56,8 @@ class page_pen {
   void add_square(double x, double y, double side);
   void fill_squares();
   void next_page();
+  // For this page and the following ones. Call it before anything is drawn on the page.
+  void set_page_size(double width, double height);
 
  private:
   using layout = std::unique_ptr<PangoLayout, decltype(&g_object_unref)>;

@@ -21,6 +21,8 @@ std::string_view key_prefix(order_source source) {
       return "host ";
     case order_source::watch:
       return "watch job ";
+    case order_source::counter:
+      return "counter ";
   }
   std::unreachable();
 }

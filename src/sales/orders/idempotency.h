@@ -18,6 +18,7 @@ enum class order_source : std::uint8_t {
   api,  // /api/v1, and through it the 12306 interface
   host,
   watch,
+  counter,  // staff, for a walk-in or for any buyer
 };
 
 // What makes two requests of one account the same request.

@@ -7,7 +7,16 @@ namespace {
 
 // A watch job buys for a passenger, so the rules of the web shop apply to it.
 sales_channel channel_of(order_source source) {
-  return source == order_source::host ? sales_channel::agency : sales_channel::web;
+  switch (source) {
+    case order_source::api:
+    case order_source::watch:
+      return sales_channel::web;
+    case order_source::host:
+      return sales_channel::agency;
+    case order_source::counter:
+      return sales_channel::counter;
+  }
+  std::unreachable();
 }
 
 hold_seats make_hold(order_source source, order_request request) {

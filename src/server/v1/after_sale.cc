@@ -1,3 +1,5 @@
+#include "server/v1/after_sale.h"
+
 #include <utility>
 
 #include "catalog/fare/refusals.h"
@@ -14,20 +16,6 @@
 
 namespace chepiao::api::v1 {
 namespace {
-
-// Why nothing can be done with an order that left the engine: what it said while it was there.
-refusal_id too_late(refund_tickets const&, order_status is) {
-  return is == order_status::refunded || is == order_status::changed
-             ? refusal_code::already_refunded
-             : refusal_code::not_refundable;
-}
-refusal_id too_late(change_tickets const&, order_status is) {
-  if (is == order_status::refunded || is == order_status::changed) {
-    return refusal_code::already_refunded;
-  }
-  return is == order_status::ticketed ? refusal_code::change_too_late
-                                      : refusal_code::not_changeable;
-}
 
 // An order that is not in the engine may have left it.
 template <typename Asked>
@@ -55,16 +43,37 @@ void tell_cost(pipeline& sales,
     if (!cost) {
       return tell_refusal(past, asked, cost.error(), std::move(reply));
     }
-    auto const promise = quoted_cost{.to_pay = cost->to_pay,
-                                     .to_return = cost->to_return,
-                                     .fee = cost->fee,
-                                     .valid_until = cost->asked_at + lifetime};
-    auto const token = token_of(people.signature(), subject, promise);
-    reply->respond(private_json(200, quote_text(*cost, token, promise.valid_until)));
+    reply->respond(quote_answer(people, *cost, subject, lifetime));
   });
 }
 
 }  // namespace
+
+refusal_id too_late(refund_tickets const&, order_status is) {
+  return is == order_status::refunded || is == order_status::changed
+             ? refusal_code::already_refunded
+             : refusal_code::not_refundable;
+}
+
+refusal_id too_late(change_tickets const&, order_status is) {
+  if (is == order_status::refunded || is == order_status::changed) {
+    return refusal_code::already_refunded;
+  }
+  return is == order_status::ticketed ? refusal_code::change_too_late
+                                      : refusal_code::not_changeable;
+}
+
+http::response quote_answer(identity const& people,
+                            quote_view const& cost,
+                            std::string_view subject,
+                            seconds lifetime) {
+  auto const promise = quoted_cost{.to_pay = cost.to_pay,
+                                   .to_return = cost.to_return,
+                                   .fee = cost.fee,
+                                   .valid_until = cost.asked_at + lifetime};
+  auto const token = token_of(people.signature(), subject, promise);
+  return private_json(200, quote_text(cost, token, promise.valid_until));
+}
 
 void quote_refund::operator()(http::request request, reply_to reply) const {
   tell_cost(sales, people, past, limits.quote_lifetime, read_refund(people, request),

@@ -227,6 +227,13 @@ result<new_order> read_new_order(timetable const& schedule,
   auto const body = TRY(parse_body(request, memory));
   auto const fields = json_fields{body, ""};
   TRY(fields.only({"legs", "passengers", "accompanies", "quote"}));
+  return read_new_order(schedule, limits, people, fields);
+}
+
+result<new_order> read_new_order(timetable const& schedule,
+                                 sale_limits const& limits,
+                                 identity const& people,
+                                 json_fields const& fields) {
   auto const* legs =
       TRY(fields.list("legs", 1, static_cast<std::size_t>(limits.legs_per_order_max)));
   auto const* passengers = TRY(fields.list("passengers", 1, kPassengersReadMax));

@@ -46,6 +46,11 @@ result<new_order> read_new_order(timetable const&,
                                  sale_limits const&,
                                  identity const&,
                                  http::request const&);
+// The same from a parsed body. The caller checks which fields it may have.
+result<new_order> read_new_order(timetable const&,
+                                 sale_limits const&,
+                                 identity const&,
+                                 json_fields const&);
 
 // Whether the children among them may have a child's ticket on that day. Refusal: age_does_not_fit.
 result<void> check_ages(std::vector<traveller> const&, service_day);

@@ -1,0 +1,88 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <limits>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "platform/base/ids.h"
+#include "platform/base/instant.h"
+#include "platform/base/money.h"
+#include "platform/db/sqlite.h"
+
+// The movements of the ledger's `counter` account, and queries of them in the reporting store.
+
+namespace chepiao {
+
+// A place in the journal: the row in the high bits, a count within the row in the low ones. A day
+// can close in the middle of a row, so the row alone would not do.
+using cash_position = std::int64_t;
+constexpr auto kLastCashPosition = std::numeric_limits<cash_position>::max();
+
+// The position after every movement of this journal row, and before those of the next.
+constexpr cash_position end_of_row(std::uint64_t seq) {
+  return static_cast<cash_position>((seq + 1) << 20U);
+}
+
+struct cash_range {
+  cash_position after = 0;
+  cash_position through = kLastCashPosition;
+};
+
+// Stored by number.
+enum class cash_kind : std::uint8_t {
+  payment,        // taken for an order
+  payout,         // a cash payment went back
+  manual_refund,  // a provider's payment went back by hand
+  balance,        // paid in for an account, or out
+};
+std::string_view name_of(cash_kind);
+
+struct cash_movement {
+  cash_position position = 0;
+  instant at{};
+  account_id staff{};
+  cash_kind kind{};
+  currency money;
+  minor_units amount{};  // negative: paid out
+  std::optional<order_id> order;
+  std::string reference;  // of a payout made at the counter, else empty
+};
+
+struct cash_totals {
+  minor_units taken{};
+  minor_units paid_out{};
+  std::int64_t movements = 0;
+
+  minor_units net() const { return taken - paid_out; }
+};
+
+// Sums of one staff member's movements. Each is two index lookups, whatever the range holds.
+class cash_sums {
+ public:
+  explicit cash_sums(sqlite::connection& reporting);
+  cash_totals through(account_id staff, currency, cash_position);
+  cash_totals within(account_id staff, currency, cash_range);
+
+ private:
+  sqlite::statement last_;
+};
+
+// Newest first.
+std::vector<cash_movement> cash_movements_of(
+    sqlite::connection& reporting, account_id staff, currency, cash_range, std::size_t limit);
+// Oldest first.
+std::vector<cash_movement> cash_movements_of(sqlite::connection& reporting, order_id);
+
+// The journaled reference of a payout at the counter. It names the order that was being handled,
+// which after a change is not the one that was paid for, and the request that paid.
+std::string counter_payout_reference(order_id, std::uint64_t request);
+std::optional<order_id> order_of_counter_payout(std::string_view reference);
+
+// The currency in a column of the counter's tables.
+currency currency_in_column(sqlite::statement const&, int column);
+
+}  // namespace chepiao

@@ -1,0 +1,36 @@
+#pragma once
+
+#include <functional>
+#include <vector>
+
+#include "platform/base/service_day.h"
+#include "retail/counter/cash_shifts.h"
+
+namespace chepiao {
+
+// One day's cash in one currency. All amounts are net: taken less paid out.
+struct cash_day {
+  struct outside {
+    account_id staff{};
+    minor_units amount{};
+  };
+
+  service_day day;
+  currency money;
+  bool is_closed = false;
+  // The change in the closed books. Until the day is closed, the sum of its movements.
+  minor_units ledger{};
+  minor_units in_shifts{};
+  minor_units outside_shifts{};
+  std::vector<outside> outside_by_staff;  // everybody who moved cash without an open shift
+};
+
+// The days of the period on which cash moved, latest first. A day ends where its books closed in
+// the journal; `day_of` names the one that is still open.
+std::vector<cash_day> reconcile_cash(sqlite::connection& reporting,
+                                     cash_shifts const&,
+                                     service_day from,
+                                     service_day until,
+                                     std::function<service_day(instant)> const& day_of);
+
+}  // namespace chepiao

@@ -1,0 +1,148 @@
+#include "retail/counter/cash_shifts.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "platform/base/bytes.h"
+#include "platform/db/values.h"
+#include "retail/counter/refusals.h"
+
+namespace chepiao {
+namespace {
+
+constexpr auto kSelectShifts =
+    "SELECT id, clerk, opening_float, opened_at, opened_seq, currency, "
+    "closed_at, closed_seq, closed_by, counted, note FROM cash_shifts ";
+
+cell note_cell(std::int64_t shift) {
+  return {"cash_shifts.note", static_cast<std::uint64_t>(shift)};
+}
+
+// A damaged note must not hide the money of its shift.
+std::string decrypted_note(cipher const& notes, std::span<std::byte const> blob, std::int64_t id) {
+  try {
+    return notes.open(blob, note_cell(id));
+  } catch (corrupt_bytes const&) {
+    return {};
+  }
+}
+
+std::optional<cash_shift> first_shift(std::vector<cash_shift> found) {
+  return found.empty() ? std::nullopt : std::optional{std::move(found.front())};
+}
+
+}  // namespace
+
+std::vector<cash_shift> cash_shifts::read(sqlite::statement& rows) const {
+  auto out = std::vector<cash_shift>{};
+  while (rows.step()) {
+    auto& one = out.emplace_back();
+    read_row(rows, one.id, one.clerk, one.opening_float, one.opened_at, one.opened_seq);
+    one.money = currency_in_column(rows, 5);
+    if (!rows.is_null(6)) {
+      one.closed = cash_shift::closing{.at = sqlite::value_at<instant>(rows, 6),
+                                       .seq = sqlite::value_at<std::uint64_t>(rows, 7),
+                                       .by = sqlite::value_at<account_id>(rows, 8),
+                                       .counted = sqlite::value_at<minor_units>(rows, 9),
+                                       .note = decrypted_note(notes_, rows.blob(10), one.id)};
+    }
+  }
+  return out;
+}
+
+std::optional<cash_shift> cash_shifts::find(sqlite::connection& db, std::int64_t id) const {
+  auto rows = db.prepare(std::string{kSelectShifts} + "WHERE id = ?");
+  return first_shift(read(fill(rows, id)));
+}
+
+std::optional<cash_shift> cash_shifts::find(std::int64_t id) const {
+  return db_.read([&](sqlite::connection& db) { return find(db, id); });
+}
+
+result<cash_shift> cash_shifts::open(cash_shift const& shift, std::string_view key) {
+  return db_.write([&](sqlite::connection& db) -> result<cash_shift> {
+    auto same_key = db.prepare(std::string{kSelectShifts} + "WHERE clerk = ? AND open_key = ?");
+    if (auto earlier = first_shift(read(fill(same_key, shift.clerk, key)))) {
+      if (earlier->opening_float != shift.opening_float) {
+        return refuse(refusal_code::idempotency_key_reused);
+      }
+      return *std::move(earlier);
+    }
+    auto latest =
+        db.prepare(std::string{kSelectShifts} + "WHERE clerk = ? ORDER BY id DESC LIMIT 1");
+    auto out = shift;
+    if (auto const previous = first_shift(read(fill(latest, shift.clerk)))) {
+      if (!previous->closed) return refuse(refusal_code::shift_already_open);
+      // It may have been closed since the caller read the journal's position.
+      out.opened_seq = std::max(out.opened_seq, previous->closed->seq);
+    }
+    run_once(db,
+             "INSERT INTO cash_shifts(clerk, currency, opening_float, opened_at, opened_seq, "
+             "open_key) VALUES (?,?,?,?,?,?)",
+             out.clerk, out.money, out.opening_float, out.opened_at, out.opened_seq, key);
+    out.id = std::stoll(db.query_text("SELECT last_insert_rowid()"));
+    return out;
+  });
+}
+
+result<cash_shift> cash_shifts::close(std::int64_t id,
+                                      cash_shift::closing const& closing,
+                                      std::string_view key) {
+  return db_.write([&](sqlite::connection& db) -> result<cash_shift> {
+    auto shift = find(db, id);
+    if (!shift) return refuse(refusal_code::unknown_shift);
+    if (auto const& earlier = shift->closed) {
+      auto same_key = db.prepare("SELECT 1 FROM cash_shifts WHERE id = ? AND close_key = ?");
+      if (earlier->by != closing.by || !fill(same_key, id, key).step()) {
+        return refuse(refusal_code::shift_closed);
+      }
+      if (earlier->counted != closing.counted || earlier->note != closing.note) {
+        return refuse(refusal_code::idempotency_key_reused);
+      }
+      return *std::move(shift);
+    }
+    auto const note = notes_.seal(closing.note, note_cell(id));
+    run_once(db,
+             "UPDATE cash_shifts SET closed_at = ?, closed_seq = ?, closed_by = ?, counted = ?, "
+             "note = ?, close_key = ? WHERE id = ?",
+             closing.at, closing.seq, closing.by, closing.counted, note, key, id);
+    shift->closed = closing;
+    return *std::move(shift);
+  });
+}
+
+std::vector<cash_shift> cash_shifts::list(shift_query const& q) const {
+  auto sql = std::string{kSelectShifts} + "WHERE opened_at >= ?1 AND opened_at < ?2";
+  sql += q.clerk ? " AND clerk = ?3" : "";
+  if (q.is_open) {
+    sql += *q.is_open ? " AND closed_at IS NULL" : " AND closed_at IS NOT NULL";
+  }
+  if (q.after) {
+    sql += q.oldest_first ? " AND id > ?4" : " AND id < ?4";
+  }
+  sql += q.oldest_first ? " ORDER BY id LIMIT ?5" : " ORDER BY id DESC LIMIT ?5";
+  return db_.read([&](sqlite::connection& db) {
+    auto rows = db.prepare(sql);
+    return read(fill(rows, q.opened_from, q.opened_before, q.clerk, q.after, q.limit));
+  });
+}
+
+std::vector<cash_shift> cash_shifts::overlapping(cash_range range) const {
+  constexpr auto kPositionsPerRow = end_of_row(0);
+  return db_.read([&](sqlite::connection& db) {
+    auto rows = db.prepare(std::string{kSelectShifts} +
+                           "WHERE opened_seq <= ? AND (closed_seq IS NULL OR closed_seq >= ?)");
+    return read(fill(rows, range.through / kPositionsPerRow, range.after / kPositionsPerRow));
+  });
+}
+
+void cash_shifts::limit_to(std::uint64_t journal_end) {
+  db_.write([&](sqlite::connection& db) {
+    run_once(db,
+             "UPDATE cash_shifts SET opened_seq = min(opened_seq, ?1), "
+             "closed_seq = min(closed_seq, ?1) WHERE opened_seq > ?1 OR closed_seq > ?1",
+             journal_end);
+  });
+}
+
+}  // namespace chepiao

@@ -1,0 +1,22 @@
+#pragma once
+
+#include "platform/runtime/worker_pool.h"
+#include "retail/counter/cash_payouts.h"
+#include "retail/counter/cash_shifts.h"
+
+namespace chepiao {
+
+// The parts of the counter that outlive catalog versions.
+struct counter_services {
+  counter_services(back_office_db& db, cipher const& notes, reporting_store& store, pipeline& sales)
+      : records{db}, reporting{store}, shifts{db, notes}, payouts{sales, store} {}
+
+  back_office_db& records;
+  reporting_store& reporting;
+  cash_shifts shifts;
+  cash_payouts payouts;
+  // Its threads mostly wait for flushes. It is not shared, so that no search delays a sale.
+  api::worker_pool pool{{.threads = 4, .queue_max = 128, .name = "counter"}};
+};
+
+}  // namespace chepiao

@@ -1,0 +1,129 @@
+#include "retail/documents/counter_pdf.h"
+
+#include <utility>
+
+#include "retail/documents/slip_layout.h"
+#include "retail/documents/ticket_pdf.h"
+
+namespace chepiao {
+namespace {
+
+struct receipt_labels {
+  char const* title;
+  char const* paid;
+  char const* paid_back;
+  char const* tendered;
+  char const* change;
+  char const* note;
+  char const* unavailable;
+};
+
+constexpr auto kReceiptChinese = receipt_labels{"现金收据",
+                                                "现金收款",
+                                                "现金退款",
+                                                "实收",
+                                                "找零",
+                                                "本收据不是车票，也不是发票。",
+                                                "收据暂时无法生成，请稍后重新打印。"};
+constexpr auto kReceiptEnglish =
+    receipt_labels{"Cash receipt",
+                   "Paid in cash",
+                   "Refunded in cash",
+                   "Cash tendered",
+                   "Change",
+                   "This receipt is not a ticket or an invoice.",
+                   "The receipt is not available yet. Print it again in a moment."};
+
+void add_roll_ticket(slip_layout& slip,
+                     paper_ticket const& t,
+                     paper_order const& order,
+                     ticket_labels const& l) {
+  slip.add_centered(order.operator_name, 10, true);
+  slip.add_rule();
+  slip.add_pair(t.service, t.date, 14, true);
+  slip.add_space(3);
+  slip.add_pair(t.from, t.departs, 13, true);
+  slip.add_text(t.from_other, 8);
+  slip.add_pair("→ " + t.to, t.arrives, 13, true);
+  slip.add_text(t.to_other, 8);
+  for (auto const& change : t.changes) {
+    slip.add_text(change, 9, true);
+  }
+  slip.add_rule();
+  slip.add_pair(l.place, t.place_class + "  " + t.place, 11, true);
+  slip.add_pair(l.passenger, t.passenger);
+  slip.add_pair("", t.document);
+  slip.add_pair(l.price, t.price);
+  slip.add_pair(l.reference, order.reference, 11, true);
+  slip.add_barcode(t.barcode);
+  slip.add_centered(t.number, 7);
+  if (order.is_test) {
+    slip.add_centered(l.test, 10, true);
+  }
+  slip.add_centered(l.note, 7.5);
+}
+
+void add_receipt(slip_layout& slip,
+                 paper_order const& order,
+                 cash_receipt const& receipt,
+                 paper_language language) {
+  auto const& l = language == paper_language::zh ? kReceiptChinese : kReceiptEnglish;
+  slip.add_text(l.title, 13, true);
+  slip.add_text(order.operator_name);
+  slip.add_pair(ticket_labels_in(language).reference, order.reference, 10, true);
+  slip.add_rule();
+  if (receipt.is_unavailable) {
+    return slip.add_text(l.unavailable, 9, true);
+  }
+  for (auto const& line : receipt.lines) {
+    slip.add_pair(line.is_payout ? l.paid_back : l.paid, line.amount, 10, true);
+    slip.add_text(line.time, 8);
+  }
+  if (!receipt.tendered.empty()) {
+    slip.add_rule();
+    slip.add_pair(l.tendered, receipt.tendered);
+    slip.add_pair(l.change, receipt.change);
+  }
+  slip.add_rule();
+  slip.add_text(l.note, 7.5);
+}
+
+}  // namespace
+
+std::string counter_pdf(paper_order const& order,
+                        cash_receipt const& receipt,
+                        paper_language language,
+                        paper_size paper) {
+  auto const& labels = ticket_labels_in(language);
+  return pdf_drawn(labels.title, [&](page_pen& pen) {
+    auto y = 0.0;
+    if (paper == paper_size::roll) {
+      for (auto const& ticket : order.tickets) {
+        if (&ticket != &order.tickets.front()) {
+          pen.next_page();
+        }
+        auto slip = slip_layout{pen, paper};
+        add_roll_ticket(slip, ticket, order, labels);
+        slip.draw();
+      }
+    } else if (!order.tickets.empty()) {
+      y = draw_tickets(pen, order, language);
+    }
+    if (receipt.lines.empty() && !receipt.is_unavailable) {
+      return;
+    }
+    constexpr auto kReceiptGap = 10.0;
+    constexpr auto kReceiptBottom = kPageHeight - 42;
+    auto slip = slip_layout{pen, paper};
+    add_receipt(slip, order, receipt, language);
+    y += kReceiptGap;
+    if (!order.tickets.empty() &&
+        (paper == paper_size::roll || y + slip.height() > kReceiptBottom)) {
+      pen.next_page();
+      y = 0;
+    }
+    slip.draw(y);
+  });
+}
+
+}  // namespace chepiao

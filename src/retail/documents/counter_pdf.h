@@ -1,0 +1,28 @@
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "retail/documents/paper_size.h"
+#include "retail/documents/paper_ticket.h"
+
+namespace chepiao {
+
+// The cash that changed hands for an order. Amounts and times are ready to print.
+struct cash_receipt {
+  struct line {
+    std::string time;
+    bool is_payout = false;
+    std::string amount;
+  };
+  std::vector<line> lines;  // none: no receipt is printed
+  std::string tendered;     // for the last payment; empty if unknown, like `change`
+  std::string change;
+  bool is_unavailable = false;  // the cash records could not be read in time
+};
+
+// An order's usable tickets and its cash receipt as a PDF. On a roll each has a page of its own.
+// Throws std::runtime_error.
+std::string counter_pdf(paper_order const&, cash_receipt const&, paper_language, paper_size);
+
+}  // namespace chepiao

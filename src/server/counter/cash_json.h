@@ -1,0 +1,21 @@
+#pragma once
+
+#include <span>
+#include <string>
+
+#include "retail/counter/cash_movements.h"
+#include "server/counter/counter_routes.h"
+
+// JSON values of the cash responses.
+
+namespace chepiao::api::counter {
+
+std::string money_json(minor_units, currency const&);
+// With the operator's offset.
+std::string time_json(dependencies const&, instant);
+// Schema CashHandler. Reads the accounts' database.
+std::string staff_json(dependencies const&, account_id);
+// A list of schema CashMovement.
+std::string movements_json(dependencies const&, std::span<cash_movement const>);
+
+}  // namespace chepiao::api::counter
