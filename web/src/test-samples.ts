@@ -1,4 +1,4 @@
-import type { BoardingTicket, DepartureRun, Job, Leg, Letter, LogbookEntry, Me, Notice, Order, OrderLeg, SaleEntry, Ticket, WatchJob } from '@/api/types'
+import type { BoardingTicket, Job, Leg, Letter, LogbookEntry, Me, Notice, Order, OrderLeg, SaleEntry, Ticket, WatchJob } from '@/api/types'
 
 // What specs start from; each names only what it is about.
 const from = { code: 'VNP', name: '北京南', name_en: 'Beijing South' }
@@ -27,18 +27,12 @@ export const sampleTicket = (n: number, changes: Partial<Ticket> = {}): Ticket =
 })
 
 export const sampleOrder = (changes: Partial<Order> = {}): Order => ({
-  order_id: 'abc', status: 'TICKETED', created_at: '2026-12-17T18:00:00+08:00', hold_expires_at: null, refunded: yuan(0),
+  order_id: 'abc', reference: 'K7QM2XPD', status: 'TICKETED', created_at: '2026-12-17T18:00:00+08:00', hold_expires_at: null, refunded: yuan(0),
   total: yuan(553), due: null, replaces: null, legs: [sampleOrderLeg()], tickets: [sampleTicket(1)], waits_for: null, ...changes,
 })
 
 export const sampleNotice = (number: number, changes: Partial<Notice> = {}): Notice => ({
   number, at: '2026-12-17T14:00:00+00:00', kind: 'reseated', order_id: 'abc', new_order_id: null, returned: yuan(0), ...changes,
-})
-
-export const sampleRun = (changes: Partial<DepartureRun> = {}): DepartureRun => ({
-  departure_id: '24-20261231', service: 'G101', numbers: ['G101'], kind: 'G', status: 'runs', runs_from: from, runs_to: to,
-  formation: 'CR400AF', tickets: 12, waiting: 3, settled: true,
-  sales_closed: false, stops: [from, to].map((station) => ({ station, delay_minutes: 0 })), blocked: [], ...changes,
 })
 
 export const sampleJob = (changes: Partial<Job> = {}): Job => ({

@@ -39,6 +39,7 @@ struct paper_order {
   std::string operator_name;
   std::vector<paper_ticket> tickets;  // those that can be used
   bool is_test = false;               // no money was paid for them
+  std::string reference = {};         // the short one, to read out
 };
 
 }  // namespace chepiao

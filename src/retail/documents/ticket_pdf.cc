@@ -28,54 +28,34 @@ constexpr auto kTextRight = kBarcodeLeft - 10;
 constexpr auto kColumnWidth = kTextRight - kSecondColumn;
 constexpr auto kLabelStyle = text_style{.size = 8, .grey = 0.45};
 
-struct labels {
-  char const* title;
-  char const* order;
-  char const* ticket;
-  char const* passenger;
-  char const* place;
-  char const* price;
-  char const* note;
-  char const* test;
-};
-
-constexpr auto kChinese = labels{"电子客票",
-                                 "订单",
-                                 "票号",
-                                 "乘车人",
-                                 "席位",
-                                 "票价",
-                                 "请携带购票时使用的有效身份证件原件乘车。",
-                                 "测试票 · 未实际付款"};
+constexpr auto kChinese = ticket_labels{"电子客票",
+                                        "订单",
+                                        "预订号",
+                                        "票号",
+                                        "乘车人",
+                                        "席位",
+                                        "票价",
+                                        "请携带购票时使用的有效身份证件原件乘车。",
+                                        "测试票 · 未实际付款"};
 constexpr auto kEnglish =
-    labels{"E-ticket",
-           "Order",
-           "Ticket",
-           "Passenger",
-           "Seat",
-           "Fare",
-           "Please carry the identity document that the ticket was bought with.",
-           "TEST TICKET · no money was paid"};
-
-void draw_barcode(page_pen& p, double x, double y, std::string const& says) {
-  auto const code = aztec_of(says);
-  auto const square = kBarcodeSide / static_cast<double>(code.side);
-  for (auto row = std::size_t{0}; row < code.side; ++row) {
-    for (auto column = std::size_t{0}; column < code.side; ++column) {
-      if (code.is_black(row, column)) {
-        p.add_square(x + square * static_cast<double>(column),
-                     y + square * static_cast<double>(row), square);
-      }
-    }
-  }
-  p.fill_squares();
-}
+    ticket_labels{"E-ticket",
+                  "Order",
+                  "Reference",
+                  "Ticket",
+                  "Passenger",
+                  "Seat",
+                  "Fare",
+                  "Please carry the identity document that the ticket was bought with.",
+                  "TEST TICKET · no money was paid"};
 
 // One ticket, laid out from top to bottom so that its height is known before it is put on a page.
 // The rooms of its texts add up to less than a page.
 class ticket_layout {
  public:
-  ticket_layout(page_pen& pen, paper_ticket const& t, paper_order const& order, labels const& l)
+  ticket_layout(page_pen& pen,
+                paper_ticket const& t,
+                paper_order const& order,
+                ticket_labels const& l)
       : pen_{pen}, barcode_{t.barcode} {
     auto y = add_heading(t, 10);
     add(kFirstColumn + kColumnWidth + 3, y - 1, "→", {.size = 16, .grey = 0.45}, {20, 30});
@@ -112,7 +92,7 @@ class ticket_layout {
     for (auto const& each : texts_) {
       pen_.text(each.x, top + each.y, each.block);
     }
-    draw_barcode(pen_, kBarcodeLeft, top + kBarcodeTop, barcode_);
+    draw_barcode(pen_, kBarcodeLeft, top + kBarcodeTop, kBarcodeSide, barcode_);
   }
 
  private:
@@ -162,26 +142,52 @@ class ticket_layout {
 
 }  // namespace
 
-std::string pdf_of(paper_order const& order, paper_language language) {
-  auto const& l = language == paper_language::zh ? kChinese : kEnglish;
-  return pdf_drawn(l.title, [&](page_pen& p) {
-    auto const begin_page = [&] {
-      p.text(kMargin, kMargin - 8, l.title, {.size = 16, .bold = true});
-      p.text(kMargin + 150, kMargin - 1, fmt::format("{} {}", l.order, order.number),
-             {.size = 9, .grey = 0.45});
-      return kFirstTicketTop;
-    };
-    auto y = begin_page();
-    for (auto const& each : order.tickets) {
-      auto const ticket = ticket_layout{p, each, order, l};
-      if (y + ticket.height() > kTicketsBottom) {
-        p.next_page();
-        y = begin_page();
+ticket_labels const& ticket_labels_in(paper_language language) {
+  return language == paper_language::zh ? kChinese : kEnglish;
+}
+
+void draw_barcode(page_pen& p, double x, double y, double side, std::string const& says) {
+  auto const code = aztec_of(says);
+  auto const square = side / static_cast<double>(code.side);
+  for (auto row = std::size_t{0}; row < code.side; ++row) {
+    for (auto column = std::size_t{0}; column < code.side; ++column) {
+      if (code.is_black(row, column)) {
+        p.add_square(x + square * static_cast<double>(column),
+                     y + square * static_cast<double>(row), square);
       }
-      ticket.draw(y);
-      y += ticket.height() + kTicketGap;
     }
-  });
+  }
+  p.fill_squares();
+}
+
+double draw_tickets(page_pen& p, paper_order const& order, paper_language language) {
+  auto const& l = ticket_labels_in(language);
+  auto const begin_page = [&] {
+    p.text(kMargin, kMargin - 8, l.title, {.size = 16, .bold = true});
+    p.text(kMargin + 100, kMargin - 1, fmt::format("{} {}", l.order, order.number),
+           {.size = 9, .grey = 0.45});
+    if (!order.reference.empty()) {
+      p.text(kBarcodeLeft, kMargin - 4, fmt::format("{} {}", l.reference, order.reference),
+             {.size = 11, .bold = true});
+    }
+    return kFirstTicketTop;
+  };
+  auto y = begin_page();
+  for (auto const& each : order.tickets) {
+    auto const ticket = ticket_layout{p, each, order, l};
+    if (y + ticket.height() > kTicketsBottom) {
+      p.next_page();
+      y = begin_page();
+    }
+    ticket.draw(y);
+    y += ticket.height() + kTicketGap;
+  }
+  return y;
+}
+
+std::string pdf_of(paper_order const& order, paper_language language) {
+  return pdf_drawn(ticket_labels_in(language).title,
+                   [&](page_pen& p) { draw_tickets(p, order, language); });
 }
 
 }  // namespace chepiao

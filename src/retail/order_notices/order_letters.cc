@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "platform/base/bytes.h"
+#include "platform/base/order_reference.h"
 #include "platform/runtime/bell_thread.h"
 #include "retail/order_notices/change_facts.h"
 #include "retail/order_notices/order_news.h"
@@ -57,6 +58,7 @@ std::optional<letter> letter_about(timetable const& schedule,
     facts["order"] = to_text(order.order);
     out.facts = std::move(facts);
   }
+  out.facts["reference"] = to_text(reference_of(order.order));
   if (order.is_test) {
     out.facts[outbound::kTestFact] = "true";
   }

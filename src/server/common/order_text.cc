@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "platform/base/bytes.h"
+#include "platform/base/order_reference.h"
 #include "platform/text/json_text.h"
 #include "platform/text/utf8.h"
 #include "sales/live_catalog/offset_at.h"
@@ -80,6 +81,8 @@ void append_replaced(std::string& out, order_view const& order) {
   auto const& old = *order.replaces;
   out += "{\"order_id\":\"";
   append_text(out, old.order);
+  out += "\",\"reference\":\"";
+  append_text(out, reference_of(old.order));
   out += "\",\"ticket_ids\":[";
   for (auto left = old.tickets; left != 0; left &= left - 1) {
     out += left == old.tickets ? "\"" : ",\"";
@@ -159,6 +162,8 @@ void order_text::append(std::string& out, order_view const& order) const {
   auto const offset = offset_of(schedule, order);
   out += "{\"order_id\":\"";
   append_text(out, order.order);
+  out += "\",\"reference\":\"";
+  append_text(out, reference_of(order.order));
   out += "\",\"status\":\"";
   out += status_name(order.status);
   out += "\",\"created_at\":";

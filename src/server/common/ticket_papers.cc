@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "platform/base/order_reference.h"
 #include "platform/text/amount_text.h"
 #include "sales/command/expected_times.h"
 #include "server/common/leg_facts_text.h"
@@ -151,7 +152,8 @@ paper_order ticket_papers::printed(order_view const& order,
   auto out = paper_order{.number = to_text(order.order),
                          .operator_name = operator_name,
                          .tickets = {},
-                         .is_test = order.is_test};
+                         .is_test = order.is_test,
+                         .reference = to_text(reference_of(order.order))};
   for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
     auto const& t = order.tickets[i];
     auto const& route = order.routes.at(i);

@@ -36,6 +36,7 @@ const people = computed(() => [...new Set(order.tickets.map(({ passenger }) => p
           </span>
         </p>
         <p class="text-muted">{{ people }}</p>
+        <p class="text-sm text-muted">{{ $t('order.reference') }} <span class="font-mono tracking-wider">{{ order.reference }}</span></p>
       </div>
       <div class="text-end">
         <StatusBadge :status="order.status" />

@@ -2,12 +2,15 @@
 import type { Order } from '@/api/types'
 import { clockTime, dayOf, dayText, money } from '@/i18n/format'
 
-// `page` is the route that shows another order.
-const { page = 'order' } = defineProps<{ order: Order; page?: 'order' | 'staff-orders' }>()
+defineProps<{ order: Order }>()
 </script>
 
 <template>
   <dl class="card space-y-2 p-5">
+    <div class="flex justify-between gap-4">
+      <dt class="text-muted">{{ $t('order.reference') }}</dt>
+      <dd class="font-mono font-semibold tracking-wider">{{ order.reference }}</dd>
+    </div>
     <div class="flex justify-between gap-4">
       <dt class="text-muted">{{ $t('order.total') }}</dt>
       <dd class="font-semibold">{{ money(order.total) }}</dd>
@@ -22,7 +25,7 @@ const { page = 'order' } = defineProps<{ order: Order; page?: 'order' | 'staff-o
     </div>
     <RouterLink
       v-if="order.replaces"
-      :to="{ name: page, params: { id: order.replaces.order_id } }"
+      :to="{ name: 'order', params: { id: order.replaces.order_id } }"
       class="inline-flex min-h-11 items-center text-sm text-rail underline underline-offset-4"
     >
       {{ $t('change.old') }}

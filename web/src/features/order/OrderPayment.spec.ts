@@ -7,7 +7,7 @@ import type { Order } from '@/api/types'
 import OrderPayment from './OrderPayment.vue'
 
 const order = (changes: Partial<Order> = {}): Order => ({
-  order_id: 'abc', status: 'RESERVED', created_at: '2026-11-21T18:00:00+08:00',
+  order_id: 'abc', reference: 'K7QM2XPD', status: 'RESERVED', created_at: '2026-11-21T18:00:00+08:00',
   hold_expires_at: new Date(Date.now() + 600_000).toISOString(), refunded: { amount: 0, currency: 'CNY' },
   total: { amount: 110_700, currency: 'CNY' }, due: null, replaces: null, legs: [], tickets: [], waits_for: null, ...changes,
 })
