@@ -65,12 +65,15 @@ class recording_reply final : public http::responder {
     logbook_entry entry() {
       auto out = std::move(of.entry);
       out.status = answer.status;
-      if (answer.status != 400 && answer.status != 422) {
+      if (of.rule.mode != audit_mode::without_bodies && answer.status != 400 &&
+          answer.status != 422) {
         auto const& body = of.request.body;
         out.asked = is_utf8(body) ? kept_text(body) : std::to_string(body.size()) + " bytes";
       }
       if (of.rule.mode == audit_mode::with_response || answer.status >= 400) {
         out.outcome = kept_text(answer.content());
+      } else if (of.rule.summary) {
+        out.outcome = kept_text(of.rule.summary(answer));
       } else if (of.rule.snapshot) {
         out.outcome = kept_text(of.rule.snapshot(of.request));
       }

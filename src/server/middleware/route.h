@@ -41,8 +41,9 @@ constexpr route_access person_needs(std::string_view permission) {
 enum class audit_mode : std::uint8_t {
   none,
   with_response,
-  status_only,  // the response holds names or secrets; a second snapshot is logged in its place
-  by_handler,   // the handler writes its own entries
+  status_only,     // the response holds names or secrets; a second snapshot is logged in its place
+  by_handler,      // the handler writes its own entries
+  without_bodies,  // as status_only, and the request's body is left out too: it may name a person
 };
 
 // Describes the current state of what a request refers to, without personal data; empty if it does
@@ -52,6 +53,8 @@ using audit_snapshot = std::function<std::string(http::request const&)>;
 struct audit_rule {
   audit_mode mode = audit_mode::none;
   audit_snapshot snapshot = {};
+  // Describes a successful response without personal data. Logged in place of the second snapshot.
+  std::function<std::string(http::response const&)> summary = {};
 };
 
 struct route_policy {
