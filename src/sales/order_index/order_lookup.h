@@ -1,0 +1,39 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <vector>
+
+#include "platform/base/order_reference.h"
+#include "platform/db/sqlite.h"
+#include "sales/event/event.h"
+
+// Lookups by key in the order index. The connection is one of the reporting store.
+
+namespace chepiao {
+
+// What the index knows of an order and the order store does not.
+struct indexed_order {
+  std::int64_t number = 0;
+  order_id order;
+  sales_channel channel{};
+  std::uint64_t checked_in = 0;  // bit i: ticket i passed a gate
+};
+
+// An order matches if it has any of these.
+struct order_keys {
+  std::optional<order_reference> reference{};
+  std::optional<order_id> order{};
+  std::optional<payment_id> payment{};
+  std::vector<account_id> accounts{};
+  std::vector<passenger_id> passengers{};
+};
+
+// The newest `limit` orders that match, newest first.
+std::vector<indexed_order> find_orders(sqlite::connection&, order_keys const&, std::size_t limit);
+std::optional<indexed_order> find_indexed_order(sqlite::connection&, order_id);
+std::vector<indexed_order> orders_numbered(sqlite::connection&, std::span<std::int64_t const>);
+
+}  // namespace chepiao
