@@ -1,4 +1,3 @@
-#include <array>
 #include <string_view>
 #include <utility>
 
@@ -8,6 +7,7 @@
 #include "server/common/json_body.h"
 #include "server/common/payment_id.h"
 #include "server/common/payment_names.h"
+#include "server/common/waiver_names.h"
 #include "server/v1/after_sale_body.h"
 #include "server/v1/decided_order.h"
 
@@ -16,26 +16,9 @@ namespace {
 
 constexpr auto kReasonBytesMax = std::size_t{64};
 
-constexpr auto kReasons = std::to_array<std::pair<std::string_view, waiver_reason>>({
-    {"connection_broken", waiver_reason::connection_broken},
-    {"death", waiver_reason::death},
-    {"equipment_failure", waiver_reason::equipment_failure},
-    {"payment_failure", waiver_reason::payment_failure},
-    {"sales_staff_error", waiver_reason::sales_staff_error},
-    {"stop_not_served", waiver_reason::stop_not_served},
-    {"strike", waiver_reason::strike},
-    {"technical_failure", waiver_reason::technical_failure},
-    {"ticket_not_used", waiver_reason::ticket_not_used},
-    {"inability_to_travel", waiver_reason::inability_to_travel},
-    {"disruption", waiver_reason::disruption},
-    {"medical_condition", waiver_reason::medical_condition},
-    {"delay_compensation", waiver_reason::delay_compensation},
-    {"other", waiver_reason::other},
-});
-
 result<waiver_reason> read_reason(json_fields const& fields) {
   auto const text = TRY(fields.text("reason", kReasonBytesMax));
-  for (auto const& [word, reason] : kReasons) {
+  for (auto const& [word, reason] : kWaiverReasons) {
     if (word == text) {
       return reason;
     }

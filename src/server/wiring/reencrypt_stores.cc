@@ -16,6 +16,7 @@
 #include "platform/crypto/rotated_keys.h"
 #include "platform/db/sqlite.h"
 #include "platform/text/byte_view.h"
+#include "retail/order_notes/staff_note_keys.h"
 
 namespace chepiao::app {
 namespace {
@@ -125,6 +126,10 @@ void reencrypt_stores(std::filesystem::path const& folder, identity const& accou
   };
   reencrypt_database(folder / "outbox.db", keys(accounts.outbox_key()),
                      {{"letters", "content", "'outbox'"}, {"letters", "trace", "'outbox'"}});
+  reencrypt_database(folder / "back_office.db", cipher{staff_note_keys(accounts), random},
+                     {{"order_notes", "text", "'order_notes.text'"},
+                      {"cash_shifts", "note", "'cash_shifts.note'"},
+                      {"report_schedules", "details", "'report_schedules.details'"}});
   auto const office = office_as_integer("number");
   auto const account_xor_office =
       fmt::format("(account | {0}) - (account & {0})", office_as_integer("office"));

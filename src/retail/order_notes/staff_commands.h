@@ -1,0 +1,22 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+
+#include "platform/base/ids.h"
+
+// The record of which staff member gave a command in a customer's name, in back_office.db. The
+// journal has such a command as the customer's own. Any thread; both functions block.
+
+namespace chepiao {
+
+class back_office_db;
+
+// `seq` is the journal row of the decision; for a change, `order` is the new one. A failure is only
+// logged: the command is durable already, and the audit log names the staff member too.
+void record_staff_command(back_office_db&, order_id order, std::uint64_t seq, account_id staff);
+
+// Throws sqlite::error.
+std::optional<account_id> staff_of_command(back_office_db&, order_id, std::uint64_t seq);
+
+}  // namespace chepiao

@@ -1,0 +1,40 @@
+#pragma once
+
+#include <array>
+#include <string_view>
+#include <utility>
+
+#include "sales/event/event.h"
+
+// The API's names of the reasons for waiving a fee.
+
+namespace chepiao::api {
+
+inline constexpr auto kWaiverReasons = std::to_array<std::pair<std::string_view, waiver_reason>>({
+    {"connection_broken", waiver_reason::connection_broken},
+    {"death", waiver_reason::death},
+    {"equipment_failure", waiver_reason::equipment_failure},
+    {"payment_failure", waiver_reason::payment_failure},
+    {"sales_staff_error", waiver_reason::sales_staff_error},
+    {"stop_not_served", waiver_reason::stop_not_served},
+    {"strike", waiver_reason::strike},
+    {"technical_failure", waiver_reason::technical_failure},
+    {"ticket_not_used", waiver_reason::ticket_not_used},
+    {"inability_to_travel", waiver_reason::inability_to_travel},
+    {"disruption", waiver_reason::disruption},
+    {"medical_condition", waiver_reason::medical_condition},
+    {"delay_compensation", waiver_reason::delay_compensation},
+    {"other", waiver_reason::other},
+});
+
+// Empty for waiver_reason::none.
+constexpr std::string_view name_of(waiver_reason reason) {
+  for (auto const& [name, each] : kWaiverReasons) {
+    if (each == reason) {
+      return name;
+    }
+  }
+  return {};
+}
+
+}  // namespace chepiao::api
