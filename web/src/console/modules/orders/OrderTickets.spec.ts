@@ -1,0 +1,31 @@
+import { flushPromises, mount, RouterLinkStub } from '@vue/test-utils'
+import { expect, it, vi } from 'vitest'
+import { signInWith } from '@/test-access'
+import { sampleOrder, sampleTicket } from '@/test-samples'
+import { ordersApi } from './api'
+import OrderTickets from './OrderTickets.vue'
+
+const show = () => mount(OrderTickets, { props: { order: sampleOrder({ tickets: [sampleTicket(1), sampleTicket(2)] }) }, global: { stubs: { RouterLink: RouterLinkStub } } })
+
+it('loads names and documents only on request', async () => {
+  await signInWith('getPassengers')
+  const passengers = vi.spyOn(ordersApi, 'passengers').mockResolvedValue({
+    passengers: [
+      { ticket_id: 'abc-1', name: '王伟', document_type: 'resident_id', document_number: '11010519491231002X' },
+      { ticket_id: 'abc-2', name: '', document_type: null, document_number: '' },
+    ],
+  })
+  const view = show()
+  expect(view.text()).toContain('audit log')
+  expect(passengers).not.toHaveBeenCalled()
+  await view.get('button').trigger('click')
+  await flushPromises()
+  const [first, second] = view.findAll('li').map((row) => row.text())
+  expect(first).toMatch(/王伟.*Resident identity card 11010519491231002X/)
+  expect(second).toMatch(/^Erased/)
+})
+
+it('does not offer them without the permission', async () => {
+  await signInWith('getAnyOrder')
+  expect(show().find('button').exists()).toBe(false)
+})

@@ -1,0 +1,78 @@
+<script setup lang="ts">
+// The tickets of an order, leg by leg. Names and documents are masked until they are asked for.
+import { computed, shallowRef } from 'vue'
+import type { Order, Passengers, Ticket } from '@/api/types'
+import { useAsyncAction } from '@/composables/useAsyncAction'
+import { useClassName } from '@/composables/useClassName'
+import { orderLegs } from '@/features/order/orderLegs'
+import { usePlaceText } from '@/features/ticket/placeText'
+import { clockTime, money } from '@/i18n/format'
+import { placeName } from '@/i18n/placeName'
+import { useAccessStore } from '@/stores/access'
+import UiButton from '@/ui/UiButton.vue'
+import UiProblem from '@/ui/UiProblem.vue'
+import PageSection from '../../ui/PageSection.vue'
+import StatusTag from '../../ui/StatusTag.vue'
+import { ordersApi } from './api'
+import { departureTime, statusTones } from './orderText'
+
+const { order } = defineProps<{ order: Order }>()
+
+const access = useAccessStore()
+const className = useClassName()
+const placeText = usePlaceText()
+
+const revealed = shallowRef<Passengers['passengers']>()
+const mayReveal = computed(() => !revealed.value && access.may('getPassengers'))
+const { run: reveal, pending, problem } = useAsyncAction(async () => (revealed.value = (await ordersApi.passengers(order.order_id)).passengers))
+
+const withPerson = (ticket: Ticket) => ({ ...ticket, person: revealed.value?.find(({ ticket_id }) => ticket_id === ticket.ticket_id) ?? ticket.passenger })
+const legs = computed(() =>
+  orderLegs(order).map((leg) => ({
+    ...leg,
+    sold: order.legs.find((each) => each.leg === leg.leg),
+    tickets: order.tickets.filter((ticket) => ticket.leg === leg.leg).map(withPerson),
+  })),
+)
+</script>
+
+<template>
+  <PageSection :heading="$t('c.orders.tickets.heading')" :description="mayReveal ? $t('c.orders.tickets.logged') : undefined" flush>
+    <template v-if="mayReveal" #actions>
+      <UiButton :pending="pending" @click="reveal()">{{ $t('c.orders.tickets.reveal') }}</UiButton>
+    </template>
+    <UiProblem :problem="problem" class="m-3" />
+    <div v-for="leg in legs" :key="leg.leg" class="border-b border-line last:border-0">
+      <h3 class="flex flex-wrap items-center gap-x-3 gap-y-1 bg-paper px-4 py-2">
+        <RouterLink v-if="access.may('getDepartureChart')" :to="`/departures/${leg.sold?.departure_id}`" class="link font-semibold">{{ leg.service }}</RouterLink>
+        <span v-else class="font-semibold">{{ leg.service }}</span>
+        <span class="font-medium">{{ placeName(leg.from) }} → {{ placeName(leg.to) }}</span>
+        <span v-if="leg.arrives_at" class="text-muted">{{ departureTime(leg.departs_at) }}–{{ clockTime(leg.arrives_at) }}</span>
+        <StatusTag v-if="leg.news" :tone="leg.news === 'cancelled' ? 'danger' : 'warn'">{{ $t(`leg.badges.${leg.news}`) }}</StatusTag>
+        <StatusTag v-if="leg.sold?.fee_free" tone="good">{{ $t('c.orders.tickets.feeFree') }}</StatusTag>
+      </h3>
+      <ul class="divide-y divide-line">
+        <li v-for="ticket in leg.tickets" :key="ticket.ticket_id" class="grid grid-cols-[minmax(0,1fr)_auto] gap-x-4 gap-y-1 px-4 py-3 sm:grid-cols-[minmax(0,3fr)_minmax(0,2fr)_auto]">
+          <div class="wrap-anywhere">
+            <span class="font-medium">{{ ticket.person.name || $t('c.orders.erased') }}</span>
+            <span class="text-muted"> · {{ $t(`passenger.types.${ticket.passenger.type}`) }}</span>
+            <p v-if="ticket.person.document_type" class="text-sm text-muted">
+              {{ $t(`passenger.documents.${ticket.person.document_type}`) }} {{ ticket.person.document_number }}
+            </p>
+          </div>
+          <div class="max-sm:order-1 max-sm:col-span-2">
+            {{ placeText(ticket) }}
+            <span class="text-sm text-muted max-sm:ms-1 sm:block">{{ className({ name: ticket.class_name, name_en: ticket.class_name_en }) }}</span>
+          </div>
+          <div class="min-w-20 text-end">
+            <p class="font-medium">{{ money(ticket.price) }}</p>
+            <StatusTag :tone="statusTones[ticket.status]">
+              {{ ticket.checked_in && ticket.status === 'TICKETED' ? $t('ticket.checkedIn') : $t(`ticket.status.${ticket.status}`) }}
+            </StatusTag>
+          </div>
+          <p class="order-2 col-span-full text-xs wrap-anywhere text-muted">{{ $t('c.orders.tickets.number') }} <span class="font-mono">{{ ticket.ticket_id }}</span></p>
+        </li>
+      </ul>
+    </div>
+  </PageSection>
+</template>

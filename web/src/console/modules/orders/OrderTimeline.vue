@@ -1,0 +1,52 @@
+<script setup lang="ts">
+// What happened to an order, newest first.
+import { useI18n } from 'vue-i18n'
+import { duration, money } from '@/i18n/format'
+import UiNotice from '@/ui/UiNotice.vue'
+import { useFormat } from '../../composables/useFormat'
+import type { Resource } from '../../composables/useResource'
+import AsyncContent from '../../ui/AsyncContent.vue'
+import PageSection from '../../ui/PageSection.vue'
+import type { Timeline, TimelineEntry } from './api'
+import { orderPath } from './orderText'
+
+defineProps<{ timeline: Resource<Timeline> }>()
+
+const { t } = useI18n()
+const format = useFormat()
+const returning: TimelineEntry['kind'][] = ['granted', 'cancelled', 'expired', 'refunded', 'change_completed']
+
+function details({ kind, amount, fee, method, ticket_ids: tickets, cause, reason, delay_seconds: delay }: TimelineEntry) {
+  return [
+    tickets && t('c.orders.timeline.tickets', { numbers: tickets.map((id) => id.split('-')[1]).join(', ') }, tickets.length),
+    amount && (returning.includes(kind) ? t('c.orders.timeline.back', { amount: money(amount) }) : money(amount)),
+    fee && t('c.orders.timeline.fee', { amount: money(fee) }),
+    method && t(`statement.methods.${method}`),
+    delay && t('c.orders.timeline.delay', { delay: duration(Math.round(delay / 60)) }),
+    cause && t(`c.orders.timeline.${cause}`),
+    reason && t(`c.orders.waiver.reasons.${reason}`),
+  ].filter(Boolean).join(' · ')
+}
+</script>
+
+<template>
+  <PageSection :heading="$t('c.orders.timeline.heading')">
+    <UiNotice v-if="timeline.data?.up_to_date === false" tone="warn" class="mb-3">{{ $t('c.orders.behind') }}</UiNotice>
+    <AsyncContent v-slot="{ data }" :of="timeline" :empty="!timeline.data?.entries.length" :empty-heading="$t('c.orders.timeline.empty')">
+      <ol>
+        <li v-for="(entry, index) in [...data.entries].reverse()" :key="index" class="relative ms-1 border-s border-line ps-4 pb-3 last:border-transparent last:pb-0">
+          <span class="absolute -start-[5px] top-1.5 size-[9px] rounded-full" :class="index === 0 ? 'bg-rail' : 'bg-line-strong'" aria-hidden="true" />
+          <p class="font-medium">
+            {{ $t(`c.orders.timeline.kinds.${entry.kind}`) }}
+            <RouterLink v-if="entry.other_order" :to="orderPath(entry.other_order)" class="link font-mono font-normal">{{ entry.other_order.reference }}</RouterLink>
+          </p>
+          <p v-if="details(entry)">{{ details(entry) }}</p>
+          <p class="text-sm text-muted">
+            <time :datetime="entry.at">{{ format.dateTime(entry.at) }}</time>
+            <template v-if="entry.staff"> · {{ $t('c.orders.timeline.by', { name: entry.staff.username || $t('c.orders.erased') }) }}</template>
+          </p>
+        </li>
+      </ol>
+    </AsyncContent>
+  </PageSection>
+</template>

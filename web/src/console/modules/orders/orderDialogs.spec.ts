@@ -1,0 +1,59 @@
+import { flushPromises, mount, type VueWrapper } from '@vue/test-utils'
+import { expect, it, vi } from 'vitest'
+import { ApiError, networkProblem } from '@/api/problem'
+import { sampleOrder, sampleTicket } from '@/test-samples'
+import { ordersApi } from './api'
+import TakeCashDialog from './TakeCashDialog.vue'
+import WaiverDialog from './WaiverDialog.vue'
+
+const waiver = (tickets = [sampleTicket(1), sampleTicket(2)]) => mount(WaiverDialog, { props: { order: sampleOrder({ tickets }) } })
+
+async function submit(view: VueWrapper) {
+  await view.get('form').trigger('submit')
+  await flushPromises()
+}
+
+it('takes cash once, however often the network fails', async () => {
+  const paid = sampleOrder()
+  const take = vi.spyOn(ordersApi, 'takeCash').mockRejectedValueOnce(new ApiError(networkProblem)).mockResolvedValueOnce(paid)
+  const view = mount(TakeCashDialog, { props: { order: sampleOrder({ status: 'RESERVED' }) } })
+  expect(view.text()).toContain('¥553')
+  await submit(view)
+  await submit(view)
+  expect(take.mock.calls[0]).toEqual(take.mock.calls[1])
+  expect(view.emitted('done')).toEqual([[paid]])
+})
+
+it('refunds the whole price of the chosen tickets, for the chosen reason', async () => {
+  const refunded = sampleOrder({ status: 'REFUNDED' })
+  const waive = vi.spyOn(ordersApi, 'waiveFee').mockResolvedValue(refunded)
+  const view = waiver([sampleTicket(1), sampleTicket(2), sampleTicket(3, { status: 'REFUNDED' })])
+  expect(view.text()).toContain('gets back ¥1,106')
+  await view.findAll('input')[0]?.setValue(false)
+  expect(view.text()).toContain('gets back ¥553')
+  await view.get('select').setValue('strike')
+  await submit(view)
+  expect(waive).toHaveBeenCalledWith('abc', { ticket_ids: ['abc-2'], reason: 'strike' }, expect.any(String))
+  expect(view.emitted('done')).toEqual([[refunded]])
+})
+
+it('needs a ticket to refund', async () => {
+  const view = waiver()
+  for (const box of view.findAll('input')) await box.setValue(false)
+  expect(view.get('[type=submit]').attributes('disabled')).toBeDefined()
+})
+
+it('retries a refund with the same key', async () => {
+  const waive = vi.spyOn(ordersApi, 'waiveFee').mockRejectedValueOnce(new ApiError(networkProblem)).mockResolvedValueOnce(sampleOrder())
+  const view = waiver()
+  await submit(view)
+  await submit(view)
+  expect(waive.mock.calls).toEqual([waive.mock.calls[0], waive.mock.calls[0]])
+})
+
+it('warns when a child would stay without an adult', async () => {
+  const view = waiver([sampleTicket(1), sampleTicket(2, { passenger: { ...sampleTicket(2).passenger, type: 'child' } })])
+  expect(view.text()).not.toContain('without an adult')
+  await view.findAll('input')[1]?.setValue(false)
+  expect(view.text()).toContain('without an adult')
+})

@@ -1,0 +1,29 @@
+import type { Order, OrderStatus } from '@/api/types'
+import { orderLegs } from '@/features/order/orderLegs'
+import { clockTime, dayOf, dayText } from '@/i18n/format'
+import { placeName } from '@/i18n/placeName'
+import type { Tone } from '../../ui/StatusTag.vue'
+
+export const statusTones: Record<OrderStatus, Tone> = {
+  RESERVED: 'warn', TICKETED: 'good', INIT: 'warn', PAID: 'warn', CHANGED: 'neutral', REFUNDED: 'neutral', CANCELLED: 'neutral', EXPIRED: 'neutral',
+}
+
+export const orderPath = ({ order_id }: { order_id: string }) => `/orders/${order_id}`
+
+// By the station's clock.
+export const departureTime = (instant: string | null) => (instant ? `${dayText(dayOf(instant))} ${clockTime(instant)}` : '')
+
+// The whole journey of an order, or its first choice while it waits. `others` counts further legs or choices.
+export function journeyOf(order: Order) {
+  const legs = orderLegs(order)
+  const [first] = legs
+  const last = order.legs.length ? legs.at(-1) : first
+  return {
+    route: first ? `${placeName(first.from)} → ${placeName(last?.to)}` : '',
+    train: [first?.service, departureTime(first?.departs_at ?? null)].filter(Boolean).join(' · '),
+    others: Math.max(legs.length - 1, 0),
+  }
+}
+
+// The tickets of the first leg are one for each passenger; masked names cannot tell people apart.
+export const passengerNames = ({ tickets }: Order) => tickets.filter(({ leg }) => leg === tickets[0]?.leg).map(({ passenger }) => passenger.name)
