@@ -1,0 +1,38 @@
+#pragma once
+
+#include <array>
+#include <string_view>
+
+// Names of the values by which sales are filtered and grouped, each in the order of its enum in
+// sales/event/event.h.
+
+namespace chepiao::reports {
+
+struct group_name {
+  std::string_view code;
+  std::string_view zh;
+  std::string_view en;
+};
+
+inline constexpr auto kChannelNames = std::to_array<group_name>({
+    {"web", "线上", "Online"},
+    {"counter", "窗口", "Counter"},
+    {"agency", "代理", "Agency"},
+});
+
+inline constexpr auto kMethodNames = std::to_array<group_name>({
+    {"sandbox", "沙箱（测试）", "Sandbox (test)"},
+    {"alipay", "支付宝", "Alipay"},
+    {"wechat_pay", "微信支付", "WeChat Pay"},
+    {"stripe", "Stripe", "Stripe"},
+    {"counter", "现金", "Cash"},
+    {"balance", "余额", "Balance"},
+});
+
+inline constexpr auto kCauseNames = std::to_array<group_name>({
+    {"requested", "旅客申请", "Passenger's request"},
+    {"waived", "免收退票费", "Fee waived"},
+    {"disruption", "停运或调整", "Disruption"},
+});
+
+}  // namespace chepiao::reports
