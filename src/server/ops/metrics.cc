@@ -12,6 +12,7 @@
 #include "agency/service/figures.h"
 #include "identity/oidc/provider_errors.h"
 #include "retail/payment/provider.h"
+#include "sales/reporting/reporting_store.h"
 #include "server/common/answers.h"
 #include "server/ops/ops_endpoints.h"
 
@@ -90,6 +91,13 @@ void add_projection(metric_list& list, projector const& projected, worker_pool c
              std::uint64_t{projected.has_given_up() ? 1U : 0U});
   list.counter("chepiao_reader_failures_total", "Answers on a reader's thread that failed.",
                readers.failures());
+}
+
+void add_reporting(metric_list& list, reporting_store const& reporting) {
+  list.gauge("chepiao_reporting_lag_rows", "Journal rows that are not in reporting.db yet.",
+             reporting.lag_rows());
+  list.counter("chepiao_reporting_failures_total", "Failed updates of reporting.db.",
+               reporting.failures());
 }
 
 void add_people(metric_list& list, identity const& people) {
@@ -275,6 +283,7 @@ outcome get_metrics::operator()(http::request const&) const {
              std::uint64_t{std::to_underlying(catalog.current()->version)});
   add_shed(list, sales, entrance);
   add_projection(list, projected, readers);
+  add_reporting(list, reporting);
   add_people(list, people);
   if (letters != nullptr) {
     add_letters(list, letters->figures());

@@ -21,6 +21,10 @@
 
 // What operators and developers ask, outside /api/v1.
 
+namespace chepiao {
+class reporting_store;
+}
+
 namespace chepiao::api {
 struct agency_cloud;
 }
@@ -43,13 +47,14 @@ struct get_metrics {
   agency_cloud const* agencies;
   service_failures const& failures;
   live_catalog const& catalog;
+  reporting_store const& reporting;
   outcome operator()(http::request const&) const;
 };
 
 // Health, readiness, metrics and the API description. They are never shed.
 route_table ops_routes(get_metrics const&);
 
-// The OpenAPI document as a page to read, and its style sheet. No scripts.
+// The OpenAPI document as a page to read, and its style sheet.
 std::string openapi_page(std::string_view openapi);
 std::string_view openapi_style();
 
