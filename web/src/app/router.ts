@@ -1,6 +1,14 @@
 import { createRouter, createWebHistory, type RouteRecordRaw } from 'vue-router'
 import { useSessionStore } from '@/stores/session'
 import SearchView from '@/views/SearchView.vue'
+import { consoleAddress } from './consoleAddress'
+
+const NotFoundView = () => import('@/views/NotFoundView.vue')
+
+function leaveFor(address: string) {
+  location.replace(address)
+  return false
+}
 
 export const routes: RouteRecordRaw[] = [
   { path: '/', name: 'search', component: SearchView },
@@ -77,30 +85,10 @@ export const routes: RouteRecordRaw[] = [
     props: true,
     meta: { account: true, title: 'sale.heading' },
   },
-  {
-    path: '/staff',
-    component: () => import('@/views/StaffView.vue'),
-    meta: { account: true, title: 'staff.heading' },
-    children: [
-      { path: '', name: 'staff', component: () => import('@/views/StaffStartView.vue') },
-      { path: 'departures', name: 'staff-departures', component: () => import('@/views/StaffDeparturesView.vue') },
-      { path: 'departures/:id', name: 'staff-departure', component: () => import('@/views/StaffDepartureView.vue'), props: true },
-      { path: 'departures/:id/boarding', name: 'staff-boarding', component: () => import('@/views/StaffBoardingView.vue'), props: true },
-      { path: 'gate/:departure?', name: 'staff-gate', component: () => import('@/views/StaffGateView.vue'), props: true },
-      { path: 'orders/:id?', name: 'staff-orders', component: () => import('@/views/StaffOrdersView.vue'), props: true },
-      { path: 'sales', name: 'staff-sales', component: () => import('@/views/StaffSalesView.vue') },
-      { path: 'payouts', name: 'staff-payouts', component: () => import('@/views/StaffPayoutsView.vue') },
-      { path: 'jobs', name: 'staff-jobs', component: () => import('@/views/StaffJobsView.vue') },
-      { path: 'books', name: 'staff-books', component: () => import('@/views/StaffBooksView.vue') },
-      { path: 'watched', name: 'staff-watched', component: () => import('@/views/StaffWatchedView.vue') },
-      { path: 'letters', name: 'staff-letters', component: () => import('@/views/StaffLettersView.vue') },
-      { path: 'logbook', name: 'staff-logbook', component: () => import('@/views/StaffLogbookView.vue') },
-      { path: 'people', name: 'staff-people', component: () => import('@/views/StaffPeopleView.vue') },
-      { path: 'roles', name: 'staff-roles', component: () => import('@/views/StaffRolesView.vue') },
-      { path: 'programs', name: 'staff-programs', component: () => import('@/views/StaffProgramsView.vue') },
-    ],
-  },
-  { path: '/:path(.*)*', name: 'not-found', component: () => import('@/views/NotFoundView.vue'), meta: { title: 'notFound.heading' } },
+  // The console is an application of its own. Single sign-on returns to it through the shop.
+  { path: '/console/:path(.*)*', component: NotFoundView, beforeEnter: ({ fullPath }) => leaveFor(fullPath) },
+  { path: '/staff/:path(.*)*', component: NotFoundView, beforeEnter: (to) => leaveFor(consoleAddress(to)) },
+  { path: '/:path(.*)*', name: 'not-found', component: NotFoundView, meta: { title: 'notFound.heading' } },
 ]
 
 export const router = createRouter({

@@ -1,52 +1,63 @@
 import { computed, ref, watch } from 'vue'
 import { defineStore } from 'pinia'
+import { serverNow } from '@/api/clock'
 import { api } from '@/api/endpoints'
 import { useSessionStore } from './session'
+import { clearUserCache } from './userCache'
 
-// The pages of staff and the operation that each begins with.
-export const staffSections = [
-  { name: 'departures', needs: 'getRun' },
-  { name: 'gate', needs: 'checkIn' },
-  { name: 'orders', needs: 'getAnyOrder' },
-  { name: 'books', needs: 'getClosedDays' },
-  { name: 'watched', needs: 'listWatched' },
-  { name: 'sales', needs: 'announceSale' },
-  { name: 'payouts', needs: 'listPayouts' },
-  { name: 'jobs', needs: 'listJobs' },
-  { name: 'letters', needs: 'listLetters' },
-  { name: 'logbook', needs: 'getLogbook' },
-  { name: 'people', needs: 'listGrants' },
-  { name: 'roles', needs: 'listRoles' },
-  { name: 'programs', needs: 'listClients' },
-] as const
+interface Access {
+  username: string
+  permissions: string[]
+  worksHere: boolean
+}
 
-// What the one who is signed in may do for the operator. The server asks again each time; this only
-// decides what is shown.
+const storageKey = 'chepiao.access'
+
+// The permissions of the signed-in user. They only decide what is shown: the server checks every
+// request. Those of staff are also stored, so that the gate opens without a network.
 export const useAccessStore = defineStore('access', () => {
   const session = useSessionStore()
-  const permissions = ref<ReadonlySet<string>>()
-  const known = computed(() => permissions.value !== undefined)
-  const sections = computed(() => staffSections.filter(({ needs }) => may(needs)))
-  const worksHere = computed(() => sections.value.length > 0)
+  const current = ref<Access>()
+  const permissions = computed(() => new Set(current.value?.permissions))
+  const known = computed(() => current.value !== undefined)
+  const worksHere = computed(() => current.value?.worksHere === true)
 
-  function may(operation: string): boolean {
-    return permissions.value?.has(operation) === true
-  }
+  const may = (operation: string) => permissions.value.has(operation)
 
   async function refresh() {
-    const asker = session.username
+    const { username } = session
     const answer = await api.permissions().catch(() => undefined)
-    if (asker === session.username) permissions.value = new Set(answer?.permissions)
+    if (username === undefined || username !== session.username) return
+    if (!answer) return void (current.value ??= { username, permissions: [], worksHere: false })
+    const isStaff = answer.grants.some(({ role, until }) => role !== 'customer' && (!until || Date.parse(until) > serverNow()))
+    current.value = { username, permissions: answer.permissions, worksHere: isStaff }
+    if (isStaff) localStorage.setItem(storageKey, JSON.stringify(current.value))
+    else forget()
   }
 
   watch(
     () => session.username,
-    (name) => {
-      permissions.value = undefined
-      if (name !== undefined) void refresh()
+    (username) => {
+      if (stored()?.username !== username) forget()
+      current.value = stored()
+      if (username !== undefined) void refresh()
     },
     { immediate: true },
   )
 
-  return { known, sections, worksHere, may, refresh }
+  return { known, worksHere, may, refresh }
 })
+
+function stored(): Access | undefined {
+  try {
+    return (JSON.parse(localStorage.getItem(storageKey) ?? 'null') as Access | null) ?? undefined
+  } catch {
+    return undefined
+  }
+}
+
+function forget() {
+  if (localStorage.getItem(storageKey) === null) return
+  localStorage.removeItem(storageKey)
+  void clearUserCache()
+}

@@ -60,14 +60,7 @@ onBeforeUnmount(() => document.removeEventListener('click', closeOutside))
       <RouterLink to="/account" class="flex min-h-11 items-center rounded-lg px-4 hover:bg-paper" @click="open = false">
         {{ $t('profile.heading') }}
       </RouterLink>
-      <RouterLink
-        v-if="access.worksHere"
-        to="/staff"
-        class="flex min-h-11 items-center rounded-lg px-4 hover:bg-paper"
-        @click="open = false"
-      >
-        {{ $t('staff.heading') }}
-      </RouterLink>
+      <a v-if="access.worksHere" href="/console/" class="flex min-h-11 items-center rounded-lg px-4 hover:bg-paper">{{ $t('account.console') }}</a>
       <RouterLink :to="{ name: 'privacy' }" class="flex min-h-11 items-center rounded-lg px-4 hover:bg-paper" @click="open = false">
         {{ $t('privacy.heading') }}
       </RouterLink>

@@ -8,8 +8,7 @@ import { asItRuns } from './asItRuns'
 import { usePlaceText } from './placeText'
 import TicketCode from './TicketCode.vue'
 
-// With `bare`, it lacks the code and what only its buyer may do.
-const { ticket } = defineProps<{ ticket: Ticket; orderId: string; bare?: boolean }>()
+const { ticket } = defineProps<{ ticket: Ticket; orderId: string }>()
 defineEmits<{ change: []; refund: [] }>()
 
 const { locale } = useI18n()
@@ -79,7 +78,7 @@ const days = computed(() =>
         </p>
       </div>
     </div>
-    <div v-if="valid && !bare" class="stub flex shrink-0 items-center justify-center gap-5 p-5 sm:w-52 sm:flex-col sm:gap-3">
+    <div v-if="valid" class="stub flex shrink-0 items-center justify-center gap-5 p-5 sm:w-52 sm:flex-col sm:gap-3">
       <TicketCode :order-id="orderId" :ticket="ticket" />
       <p v-if="checkedIn" class="text-center text-sm text-muted">{{ $t('ticket.checkedInText') }}</p>
       <div v-else class="text-center">

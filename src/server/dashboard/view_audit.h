@@ -1,0 +1,32 @@
+#pragma once
+
+#include <chrono>
+#include <map>
+#include <mutex>
+#include <string>
+#include <tuple>
+
+#include "identity/audit_log/logbook.h"
+
+namespace chepiao::api::admin {
+
+// Audit log writer for a page that polls. It writes one entry an hour for each account, and another
+// one whenever the account's address or what it was shown changes. Any thread.
+class view_audit {
+ public:
+  static constexpr auto kInterval = std::chrono::hours{1};
+
+  explicit view_audit(logbook& log) : log_{log} {}
+
+  // Blocks, and throws what the log throws.
+  void record(logbook_entry const&);
+
+ private:
+  using viewer = std::tuple<account_id, std::string, std::string>;
+
+  logbook& log_;
+  std::mutex mutex_;
+  std::map<viewer, instant> logged_at_;  // within the last interval
+};
+
+}  // namespace chepiao::api::admin

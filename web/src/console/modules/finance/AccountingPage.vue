@@ -1,0 +1,68 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { useAsyncAction } from '@/composables/useAsyncAction'
+import { saveFile } from '@/features/order/saveFile'
+import { dayText, money } from '@/i18n/format'
+import { useAccessStore } from '@/stores/access'
+import UiButton from '@/ui/UiButton.vue'
+import UiProblem from '@/ui/UiProblem.vue'
+import { useList } from '../../composables/useList'
+import type { Column } from '../../ui/column'
+import ConsolePage from '../../ui/ConsolePage.vue'
+import DataTable from '../../ui/DataTable.vue'
+import ListPager from '../../ui/ListPager.vue'
+import PageSection from '../../ui/PageSection.vue'
+import { financeApi, type ClosedDay } from './api'
+
+const { t } = useI18n()
+const access = useAccessStore()
+
+const list = useList({
+  async load({ cursor }, signal) {
+    const { days, next_cursor } = await financeApi.closedDays(cursor, signal)
+    return { rows: days, next: next_cursor }
+  },
+})
+const columns = computed<Column<ClosedDay['books'][number]>[]>(() => [
+  { id: 'account', header: t('c.finance.accounting.account'), text: ({ account }) => t(`c.finance.accounting.accounts.${account}`) },
+  { id: 'change', header: t('c.finance.accounting.change'), text: ({ change }) => money(change), numeric: true },
+  { id: 'balance', header: t('c.finance.accounting.balance'), text: ({ balance }) => money(balance), numeric: true },
+])
+
+const { run: exportCsv, pending: exporting, problem: exportProblem } = useAsyncAction(async () => {
+  let page = await financeApi.closedDaysCsv()
+  const parts = [page.text]
+  while (page.next) {
+    page = await financeApi.closedDaysCsv(page.next)
+    parts.push(page.text.slice(page.text.indexOf('\n') + 1)) // without the header row
+  }
+  saveFile(new Blob(parts, { type: 'text/csv' }), 'accounting.csv')
+})
+</script>
+
+<template>
+  <ConsolePage :description="t('c.finance.accounting.description')">
+    <template v-if="access.may('getClosedDaysCsv')" #actions>
+      <UiButton :pending="exporting" @click="exportCsv()">{{ t('c.finance.accounting.export') }}</UiButton>
+    </template>
+    <UiProblem :problem="exportProblem" />
+    <template v-if="list.rows?.length && !list.problem">
+      <div class="grid items-start gap-4 xl:grid-cols-2">
+        <PageSection v-for="{ day, books } in list.rows" :key="day" :heading="dayText(day, 'long')" flush>
+          <DataTable :label="dayText(day, 'long')" :columns="columns" :rows="books" />
+        </PageSection>
+      </div>
+      <ListPager :list="list" :label="t('c.finance.accounting.title')" />
+    </template>
+    <!-- Without days, for the loading, error and empty states. -->
+    <DataTable
+      v-else
+      :label="t('c.finance.accounting.title')"
+      :columns="[]"
+      :list="list"
+      :empty-heading="t('c.finance.accounting.empty')"
+      :empty-text="t('c.finance.accounting.emptyText')"
+    />
+  </ConsolePage>
+</template>

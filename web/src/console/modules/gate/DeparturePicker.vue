@@ -1,0 +1,63 @@
+<script setup lang="ts">
+// A dialog to choose a departure. Without a network it offers the downloaded ones.
+import { computed, ref } from 'vue'
+import { refDebounced } from '@vueuse/core'
+import { addDays } from '@/i18n/format'
+import { useSettingsStore } from '@/stores/settings'
+import UiDialog from '@/ui/UiDialog.vue'
+import { useResource } from '../../composables/useResource'
+import AsyncContent from '../../ui/AsyncContent.vue'
+import FormField from '../../ui/FormField.vue'
+import { gateApi } from './api'
+import type { DepartureSummary } from './gateStorage'
+import { useOfflineStore } from './offlineStore'
+import { useGateText } from './useGateText'
+
+defineProps<{ heading: string }>()
+defineEmits<{ pick: [id: string]; close: [] }>()
+
+const text = useGateText()
+const offline = useOfflineStore()
+const train = ref('')
+const date = ref('')
+const today = useSettingsStore().settings?.today
+// A train that is asked for by number may be under way: gates at later stops need it too.
+const query = refDebounced(
+  computed(() => {
+    const number = train.value.trim()
+    return date.value ? { train: number, date: date.value } : { train: number, until: today && addDays(today, 1), upcoming: String(!number) }
+  }),
+  250,
+)
+const isLocal = !offline.isOnline && offline.lists.length > 0
+
+const found = useResource<Omit<DepartureSummary, 'closesAt'>[]>(
+  async (signal) => {
+    if (isLocal) return offline.lists.map(({ departure }) => departure)
+    const { departures } = await gateApi.departures(query.value, signal)
+    return departures.map(({ departure_id: id, service, origin, terminus }) => ({ id, service, from: origin.station, to: terminus.station, departsAt: origin.departs_at ?? '' }))
+  },
+  { watch: query },
+)
+</script>
+
+<template>
+  <UiDialog :heading="heading" @close="$emit('close')">
+    <div v-if="!isLocal" class="mb-3 grid grid-cols-2 gap-3">
+      <FormField v-model="train" :label="$t('c.gate.train')" type="search" maxlength="20" autocomplete="off" autofocus />
+      <FormField v-model="date" :label="$t('c.gate.date')" :hint="$t('c.gate.dateHint')" type="date" />
+    </div>
+    <div class="h-80 overflow-y-auto">
+      <AsyncContent v-slot="{ data }" :of="found" :empty="found.data?.length === 0" :empty-heading="$t('c.gate.noDepartures')">
+        <ul class="divide-y divide-line">
+          <li v-for="each in data" :key="each.id">
+            <button type="button" class="block w-full px-2 py-2 text-start -outline-offset-3 hover:bg-rail-soft" @click="$emit('pick', each.id)">
+              <span class="block font-medium">{{ each.service }} · {{ text.time(each.departsAt) }}</span>
+              <span class="block text-sm text-muted">{{ text.route(each) }}</span>
+            </button>
+          </li>
+        </ul>
+      </AsyncContent>
+    </div>
+  </UiDialog>
+</template>

@@ -1,0 +1,56 @@
+// What the gate keeps in IndexedDB. Boarding lists go with the session; scans stay until they are merged.
+import { createStore, del, delMany, entries, set, update, values } from 'idb-keyval'
+import type { Problem } from '@/api/problem'
+import type { StationRef } from '@/api/types'
+import { userCache } from '@/stores/userCache'
+import type { BoardingTicket, TicketKey } from './api'
+
+export interface DepartureSummary {
+  id: string
+  service: string
+  from: StationRef
+  to: StationRef
+  departsAt: string
+  // When check-in ends, in milliseconds since 1970.
+  closesAt: number
+}
+
+export interface BoardingList {
+  departure: DepartureSummary
+  tickets: BoardingTicket[]
+  keys: TicketKey[]
+  downloadedAt: string
+  // The server's clock minus this device's.
+  clockOffsetMs: number
+  // The operator's, for a page that is opened offline and so has no settings.
+  zone?: string
+}
+
+// A ticket that this device admitted.
+export interface StoredScan {
+  ticket: BoardingTicket
+  seenAt: string
+  // Until the server has answered.
+  unsent?: { barcode: string; key: string }
+  // The server's refusal, until someone dismisses it.
+  conflict?: Problem
+}
+
+const scanStore = createStore('chepiao-gate', 'scans')
+const listPrefix = 'boarding:'
+
+export const gateStorage = {
+  lists: async () => (await entries<string, BoardingList>(userCache)).filter(([key]) => key.startsWith(listPrefix)).map(([, list]) => list),
+  saveList: (list: BoardingList) => set(listPrefix + list.departure.id, list, userCache),
+  removeList: (id: string) => del(listPrefix + id, userCache),
+
+  scans: () => values<StoredScan>(scanStore),
+  saveScan: (scan: StoredScan) => set(scan.ticket.ticket_id, scan, scanStore),
+  removeScans: (ticketIds: string[]) => delMany(ticketIds, scanStore),
+  // Stores the scan unless its ticket has one, which it then returns. Atomic, also between tabs.
+  async addScan(scan: StoredScan) {
+    let earlier: StoredScan | undefined
+    await update<StoredScan>(scan.ticket.ticket_id, (stored) => (earlier = stored) ?? scan, scanStore)
+    return earlier
+  },
+}

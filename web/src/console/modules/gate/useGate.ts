@@ -1,0 +1,105 @@
+import { shallowReactive, shallowRef } from 'vue'
+import { promiseTimeout } from '@vueuse/core'
+import { newKey } from '@/api/key'
+import { ApiError, asProblem, networkProblem } from '@/api/problem'
+import { gateApi, type BoardingTicket } from './api'
+import { isRefusal, useOfflineStore, wasReached } from './offlineStore'
+import { verifyTicket } from './ticketSignature'
+import { judgeOffline, refusal, type Verdict } from './verdict'
+
+export interface Scan {
+  number: number
+  barcode: string
+  key: string
+  // Absent while it is being checked.
+  verdict?: Verdict
+}
+
+const shownMax = 20
+const unsentMax = 10_000
+const barcodeMax = 1024
+// With a list at hand, a passenger waits no longer than this for the server.
+const serverTimeoutMs = 3000
+
+const failure = (code: string): Verdict => ({ kind: 'unchecked', problem: { ...networkProblem, code } })
+
+// Checks tickets with the server, or against the downloaded lists when it cannot be reached. The next
+// passenger does not wait for the verdict before. `served` is the gate's departure, if it has only one.
+export function useGate(served: () => string | undefined, announce: (verdict: Verdict) => void) {
+  const offline = useOfflineStore()
+  const scans = shallowRef<Scan[]>([])
+  let count = 0
+
+  const claimsOf = (barcode: string) => verifyTicket(barcode, offline.lists.at(-1)?.keys ?? [])
+
+  async function askServer({ barcode, key }: Scan): Promise<Verdict> {
+    const request = gateApi.checkIn({ barcode, departure_id: served() }, key)
+    const timeout = async () => promiseTimeout(serverTimeoutMs).then(() => Promise.reject(new ApiError(networkProblem)))
+    try {
+      const ticket = await (offline.lists.length > 0 ? Promise.race([request, timeout()]) : request)
+      offline.isOnline = true
+      // So that a repeat is caught if the network goes next. The check-in itself is safe on the server.
+      if (offline.lists.length > 0) await offline.addScan({ ticket, seenAt: new Date(offline.now()).toISOString() }).catch(() => undefined)
+      return { kind: 'admit', ticket }
+    } catch (error) {
+      const problem = asProblem(error)
+      offline.isOnline = wasReached(problem)
+      return { kind: isRefusal(problem) ? 'refuse' : 'unchecked', problem }
+    }
+  }
+
+  // The passenger is admitted only once the scan is stored.
+  async function admitOffline({ barcode, key }: Scan, ticket: BoardingTicket): Promise<Verdict> {
+    if (offline.unsent.length >= unsentMax) return failure('scan_not_saved')
+    try {
+      const earlier = await offline.addScan({ ticket, seenAt: new Date(offline.now()).toISOString(), unsent: { barcode, key } })
+      return earlier ? refusal('already_checked_in', ticket, earlier.seenAt) : { kind: 'admit', ticket, offline: true }
+    } catch {
+      return failure('scan_not_saved')
+    }
+  }
+
+  async function judgeLocally(scan: Scan): Promise<Verdict> {
+    const verdict = judgeOffline(claimsOf(scan.barcode), offline.lists, served(), offline.now())
+    if (verdict.kind === 'admit') return admitOffline(scan, verdict.ticket)
+    const earlier = verdict.kind === 'check' && offline.scans.find(({ ticket }) => ticket.ticket_id === verdict.ticket.ticket_id)
+    return earlier ? refusal('already_checked_in', earlier.ticket, earlier.seenAt) : verdict
+  }
+
+  async function judge(scan: Scan): Promise<Verdict> {
+    if (scan.barcode.length > barcodeMax) return refusal('ticket_invalid')
+    await offline.ready
+    // The server does not know of these yet, and would admit the ticket again.
+    const ticketId = offline.unsent.length > 0 && claimsOf(scan.barcode)?.ticketId
+    const earlier = offline.unsent.find(({ ticket, unsent }) => unsent?.barcode === scan.barcode || ticket.ticket_id === ticketId)
+    if (earlier) return refusal('already_checked_in', earlier.ticket, earlier.seenAt)
+    const hasLists = offline.lists.length > 0
+    if (hasLists && !offline.isOnline) return judgeLocally(scan)
+    const verdict = await askServer(scan)
+    return verdict.kind === 'unchecked' && hasLists && !offline.isOnline ? judgeLocally(scan) : verdict
+  }
+
+  function finish(scan: Scan, verdict: Verdict) {
+    scan.verdict = verdict
+    if (scan === scans.value[0]) announce(verdict)
+  }
+
+  async function scan(barcode: string) {
+    // A request whose response was lost may have counted, so the same ticket gets the same key again.
+    const last = scans.value.find((each) => each.barcode === barcode)
+    const isUnanswered = last !== undefined && ['unchecked', 'check', undefined].includes(last.verdict?.kind)
+    const next = shallowReactive<Scan>({ number: ++count, barcode, key: isUnanswered ? last.key : newKey() })
+    scans.value = [next, ...scans.value].slice(0, shownMax)
+    finish(next, await judge(next))
+  }
+
+  // Staff admit a ticket that the device could not judge.
+  async function admit(scan: Scan) {
+    if (scan.verdict?.kind !== 'check') return
+    const { ticket } = scan.verdict
+    scan.verdict = undefined
+    finish(scan, await admitOffline(scan, ticket))
+  }
+
+  return { scans, scan, admit }
+}

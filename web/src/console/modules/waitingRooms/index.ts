@@ -1,0 +1,7 @@
+import { Hourglass } from 'lucide-vue-next'
+import type { ConsoleModule } from '../../module'
+
+export default {
+  routes: [{ path: '/waiting-rooms', component: () => import('./WaitingRoomsPage.vue'), meta: { title: 'c.waitingRooms.title', needs: 'announceSale' } }],
+  nav: [{ group: 'operations', path: '/waiting-rooms', icon: Hourglass, order: 30 }],
+} satisfies ConsoleModule
