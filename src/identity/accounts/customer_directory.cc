@@ -12,6 +12,15 @@
 namespace chepiao {
 namespace {
 
+// Lapsed roles count too: those from single sign-on lapse daily, and return at the next sign-in.
+bool has_all_roles_of(access_book const& book, account_id staff, account_id account, instant now) {
+  return std::ranges::all_of(book.grants(), [&](grant const& each) {
+    auto const role = book.roles().find(each.role);
+    return each.holder != account || role == book.roles().end() ||
+           book.has(staff, {.all = role->second.may, .where = each.where, .until = now}, now);
+  });
+}
+
 result<void> check_management(
     identity_db& db, access_book const& book, account_id staff, account_id account, instant now) {
   if (!db.accounts.username_of(account)) return refuse(refusal_code::unknown_account);
@@ -25,7 +34,8 @@ result<void> check_management(
     }
   }
   if (administrators == std::vector{account}) return refuse(refusal_code::last_administrator);
-  if (!book.has_all_of(staff, account, now)) return refuse(refusal_code::more_privileged_account);
+  if (!has_all_roles_of(book, staff, account, now))
+    return refuse(refusal_code::more_privileged_account);
   return {};
 }
 

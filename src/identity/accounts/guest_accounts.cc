@@ -17,8 +17,9 @@ namespace {
 
 struct guest_rows {
   stored_account account;
-  bool has_email = false;
   std::optional<stored_phone> phone;
+  std::string plain_email;
+  std::string plain_phone;
 };
 
 result<guest_rows> rows_for_guest(identity_means const& with,
@@ -37,14 +38,25 @@ result<guest_rows> rows_for_guest(identity_means const& with,
                   .speaks = contact.language,
                   .password = with.hasher.of_nothing(),
                   .created_at = with.time.now()},
-      .has_email = !email.empty(),
-      .phone = {}};
+      .phone = {},
+      .plain_email = email,
+      .plain_phone = {}};
   if (!visible_text(contact.phone).empty()) {
     auto const phone = TRY(normal_phone(contact.phone));
     out.phone = {.number = with.seals.seal(phone, {"phones.number", std::to_underlying(id)}),
                  .hash = phone_search_key(with.keys, phone)};
+    out.plain_phone = phone;
   }
   return out;
+}
+
+// Another address under a used key is another sale, whose tickets must not go to the first buyer.
+bool is_same_guest(identity_means const& with, customer_row const& stored, guest_rows const& rows) {
+  auto const id = std::to_underlying(rows.account.id);
+  auto const phone =
+      stored.phone.empty() ? std::string{} : with.seals.open(stored.phone, {"phones.number", id});
+  return stored.plain.kind == account_kind::guest && phone == rows.plain_phone &&
+         with.seals.open(stored.email, {"accounts.email", id}) == rows.plain_email;
 }
 
 }  // namespace
@@ -69,16 +81,16 @@ void guest_accounts::create(account_id clerk,
   }
   decide<account_id>(
       with_.writes,
-      [rows = *std::move(rows)](identity_db& db) -> result<account_id> {
+      [this, rows = *std::move(rows)](identity_db& db) -> result<account_id> {
         auto const id = rows.account.id;
-        if (db.accounts.username_of(id)) {
-          return db.customers.is_guest(id) ? result<account_id>{id}
-                                           : refuse(refusal_code::idempotency_key_reused);
+        if (auto const stored = db.customers.find(id)) {
+          return is_same_guest(with_, *stored, rows) ? result<account_id>{id}
+                                                     : refuse(refusal_code::idempotency_key_reused);
         }
         db.accounts.insert(rows.account);
         db.customers.mark_guest(id);
         // A guest cannot follow a confirmation link, so the address given in person counts.
-        if (rows.has_email) {
+        if (!rows.plain_email.empty()) {
           db.contacts.set_confirmed(id, rows.account.created_at);
         }
         if (rows.phone) {

@@ -26,8 +26,8 @@ class guest_accounts {
   // The account that `create` gives for this clerk and key. Stores nothing, so it serves quotes.
   account_id id_for(account_id clerk, std::string_view key) const;
 
-  // Calls back once the account is durable. A repeated call gives the same account and leaves its
-  // contact details as they are. Refusals: invalid_field ("email", "phone"), overloaded,
+  // Calls back once the account is durable. A repeated call gives the same account. Refusals:
+  // invalid_field ("email", "phone"), idempotency_key_reused for other contact details, overloaded,
   // storage_full, stopping.
   void create(account_id clerk,
               std::string_view key,

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "identity/accounts/access_control.h"
+#include "identity/accounts/customer_search.h"
 #include "identity/accounts/invoice_book.h"
 #include "identity/accounts/personal_data.h"
 #include "identity/accounts/personal_text.h"
@@ -172,6 +173,15 @@ outcome may_leave(erase_account const& with, account_id account, std::string con
   return nothing();
 }
 
+// Guests share their address with each other and with a registered account, whose emails must stay.
+bool is_shared(identity const& people, account_id account, std::string const& address) {
+  constexpr auto kMatchesMax = std::size_t{4};
+  return std::ranges::any_of(people.search().find(address, kMatchesMax).found,
+                             [&](customer_match const& each) {
+                               return each.field == matched_field::email && each.account != account;
+                             });
+}
+
 // The letters last: who may not leave keeps them. Those that the disk does not let go now end by
 // themselves, in two weeks at the latest.
 void erase_identity(erase_account const& with,
@@ -187,7 +197,7 @@ void erase_identity(erase_account const& with,
     } catch (sqlite::error const&) {
       // They are forgotten at the next start, since nobody has the account any more.
     }
-    if (with.letters == nullptr) {
+    if (with.letters == nullptr || address.empty()) {
       to->respond(nothing());
     } else {
       with.letters->forget(address, [to](result<void> const&) { to->respond(nothing()); });
@@ -221,7 +231,7 @@ void erase_account::erase(account_id account, reply_to reply) const {
     auto address = std::string{};
     try {
       if (auto const kept = with.people.personal().of(account)) {
-        address = kept->email;
+        address = is_shared(with.people, account, kept->email) ? "" : kept->email;
       }
       with.hooks.before(account);
     } catch (std::exception const&) {

@@ -47,7 +47,11 @@ class customer_accounts : public testing::Test {
 TEST_F(customer_accounts, a_retried_sale_gets_the_same_guest) {
   auto const first = guest("sale-1", {.email = "ann@example.org", .phone = "13800138000"}).value();
   world.open_again();
-  EXPECT_EQ(guest("sale-1").value(), first);
+  EXPECT_EQ(guest("sale-1", {.email = "ann@example.org", .phone = "138 0013 8000"}).value(), first);
+  EXPECT_EQ(guest("sale-1", {.email = "bob@example.org", .phone = "13800138000"}).error().code,
+            refusal_code::idempotency_key_reused);
+  EXPECT_EQ(guest("sale-1", {.email = "ann@example.org", .phone = {}}).error().code,
+            refusal_code::idempotency_key_reused);
   EXPECT_EQ(world->guests().id_for(chief, "sale-1"), first);
   EXPECT_NE(world->guests().id_for(account_id{1}, "sale-1"), first);
   EXPECT_NE(guest("sale-2").value(), first);
@@ -128,6 +132,19 @@ TEST_F(customer_accounts, a_disabled_api_client_has_no_access) {
   auto const token = world->clients().token_for("kiosk", secret.value()).value().text;
   ASSERT_TRUE(disable(world->account_of(token).value()));
   EXPECT_FALSE(world->account_of(token));
+}
+
+TEST_F(customer_accounts, support_cannot_disable_an_administrator_whose_role_has_lapsed) {
+  auto const agent = world.sign_up("agent").value();
+  auto const absent = world.sign_up("absent").value();
+  ASSERT_TRUE(change(give_role{.username = "agent", .role = "support"}));
+  ASSERT_TRUE(change(give_role{
+      .username = "absent", .role = "administrator", .until = world.time.now() + seconds{60}}));
+  world.time.advance(seconds{61});
+  auto const refused = test::people::answer_of<void>(
+      [&](auto done) { world->customers().set_disabled(agent, absent, true, std::move(done)); });
+  EXPECT_EQ(refused.error().code, refusal_code::more_privileged_account);
+  EXPECT_TRUE(disable(absent));
 }
 
 TEST_F(customer_accounts, one_administrator_stays_enabled) {

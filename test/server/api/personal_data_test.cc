@@ -101,6 +101,17 @@ TEST(erasure, takes_letters_along_but_not_those_of_who_may_not_leave) {
   EXPECT_NE(letters().find("s***@example.com"), std::string::npos) << letters();
 }
 
+TEST(erasure, keeps_emails_to_an_address_that_a_walk_in_gave_too) {
+  auto c = customer{};
+  auto const staff = c.world.hire("staff");
+  auto sale = order_body(departure());
+  sale.insert(1, R"("email":"wei@example.com",)");
+  ASSERT_EQ(c.client.post("/api/v1/admin/counter/orders", sale, as(staff, "sale")).status, 201);
+  c.world.lose_letter("wei@example.com");
+  ASSERT_EQ(c.leave().status, 204);
+  EXPECT_TRUE(c.client.get("/api/v1/admin/letters", as(staff)).body.contains("w***@example.com"));
+}
+
 TEST(staff, sees_names_only_where_it_asks_for_them_and_is_written_down) {
   auto c = customer{};
   auto const staff = c.world.hire("staff");
