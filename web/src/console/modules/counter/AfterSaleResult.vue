@@ -1,0 +1,36 @@
+<script setup lang="ts">
+// The end of a refund or change: the cash to hand over, the printout, and the way out of the dialog.
+import { onMounted, useTemplateRef, type ComponentPublicInstance } from 'vue'
+import type { Money } from '@/api/types'
+import { money } from '@/i18n/format'
+import UiButton from '@/ui/UiButton.vue'
+import UiNotice from '@/ui/UiNotice.vue'
+import type { CounterResult } from './api'
+import KeyHint from './KeyHint.vue'
+import PrintButtons from './PrintButtons.vue'
+import { ignoreHeldEnter } from './useShortcuts'
+
+// `change` is that of the cash tendered for a dearer ticket.
+defineProps<{ text: string; result: CounterResult; isResumed: boolean; tendered?: number; change?: Money }>()
+defineEmits<{ done: [] }>()
+const done = useTemplateRef<ComponentPublicInstance>('done')
+const printer = useTemplateRef('printer')
+
+onMounted(() => done.value?.$el.focus())
+</script>
+
+<template>
+  <div class="space-y-3" @keydown="ignoreHeldEnter" @keydown.f8.prevent="printer?.print()">
+    <UiNotice tone="good">{{ text }}</UiNotice>
+    <p v-if="result.cash_paid_out.amount || change" class="flex items-baseline justify-between gap-4">
+      <span class="font-medium">{{ $t(change ? 'c.counter.changeDue' : 'c.counter.handOver') }}</span>
+      <span class="text-3xl font-semibold text-rail-deep" data-amount="hand-over">{{ money(change ?? result.cash_paid_out) }}</span>
+    </p>
+    <UiNotice v-if="isResumed && result.cash_paid_out.amount" tone="warn">{{ $t('c.counter.resumed') }}</UiNotice>
+    <UiNotice v-if="result.cash_due.amount" tone="warn">{{ $t('c.counter.stillDue', { amount: money(result.cash_due) }) }}</UiNotice>
+    <div class="flex flex-wrap items-start justify-end gap-2">
+      <PrintButtons ref="printer" :order="result.order" :tendered="tendered" :has-receipt="result.cash_paid_out.amount > 0" shortcut />
+      <UiButton ref="done" variant="primary" @click="$emit('done')">{{ $t('c.counter.done') }} <KeyHint name="Enter" /></UiButton>
+    </div>
+  </div>
+</template>

@@ -1,0 +1,55 @@
+<script setup lang="ts">
+// Each day's cash in the ledger, and how much of it is in shifts.
+import { computed } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { dayText, money } from '@/i18n/format'
+import UiNotice from '@/ui/UiNotice.vue'
+import { useList } from '../../composables/useList'
+import type { Column } from '../../ui/column'
+import DataTable from '../../ui/DataTable.vue'
+import FilterBar from '../../ui/FilterBar.vue'
+import FormField from '../../ui/FormField.vue'
+import StatusTag, { type Tone } from '../../ui/StatusTag.vue'
+import { counterApi, type CashDay } from './api'
+
+const { t } = useI18n()
+
+const list = useList({
+  filters: { from: '', until: '' },
+  async load({ from, until }, signal) {
+    const { days, up_to_date } = await counterApi.reconciliation({ from, until }, signal)
+    return { rows: days, up_to_date }
+  },
+})
+const columns = computed((): Column<CashDay>[] => [
+  { id: 'day', header: t('c.counter.reconciliation.day'), text: (row) => dayText(row.day, 'long') },
+  { id: 'ledger', header: t('c.counter.reconciliation.ledger'), text: (row) => money(row.ledger), numeric: true },
+  { id: 'in_shifts', header: t('c.counter.reconciliation.inShifts'), text: (row) => money(row.in_shifts), numeric: true, secondary: true },
+  { id: 'outside', header: t('c.counter.reconciliation.outside'), numeric: true },
+  { id: 'verdict', header: t('c.counter.shift.statusLabel') },
+])
+
+function verdictOf(row: CashDay): { key: string; tone: Tone } {
+  if (row.ledger.amount !== row.in_shifts.amount + row.outside_shifts.amount) return { key: 'differs', tone: 'danger' }
+  if (row.outside_by_staff.length) return { key: 'hasOutside', tone: 'warn' }
+  return row.closed ? { key: 'agrees', tone: 'good' } : { key: 'open', tone: 'neutral' }
+}
+</script>
+
+<template>
+  <p class="max-w-3xl text-muted">{{ $t('c.counter.reconciliation.text') }}</p>
+  <FilterBar :list="list">
+    <FormField v-model="list.filters.from" type="date" :label="$t('c.ui.from')" />
+    <FormField v-model="list.filters.until" type="date" :label="$t('c.ui.until')" />
+  </FilterBar>
+  <UiNotice v-if="list.page?.up_to_date === false" tone="warn">{{ $t('c.ui.notUpToDate') }}</UiNotice>
+  <DataTable :label="$t('c.counter.reconciliation.title')" :list="list" :columns="columns" :empty-heading="$t('c.counter.reconciliation.none')">
+    <template #outside="{ row }">
+      {{ money(row.outside_shifts) }}
+      <span v-for="{ staff, amount } in row.outside_by_staff" :key="staff.account_id" class="block text-sm text-muted">{{ staff.username ?? '–' }} {{ money(amount) }}</span>
+    </template>
+    <template #verdict="{ row }">
+      <StatusTag :tone="verdictOf(row).tone">{{ $t(`c.counter.reconciliation.${verdictOf(row).key}`) }}</StatusTag>
+    </template>
+  </DataTable>
+</template>

@@ -1,0 +1,63 @@
+<script setup lang="ts">
+// The counter: sales within the clerk's open shift.
+import { ref, useTemplateRef } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { useRouter } from 'vue-router'
+import { money } from '@/i18n/format'
+import { useAccessStore } from '@/stores/access'
+import { useAdmissionStore } from '@/stores/admission'
+import UiButton from '@/ui/UiButton.vue'
+import { toast } from '../../composables/toast'
+import AsyncContent from '../../ui/AsyncContent.vue'
+import ConsolePage from '../../ui/ConsolePage.vue'
+import type { Shift } from './api'
+import CloseShiftDialog from './CloseShiftDialog.vue'
+import FindOrderDialog from './FindOrderDialog.vue'
+import KeyHint from './KeyHint.vue'
+import OpenShiftForm from './OpenShiftForm.vue'
+import SaleFlow from './SaleFlow.vue'
+import { useOwnShift } from './useOwnShift'
+import { useShortcuts } from './useShortcuts'
+
+const { t } = useI18n()
+const router = useRouter()
+const access = useAccessStore()
+const shift = useOwnShift()
+const flow = useTemplateRef('flow')
+const dialog = ref<'find' | 'close'>()
+// Sends the admission that the clerk got in the shop's waiting room.
+useAdmissionStore()
+
+const betweenSales = (action: () => void) => () => (flow.value?.isUnfinished() ? toast(t('c.counter.finishFirst')) : action())
+const newSale = betweenSales(() => flow.value?.reset())
+const closeShift = betweenSales(() => (dialog.value = shift.data ? 'close' : undefined))
+const find = () => access.may('searchOrders') && (dialog.value = 'find')
+
+function closed({ shift_id }: Shift) {
+  flow.value?.reset()
+  void router.push(`/shifts/${shift_id}`)
+}
+
+useShortcuts({ F2: newSale, F3: find, F10: closeShift })
+</script>
+
+<template>
+  <ConsolePage>
+    <template #tags>
+      <RouterLink v-if="shift.data" :to="`/shifts/${shift.data.shift_id}`" class="link" data-amount="drawer">
+        {{ $t('c.counter.drawer', { amount: money(shift.data.expected) }) }}
+      </RouterLink>
+    </template>
+    <template #actions>
+      <UiButton v-if="shift.data" aria-keyshortcuts="F2" @click="newSale">{{ $t('c.counter.newSale') }} <KeyHint name="F2" /></UiButton>
+      <UiButton v-if="access.may('searchOrders')" aria-keyshortcuts="F3" @click="find">{{ $t('c.counter.find') }} <KeyHint name="F3" /></UiButton>
+      <UiButton v-if="shift.data" aria-keyshortcuts="F10" @click="closeShift">{{ $t('c.counter.shift.close') }} <KeyHint name="F10" /></UiButton>
+    </template>
+    <AsyncContent v-slot="{ data }" :of="shift">
+      <SaleFlow v-if="data" ref="flow" @paid="shift.reload" />
+      <OpenShiftForm v-else @opened="shift.reload" />
+    </AsyncContent>
+    <FindOrderDialog v-if="dialog === 'find'" @close="dialog = undefined" />
+    <CloseShiftDialog v-if="dialog === 'close' && shift.data" :shift="shift.data" @close="dialog = undefined" @closed="closed" />
+  </ConsolePage>
+</template>

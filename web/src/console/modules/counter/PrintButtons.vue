@@ -1,0 +1,36 @@
+<script setup lang="ts">
+// Prints an order's tickets and cash receipt. With `shortcut`, F8 does too.
+import { computed } from 'vue'
+import { Printer } from 'lucide-vue-next'
+import type { Order } from '@/api/types'
+import { useAccessStore } from '@/stores/access'
+import UiButton from '@/ui/UiButton.vue'
+import UiProblem from '@/ui/UiProblem.vue'
+import { counterApi } from './api'
+import KeyHint from './KeyHint.vue'
+import PaperSelect from './PaperSelect.vue'
+import { usePrinter } from './usePrinter'
+import { useShortcuts } from './useShortcuts'
+
+const props = defineProps<{ order: Order; tendered?: number; shortcut?: boolean; hasReceipt?: boolean }>()
+
+const access = useAccessStore()
+const isShown = computed(() => access.may('printTickets') && (props.order.status === 'TICKETED' || props.hasReceipt))
+const { print, pending, problem } = usePrinter(
+  () => props.order.reference,
+  (query) => counterApi.ticketsPdf(props.order.order_id, { ...query, tendered: props.tendered }),
+)
+
+if (props.shortcut) useShortcuts({ F8: () => isShown.value && print() })
+defineExpose({ print })
+</script>
+
+<template>
+  <div v-if="isShown" class="flex flex-wrap gap-2">
+    <UiButton class="grow" :aria-busy="pending" :aria-keyshortcuts="shortcut ? 'F8' : undefined" @click="print()">
+      <Printer class="size-4" aria-hidden="true" />{{ $t('c.ui.print') }} <KeyHint v-if="shortcut" name="F8" />
+    </UiButton>
+    <PaperSelect />
+    <UiProblem :problem="problem" class="basis-full" />
+  </div>
+</template>

@@ -1,0 +1,15 @@
+<script setup lang="ts">
+import type { Quote } from '@/api/types'
+import { money } from '@/i18n/format'
+
+defineProps<{ quote: Quote }>()
+</script>
+
+<template>
+  <dl class="grid grid-cols-[1fr_auto] items-baseline gap-1 rounded-lg bg-paper px-4 py-3 [&_dd]:text-end">
+    <dt class="text-muted">{{ $t('c.counter.fee') }}</dt>
+    <dd>{{ money(quote.fee) }}</dd>
+    <dt class="font-medium">{{ $t(quote.to_pay.amount ? 'c.counter.toPay' : 'c.counter.toReturn') }}</dt>
+    <dd class="text-xl font-semibold" data-amount="quote">{{ money(quote.to_pay.amount ? quote.to_pay : quote.to_return) }}</dd>
+  </dl>
+</template>

@@ -1,0 +1,28 @@
+<script setup lang="ts">
+// The error of a durable request. While its outcome is unknown, the only way on is to send it again.
+import { useTemplateRef, watch, type ComponentPublicInstance } from 'vue'
+import type { Problem } from '@/api/problem'
+import { useProblemText } from '@/composables/useProblemText'
+import UiButton from '@/ui/UiButton.vue'
+import UiNotice from '@/ui/UiNotice.vue'
+
+defineProps<{ problem: Problem | undefined; isUncertain: boolean }>()
+defineEmits<{ retry: [] }>()
+const problemText = useProblemText()
+const retry = useTemplateRef<ComponentPublicInstance>('retry')
+
+watch(retry, (button) => button?.$el.focus(), { flush: 'post' })
+</script>
+
+<template>
+  <UiNotice v-if="problem" tone="danger">
+    <div class="flex flex-wrap items-center justify-between gap-3">
+      <div>
+        <p>{{ problemText(problem) }}</p>
+        <p v-if="isUncertain">{{ $t('c.counter.uncertain') }}</p>
+        <a v-else-if="problem.code === 'waiting_room'" href="/" class="underline">{{ $t('c.counter.joinQueue') }}</a>
+      </div>
+      <UiButton v-if="isUncertain" ref="retry" @click="$emit('retry')">{{ $t('common.retry') }}</UiButton>
+    </div>
+  </UiNotice>
+</template>

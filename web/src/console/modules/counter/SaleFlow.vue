@@ -1,0 +1,69 @@
+<script setup lang="ts">
+// One sale after another. The order of the present one is kept in the tab until the next begins.
+import { ref, useTemplateRef } from 'vue'
+import { useSessionStorage } from '@vueuse/core'
+import type { Order } from '@/api/types'
+import { useResource } from '../../composables/useResource'
+import AsyncContent from '../../ui/AsyncContent.vue'
+import PageSection from '../../ui/PageSection.vue'
+import { counterApi } from './api'
+import SaleForm from './SaleForm.vue'
+import SaleResult from './SaleResult.vue'
+import TenderForm from './TenderForm.vue'
+import TicketLines from './TicketLines.vue'
+import { counterStorageKey } from './useDurableRequest'
+
+const emit = defineEmits<{ paid: [] }>()
+
+const sale = useSessionStorage<{ orderId?: string; tendered?: number }>(counterStorageKey('order'), {}, { flush: 'sync' })
+// A repeated hold reports the order as it was then, so the order is always read.
+const order = useResource(async (signal) => (sale.value.orderId ? counterApi.order(sale.value.orderId, signal) : undefined))
+const form = useTemplateRef('form')
+const round = ref(0)
+const justPaid = ref(false)
+
+function held(now: Order) {
+  sale.value = { orderId: now.order_id }
+  order.data = now
+  void order.reload()
+}
+
+function changed(now: Order) {
+  if (now.status === 'CANCELLED') return reset()
+  justPaid.value = now.status === 'TICKETED'
+  order.data = now
+  void order.reload() // also aborts a read that still shows the hold
+  emit('paid')
+}
+
+function reset() {
+  sale.value = {}
+  justPaid.value = false
+  order.data = undefined
+  void order.reload()
+  ++round.value
+}
+
+// Seats that are held, or may be, have to be paid for or released first.
+const isUnfinished = () => (sale.value.orderId ? order.data?.status === 'RESERVED' || (!order.data && order.problem?.status !== 404) : form.value?.isBusy === true)
+
+defineExpose({ reset, isUnfinished })
+</script>
+
+<template>
+  <SaleForm v-if="!sale.orderId" ref="form" :key="round" @held="held" />
+  <AsyncContent v-else v-slot="{ data }" :of="order">
+    <div v-if="data" class="grid items-start gap-4 lg:grid-cols-[minmax(0,1fr)_24rem]">
+      <PageSection :heading="$t('c.counter.tickets')">
+        <template #actions>
+          <RouterLink :to="`/counter/orders/${data.order_id}`" class="link font-mono text-lg" data-reference>{{ data.reference }}</RouterLink>
+        </template>
+        <TicketLines :tickets="data.tickets" />
+      </PageSection>
+      <PageSection :heading="$t('c.counter.payment')">
+        <TenderForm v-if="data.status === 'RESERVED'" :order="data" @tender="sale.tendered = $event" @changed="changed" />
+        <SaleResult v-else :order="data" :tendered="sale.tendered" :just-paid="justPaid" @next="reset" />
+      </PageSection>
+    </div>
+  </AsyncContent>
+</template>

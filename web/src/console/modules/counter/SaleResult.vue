@@ -1,0 +1,43 @@
+<script setup lang="ts">
+// The end of a sale: the change to give and the printout, or why nothing was sold.
+import { onMounted, useTemplateRef, type ComponentPublicInstance } from 'vue'
+import type { Order } from '@/api/types'
+import { money } from '@/i18n/format'
+import UiButton from '@/ui/UiButton.vue'
+import UiNotice from '@/ui/UiNotice.vue'
+import CheckField from '../../ui/CheckField.vue'
+import KeyHint from './KeyHint.vue'
+import PrintButtons from './PrintButtons.vue'
+import { usePrintSettings } from './usePrinter'
+import { ignoreHeldEnter } from './useShortcuts'
+
+const props = defineProps<{ order: Order; tendered?: number; justPaid: boolean }>()
+defineEmits<{ next: [] }>()
+
+const { autoPrint } = usePrintSettings()
+const next = useTemplateRef<ComponentPublicInstance>('next')
+const printer = useTemplateRef('printer')
+
+onMounted(() => {
+  next.value?.$el.focus()
+  if (props.justPaid && autoPrint.value) void printer.value?.print()
+})
+</script>
+
+<template>
+  <div class="space-y-3" @keydown="ignoreHeldEnter">
+    <template v-if="order.status === 'TICKETED'">
+      <UiNotice tone="good">{{ $t('c.counter.sold', { amount: money(order.total) }) }}</UiNotice>
+      <p v-if="tendered !== undefined" class="flex items-baseline justify-between gap-4">
+        <span class="text-muted">{{ $t('c.counter.changeDue') }}</span>
+        <span class="text-3xl font-semibold text-rail-deep" data-amount="change">{{ money({ ...order.total, amount: tendered - order.total.amount }) }}</span>
+      </p>
+    </template>
+    <UiNotice v-else tone="warn">{{ $t('c.counter.notSold', { status: $t(`order.status.${order.status}`) }) }}</UiNotice>
+    <UiButton ref="next" variant="primary" class="w-full" @click="$emit('next')">{{ $t('c.counter.nextSale') }} <KeyHint name="Enter" /></UiButton>
+    <template v-if="order.status === 'TICKETED'">
+      <PrintButtons ref="printer" :order="order" :tendered="tendered" shortcut />
+      <CheckField v-model="autoPrint" :label="$t('c.counter.autoPrint')" />
+    </template>
+  </div>
+</template>

@@ -1,0 +1,111 @@
+<script setup lang="ts">
+// A cash shift: its totals, its movements and its report.
+import { computed, ref } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { Printer } from 'lucide-vue-next'
+import { money } from '@/i18n/format'
+import { useAccessStore } from '@/stores/access'
+import UiButton from '@/ui/UiButton.vue'
+import UiNotice from '@/ui/UiNotice.vue'
+import UiProblem from '@/ui/UiProblem.vue'
+import { useFormat } from '../../composables/useFormat'
+import { useList } from '../../composables/useList'
+import { useResource } from '../../composables/useResource'
+import AsyncContent from '../../ui/AsyncContent.vue'
+import type { Column } from '../../ui/column'
+import ConsolePage from '../../ui/ConsolePage.vue'
+import DataTable from '../../ui/DataTable.vue'
+import DetailList from '../../ui/DetailList.vue'
+import PageSection from '../../ui/PageSection.vue'
+import StatTile from '../../ui/StatTile.vue'
+import StatusTag from '../../ui/StatusTag.vue'
+import { counterApi, type CashMovement, type Shift } from './api'
+import CashDifference from './CashDifference.vue'
+import CloseShiftDialog from './CloseShiftDialog.vue'
+import KeyHint from './KeyHint.vue'
+import PaperSelect from './PaperSelect.vue'
+import { useOwnShift } from './useOwnShift'
+import { usePrinter } from './usePrinter'
+import { useShortcuts } from './useShortcuts'
+
+const props = defineProps<{ id: string }>()
+
+const { t } = useI18n()
+const format = useFormat()
+const access = useAccessStore()
+const own = useOwnShift()
+const shift = useResource((signal) => counterApi.shift(props.id, signal))
+const movements = useList({
+  async load({ cursor }, signal) {
+    const page = await counterApi.movements(props.id, cursor, signal)
+    return { rows: page.movements, next: page.next_cursor }
+  },
+})
+const report = usePrinter(() => `shift-${props.id}`, (query) => counterApi.shiftPdf(props.id, query))
+const isClosing = ref(false)
+const canClose = computed(() => shift.data?.status === 'open' && (access.may('closeAnyShift') || (access.may('closeShift') && own.data?.shift_id === props.id)))
+const canPrint = computed(() => shift.data !== undefined && access.may('printShiftReport'))
+
+const columns = computed((): Column<CashMovement>[] => [
+  { id: 'at', header: t('c.counter.shift.time'), text: (row) => format.dateTime(row.at) },
+  { id: 'kind', header: t('c.counter.shift.kind'), text: (row) => t(`c.counter.kinds.${row.kind}`), secondary: true },
+  { id: 'reference', header: t('c.counter.order') },
+  { id: 'amount', header: t('c.counter.shift.amount'), text: (row) => money(row.amount), numeric: true },
+])
+const details = (s: Shift) => [
+  { label: t('c.counter.shift.clerk'), value: s.clerk.username ?? '–' },
+  { label: t('c.counter.shift.opened'), value: format.dateTime(s.opened_at) },
+  { label: t('c.counter.shift.closed'), value: s.closed_at && format.dateTime(s.closed_at) },
+  { label: t('c.counter.shift.closedBy'), value: s.closed_by?.username },
+  { label: t('c.counter.shift.counted'), value: s.counted && money(s.counted) },
+  { label: t('c.counter.shift.note'), value: s.note },
+]
+
+function closed() {
+  isClosing.value = false
+  void shift.reload()
+  void movements.reload()
+}
+
+useShortcuts({ F8: () => canPrint.value && report.print(), F10: () => (isClosing.value = canClose.value) })
+</script>
+
+<template>
+  <ConsolePage :heading="$t('c.counter.shift.number', { id })" :back="{ to: '/shifts', text: $t('c.counter.shift.title') }">
+    <template #tags>
+      <CashDifference v-if="shift.data?.difference" :difference="shift.data.difference" />
+      <StatusTag v-else-if="shift.data">{{ $t('c.counter.shift.status.open') }}</StatusTag>
+    </template>
+    <template #actions>
+      <template v-if="canPrint">
+        <UiButton aria-keyshortcuts="F8" :aria-busy="report.pending.value" @click="report.print()">
+          <Printer class="size-4" aria-hidden="true" />{{ $t('c.counter.shift.print') }} <KeyHint name="F8" />
+        </UiButton>
+        <PaperSelect />
+      </template>
+      <UiButton v-if="canClose" variant="primary" aria-keyshortcuts="F10" @click="isClosing = true">{{ $t('c.counter.shift.close') }} <KeyHint name="F10" /></UiButton>
+    </template>
+    <UiProblem :problem="report.problem.value" />
+    <AsyncContent v-slot="{ data }" :of="shift">
+      <UiNotice v-if="!data.up_to_date" tone="warn">{{ $t('c.ui.notUpToDate') }}</UiNotice>
+      <div class="grid grid-cols-2 gap-3 lg:grid-cols-4">
+        <StatTile :label="$t('c.counter.shift.float')" :value="money(data.opening_float)" />
+        <StatTile :label="$t('c.counter.shift.taken')" :value="money(data.taken)" />
+        <StatTile :label="$t('c.counter.shift.paid_out')" :value="money(data.paid_out)" />
+        <StatTile :label="$t('c.counter.shift.expected')" :value="money(data.expected)" data-amount="expected" />
+      </div>
+      <div class="grid items-start gap-4 lg:grid-cols-[minmax(0,1fr)_24rem]">
+        <PageSection :heading="$t('c.counter.shift.movements')" flush>
+          <DataTable :label="$t('c.counter.shift.movements')" :list="movements" :columns="columns" :row-key="(row) => row.movement_id" :empty-heading="$t('c.counter.shift.noMovements')">
+            <template #reference="{ row }">
+              <RouterLink v-if="row.order_id && access.may('getAnyOrder')" :to="`/orders/${row.order_id}`" class="link font-mono">{{ row.reference }}</RouterLink>
+              <span v-else class="font-mono">{{ row.reference }}</span>
+            </template>
+          </DataTable>
+        </PageSection>
+        <PageSection :heading="$t('c.counter.shift.details')"><DetailList :items="details(data)" /></PageSection>
+      </div>
+      <CloseShiftDialog v-if="isClosing" :shift="data" @close="isClosing = false" @closed="closed" />
+    </AsyncContent>
+  </ConsolePage>
+</template>

@@ -1,0 +1,43 @@
+import { computed, watch } from 'vue'
+import { until } from '@vueuse/core'
+import type { Quote } from '@/api/types'
+import { useResource } from '../../composables/useResource'
+import type { CounterResult } from './api'
+import { useDurableRequest } from './useDurableRequest'
+import { useOwnShift } from './useOwnShift'
+
+interface AfterSale<Body> {
+  // Of the stored request.
+  name: string
+  // What is chosen; undefined while that is incomplete.
+  body: () => Body | undefined
+  quote: (body: Body, signal: AbortSignal) => Promise<Quote>
+  send: (body: Body, key: string, payOut: boolean) => Promise<CounterResult>
+}
+
+// A refund or change: quoted whenever the choice changes, and carried out at the quoted cost. Cash is paid
+// out only within a shift; without one it stays due.
+export function useAfterSale<Body extends object>(steps: AfterSale<Body>) {
+  const shift = useOwnShift()
+  const request = useDurableRequest(steps.name, ({ body, payOut }: { body: Body; payOut: boolean }, key) => steps.send(body, key, payOut))
+  const choice = computed(() => JSON.stringify(steps.body()))
+  const quoted = useResource(
+    async (signal) => {
+      const [of, body] = [choice.value, steps.body()]
+      return { of, quote: body && (await steps.quote(body, signal)) }
+    },
+    { watch: choice },
+  )
+  const quote = computed(() => (!quoted.problem && quoted.data?.of === choice.value ? quoted.data?.quote : undefined))
+  watch(request.problem, (problem) => void (problem?.code.startsWith('quote_') && quoted.reload()))
+
+  async function confirm() {
+    if (request.isUncertain.value) return request.retry()
+    const [body, shown] = [steps.body(), quote.value]
+    if (!body || !shown) return
+    await until(() => shift.pending).toBe(false)
+    await request.send({ body: { ...body, quote: shown.quote }, payOut: Boolean(shift.data) })
+  }
+
+  return { ...request, confirm, quote, quoted, shift }
+}
