@@ -17,6 +17,15 @@ namespace {
 
 constexpr auto kForgottenPerRecordMax = std::size_t{4096};
 
+// Counts with no seats and closed sales. Readers take a departure without counts as all free.
+std::shared_ptr<free_counts const> counts_off_sale(service const& train, service_day day) {
+  auto counts =
+      std::make_shared<free_counts>(day, train.segments(), std::vector<free_counts::class_shape>{});
+  counts->set_status(std::make_shared<departure_status const>(
+      departure_status{.delays_s = {}, .platforms = {}, .sales_closed = true}));
+  return counts;
+}
+
 }  // namespace
 
 std::shared_ptr<engine::state::selling const> engine::state::sell_from(shared_catalog catalog) {
@@ -232,9 +241,13 @@ void engine::state::publish(departure_row const& row) {
       (train == nullptr || row.is_cancelled() || is_as_opened(rules().schedule, *train, row))) {
     published->publish(row.id, row.stock->counts());
     unpublished.erase(row.id);
+    return;
+  }
+  unpublished.insert(row.id);
+  if (train != nullptr && row.route.run && row.live_tickets > 0) {  // it runs as it was sold
+    published->publish(row.id, counts_off_sale(*train, row.id.day));
   } else {
     published->withdraw(row.id);
-    unpublished.insert(row.id);
   }
 }
 

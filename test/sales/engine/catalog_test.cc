@@ -361,6 +361,20 @@ TEST_F(catalog_change, does_not_rewrite_the_past_of_a_train_under_way) {
   EXPECT_EQ(d.ask(hold_of(3, {leg_of(kSplitOff, 1, 2)})).error().code, refusal_code::not_on_sale);
 }
 
+TEST_F(catalog_change, a_train_that_keeps_its_old_stops_shows_no_free_seats) {
+  auto const sold = buy(1, {leg_of(kMorning, 0, 2)});
+  d.clock.advance(sold.routes[0].sold.from.at + 10min - d.clock.now());
+  activate({without_stop(2)});
+  auto const* const counts = d.seats.find({kMorning, kToday});
+  ASSERT_NE(counts, nullptr);
+  EXPECT_EQ(counts->free({}, stop_index{1}, stop_index{2}).value_or(0), 0);
+  EXPECT_TRUE(counts->status()->sales_closed);
+
+  activate({});
+  EXPECT_EQ(free_seats({kMorning, kToday}, 1, 2), kSeats - 1);
+  EXPECT_EQ(d.seats.find({kMorning, kToday})->status(), nullptr);
+}
+
 TEST_F(catalog_change, following_resumes_from_a_snapshot) {
   buy(1, {leg_of(kMorning, 0, 3, kDay), leg_of(kMorning, 0, 3, kDay + 1)});
   auto const next = version({shifted(kMorning, 1h)});
