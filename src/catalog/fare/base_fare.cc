@@ -25,6 +25,7 @@ std::optional<minor_units> pair_price(tariff const& prices, fare_journey const& 
                                   .amount = {}};
     auto const found = std::ranges::lower_bound(prices.pairs, pair_key(wanted), {}, pair_key);
     if (found != prices.pairs.end() && pair_key(*found) == pair_key(wanted)) {
+      j.record(&fare_trace::pair, &*found);
       return found->amount;
     }
   }
@@ -77,6 +78,8 @@ std::optional<fare_parts> band_price(tariff const& prices, fare_journey const& j
   if (row == table->rows.end() || km < row->km_from) {
     return std::nullopt;
   }
+  j.record(&fare_trace::bands, table);
+  j.record(&fare_trace::band, &*row);
   return row->parts;
 }
 
@@ -88,6 +91,7 @@ std::optional<minor_units> rate_price(tariff const& prices, fare_journey const& 
   if (rate == nullptr || !metres) {
     return std::nullopt;
   }
+  j.record(&fare_trace::rate, rate);
   constexpr auto kMetresPer1000Km = std::int64_t{1'000'000};
   auto const exact = *metres * rate->minor_per_1000_km / kMetresPer1000Km;
   // Rounding must not make a priced journey free.
@@ -221,6 +225,7 @@ std::optional<fare_parts> base_fare(tariff const& prices, fare_journey const& j)
     return whole(*pair);
   }
   if (auto const* const zone = area_fare_for(prices, j, passenger_type::adult)) {
+    j.record(&fare_trace::area, zone);
     return whole(zone->amount);
   }
   if (auto const band = band_price(prices, j)) {

@@ -1,7 +1,9 @@
 #pragma once
 
 #include <optional>
+#include <type_traits>
 
+#include "catalog/fare/fare_trace.h"
 #include "catalog/fare/tariff.h"
 #include "platform/base/instant.h"
 
@@ -16,6 +18,14 @@ struct fare_journey {
   place_class_id place_class{};
   std::optional<seat_position> berth;
   std::optional<service_day> day;  // none: fares that need it are left out
+  fare_trace* trace = nullptr;     // if set, receives the rows that are used
+
+  template <typename Value>
+  void record(Value fare_trace::* field, std::type_identity_t<Value> value) const {
+    if (trace != nullptr) {
+      trace->*field = value;
+    }
+  }
 
   station_id origin() const { return run.calls[std::to_underlying(from)].at; }
   station_id destination() const { return run.calls[std::to_underlying(to)].at; }

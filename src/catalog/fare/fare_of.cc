@@ -24,6 +24,7 @@ result<fare_answer> fare_by(tariff const& prices,
   if (!base) {
     return refuse(refusal_code::no_fare);
   }
+  j.record(&fare_trace::base, base->total());
   auto const dated = !prices.multipliers.empty() || !prices.rules.empty();
   auto moment = factor_moment{.sold_on = {}, .load_permille = facts.load_permille};
   if (dated && facts.sold_at) {
@@ -31,9 +32,9 @@ result<fare_answer> fare_by(tariff const& prices,
   }
   auto made = fare_answer{};
   made.public_price = with_factors(prices, j, moment, fare_amount::public_price, base->total());
-  made.executed =
-      bounded_executed(prices.executed, made.public_price,
-                       with_factors(prices, j, moment, fare_amount::executed, made.public_price));
+  auto const unbounded = with_factors(prices, j, moment, fare_amount::executed, made.public_price);
+  j.record(&fare_trace::unbounded, unbounded);
+  made.executed = bounded_executed(prices.executed, made.public_price, unbounded);
   made.to_pay =
       price_for(prices, j, passenger, moment.sold_on,
                 {.parts = *base, .public_price = made.public_price, .executed = made.executed});
@@ -95,6 +96,18 @@ result<fare_answer> fare_of(tariff const& prices,
                             fare_question const& q) {
   return fare_by(prices, journey_of(schedule, q), q.passenger,
                  {.sold_at = q.sold_at, .load_permille = q.load_permille});
+}
+
+result<fare_trace> trace_fare(tariff const& prices,
+                              timetable const& schedule,
+                              fare_question const& q) {
+  auto trace = fare_trace{};
+  auto journey = journey_of(schedule, q);
+  journey.trace = &trace;
+  trace.metres = journey.metres();
+  trace.prices = TRY(fare_by(prices, journey, q.passenger,
+                             {.sold_at = q.sold_at, .load_permille = q.load_permille}));
+  return trace;
 }
 
 result<minor_units> price_of(tariff const& prices,

@@ -62,16 +62,19 @@ minor_units price_for(tariff const& prices,
   if (!prices.areas.fares.empty() && type != passenger_type::adult) {
     auto const* const own = area_fare_for(prices, j, type);
     if (own != nullptr && own->passenger == type) {
+      j.record(&fare_trace::passenger_area, own);
       return own->amount;
     }
   }
   if (auto const* const rule = rule_for(prices, j, type, sold_on)) {
+    j.record(&fare_trace::rule, rule);
     return by_rule(*rule, adult);
   }
   auto const rate = std::ranges::find(prices.passengers, type, &passenger_rate::type);
   if (rate == prices.passengers.end() || rate->percent == 100) {
     return adult.executed;
   }
+  j.record(&fare_trace::discount, &*rate);
   auto const cut = minor_units{count(adult.executed) * rate->percent / 100};
   auto const price = rounded(cut, {.step = prices.rounding_step, .mode = rounding_mode::half_up});
   return price == minor_units{} ? cut : price;  // a discount is not rounded to a free journey

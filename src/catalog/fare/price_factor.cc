@@ -72,6 +72,9 @@ minor_units with_factors(tariff const& prices,
       continue;
     }
     used[groups++] = &m.group;
+    if (j.trace != nullptr) {
+      j.trace->multipliers.push_back(&m);
+    }
     factor *= m.permille;
     divisor *= 1000;
   }

@@ -4,25 +4,17 @@
 #include <utility>
 
 #include "catalog/timetable/boarding_day.h"
+#include "catalog/timetable/end_of_day.h"
 #include "platform/base/check.h"
 
 namespace chepiao {
 namespace {
-
-using std::chrono::days;
 
 // No run in a timetable takes longer (timetable_builder::kLatestTimeS).
 constexpr auto kLongestRunDays = 14;
 
 // Somebody whose train was moved earlier may find out only at the station.
 constexpr auto kEarlyTrainGrace = std::chrono::hours{1};
-
-// 24:00 of the day by the clock on the wall of the station. The offset may change in that night.
-instant end_of_day(timetable const& schedule, station_id at, service_day day) {
-  auto const midnight = instant{days{day.days + 1}};
-  auto const guess = midnight - schedule.utc_offset(at, midnight);
-  return midnight - schedule.utc_offset(at, guess);
-}
 
 }  // namespace
 
