@@ -218,4 +218,11 @@ bool read_fare_rules(std::filesystem::path const& file,
       whole_text(file, "bad_fares"));
 }
 
+bool parse_fare_rules(std::string_view text,
+                      timetable const& schedule,
+                      import_report& report,
+                      tariff& made) {
+  return reader{"fares.toml", schedule, report, made}.read(text);
+}
+
 }  // namespace chepiao

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <filesystem>
+#include <string_view>
 
 #include "catalog/fare/tariff.h"
 #include "catalog/feed/import_report.h"
@@ -13,5 +14,7 @@ namespace chepiao {
 // the timetable does not have are left out with a finding. Throws unusable_feed "bad_fares" that
 // says line and reason. Returns whether the file has the key `assumed`.
 bool read_fare_rules(std::filesystem::path const& file, timetable const&, import_report&, tariff&);
+// The same for the text of that file.
+bool parse_fare_rules(std::string_view text, timetable const&, import_report&, tariff&);
 
 }  // namespace chepiao

@@ -1,109 +1,27 @@
 #include <algorithm>
 #include <array>
 #include <ranges>
-#include <set>
 #include <utility>
 
 #include "catalog/fare/fare_names.h"
 #include "catalog/timetable/position.h"
+#include "platform/base/currency_digits.h"
+#include "retail/catalog_drafts/area_collections.h"
 #include "retail/catalog_drafts/catalog_editor.h"
 #include "retail/catalog_drafts/collection.h"
 #include "retail/catalog_drafts/draft_error.h"
 #include "retail/catalog_drafts/draft_view.h"
+#include "retail/catalog_drafts/fare_rules_document.h"
+#include "retail/catalog_drafts/fare_tables_collection.h"
 #include "retail/catalog_drafts/field_reader.h"
-#include "retail/catalog_drafts/refusals.h"
 
 // The tables of a tariff. Amounts are in minor units.
 
 namespace chepiao {
 namespace {
 
-constexpr auto kAmountMax = std::int64_t{1'000'000'000};
-constexpr auto kPassengerNames =
-    std::to_array<std::string_view>({"adult", "child", "student", "disabled"});
 constexpr auto kPartNames =
     std::array<std::string_view, kFareParts>{"seat", "fast", "air_conditioning", "sleeper", "fees"};
-
-std::string const& class_code_of(timetable const& schedule, place_class_id id) {
-  return schedule.place_classes[position(id)].code;
-}
-
-std::string passenger_name_of(passenger_type type) {
-  return std::string{kPassengerNames.at(std::to_underlying(type))};
-}
-
-void check_passenger_name(std::string const& name) {
-  if (!passenger_by_name(name)) {
-    reject_field("type", "type must be adult, child, student or disabled",
-                 "type 应为 adult、child、student 或 disabled");
-  }
-}
-
-// No journey is free: elsewhere an amount of 0 means that there is no price.
-boost::json::object checked_amount(field_reader const& in) {
-  in.only({"amount"});
-  return {{"amount", in.number("amount", 1, kAmountMax)}};
-}
-
-minor_units amount_in(boost::json::object const& value, std::string_view name) {
-  return minor_units{value.at(name).as_int64()};
-}
-
-// A short list of the tariff, searched row by row.
-template <typename Row>
-class tariff_list_collection : public collection {
- public:
-  using collection::collection;
-
-  void each(base_catalog const& base, visitor const& visit) const final {
-    for (auto const& row : rows(base.prices())) {
-      if (auto key = key_of(base.schedule(), base.prices(), row); !key.empty()) {
-        visit(std::move(key), {});
-      }
-    }
-  }
-
-  entity_value read(base_catalog const& base, entity_key const& key) const final {
-    for (auto const& row : rows(base.prices())) {
-      if (key_of(base.schedule(), base.prices(), row) == key) {
-        return value_of(base.schedule(), row);
-      }
-    }
-    return std::nullopt;
-  }
-
-  void put(catalog_editor& out,
-           entity_key const& key,
-           boost::json::object const& value) const final {
-    auto made = row_of(out, key, value);
-    auto& all = rows(out.prices());
-    auto const first = std::ranges::find_if(all, has_key(out, key));
-    if (first == all.end()) {
-      all.push_back(std::move(made));
-    } else {
-      *first = std::move(made);
-      all.erase(std::remove_if(first + 1, all.end(), has_key(out, key)), all.end());
-    }
-  }
-
-  void remove(catalog_editor& out, entity_key const& key) const override {
-    std::erase_if(rows(out.prices()), has_key(out, key));
-  }
-
- private:
-  auto has_key(catalog_editor& out, entity_key const& key) const {
-    return [this, &out, &key](Row const& row) {
-      return key_of(out.edited_schedule(), out.prices(), row) == key;
-    };
-  }
-
-  virtual std::vector<Row> const& rows(tariff const&) const = 0;
-  virtual std::vector<Row>& rows(tariff&) const = 0;
-  // Empty for a row that the API does not show.
-  virtual entity_key key_of(timetable const&, tariff const&, Row const&) const = 0;
-  virtual boost::json::object value_of(timetable const&, Row const&) const = 0;
-  virtual Row row_of(catalog_editor&, entity_key const&, boost::json::object const&) const = 0;
-};
 
 class fare_settings_document final : public collection {
  public:
@@ -117,7 +35,7 @@ class fare_settings_document final : public collection {
   boost::json::object check(draft_view const&,
                             entity_key const&,
                             field_reader const& in) const override {
-    in.only({"assumed", "rounding_step"});
+    in.only({"assumed", "rounding_step", "currency", "currency_exponent"});  // two are only shown
     return {{"assumed", in.flag("assumed", false)},
             {"rounding_step", in.number("rounding_step", 1, 1'000'000)}};
   }
@@ -127,6 +45,17 @@ class fare_settings_document final : public collection {
            boost::json::object const& value) const override {
     out.prices().assumed = value.at("assumed").as_bool();
     out.prices().rounding_step = value.at("rounding_step").to_number<std::int32_t>();
+  }
+
+  void describe(draft_view const& view,
+                entity_key const&,
+                boost::json::object& out) const override {
+    auto const code = text_in(view.find("network", {}).value(), "currency");
+    auto money = currency{};
+    std::ranges::copy(code.substr(0, money.code.size()), money.code.begin());
+    out["currency"] = code;
+    out["currency_exponent"] = minor_digits(money);
+    out["conditional_fares"] = count_conditional_fares(view.base().prices());
   }
 };
 
@@ -171,7 +100,7 @@ class pair_fare_collection final : public collection {
                                   .from = out.id_of_station(key[0]),
                                   .to = out.id_of_station(key[1]),
                                   .place_class = out.id_of_class(key[2]),
-                                  .amount = amount_in(value, "amount")});
+                                  .amount = fare_amount_in(value, "amount")});
   }
 
   void remove(catalog_editor& out, entity_key const& key) const override {
@@ -209,8 +138,8 @@ class rate_collection final : public tariff_list_collection<distance_rate> {
                             entity_key const&,
                             field_reader const& in) const override {
     in.only({"minor_per_1000_km", "minimum"});
-    return {{"minor_per_1000_km", in.number("minor_per_1000_km", 1, kAmountMax)},
-            {"minimum", in.number("minimum", 0, kAmountMax, 0)}};
+    return {{"minor_per_1000_km", in.number("minor_per_1000_km", 1, kFareAmountMax)},
+            {"minimum", in.number("minimum", 0, kFareAmountMax, 0)}};
   }
 
  private:
@@ -229,7 +158,7 @@ class rate_collection final : public tariff_list_collection<distance_rate> {
                        entity_key const& key,
                        boost::json::object const& value) const override {
     return {key[1], out.id_of_class(key[0]), value.at("minor_per_1000_km").as_int64(),
-            amount_in(value, "minimum")};
+            fare_amount_in(value, "minimum")};
   }
 };
 
@@ -264,142 +193,6 @@ class discount_collection final : public tariff_list_collection<passenger_rate> 
   }
 };
 
-std::int32_t index_of_area(tariff const& t, std::string const& name) {
-  auto const& all = t.areas.areas;
-  return name.empty() ? kAnyArea
-                      : static_cast<std::int32_t>(std::ranges::find(all, name, &fare_area::name) -
-                                                  all.begin());
-}
-
-// Without the conditions that only a GTFS feed can state.
-bool is_plain(area_fare const& f) {
-  return f.from != kUnlistedArea && f.to != kUnlistedArea && f.network == kAnyArea && !f.departs &&
-         !f.arrives && f.through.empty();
-}
-
-class area_collection final : public tariff_list_collection<fare_area> {
- public:
-  area_collection()
-      : tariff_list_collection{
-            {.name = "areas", .key_fields = {"name"}, .references = {{"stations", "stations"}}}} {}
-
-  boost::json::object check(draft_view const&,
-                            entity_key const&,
-                            field_reader const& in) const override {
-    in.only({"stations"});
-    auto codes = in.texts("stations", 1, 100'000);
-    std::ranges::sort(codes);
-    codes.erase(std::ranges::unique(codes).begin(), codes.end());
-    return {{"stations", texts_json(codes)}};
-  }
-
-  void check_removal(draft_view const& view, entity_key const& key) const override {
-    auto const& prices = view.base().prices();
-    auto const area = index_of_area(prices, key[0]);
-    for (auto const& f : prices.areas.fares) {
-      if (!is_plain(f) &&
-          (f.from == area || f.to == area || std::ranges::count(f.through, area) > 0)) {
-        throw draft_error{refusal_code::entity_in_use,
-                          "areas/" + key[0] + " is used by fares of the imported feed",
-                          "areas/" + key[0] + " 仍被导入的票价使用"};
-      }
-    }
-  }
-
-  void remove(catalog_editor& out, entity_key const& key) const override {
-    auto const area = index_of_area(out.prices(), key[0]);
-    auto& tables = out.prices().areas;
-    tables.areas.erase(tables.areas.begin() + area);
-    auto const renumber = [area](std::int32_t& index) { index -= index > area ? 1 : 0; };
-    for (auto& fare : tables.fares) {
-      renumber(fare.from);
-      renumber(fare.to);
-      std::ranges::for_each(fare.through, renumber);
-    }
-  }
-
- private:
-  std::vector<fare_area> const& rows(tariff const& t) const override { return t.areas.areas; }
-  std::vector<fare_area>& rows(tariff& t) const override { return t.areas.areas; }
-
-  entity_key key_of(timetable const&, tariff const&, fare_area const& row) const override {
-    return {row.name};
-  }
-
-  boost::json::object value_of(timetable const& t, fare_area const& row) const override {
-    auto codes = std::set<std::string>{};
-    for (auto const id : row.stations) {
-      codes.insert(t.stations[position(id)].code);
-    }
-    return {{"stations", texts_json({codes.begin(), codes.end()})}};
-  }
-
-  fare_area row_of(catalog_editor& out,
-                   entity_key const& key,
-                   boost::json::object const& value) const override {
-    auto made = fare_area{key[0], {}};
-    for (auto const& code : texts_in(value, "stations")) {
-      made.stations.push_back(out.id_of_station(code));
-    }
-    std::ranges::sort(made.stations);
-    return made;
-  }
-};
-
-class area_fare_collection final : public tariff_list_collection<area_fare> {
- public:
-  area_fare_collection()
-      : tariff_list_collection{
-            {.name = "area-fares",
-             .key_fields = {"from", "to", "class", "type"},
-             .optional_keys = 4,
-             .references = {{"areas", "from"}, {"areas", "to"}, {"classes", "class"}}}} {}
-
-  boost::json::object check(draft_view const&,
-                            entity_key const& key,
-                            field_reader const& in) const override {
-    if (!key[3].empty()) {
-      check_passenger_name(key[3]);
-    }
-    return checked_amount(in);
-  }
-
- private:
-  std::vector<area_fare> const& rows(tariff const& t) const override { return t.areas.fares; }
-  std::vector<area_fare>& rows(tariff& t) const override { return t.areas.fares; }
-
-  entity_key key_of(timetable const& t, tariff const& prices, area_fare const& row) const override {
-    if (!is_plain(row)) {
-      return {};
-    }
-    auto const area = [&](std::int32_t index) {
-      return index < 0 ? "" : prices.areas.areas[static_cast<std::size_t>(index)].name;
-    };
-    return {area(row.from), area(row.to), row.place_class ? class_code_of(t, *row.place_class) : "",
-            row.passenger ? passenger_name_of(*row.passenger) : ""};
-  }
-
-  boost::json::object value_of(timetable const&, area_fare const& row) const override {
-    return {{"amount", count(row.amount)}};
-  }
-
-  area_fare row_of(catalog_editor& out,
-                   entity_key const& key,
-                   boost::json::object const& value) const override {
-    auto const& all = out.prices().areas.fares;
-    auto const old = std::ranges::find_if(all, [&](area_fare const& row) {
-      return key_of(out.edited_schedule(), out.prices(), row) == key;
-    });
-    auto made = old == all.end() ? area_fare{} : *old;  // with a feed's priority and leg group
-    made.from = index_of_area(out.prices(), key[0]);
-    made.to = index_of_area(out.prices(), key[1]);
-    made.place_class = key[2].empty() ? std::nullopt : std::optional{out.id_of_class(key[2])};
-    made.passenger = passenger_by_name(key[3]);
-    made.amount = amount_in(value, "amount");
-    return made;
-  }
-};
-
 class band_collection final : public tariff_list_collection<band_table> {
  public:
   band_collection()
@@ -423,16 +216,17 @@ class band_collection final : public tariff_list_collection<band_table> {
   static fare_parts read_parts(field_reader const& row) {
     auto parts = fare_parts{};
     if (!row.has("parts")) {
-      parts[fare_part::seat] = minor_units{row.number("amount", 1, kAmountMax)};
+      parts[fare_part::seat] = minor_units{row.number("amount", 1, kFareAmountMax)};
       return parts;
     }
     auto const in = row.nested("parts");
     in.only({kPartNames[0], kPartNames[1], kPartNames[2], kPartNames[3], kPartNames[4]});
     for (auto i = std::size_t{0}; i < kFareParts; ++i) {
-      parts.amounts.at(i) = minor_units{in.number(kPartNames.at(i), 0, kAmountMax, 0)};
+      parts.amounts.at(i) = minor_units{in.number(kPartNames.at(i), 0, kFareAmountMax, 0)};
     }
     auto const total = count(parts.total());
-    if (total == 0 || total > kAmountMax || row.number("amount", 1, kAmountMax, total) != total) {
+    if (total == 0 || total > kFareAmountMax ||
+        row.number("amount", 1, kFareAmountMax, total) != total) {
       row.fail("parts", "must add up to amount", "之和应等于 amount");
     }
     return parts;
@@ -499,9 +293,9 @@ void add_fare_collections(collection_list& all) {
   all.push_back(std::make_unique<pair_fare_collection>());
   all.push_back(std::make_unique<rate_collection>());
   all.push_back(std::make_unique<discount_collection>());
-  all.push_back(std::make_unique<area_collection>());
-  all.push_back(std::make_unique<area_fare_collection>());
+  add_area_collections(all);
   all.push_back(std::make_unique<band_collection>());
+  all.push_back(make_fare_rules_document());
 }
 
 }  // namespace chepiao

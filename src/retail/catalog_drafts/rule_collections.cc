@@ -104,7 +104,10 @@ class rule_set_collection final : public rule_file_collection {
   boost::json::object check(draft_view const& view,
                             entity_key const& key,
                             field_reader const& in) const override {
-    auto const written = toml_writer{with_id(key, in.object())};
+    auto body = in.object();
+    body.erase("position");  // these two are only shown
+    body.erase("locked");
+    auto const written = toml_writer{with_id(key, std::move(body))};
     auto const file = catalog_toml("rules.toml", "bad_rules");
     auto next = rulebook{};
     try {
@@ -121,22 +124,44 @@ class rule_set_collection final : public rule_file_collection {
     check_follows(view, key, {});
   }
 
-  // The first set that fits a sale applies, so a new one goes before those that it would replace:
-  // before all if it has conditions, and else before those without.
   void put(catalog_editor& out,
            entity_key const& key,
            boost::json::object const& value) const override {
-    if (kRuleSetTables.find(out.rules(), key[0]) != nullptr) {
-      return kRuleSetTables.put(out.rules(), with_id(key, value));
+    put_set(out.rules(), key, value);
+  }
+
+  void describe(draft_view const& view,
+                entity_key const& key,
+                boost::json::object& out) const override {
+    auto const* const old = sold_under(view, key);
+    out["locked"] = old != nullptr && old->sold.from <= view.today();
+    auto rules = view.base().rules();
+    for (auto const& [name, edit] : view.edits()) {
+      if (name.first == is.name && !edit.value.empty()) {
+        put_set(rules, name.second, boost::json::parse(edit.value).as_object());
+      }
     }
-    auto& sets = out.rules().at("set").as_array();
+    auto const& sets = rules.at("set").as_array();
+    auto const is_this = [&](auto const& set) { return kRuleSetTables.name_of(set) == key[0]; };
+    out["position"] = std::ranges::find_if(sets, is_this) - sets.begin();
+  }
+
+ private:
+  // The first set that fits a sale applies, so a new one goes before those that it would replace:
+  // before all if it has conditions, and else before those without.
+  static void put_set(boost::json::object& rules,
+                      entity_key const& key,
+                      boost::json::object const& value) {
+    if (kRuleSetTables.find(rules, key[0]) != nullptr) {
+      return kRuleSetTables.put(rules, with_id(key, value));
+    }
+    auto& sets = rules.at("set").as_array();
     auto const* const before = std::ranges::find_if(sets, [&](boost::json::value const& set) {
       return has_conditions(value) || !has_conditions(set.as_object());
     });
     sets.insert(before, with_id(key, value));
   }
 
- private:
   static std::uint16_t id_of(entity_key const& key) {
     auto const id = parse_non_negative(key[0]).value_or(0);
     if (id < 1 || id > std::numeric_limits<std::uint16_t>::max() || std::to_string(id) != key[0]) {
@@ -158,11 +183,16 @@ class rule_set_collection final : public rule_file_collection {
     });
   }
 
+  // The set in the base. A new network has sold nothing under the built-in rules.
+  static after_sale_rules const* sold_under(draft_view const& view, entity_key const& key) {
+    return view.base().schedule().services.empty()
+               ? nullptr
+               : view.base().bundle.rules->find(rule_set_id{id_of(key)});
+  }
+
   static void check_follows(draft_view const& view, entity_key const& key, rulebook const& next) {
     auto previous = rulebook{};
-    auto const* const old = view.base().bundle.rules->find(rule_set_id{id_of(key)});
-    // A new network has sold nothing under the built-in rules.
-    if (old != nullptr && !view.base().schedule().services.empty()) {
+    if (auto const* const old = sold_under(view, key)) {
       previous.sets.push_back(*old);
     }
     for (auto const& conflict : rulebook_conflicts(previous, next, view.today())) {
