@@ -8,8 +8,8 @@
 namespace chepiao {
 namespace {
 
-constexpr auto kSourceNames =
-    std::to_array<std::string_view>({"upgrade", "import", "draft", "rollback", "forecast"});
+constexpr auto kSourceNames = std::to_array<std::string_view>(
+    {"upgrade", "import", "draft", "rollback", "forecast", "settings"});
 constexpr auto kPolicyNames = std::to_array<std::string_view>({"refuse", "move", "refund"});
 
 template <typename Enum>

@@ -19,6 +19,7 @@ enum class version_source : std::uint8_t {
   draft,
   rollback,
   forecast,  // the daily job that updates the demand forecasts
+  settings,  // saved without a draft
 };
 
 // Who made a catalog version, how and why.

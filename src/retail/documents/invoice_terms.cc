@@ -14,8 +14,6 @@
 namespace chepiao {
 namespace {
 
-constexpr auto kPermilleMax = 500;
-
 invoice_party read_seller(toml_reader const& reader) {
   auto const& in = reader.table();
   reader.allow_keys({"name", "tax_number", "address", "country"});
@@ -34,8 +32,8 @@ invoice_terms::rate read_rate(toml_reader const& reader) {
   reader.allow_keys({"from", "permille"});
   auto const from = in["from"].value<toml::date>();
   auto const permille = in["permille"].value<std::int64_t>();
-  if (!from || !permille || *permille < 0 || *permille > kPermilleMax) {
-    reader.fail(fmt::format("tax needs a day `from`, and permille from 0 to {}", kPermilleMax));
+  if (!from || !permille || *permille < 0 || *permille > kTaxPermilleMax) {
+    reader.fail(fmt::format("tax needs a day `from`, and permille from 0 to {}", kTaxPermilleMax));
   }
   return {.from = fmt::format("{:04}-{:02}-{:02}", from->year, from->month, from->day),
           .permille = static_cast<std::int32_t>(*permille)};
