@@ -11,7 +11,7 @@ export const title = 'catalog-drafts: a network is built and changed through the
 const drafts = '/api/v1/admin/catalog/drafts'
 const said = (answer) => `${answer.status} ${answer.text}`
 
-class Office {
+export class Office {
   constructor(folder) {
     this.folder = folder
     this.server = new Server(join(folder, 'data'))
@@ -40,7 +40,7 @@ class Office {
   }
 }
 
-class Draft {
+export class Draft {
   constructor(office, id) {
     this.office = office
     this.path = `${drafts}/${id}`

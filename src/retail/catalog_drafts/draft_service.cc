@@ -195,55 +195,6 @@ void draft_service::remove(std::string const& id, precondition const& expected) 
   store_.remove(id);
 }
 
-draft_view draft_service::view_of(draft const& d) {
-  auto const in_force = versions_.in_force();
-  return {d.feed ? feeds_.bundle_of(*d.feed, in_force) : in_force.content, d.edits, time_.now()};
-}
-
-draft_service::written_entity draft_service::edit(
-    std::string const& id,
-    collection const& of,
-    std::string_view key_segment,
-    precondition const& expected,
-    std::function<entity_value(entity_value)> const& change) {
-  auto const lock = std::lock_guard{edit_mutex_};
-  auto changed = editable(id);
-  auto const view = view_of(changed);
-  auto const key = view.key_of(of, key_segment);
-  auto const before = view.find(of, key);
-  expected.check(entity_tag(before));
-  auto value = change(before);
-  auto const is_deletion = !value;
-  auto edit = view.edit(of, key, std::move(value));
-  auto name = std::pair{std::string{of.is.name}, key};
-  if (edit) {
-    changed.edits[std::move(name)] = *std::move(edit);
-  } else {
-    changed.edits.erase(name);
-  }
-  auto out = written_entity{.shown = is_deletion ? boost::json::object{} : view.show(of, key),
-                            .is_new = !before};
-  // Saving a form as it was must not outdate a review.
-  if (changed.edits != store_.get(id)->edits) {
-    save_revision(std::move(changed));
-  }
-  return out;
-}
-
-void draft_service::discard(std::string const& id,
-                            collection const& of,
-                            std::string_view key,
-                            precondition const& expected) {
-  auto const lock = std::lock_guard{edit_mutex_};
-  auto changed = editable(id);
-  expected.check(draft_tag(changed));
-  auto const name = std::pair{std::string{of.is.name}, view_of(changed).key_of(of, key)};
-  if (changed.edits.erase(name) == 0) {
-    throw draft_error{refusal_code::unknown_entity};
-  }
-  save_revision(std::move(changed));
-}
-
 shared_draft draft_service::upload(std::string const& id,
                                    precondition const& expected,
                                    std::string_view archive,
@@ -316,6 +267,15 @@ void draft_service::finish_upload(std::string const& id,
   }
 }
 
+boost::json::object draft_service::feed_report(std::string const& id) {
+  auto const found = store_.get(id);
+  if (!found->feed) {
+    throw draft_error{refusal_code::unknown_entity};
+  }
+  return import_report_json(feeds_.import(*found->feed, versions_.in_force(), {}).report,
+                            import_report::kListedMax);
+}
+
 void draft_service::remove_feed(std::string const& id, precondition const& expected) {
   auto const lock = std::lock_guard{edit_mutex_};
   auto changed = editable(id);
@@ -328,7 +288,7 @@ void draft_service::remove_feed(std::string const& id, precondition const& expec
 }
 
 draft_service::built_draft draft_service::build(std::string const& id) {
-  return build(store_.get(id));
+  return build(readable(id));
 }
 
 draft_service::built_draft draft_service::build(shared_draft source) {

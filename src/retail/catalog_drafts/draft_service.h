@@ -70,6 +70,19 @@ class draft_service {
     boost::json::object shown;  // empty after a deletion
     bool is_new = false;
   };
+  struct entity_write {
+    collection const* of = nullptr;
+    std::string key;
+    precondition expected;
+    entity_value value;  // nothing: delete it
+  };
+  struct written_batch {
+    boost::json::array shown;  // null for what is gone
+    std::int64_t revision = 0;
+  };
+
+  // The id under which the catalog in force is read as a draft without changes.
+  static constexpr auto kInForce = std::string_view{"in-force"};
 
   explicit draft_service(parts const&);
 
@@ -84,6 +97,7 @@ class draft_service {
 
   std::vector<shared_draft> list() const { return store_.list(); }
   shared_draft get(std::string const& id) const { return store_.get(id); }
+  shared_draft readable(std::string const& id) const;  // like get, but also kInForce
   draft_activity activity(std::string const& id) const;
   shared_draft create(std::string name, std::string comment, account_id author);
   shared_draft describe(std::string const& id,
@@ -100,6 +114,8 @@ class draft_service {
                       std::string_view key,
                       precondition const&,
                       std::function<entity_value(entity_value)> const& change);
+  // Makes all of the writes, in order, or none. An error has the `index` of its write.
+  written_batch edit_all(std::string const& id, std::vector<entity_write>);
   // Takes back the edit of one entity. The precondition is about the draft.
   void discard(std::string const& id, collection const&, std::string_view key, precondition const&);
 
@@ -109,6 +125,8 @@ class draft_service {
                       std::string_view archive,
                       std::optional<feed_format>,
                       std::string const& encoding);
+  // The feed's report with all findings. A draft keeps only a sample, so it is imported again.
+  boost::json::object feed_report(std::string const& id);
   void remove_feed(std::string const& id, precondition const&);
 
   built_draft build(std::string const& id);
@@ -125,6 +143,7 @@ class draft_service {
   draft editable(std::string const& id) const;
   draft reviewed(reviewed_draft const&) const;
   shared_draft save_revision(draft);
+  std::int64_t save_edits(draft);  // returns its revision
   bool close_if_activated(draft const&);
   void finish_upload(std::string const& id, draft_feed, std::optional<draft_error> const& failure);
 

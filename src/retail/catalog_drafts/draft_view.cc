@@ -9,14 +9,13 @@
 
 #include "catalog/feed/import_report.h"
 #include "catalog/timetable/known_names.h"
-#include "platform/crypto/hash.h"
 #include "platform/text/half_width.h"
-#include "platform/text/json_fields.h"
 #include "platform/text/nearest_name.h"
 #include "platform/text/text.h"
 #include "platform/text/text_fold.h"
 #include "retail/catalog_drafts/catalog_editor.h"
 #include "retail/catalog_drafts/draft_error.h"
+#include "retail/catalog_drafts/entity_json.h"
 #include "retail/catalog_drafts/field_reader.h"
 #include "retail/catalog_drafts/refusals.h"
 
@@ -26,72 +25,8 @@ namespace {
 constexpr auto kEntitiesNamedMax = std::size_t{100};
 
 // What show() adds, so that a client can send back what it read.
-constexpr auto kShownFields =
-    std::to_array<std::string_view>({"key", "etag", "edit", "exceptions", "service_id"});
-
-std::string tag_of_json(std::string_view text) {
-  return text.empty() ? "" : fmt::format("\"{:016x}\"", first_u64(sha256{}.update(text).finish()));
-}
-
-std::string json_text_of(entity_value const& value) {
-  return value ? boost::json::serialize(*value) : std::string{};
-}
-
-entity_value value_of_edit(draft_edit const& edit) {
-  return edit.value.empty() ? entity_value{} : boost::json::parse(edit.value).as_object();
-}
-
-boost::json::object with_key(collection const& of,
-                             entity_key const& key,
-                             boost::json::object const& value) {
-  auto out = boost::json::object{};
-  for (auto i = std::size_t{0}; i < key.size(); ++i) {
-    out[of.is.key_fields[i]] = text_or_null(key[i]);
-  }
-  out.insert(value.begin(), value.end());
-  return out;
-}
-
-using reference_visitor = std::function<void(boost::json::string&, std::string const& field)>;
-
-void visit_references(boost::json::value& value,
-                      std::string_view path,
-                      std::string const& field,
-                      reference_visitor const& visit) {
-  if (auto* const list = value.if_array()) {
-    for (auto i = std::size_t{0}; i < list->size(); ++i) {
-      visit_references((*list)[i], path, api::path_in(field, i), visit);
-    }
-  } else if (path.empty() && value.is_string()) {
-    visit(value.get_string(), field);
-  } else if (auto* const object = value.if_object()) {
-    auto const name = path.substr(0, path.find('.'));
-    if (auto* const inner = object->if_contains(name)) {
-      visit_references(*inner, path.substr(std::min(name.size() + 1, path.size())),
-                       fmt::format("{}{}{}", field, field.empty() ? "" : ".", name), visit);
-    }
-  }
-}
-
-std::string words_of(boost::json::object const& value) {
-  auto out = std::string{};
-  auto const add = [&](boost::json::value const& item) {
-    if (item.is_string()) {
-      out.append(item.get_string()).push_back(' ');
-    }
-  };
-  for (auto const& member : value) {
-    add(member.value());
-    if (member.value().is_array()) {
-      std::ranges::for_each(member.value().get_array(), add);
-    }
-  }
-  return out;
-}
-
-boost::json::object entity_name_json(std::string_view collection_name, entity_key const& key) {
-  return {{"collection", collection_name}, {"key", key_text(key)}};
-}
+constexpr auto kShownFields = std::to_array<std::string_view>(
+    {"key", "etag", "edit", "exceptions", "service_id", "station_names", "conditional_fares"});
 
 // "services/G1, services/G2"
 std::string names_text(boost::json::array const& entities) {
@@ -179,12 +114,36 @@ std::string_view draft_view::change_of(collection const& of, entity_key const& k
   return edit->value.empty() ? "removed" : edit->base_tag.empty() ? "added" : "changed";
 }
 
+void draft_view::add_station_names(collection const& of,
+                                   boost::json::value entity,
+                                   boost::json::object& names) const {
+  auto const& stations = collection_named("stations");
+  auto const add = [&](boost::json::string const& code, std::string const&) {
+    auto const key = entity_key{std::string{code}};
+    auto const edited = find(stations, key);
+    // The old side of an edit may name a station that the draft deletes.
+    if (auto const found = edited ? edited : stations.read(base_, key)) {
+      names[code] = found->at("name");
+    }
+  };
+  for (auto const& [target, path] : of.is.references) {
+    if (target == stations.is.name) {
+      visit_references(entity, path, {}, add);
+    }
+  }
+}
+
 boost::json::object draft_view::show(collection const& of, entity_key const& key) const {
   auto const value = find(of, key);
   if (!value) {
     throw draft_error{refusal_code::unknown_entity};
   }
   auto out = with_key(of, key, *value);
+  auto names = boost::json::object{};
+  add_station_names(of, out, names);
+  if (!names.empty()) {
+    out["station_names"] = std::move(names);
+  }
   of.describe(*this, key, out);
   out["key"] = key_text(key);
   out["etag"] = entity_tag(value);
@@ -210,21 +169,12 @@ std::vector<entity_key> draft_view::keys(collection const& of, std::string_view 
   });
   for (auto const& [name, edit] : edits_) {
     if (name.first == of.is.name && !edit.value.empty()) {
-      offer(name.second, wanted.empty() ? "" : words_of(value_of_edit(edit).value()));
+      offer(name.second, wanted.empty() ? "" : entity_words(value_of_edit(edit).value()));
     }
   }
   std::ranges::sort(out);
   out.erase(std::ranges::unique(out).begin(), out.end());
   return out;
-}
-
-boost::json::object draft_view::list(collection const& of, entity_page const& page) const {
-  auto const all = keys(of, page.search);
-  auto items = boost::json::array{};
-  for (auto i = page.offset; i < all.size() && items.size() < page.limit; ++i) {
-    items.emplace_back(show(of, all[i]));
-  }
-  return {{"items", std::move(items)}, {"total", all.size()}};
 }
 
 bool draft_view::is_conflict(collection const& of,
@@ -234,23 +184,24 @@ bool draft_view::is_conflict(collection const& of,
   return tag_of_json(now) != edit.base_tag && now != edit.value;
 }
 
-boost::json::object draft_view::changes(entity_page const& page) const {
-  auto items = boost::json::array{};
-  auto total = std::size_t{0};
-  auto const wanted = folded(half_width(page.search));
-  for (auto const& [name, edit] : edits_) {
-    if (!folded(name.first + '/' + key_text(name.second)).contains(wanted)) {
-      continue;
+boost::json::object draft_view::show_edit(draft_edits::value_type const& entry) const {
+  auto const& [name, edit] = entry;
+  auto const& of = collection_named(name.first);
+  auto out = entity_name_json(name.first, name.second);
+  out["edit"] = change_of(of, name.second);
+  out["conflict"] = is_conflict(of, name.second, edit);
+  auto names = boost::json::object{};
+  auto const add = [&](std::string_view side, entity_value const& value) {
+    out[side] = nullptr;
+    if (auto const shown = value ? value : of.implied(*this, name.second)) {
+      out[side] = with_key(of, name.second, *shown);
+      add_station_names(of, out[side], names);
     }
-    if (total++ >= page.offset && items.size() < page.limit) {
-      auto const& of = collection_named(name.first);
-      auto item = entity_name_json(name.first, name.second);
-      item["edit"] = change_of(of, name.second);
-      item["conflict"] = is_conflict(of, name.second, edit);
-      items.emplace_back(std::move(item));
-    }
-  }
-  return {{"items", std::move(items)}, {"total", total}};
+  };
+  add("before", of.read(base_, name.second));
+  add("after", value_of_edit(edit));
+  out["station_names"] = std::move(names);
+  return out;
 }
 
 void draft_view::check_references(collection const& of,
@@ -351,6 +302,17 @@ void draft_view::check_unused(std::set<entity_name> const& removed) const {
 std::optional<draft_edit> draft_view::edit(collection const& of,
                                            entity_key const& key,
                                            entity_value body) const {
+  auto const is_deletion = !body && !of.deleted();
+  auto made = batch_edit(of, key, std::move(body));
+  if (is_deletion) {
+    check_unused({{std::string{of.is.name}, key}});
+  }
+  return made;
+}
+
+std::optional<draft_edit> draft_view::batch_edit(collection const& of,
+                                                 entity_key const& key,
+                                                 entity_value body) const {
   if (body ? is_void(of, key) : !find(of, key)) {
     throw draft_error{refusal_code::unknown_entity};
   }
@@ -360,7 +322,6 @@ std::optional<draft_edit> draft_view::edit(collection const& of,
       throw draft_error{refusal_code::method_not_allowed};
     }
     of.check_removal(*this, key);
-    check_unused({{std::string{of.is.name}, key}});
   }
   auto const text = value == of.implied(*this, key) ? std::string{} : json_text_of(value);
   auto const base_text = json_text_of(of.read(base_, key));

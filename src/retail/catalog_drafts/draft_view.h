@@ -1,6 +1,5 @@
 #pragma once
 
-#include <cstddef>
 #include <optional>
 #include <set>
 #include <string>
@@ -16,16 +15,12 @@
 
 namespace chepiao {
 
-struct entity_page {
-  std::string search{};
-  std::size_t offset = 0;
-  std::size_t limit = 50;
-};
-
 // A catalog as it is with a draft's edits, entity by entity and without building it. For one
 // thread. The edits must outlive it. Methods throw draft_error.
 class draft_view {
  public:
+  using entity_name = std::pair<std::string, entity_key>;
+
   draft_view(catalog_bundle base, draft_edits const& edits, instant now);
 
   base_catalog const& base() const { return base_; }
@@ -37,30 +32,30 @@ class draft_view {
   entity_value find(collection const&, entity_key const&) const;
   entity_value find(std::string_view collection_name, entity_key const&) const;
   std::vector<entity_key> keys(collection const&, std::string_view search) const;  // sorted
-  // The value with its key's fields, `key`, `etag` and `edit`.
+  // The value with its key's fields, `key`, `etag`, `edit` and the `station_names` of its codes.
   boost::json::object show(collection const&, entity_key const&) const;
-  // `items` in order of key, and their `total`.
-  boost::json::object list(collection const&, entity_page const&) const;
-  // The edits as `items`, each with `collection`, `key`, `edit` and `conflict`, and their
-  // `total`.
-  boost::json::object changes(entity_page const&) const;
+  // "added", "changed" or "removed"; empty if the draft has not edited it.
+  std::string_view change_of(collection const&, entity_key const&) const;
+  // An edit as `collection`, `key`, `edit`, `conflict`, `before`, `after` and `station_names`.
+  boost::json::object show_edit(draft_edits::value_type const&) const;
 
   // The edit that gives the entity this value, or deletes it. Nothing when the base is like that.
   std::optional<draft_edit> edit(collection const&, entity_key const&, entity_value body) const;
+  // The same without check_unused, which reads the whole catalog and so is called once for a batch.
+  std::optional<draft_edit> batch_edit(collection const&, entity_key const&, entity_value) const;
+  // Throws entity_in_use if something refers to one of these.
+  void check_unused(std::set<entity_name> const&) const;
 
   // The base with the edits, which are checked again because the base may be a later one.
   catalog_bundle build() const;
 
  private:
-  using entity_name = std::pair<std::string, entity_key>;
-
   draft_edit const* edit_of(collection const&, entity_key const&) const;
   bool is_void(collection const&, entity_key const&) const;
-  std::string_view change_of(collection const&, entity_key const&) const;
+  void add_station_names(collection const&, boost::json::value, boost::json::object& names) const;
   bool is_conflict(collection const&, entity_key const&, draft_edit const&) const;
   boost::json::object checked(collection const&, entity_key const&, boost::json::object) const;
   void check_references(collection const&, entity_key const&, boost::json::object&) const;
-  void check_unused(std::set<entity_name> const&) const;
   void check_edits() const;
 
   base_catalog base_;

@@ -15,8 +15,6 @@ namespace {
 
 using finding_list = std::vector<import_report::finding>;
 
-constexpr auto kFindingsInJson = std::size_t{100};
-
 template <typename Value>
 boost::json::object object_from(std::map<std::string, Value> const& values) {
   auto object = boost::json::object{};
@@ -26,9 +24,9 @@ boost::json::object object_from(std::map<std::string, Value> const& values) {
   return object;
 }
 
-boost::json::array findings_json(finding_list const& findings) {
+boost::json::array findings_json(finding_list const& findings, std::size_t first) {
   auto list = boost::json::array{};
-  for (auto const* const finding : sample_of_findings(findings, kFindingsInJson)) {
+  for (auto const* const finding : sample_of_findings(findings, first)) {
     auto item = boost::json::object{{"file", finding->file},
                                     {"line", finding->line},
                                     {"reason", finding->reason},
@@ -56,7 +54,7 @@ std::vector<import_report::finding const*> sample_of_findings(finding_list const
   return sample;
 }
 
-boost::json::object import_report_json(import_report const& report) {
+boost::json::object import_report_json(import_report const& report, std::size_t first) {
   return {{"services", report.services},
           {"runs", report.runs},
           {"stops", report.stops},
@@ -71,9 +69,9 @@ boost::json::object import_report_json(import_report const& report) {
           {"ignored", report.ignored},
           {"ignored_reasons", object_from(report.ignored_reasons)},
           {"encodings", object_from(report.encodings)},
-          {"findings", findings_json(report.findings)},
-          {"notes", findings_json(report.notes)},
-          {"ignored_rows", findings_json(report.ignored_rows)}};
+          {"findings", findings_json(report.findings, first)},
+          {"notes", findings_json(report.notes, first)},
+          {"ignored_rows", findings_json(report.ignored_rows, first)}};
 }
 
 }  // namespace chepiao

@@ -9,8 +9,8 @@
 
 namespace chepiao {
 
-// The report as `chepiao import --json` prints it.
-boost::json::object import_report_json(import_report const&);
+// The report as `chepiao import --json` prints it, with a sample of each list of findings.
+boost::json::object import_report_json(import_report const&, std::size_t first = 100);
 
 // The first findings, and the first of every other reason, so that many of one hide no other.
 std::vector<import_report::finding const*> sample_of_findings(

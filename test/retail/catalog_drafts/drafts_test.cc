@@ -13,6 +13,7 @@
 #include "retail/catalog_drafts/draft_error.h"
 #include "retail/catalog_drafts/draft_store.h"
 #include "retail/catalog_drafts/draft_view.h"
+#include "retail/catalog_drafts/entity_list.h"
 #include "retail/catalog_versions/bundle_files.h"
 #include "retail/catalog_versions/empty_bundle.h"
 #include "retail/catalog_versions/snapshot_builder.h"
@@ -53,6 +54,11 @@ constexpr auto kSamples = std::to_array<sample>({
     {"departures", "F1,2027-01-09", R"({"formation":"bus45"})"},
     {"departures", "F2,2027-01-09", R"({"runs":false})"},
     {"fare-settings", "", R"({"rounding_step":10})"},
+    {"fare-rules", "",
+     R"({"multiplier":[{"group":"season","permille":1200,"classes":["deck"],
+         "departs":{"from":"06:00","until":"09:00"}}],
+       "passenger_rule":[{"type":"student","percent":75,"parts":{"fees":100}}],
+       "executed":{"cap_percent":150}})"},
     {"fares", "A,C,deck", R"({"amount":1200})"},
     {"rates", "deck,F", R"({"minor_per_1000_km":9000,"minimum":100})"},
     {"discounts", "child", R"({"percent":40})"},
@@ -162,7 +168,7 @@ TEST_F(catalog_drafts, keep_the_ids_of_what_they_delete) {
   remove("stations", "B~2F\"1~2C");
   remove("areas", "inner");
   activate();
-  EXPECT_EQ(view().list(collection_named("stations"), {}).at("total"), 2);
+  EXPECT_EQ(list_entities(view(), collection_named("stations"), {}).at("total"), 2);
   EXPECT_EQ(show("area-fares", "outer,,,student").at("amount"), 300);
   put("stations", "B~2F\"1~2C", R"({"name":"Bton again"})");
   write("services", "F2", service);
