@@ -12,6 +12,7 @@ interface Call {
   anonymous?: boolean
   signal?: AbortSignal
   answer?: string // to a challenge
+  ifMatch?: string
 }
 
 const root = '/api/v1'
@@ -83,6 +84,37 @@ export async function getTextPage(path: string, query?: Query) {
 
 export const remove = <Result = undefined>(path: string) => json<Result>('DELETE', path, {})
 
+// A change that takes effect only while the resource has this ETag. It is never sent twice, because
+// a repeat of a change that arrived would be refused as a conflict.
+export const changeIfMatch = <Result>(method: string, path: string, ifMatch: string | undefined, call: Pick<Call, 'query' | 'body'> = {}) =>
+  json<Result>(method, path, { ...call, ifMatch })
+
+interface Upload extends Pick<Call, 'query' | 'ifMatch' | 'signal'> {
+  onProgress: (fraction: number) => void
+}
+
+// Sends a file with PUT. fetch cannot report how much of a body has been sent.
+export async function putFile<Result>(path: string, file: Blob, upload: Upload, isSecondTry = false): Promise<Result> {
+  const bearer = await session.token()
+  const response = await new Promise<Response>((resolve, reject) => {
+    const xhr = new XMLHttpRequest()
+    xhr.open('PUT', url(path, upload.query))
+    const headers = { ...headersOf(upload, bearer), 'content-type': file.type || 'application/octet-stream' }
+    for (const [name, value] of Object.entries(headers)) xhr.setRequestHeader(name, value)
+    xhr.upload.onprogress = ({ loaded, total }) => upload.onProgress(total ? loaded / total : 0)
+    xhr.onload = () => resolve(new Response(xhr.responseText || null, { status: xhr.status }))
+    xhr.onerror = () => reject(new ApiError(networkProblem))
+    xhr.onabort = () => reject(upload.signal?.reason)
+    upload.signal?.addEventListener('abort', () => xhr.abort())
+    xhr.send(file)
+  })
+  if (response.ok) return read(response.json() as Promise<Result>)
+  const problem = await problemOf(response)
+  const wasRejected = problem.code === 'unauthenticated' && bearer !== undefined
+  if (wasRejected && (await session.renewed(bearer)) && !isSecondTry) return putFile(path, file, upload, true)
+  throw new ApiError(problem)
+}
+
 export function url(path: string, query: Query = {}): string {
   const given = Object.entries(query).filter((pair): pair is [string, string | number] => pair[1] !== undefined && pair[1] !== '')
   const search = new URLSearchParams(given.map(([name, value]) => [name, String(value)]))
@@ -107,7 +139,7 @@ async function read<Body>(body: Promise<Body>, signal?: AbortSignal): Promise<Bo
 
 async function send(method: string, path: string, call: Call, isSecondTry = false): Promise<Response> {
   const bearer = call.anonymous ? undefined : await session.token()
-  const repeatable = method !== 'POST' || call.key !== undefined
+  const repeatable = !('ifMatch' in call) && (method !== 'POST' || call.key !== undefined)
   const response = await reach(url(path, call.query), request(method, call, bearer), repeatable)
   noteServerDate(response.headers.get('date'))
   if (response.ok) return response
@@ -122,7 +154,11 @@ async function send(method: string, path: string, call: Call, isSecondTry = fals
   throw new ApiError(problem)
 }
 
-function request(method: string, { body, key, signal, answer }: Call, bearer: string | undefined): RequestInit {
+function request(method: string, call: Call, bearer: string | undefined): RequestInit {
+  return { method, headers: headersOf(call, bearer), signal: call.signal, body: call.body === undefined ? undefined : JSON.stringify(call.body) }
+}
+
+function headersOf({ body, key, answer, ifMatch }: Call, bearer: string | undefined): Record<string, string> {
   const headers: Record<string, string> = { accept: 'application/json, application/problem+json' }
   if (bearer) headers['authorization'] = `Bearer ${bearer}`
   const device = localStorage.getItem(deviceKey)
@@ -131,8 +167,9 @@ function request(method: string, { body, key, signal, answer }: Call, bearer: st
   if (key) headers['idempotency-key'] = key
   const letIn = key && admission()
   if (letIn) headers['admission'] = letIn
+  if (ifMatch) headers['if-match'] = ifMatch
   if (body !== undefined) headers['content-type'] = 'application/json'
-  return { method, headers, signal, body: body === undefined ? undefined : JSON.stringify(body) }
+  return headers
 }
 
 async function reach(address: string, init: RequestInit, repeatable: boolean): Promise<Response> {

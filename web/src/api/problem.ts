@@ -8,7 +8,11 @@ export interface Problem {
   field: string | undefined
   // For a station that is unknown or ambiguous.
   suggestions?: PlaceMatch[]
+  // The members that only some codes have, such as the `users` of `entity_in_use`.
+  details?: Record<string, unknown>
 }
+
+const commonMembers = new Set(['type', 'title', 'status', 'code', 'detail', 'detail_zh', 'field', 'suggestions'])
 
 export class ApiError extends Error {
   constructor(readonly problem: Problem) {
@@ -31,11 +35,13 @@ export async function problemOf(response: Response): Promise<Problem> {
   const text = (value: unknown) => (typeof value === 'string' && value ? value : undefined)
   const zh = text(body['detail_zh'])
   const en = text(body['detail'])
+  const details = Object.entries(body).filter(([name]) => !commonMembers.has(name))
   return {
     code: text(body['code']) ?? unexpectedProblem.code,
     status: response.status,
     text: zh && en ? { zh, en } : undefined,
     field: text(body['field']),
     ...(Array.isArray(body['suggestions']) && { suggestions: body['suggestions'] as PlaceMatch[] }),
+    ...(details.length > 0 && { details: Object.fromEntries(details) }),
   }
 }

@@ -1,0 +1,66 @@
+<script setup lang="ts">
+// One edit of a draft, with the old and new value of each field that it changes.
+import { computed } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { useFormat } from '../../../composables/useFormat'
+import StatusTag from '../../../ui/StatusTag.vue'
+import { keyParts } from '../api'
+import { weekdaysText } from '../days/days'
+import EditTag from '../EditTag.vue'
+import type { DraftChange } from '../types'
+import { changeLines, stopTimes, type Wording } from './changeLines'
+
+const { change } = defineProps<{ change: DraftChange }>()
+
+const { t, te } = useI18n()
+const format = useFormat()
+
+const wording: Wording = {
+  field: (name) => (te(`c.catalog.fields.${name}`) ? t(`c.catalog.fields.${name}`) : name),
+  value(name, value) {
+    if (typeof value === 'boolean') return t(value ? 'c.ui.yes' : 'c.ui.no')
+    if (typeof value === 'number' && ['amount', 'minimum', 'rounding_step', 'minor_per_1000_km'].includes(name)) return format.money(value)
+    if (typeof value === 'string' && ['from', 'to', 'station'].includes(name)) return change.station_names[value]
+    return name === 'weekdays' && Array.isArray(value) && value.every(Number.isInteger) ? weekdaysText(value as number[]) : undefined
+  },
+  stop: (stop) =>
+    [
+      stopTimes(stop),
+      typeof stop.distance_m === 'number' && `${stop.distance_m / 1000} km`,
+      stop.boards === false && t('c.catalog.stops.noBoarding'),
+      stop.alights === false && t('c.catalog.stops.noAlighting'),
+    ].filter(Boolean).join(' · '),
+}
+
+const lines = computed(() => changeLines(change, wording))
+const title = computed(() => {
+  const { name, numbers } = change.after ?? change.before ?? {}
+  if (Array.isArray(numbers)) return numbers.join('/')
+  return typeof name === 'string' ? name : keyParts(change.key).map((part) => change.station_names[part] ?? part).filter(Boolean).join(' · ')
+})
+const collection = computed(() => (te(`c.catalog.collections.${change.collection}`) ? t(`c.catalog.collections.${change.collection}`) : change.collection))
+</script>
+
+<template>
+  <li class="flex items-start gap-2 px-4 py-1.5">
+    <details :open="change.edit === 'changed' && lines.length <= 6" class="min-w-0 flex-1">
+      <summary class="py-1.5 wrap-anywhere">
+        <EditTag :edit="change.edit" />
+        <span class="mx-2 text-muted">{{ collection }}</span>
+        <span class="me-2 font-medium">{{ title }}</span>
+        <StatusTag v-if="change.conflict" tone="danger">{{ $t('c.catalog.draft.conflict') }}</StatusTag>
+      </summary>
+      <dl class="mb-1 grid gap-x-4 gap-y-0.5 ps-4 text-sm wrap-anywhere sm:grid-cols-[minmax(7rem,auto)_minmax(0,1fr)]">
+        <template v-for="{ label, before, after } in lines" :key="label">
+          <dt class="text-muted">{{ label }}</dt>
+          <dd>
+            <del v-if="before" class="text-danger">{{ before }}</del>
+            <span v-if="before && after"> → </span>
+            <ins v-if="after" class="text-rail-deep no-underline">{{ after }}</ins>
+          </dd>
+        </template>
+      </dl>
+    </details>
+    <slot :title="title || collection" />
+  </li>
+</template>

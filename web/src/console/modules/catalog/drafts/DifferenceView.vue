@@ -1,0 +1,58 @@
+<script setup lang="ts">
+// How two catalogs differ, part by part.
+import { computed, reactive } from 'vue'
+import { useI18n } from 'vue-i18n'
+import UiButton from '@/ui/UiButton.vue'
+import { useFormat } from '../../../composables/useFormat'
+import EditTag from '../EditTag.vue'
+import type { Difference } from '../types'
+
+const { difference } = defineProps<{ difference: Difference }>()
+
+const step = 25
+const { t, te } = useI18n()
+const format = useFormat()
+const shownCounts = reactive<Record<string, number>>({})
+
+const word = (name: string) => (te(`c.catalog.difference.words.${name}`) ? t(`c.catalog.difference.words.${name}`) : name)
+const others = computed(() => [...difference.network.map((name) => (name === 'name' ? 'operator' : name)), ...difference.texts].map(word))
+const parts = computed(() =>
+  (['stations', 'services', 'formations', 'fares', 'rules'] as const)
+    .map((name) => ({ name, ...difference[name], total: difference[name].added + difference[name].changed + difference[name].removed }))
+    .filter(({ total }) => total > 0),
+)
+
+// The server names fare tables in English: "rate: second (G)".
+const fareName = (name: string) => name.replace(/^[a-z ]+(?=:|$)/, (table) => word(table.replace(' ', '_')))
+
+function detailOf({ amount_before, amount_after, fields }: Difference['fares']['items'][number]): string {
+  const amounts = [amount_before, amount_after].filter((amount) => amount !== undefined)
+  return amounts.length > 0 ? amounts.map(format.money).join(' → ') : fields.map(word).join(' · ')
+}
+</script>
+
+<template>
+  <div class="space-y-2">
+    <p v-if="!parts.length && !others.length" class="text-muted">{{ $t('c.catalog.difference.none') }}</p>
+    <details v-for="part in parts" :key="part.name" :open="part.total <= 8" class="rounded-lg border border-line">
+      <summary class="px-3 py-2">
+        <span class="me-2 font-semibold">{{ $t(`c.catalog.difference.parts.${part.name}`) }}</span>
+        <template v-for="kind in ['added', 'changed', 'removed'] as const" :key="kind">
+          <span v-if="part[kind]" class="me-3 whitespace-nowrap text-muted">{{ $t(`c.catalog.difference.${kind}`, { count: format.number(part[kind]) }) }}</span>
+        </template>
+      </summary>
+      <ul class="divide-y divide-line border-t border-line">
+        <li v-for="(item, index) in part.items.slice(0, shownCounts[part.name] ?? step)" :key="index" class="flex flex-wrap items-center gap-x-3 px-3 py-1.5 wrap-anywhere">
+          <EditTag :edit="item.change" />
+          <span class="font-medium">{{ part.name === 'fares' && !item.key ? fareName(item.name) : item.name }}</span>
+          <span class="text-muted">{{ detailOf(item) }}</span>
+        </li>
+      </ul>
+      <UiButton v-if="part.items.length > (shownCounts[part.name] ?? step)" variant="quiet" @click="shownCounts[part.name] = (shownCounts[part.name] ?? step) + 8 * step">
+        {{ $t('c.catalog.showMore') }}
+      </UiButton>
+      <p v-else-if="part.total > part.items.length" class="px-3 py-2 text-muted">{{ $t('c.catalog.notListed', { count: format.number(part.total - part.items.length) }) }}</p>
+    </details>
+    <p v-if="others.length">{{ $t('c.catalog.difference.others', { parts: others.join(' · ') }) }}</p>
+  </div>
+</template>
