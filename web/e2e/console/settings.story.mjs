@@ -1,0 +1,52 @@
+// An administrator changes settings while a colleague does too, and reads their history.
+import assert from 'node:assert/strict'
+import { openOnCoachLine } from './pricing.steps.mjs'
+
+export const server = { empty: true, flags: ['--unguarded', '--presale-days', '20'] }
+
+export default async function ({ open, step, t, server }) {
+  const { page, button, field, goto, inspect, api } = await openOnCoachLine(open, server)
+  const s = (key, values) => t(`c.settings.${key}`, values)
+  const setting = (name) => page.locator(`[data-setting=${name}]`)
+  const input = (name) => setting(name).locator('input')
+
+  await step('shows bounds, defaults and the flag that overrides a setting', async () => {
+    await goto('/settings')
+    await setting('hold-seconds').getByText(s('default', { value: s('amount.seconds', { n: 600 }) })).waitFor()
+    await setting('presale-days').getByText(s('overriddenBy', { source: '--presale-days', value: s('amount.days', { n: 20 }) })).waitFor()
+  })
+
+  await step('shows errors at their fields', async () => {
+    await input('passengers-per-order').fill('17')
+    await input('zone').fill('Europe/Atlantis')
+    await button(s('save')).click()
+    await setting('passengers-per-order').getByText(t('c.pricing.form.wholeNumber', { min: 1, max: 16 })).waitFor()
+    await input('passengers-per-order').fill('８')
+    await button(s('save')).click()
+    await setting('zone').getByText('IANA').waitFor()
+    await inspect('errors')
+    await input('zone').fill('Europe/Lisbon')
+  })
+
+  await step('keeps what was typed when someone else saved first', async () => {
+    await button(s('addRate')).click()
+    await field(t('c.ui.from')).fill('2026-01-01')
+    await field(s('rate')).fill('6,5')
+    await field(s('comment')).fill('Groups <b>of eight</b>')
+    await api('PATCH', '/admin/catalog/settings', { values: { 'hold-seconds': 900 } })
+    await button(s('save')).click()
+    await page.getByText(s('outdated')).waitFor()
+    await page.waitForFunction(() => document.querySelector('[data-setting=hold-seconds] input').value === '900')
+    await button(s('save')).click()
+    await page.getByText(s('saved')).waitFor()
+    const shop = await api('GET', '/settings')
+    assert.deepEqual([shop.passengers_max, shop.hold_seconds], [8, 900])
+  })
+
+  await step('lists who changed what', async () => {
+    await page.getByRole('link', { name: s('history') }).click()
+    const row = await page.getByRole('row', { name: 'Groups <b>of eight</b>' }).innerText()
+    for (const text of ['owner', '5 → 8', s('rateFrom', { percent: 6.5, from: '2026-01-01' })]) assert(row.includes(text), row)
+    await inspect('history')
+  })
+}

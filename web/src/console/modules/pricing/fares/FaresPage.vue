@@ -1,0 +1,51 @@
+<script setup lang="ts">
+import { computed, useTemplateRef } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { useRoute, useRouter } from 'vue-router'
+import LinkButton from '@/console/ui/LinkButton.vue'
+import TabView from '@/console/ui/TabView.vue'
+import { useAccessStore } from '@/stores/access'
+import UiNotice from '@/ui/UiNotice.vue'
+import PricingPage from '../PricingPage.vue'
+import { providePricing } from '../context'
+import { useOptions } from '../useOptions'
+import AreaFares from './AreaFares.vue'
+import DistanceFares from './DistanceFares.vue'
+import LineFares from './LineFares.vue'
+import PairFares from './PairFares.vue'
+import PassengerFares from './PassengerFares.vue'
+import PriceAdjustments from './PriceAdjustments.vue'
+
+const { t } = useI18n()
+const route = useRoute()
+const router = useRouter()
+const access = useAccessStore()
+const pricing = providePricing()
+const options = useOptions()
+const line = useTemplateRef<InstanceType<typeof LineFares>>('line')
+
+const tabs = computed(() => options('tab', ['line', 'pairs', 'areas', 'distance', 'passengers', 'adjustments']).filter(({ value }) => value !== 'line' || access.may('getFareMatrix')))
+const tab = computed(() => (tabs.value.find(({ value }) => value === route.query['tab']) ?? tabs.value[0])?.value ?? 'pairs')
+
+// The filters and the cursor of one tab mean nothing in another, so they are dropped.
+async function open(next: string) {
+  if (await (line.value?.mayLeave() ?? true)) await router.replace({ query: { tab: next } })
+}
+</script>
+
+<template>
+  <PricingPage :description="t('c.pricing.fares.description')">
+    <template #actions>
+      <LinkButton v-if="access.may('testPrice')" :to="{ path: '/catalog/fares/tester', query: { service: route.query['service'], class: route.query['class'] } }">{{ t('c.pricing.tester.title') }}</LinkButton>
+    </template>
+    <UiNotice v-if="pricing.fareSettings?.assumed" tone="warn">{{ t('c.pricing.fares.assumed') }}</UiNotice>
+    <TabView :model-value="tab" :label="t('c.pricing.fares.title')" :tabs="tabs" @update:model-value="open">
+      <template #line><LineFares ref="line" /></template>
+      <template #pairs><PairFares /></template>
+      <template #areas><AreaFares /></template>
+      <template #distance><DistanceFares /></template>
+      <template #passengers><PassengerFares /></template>
+      <template #adjustments><PriceAdjustments /></template>
+    </TabView>
+  </PricingPage>
+</template>

@@ -1,0 +1,74 @@
+<script setup lang="ts">
+// One setting, drawn from its description by the API.
+import { computed, useId } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { useFormat } from '@/console/composables/useFormat'
+import StatusTag from '@/console/ui/StatusTag.vue'
+import { locale } from '@/i18n'
+import NumberInput from '../pricing/form/NumberInput.vue'
+import RowList from '../pricing/form/RowList.vue'
+import SelectInput from '../pricing/form/SelectInput.vue'
+import TextInput from '../pricing/form/TextInput.vue'
+import type { Setting, SettingValue, TaxRate } from './api'
+import { inLanguage, useValueText } from './valueText'
+
+const { setting } = defineProps<{ setting: Setting }>()
+const value = defineModel<SettingValue | undefined>({ required: true })
+
+const { t } = useI18n()
+const format = useFormat()
+const valueText = useValueText()
+const listId = useId()
+
+const modelAs = <Value extends SettingValue>() => computed({ get: () => (value.value ?? undefined) as Value | undefined, set: (next) => (value.value = next) })
+const number = modelAs<number>()
+const text = modelAs<string>()
+const rates = modelAs<TaxRate[]>()
+
+const title = computed(() => inLanguage(setting.title))
+const label = computed(() => (setting.unit ? t('c.settings.inUnit', { title: title.value, unit: t(`c.settings.unit.${setting.unit}`) }) : title.value))
+const choices = computed(() => (setting.choices ?? []).map((choice) => ({ value: choice.value, text: inLanguage(choice.title) })))
+
+// The browser knows the names of currencies and zones. The server decides which it accepts.
+const suggestions = computed(() => {
+  if (setting.type === 'zone') return Intl.supportedValuesOf('timeZone').map((code) => ({ code, name: undefined }))
+  if (setting.type !== 'currency') return []
+  const names = new Intl.DisplayNames(locale.value, { type: 'currency' })
+  return Intl.supportedValuesOf('currency').map((code) => ({ code, name: names.of(code) }))
+})
+
+const facts = computed(() =>
+  [
+    setting.type === 'integer' && t('c.settings.bounds', { min: format.number(setting.min ?? 0), max: format.number(setting.max ?? 0) }),
+    setting.default !== null && !Array.isArray(setting.default) && t('c.settings.default', { value: valueText(setting, setting.default) }),
+  ].filter(Boolean).join(' · '),
+)
+const isRepeated = (rate: TaxRate) => rates.value?.find(({ from }) => from === rate.from) !== rate && t('c.settings.repeatedDate')
+</script>
+
+<template>
+  <div class="grid gap-x-8 gap-y-1 py-3 first:pt-0 last:pb-0 md:grid-cols-[minmax(0,24rem)_minmax(0,1fr)]" :data-setting="setting.name">
+    <NumberInput v-if="setting.type === 'integer'" v-model="number" :path="setting.name" :label="label" :min="setting.min" :max="setting.max" :placeholder="String(setting.default)" />
+    <SelectInput v-else-if="setting.type === 'choice'" v-model="text" :path="setting.name" :label="label" :options="choices" />
+    <RowList v-else-if="setting.type === 'tax_rates'" v-slot="{ row, index }" v-model="rates" :label="label" :add-text="$t('c.settings.addRate')" :create="() => ({ from: '', permille: 0 })">
+      <div class="grid grid-cols-[minmax(0,3fr)_minmax(0,2fr)] gap-2">
+        <TextInput v-model="row.from" type="date" :path="`${setting.name}[${index}].from`" :label="$t('c.ui.from')" :error="isRepeated(row)" required />
+        <NumberInput v-model="row.permille" :path="`${setting.name}[${index}].permille`" :label="$t('c.settings.rate')" :decimals="1" :max="setting.max" required />
+      </div>
+    </RowList>
+    <div v-else>
+      <TextInput v-model="text" :path="setting.name" :label="label" :list="suggestions.length ? listId : undefined" :required="['name', 'currency', 'zone'].includes(setting.name)" />
+      <datalist v-if="suggestions.length" :id="listId">
+        <option v-for="{ code, name } in suggestions" :key="code" :value="code">{{ name }}</option>
+      </datalist>
+    </div>
+    <div class="space-y-1 text-sm md:pt-6">
+      <p>{{ inLanguage(setting.help) }}</p>
+      <p v-if="facts" class="text-muted">{{ facts }}</p>
+      <p v-if="setting.overridden_by" class="text-warn">
+        <StatusTag tone="warn">{{ $t('c.settings.overridden') }}</StatusTag>
+        {{ $t('c.settings.overriddenBy', { source: setting.overridden_by, value: valueText(setting, setting.effective) }) }}
+      </p>
+    </div>
+  </div>
+</template>
