@@ -1,0 +1,53 @@
+<script setup lang="ts">
+// The buttons at the top of a departure's page, and the dialogs that only they open.
+import { computed, ref } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { confirmAction } from '@/console/composables/confirm'
+import { toast } from '@/console/composables/toast'
+import ActionMenu from '@/console/ui/ActionMenu.vue'
+import LinkButton from '@/console/ui/LinkButton.vue'
+import { useAccessStore } from '@/stores/access'
+import UiButton from '@/ui/UiButton.vue'
+import type { Announcement } from './AnnounceDialog.vue'
+import { type ChangeKind, type Chart, departuresApi } from './api'
+import ChangeDialog from './ChangeDialog.vue'
+import ManifestDialog from './ManifestDialog.vue'
+
+const { chart } = defineProps<{ chart: Chart }>()
+const emit = defineEmits<{ announce: [what: Announcement]; changed: [] }>()
+
+const { t } = useI18n()
+const access = useAccessStore()
+const changing = ref<ChangeKind>()
+const isPrinting = ref(false)
+const may = (operation: string) => chart.operable && access.may(operation)
+
+async function switchSales(how: 'close' | 'open') {
+  const action = t(`c.departures.sales.${how}`)
+  const run = () => departuresApi.switchSales(chart.departure.departure_id, how)
+  if (!(await confirmAction({ heading: `${action} · ${chart.departure.service}`, text: t(`c.departures.sales.${how}Text`), action, run }))) return
+  toast(t(how === 'close' ? 'c.departures.sales.closed' : 'c.departures.sales.opened'))
+  emit('changed')
+}
+
+const actions = computed(() => {
+  const sales = chart.departure.sales_closed ? 'open' : 'close'
+  const change = (kind: ChangeKind) => may(`${kind}Run`) && { text: t(`c.departures.change.${kind}.title`), danger: kind === 'cancel', run: () => (changing.value = kind) }
+  return [
+    may('setPlatform') && { text: t('c.departures.announce.platform'), run: () => emit('announce', { what: 'platform' }) },
+    may(`${sales}RunSales`) && { text: t(`c.departures.sales.${sales}`), run: () => switchSales(sales) },
+    chart.departure.phase === 'scheduled' && change('restock'),
+    chart.stops.filter(({ served }) => served).length > 2 && change('shorten'),
+    change('cancel'),
+  ]
+})
+</script>
+
+<template>
+  <LinkButton v-if="may('checkIn')" :to="{ path: '/gate', query: { departure: chart.departure.departure_id } }">{{ $t('c.departures.gate') }}</LinkButton>
+  <UiButton v-if="access.may('getManifest')" @click="isPrinting = true">{{ $t('c.departures.manifest.title') }}</UiButton>
+  <ActionMenu :label="$t('c.departures.more')" :actions="actions" />
+  <UiButton v-if="may('delayRun')" variant="primary" @click="$emit('announce', { what: 'delay' })">{{ $t('c.departures.announce.delay') }}</UiButton>
+  <ChangeDialog v-if="changing" :kind="changing" :chart="chart" @changed="$emit('changed')" @close="changing = undefined" />
+  <ManifestDialog v-if="isPrinting" :departure="chart.departure" @close="isPrinting = false" />
+</template>

@@ -1,0 +1,15 @@
+import { useI18n } from 'vue-i18n'
+import { useClassName } from '@/composables/useClassName'
+import type { Chart } from './api'
+
+export function useChartText() {
+  const { t } = useI18n()
+  const nameOfClass = useClassName()
+  return {
+    className({ classes }: Chart, code: string) {
+      const found = classes.find((each) => each.class === code)
+      return found ? nameOfClass({ name: found.class_name, name_en: found.class_name_en }) : code
+    },
+    coachName: (number: string) => (number ? t('c.departures.chart.coach', { coach: number }) : t('c.departures.chart.unseated')),
+  }
+}
