@@ -34,8 +34,8 @@ function roleOf({ role }: Grant) {
 const columns = computed<Column<Grant>[]>(() => [
   { id: 'username', header: t('c.access.staff.user'), sortable: true },
   { id: 'role', header: t('c.access.staff.role'), text: roleOf, sortable: true },
-  { id: 'scope', header: t('c.access.staff.scope'), text: ({ scope }) => (scope === '/' ? t('c.access.staff.everywhere') : scope), sortable: true },
-  { id: 'until', header: t('c.access.staff.until'), text: ({ until }) => (until ? format.dateTime(until) : t('c.access.staff.permanent')) },
+  { id: 'scope', header: t('c.access.staff.scope'), text: ({ scope }) => (scope === '/' ? t('c.access.staff.everywhere') : scope), sortable: true, secondary: true },
+  { id: 'until', header: t('c.access.staff.until'), text: ({ until }) => (until ? format.dateTime(until) : t('c.access.staff.permanent')), secondary: true },
   ...(access.may('takeRole') ? [{ id: 'actions', header: t('c.ui.actions') }] : []),
 ])
 
@@ -69,6 +69,11 @@ async function revoke(grant: Grant) {
     <AccessTabs />
     <AsyncContent v-slot="{ data }" :of="staff">
       <DataTable :label="t('c.access.staff.title')" :columns="columns" :rows="data.grants" :row-key="(row) => row.grant_id" :empty-heading="t('c.access.staff.empty')">
+        <template #role="{ row }">
+          {{ roleOf(row) }}
+          <span v-if="row.scope !== '/'" class="block text-sm text-muted sm:hidden">{{ row.scope }}</span>
+          <span v-if="row.until" class="block text-sm text-muted sm:hidden">{{ t('c.access.staff.until') }} {{ format.dateTime(row.until) }}</span>
+        </template>
         <template #actions="{ row }">
           <UiButton variant="quiet" class="-my-2 -ms-4" :aria-label="`${t('c.access.staff.revoke')}: ${row.username}, ${roleOf(row)}`" @click="revoke(row)">
             {{ t('c.access.staff.revoke') }}

@@ -38,7 +38,6 @@ const columns = computed<Column<Payout>[]>(() => [
   { id: 'method', header: t('c.finance.method'), text: ({ method }) => t(`payment.methods.${method}`), secondary: true },
   { id: 'total', header: t('c.finance.amount'), text: ({ total }) => money(total), numeric: true },
   { id: 'status', header: t('c.finance.status') },
-  ...(access.may('retryPayout') || access.may('settlePayout') ? [{ id: 'actions', header: t('c.ui.actions') }] : []),
 ])
 
 const { run: retry, pending: retrying, problem } = useAsyncAction(async ({ payout_id }: Payout) => {
@@ -69,14 +68,16 @@ function settled() {
     >
       <template #order="{ row }"><OrderLink :id="row.order_id" /></template>
       <template #status="{ row }">
-        <RetryStatus v-if="row.trouble" :attempts="row.trouble.tries" :next-at="row.trouble.next_try_at" :message="row.trouble.said" />
-        <StatusTag v-else-if="row.method === 'counter'" tone="warn">{{ t('c.finance.payouts.cash') }}</StatusTag>
-        <StatusTag v-else>{{ t('c.finance.payouts.sending') }}</StatusTag>
-      </template>
-      <template #actions="{ row }">
-        <div class="flex flex-wrap gap-2">
-          <UiButton v-if="row.trouble && access.may('retryPayout')" :disabled="retrying" @click="retry(row)">{{ t('c.finance.payouts.retry') }}</UiButton>
-          <UiButton v-if="access.may('settlePayout')" @click="settling = row">{{ t('c.finance.payouts.settle') }}</UiButton>
+        <div class="flex flex-wrap items-center justify-between gap-2">
+          <div>
+            <RetryStatus v-if="row.trouble" :attempts="row.trouble.tries" :next-at="row.trouble.next_try_at" :message="row.trouble.said" />
+            <StatusTag v-else-if="row.method === 'counter'" tone="warn">{{ t('c.finance.payouts.cash') }}</StatusTag>
+            <StatusTag v-else>{{ t('c.finance.payouts.sending') }}</StatusTag>
+          </div>
+          <div class="flex flex-wrap gap-2">
+            <UiButton v-if="row.trouble && access.may('retryPayout')" :disabled="retrying" @click="retry(row)">{{ t('c.finance.payouts.retry') }}</UiButton>
+            <UiButton v-if="access.may('settlePayout')" @click="settling = row">{{ t('c.finance.payouts.settle') }}</UiButton>
+          </div>
         </div>
       </template>
     </DataTable>

@@ -28,7 +28,7 @@ export default {
     description: 'Refunds are sent automatically. Those that a provider rejects, and cash refunds, wait here.',
     since: 'Due since',
     sending: 'Being sent',
-    cash: 'To pay at the counter',
+    cash: 'Due in cash',
     retry: 'Retry now',
     retried: 'Retry started',
     settle: 'Record as paid',

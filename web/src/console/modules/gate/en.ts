@@ -51,7 +51,7 @@ export default {
   remove: 'Remove',
   pageCached: 'Ready for offline use. This page also opens without a network.',
   pageNotCached: 'Ready for offline use, but keep this page open: it cannot be reloaded without a network.',
-  unsent: '1 scan will be uploaded when the network is back. | {count} scans will be uploaded when the network is back.',
+  unsent: '1 scan is waiting, and will be uploaded automatically. | {count} scans are waiting, and will be uploaded automatically.',
   mergeNow: 'Upload now',
   keptAtSignOut: '1 scan stays on this device until gate staff sign in again. | {count} scans stay on this device until gate staff sign in again.',
   reminder: 'Gate scans on this device: {unsent} to upload, {conflicts} in conflict.',

@@ -167,6 +167,7 @@ describe('offline', () => {
     ['a lost response', refusal('idempotency_key_reused', 422), 0, 0],
     ['a clock that is ahead', refusal('invalid_field', 422, 'seen_at'), 0, 0],
     ['a refund', refusal('already_refunded'), 0, 1],
+    ['a change that is not paid yet', refusal('change_pending'), 1, 0],
     ['an ended session', refusal('unauthenticated', 401), 1, 0],
     ['a proxy that does not know the route', refusal('unexpected_answer', 404), 1, 0],
     ['a full disk', refusal('storage_full', 507), 1, 0],

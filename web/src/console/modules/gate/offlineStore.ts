@@ -113,7 +113,9 @@ export const useOfflineStore = defineStore('gate', () => {
       scans.value = await gateStorage.scans()
       if (unsent.value.length === 0) await api.permissions()
       for (const { ticket, seenAt, unsent: request } of [...unsent.value].sort((a, b) => a.seenAt.localeCompare(b.seenAt))) {
-        await saveScan({ ticket, seenAt, conflict: await send(request!, seenAt) })
+        const conflict = await send(request!, seenAt)
+        // An unpaid change is soon paid or expires, and the ticket can be judged then.
+        if (conflict?.code !== 'change_pending') await saveScan({ ticket, seenAt, conflict })
       }
       isOnline.value = true
       mergeProblem.value = undefined

@@ -55,7 +55,7 @@ const { run: control, pending, problem } = useAsyncAction(async ({ name }: Job, 
         <StatusTag v-if="row.running">{{ t('c.system.jobs.running') }}</StatusTag>
         <template v-else>
           <StatusTag :tone="tones[row.outcome]">{{ t(`c.system.jobs.outcomes.${row.outcome}`) }}</StatusTag>
-          {{ row.ended_at && format.dateTime(row.ended_at) }}
+          <span v-if="row.ended_at" class="max-sm:block sm:ms-1">{{ format.dateTime(row.ended_at) }}</span>
           <p v-if="row.said" class="max-w-md text-sm wrap-anywhere text-muted">{{ row.said }}</p>
         </template>
       </template>
