@@ -22,7 +22,7 @@ struct sales_sum {
 };
 
 // Every time zone's hours and days begin on a quarter of an hour.
-constexpr auto kQuarterHour = milliseconds{15 * 60 * 1000};
+constexpr auto kQuarterHour = milliseconds{std::chrono::minutes{15}};
 
 struct quarter_sales {
   instant begins_at{};

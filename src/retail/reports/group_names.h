@@ -3,6 +3,8 @@
 #include <array>
 #include <string_view>
 
+#include "sales/event/event.h"
+
 // Names of the values by which sales are filtered and grouped, each in the order of its enum in
 // sales/event/event.h.
 
@@ -27,7 +29,10 @@ inline constexpr auto kMethodNames = std::to_array<group_name>({
     {"stripe", "Stripe", "Stripe"},
     {"counter", "现金", "Cash"},
     {"balance", "余额", "Balance"},
+    {"agency_prepaid", "代理预存款", "Agency prepayment"},
 });
+// Of the reports only. The journal records a fare that an agency's funds paid as cash.
+constexpr auto kAgencyPrepaid = static_cast<payment_method>(kMethodNames.size() - 1);
 
 inline constexpr auto kCauseNames = std::to_array<group_name>({
     {"requested", "旅客申请", "Passenger's request"},

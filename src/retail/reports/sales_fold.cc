@@ -6,6 +6,7 @@
 #include <variant>
 
 #include "retail/reports/day_sums.h"
+#include "retail/reports/group_names.h"
 #include "retail/reports/journey_sums.h"
 #include "retail/reports/order_states.h"
 #include "retail/reports/payment_sums.h"
@@ -109,9 +110,19 @@ class sales_sums final : public reporting_fold {
     order.waits = {choice, static_cast<std::uint16_t>(e.passengers.size()), std::nullopt};
   }
 
+  // The payment of an agency's task is named after its payer: see agency/service/task_fares.cc.
+  void on(payment_begun const& e) {
+    payments_.apply(e, now_);
+    if (e.method == payment_method::counter && e.payment.high == std::to_underlying(e.staff)) {
+      if (auto* const order = orders_.find(e.order)) {
+        order->method = kAgencyPrepaid;
+      }
+    }
+  }
+
   void on(payment_captured const& e) {
     if (auto* const order = orders_.find(e.order)) {
-      order->method = e.method;
+      order->method = order->method == kAgencyPrepaid ? kAgencyPrepaid : e.method;
       waitlist_.join(*order, now_.day);
     }
   }

@@ -31,7 +31,7 @@ class random_business {
 
   void step() {
     engine.clock.advance(
-        milliseconds{rng_.below(15) == 0 ? rng_.below(9 * 3'600'000) : rng_.below(240'000)});
+        milliseconds{rng_.below(15) == 0 ? rng_.below(32'400'000) : rng_.below(240'000)});
     engine.run_timers();
     auto const choice = rng_.below(100);
     choice < 30   ? buy()

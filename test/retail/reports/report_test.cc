@@ -84,6 +84,23 @@ TEST_F(report_contents, show_load_by_departure_and_by_segment) {
   EXPECT_EQ(table_text(sums.build(request).page), "A B 2 5 400\nB C 4 5 800\nC D 2 5 400\n");
 }
 
+TEST_F(report_contents, tell_agency_prepayments_from_cash) {
+  constexpr auto kPayer = account_id{7};
+  for (auto const n :
+       {std::uint64_t{4}, std::uint64_t{7}}) {  // a task's payment begins with its payer
+    ASSERT_TRUE(engine.ask(test::hold_of(n, {test::leg_of(service_id{1}, 1, 2, kTravelDay)})));
+    ASSERT_TRUE(engine.ask(pay_order{{0, n}, {}, payment_method::counter, {n, 1}, kPayer}));
+  }
+  sums.follow(engine.history);
+  auto const report = sums.build({.kind = report_kind::channels,
+                                  .days = kSaleDays,
+                                  .by = grouping::method,
+                                  .offset = 1,
+                                  .limit = 2});
+  EXPECT_EQ(table_text(report.page),
+            "counter 1 10037 1 10037 0 0\nagency_prepaid 1 10037 1 10037 0 0\n");
+}
+
 TEST_F(report_contents, keep_currencies_apart) {
   buy(4, 1, 0, 1, 2);
   for (auto& each : engine.history.at(engine.history.size() - 2).events) {

@@ -66,6 +66,7 @@ export default async function ({ open, step, t, server: { url } }) {
     await responseTo('departure=', () => page.locator('main tbody a').first().click())
     await page.getByRole('columnheader', { name: t('c.reports.fields.passengers') }).waitFor()
     await staff.inspect('segments')
+    await responseTo('class=second', () => field(t('c.reports.fields.class')).selectOption('second'))
   })
 
   await step('a schedule is created, sent and deleted', async () => {

@@ -34,7 +34,7 @@ export default {
   periods: { day: 'Day', week: 'Week', month: 'Month' },
   currency: 'Currency',
   channels: { web: 'Online', counter: 'Counter', agency: 'Agency' },
-  methods: { real: 'All but sandbox', counter: 'Cash', alipay: 'Alipay', wechat_pay: 'WeChat Pay', stripe: 'Stripe', balance: 'Balance', sandbox: 'Sandbox (test)' },
+  methods: { real: 'All but sandbox', counter: 'Cash', alipay: 'Alipay', wechat_pay: 'WeChat Pay', stripe: 'Stripe', balance: 'Balance', agency_prepaid: 'Agency prepayment', sandbox: 'Sandbox (test)' },
   totals: 'Totals',
   chart: 'Chart of the report. Its numbers are in the table below.',
   allDepartures: 'All departures',
