@@ -52,6 +52,12 @@ timeline_kind timeline_kind_of(reversal const& what) {
                                                  : timeline_kind::dispute_opened;
 }
 
+// The fare of an agency task comes from its user's prepaid funds. The journal has it as cash that
+// this user took, under a payment id that begins with their account.
+bool is_task_fare(payment_id payment, account_id staff) {
+  return payment.high == std::to_underlying(staff);
+}
+
 // Turns events into changes of the order index. An event about an unknown order is skipped: a fold
 // that throws would stop every report.
 class order_indexer final : public reporting_fold {
@@ -62,6 +68,7 @@ class order_indexer final : public reporting_fold {
     now_ = r.at;
     seq_ = seq;
     cashier_ = {};
+    is_prepaid_ = false;
     for (auto const& each : r.events) {
       std::visit([this](auto const& e) { on(e); }, each);
     }
@@ -127,9 +134,10 @@ class order_indexer final : public reporting_fold {
   }
 
   void on(payment_captured const& e) {
-    auto* const row = log(
-        e.order,
-        {.kind = timeline_kind::paid, .amount = e.amount, .method = e.method, .staff = cashier_});
+    auto* const row = log(e.order, {.kind = timeline_kind::paid,
+                                    .amount = e.amount,
+                                    .method = is_prepaid_ ? payment_method::balance : e.method,
+                                    .staff = cashier_});
     if (row != nullptr) {
       row->status = order_status::paid;
     }
@@ -204,12 +212,13 @@ class order_indexer final : public reporting_fold {
   }
 
   void on(payment_begun const& e) {
-    cashier_ = e.staff;
-    rows_.put_payment(e.payment, {.order = e.order, .method = e.method, .amount = e.amount});
+    is_prepaid_ = e.method == payment_method::counter && is_task_fare(e.payment, e.staff);
+    cashier_ = is_prepaid_ ? account_id{} : e.staff;
+    auto const method = is_prepaid_ ? payment_method::balance : e.method;
+    rows_.put_payment(e.payment, {.order = e.order, .method = method, .amount = e.amount});
     // Cash and balances are received in the same record.
-    if (e.method != payment_method::counter && e.method != payment_method::balance) {
-      log(e.order,
-          {.kind = timeline_kind::payment_started, .amount = e.amount, .method = e.method});
+    if (method != payment_method::counter && method != payment_method::balance) {
+      log(e.order, {.kind = timeline_kind::payment_started, .amount = e.amount, .method = method});
     }
   }
 
@@ -231,8 +240,9 @@ class order_indexer final : public reporting_fold {
   void on(payment_ended const& e) { log(e.payment, {.kind = timeline_kind::payment_abandoned}); }
 
   void on(payout_settled const& e) {
-    log(e.payment,
-        {.kind = timeline_kind::payout, .amount = e.amount - e.covered, .staff = e.staff});
+    log(e.payment, {.kind = timeline_kind::payout,
+                    .amount = e.amount - e.covered,
+                    .staff = is_task_fare(e.payment, e.staff) ? account_id{} : e.staff});
   }
 
   void on(reversal_recorded const& e) {
@@ -300,6 +310,7 @@ class order_indexer final : public reporting_fold {
   instant now_{};
   std::uint64_t seq_ = 0;
   account_id cashier_{};
+  bool is_prepaid_ = false;
 };
 
 }  // namespace

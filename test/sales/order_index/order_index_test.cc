@@ -158,6 +158,15 @@ TEST_P(order_index, keeps_orders_apart_that_share_a_reference) {
   EXPECT_EQ(with_status(order_status::cancelled), std::vector{kOne});
 }
 
+TEST_P(order_index, shows_the_prepaid_fare_of_an_agency_task_as_paid_from_a_balance) {
+  auto fare = payment_of(kFirst, payment_method::counter);
+  fare.staff = account_id{kPayment.high};
+  happen({hold_of(kFirst), fare, payment_captured{kFirst, payment_method::counter}});
+  auto const paid = entries(kFirst).back();
+  EXPECT_EQ(paid.method, payment_method::balance);
+  EXPECT_EQ(paid.staff, account_id{});
+}
+
 TEST_P(order_index, skips_events_about_unknown_orders) {
   happen({order_expired{kFirst}, tickets_changed{.order = kFirst, .old_order = {}},
           payment_ended{kPayment}});
