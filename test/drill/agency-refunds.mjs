@@ -25,12 +25,31 @@ function copySalesStores(from, to) {
   for (const name of stores(from)) copyFileSync(`${from}/${name}`, `${to}/${name}`)
 }
 
-async function cancelOnePassenger(check, agency, caller) {
-  const run = async (operation, parameters) => {
-    const { taskId } = await caller.ask(operation, parameters)
-    const status = async () => (await caller.ask('task_status', { task_id: taskId })).data
-    return poll(status, ({ statusCode }) => ['DONE', 'FAILED'].includes(statusCode))
-  }
+const taskRunner = (caller) => async (operation, parameters) => {
+  const { taskId } = await caller.ask(operation, parameters)
+  const status = async () => (await caller.ask('task_status', { task_id: taskId })).data
+  return poll(status, ({ statusCode }) => ['DONE', 'FAILED'].includes(statusCode))
+}
+
+// The sales journal has a prepaid fare as a payment at a counter.
+async function refundAtCounter(check, agency, run) {
+  const { pnr } = (await run('book_pnr', { ...journey, passengers })).result
+  await run('issue_ticket', { pnr })
+  const before = Number((await agency.member()).balance)
+  const path = `/api/v1/admin/counter/orders/${(await agency.orders())[0].order_id}`
+  const { order, cash_paid_out, cash_due } = await agency.told('POST', `${path}/refunds`, {})
+  const { movements } = await agency.told('GET', `${path}/cash`)
+  check('a refund at the counter hands out no cash for a prepaid fare', cash_paid_out.amount === 0 && cash_due.amount === 0 && movements.length === 0)
+  await poll(() => agency.told('GET', '/api/v1/admin/payouts'), ({ payouts }) => payouts.length === 0)
+  const gained = Number((await agency.member()).balance) - before
+  check('the payer is credited instead', gained > 0 && Math.abs(gained * 100 - order.refunded.amount) < 0.5, String(gained))
+  const { days } = await agency.told('GET', '/api/v1/admin/cash-reconciliation')
+  const kept = days.reduce((sum, each) => sum + each.agency_fares.amount, 0)
+  const isApart = kept === order.total.amount - order.refunded.amount && !JSON.stringify(days).includes('publisher')
+  check('the cash reconciliation has the fare on its own line', isApart, JSON.stringify(days))
+}
+
+async function cancelOnePassenger(check, agency, run) {
   const { pnr } = (await run('book_pnr', { ...journey, passengers })).result
   await run('issue_ticket', { pnr })
   const before = Number((await agency.member()).balance)
@@ -77,7 +96,8 @@ export async function drill(check) {
     agent = new Terminal(folder, await agency.newTerminal('A1'), server.port)
     agent.start()
     await agent.works()
-    await cancelOnePassenger(check, agency, caller)
+    await refundAtCounter(check, agency, taskRunner(caller))
+    await cancelOnePassenger(check, agency, taskRunner(caller))
     await agent.stop()
     await refundAcrossCrashes(check, agency, `${folder}/saved`)
   } finally {

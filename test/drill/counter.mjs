@@ -122,14 +122,20 @@ async function withStoreStalled(office, action) {
   }
 }
 
-async function checkClosing(same, office, { ann, bob, boss }, shifts) {
+async function checkClosing(same, office, { ann, bob, boss, buyer }, shifts) {
   const close = (who, shift, counted, key, route = 'close') => who.call('POST', `admin/shifts/${shift.shift_id}/${route}`, { counted, note }, key)
   same("a clerk neither sees nor closes another's shift", [errorOf(await bob.call('GET', `admin/shifts/${shifts.ann.shift_id}`)), errorOf(await close(bob, shifts.ann, 0))], ['unknown_shift', 'unknown_shift'])
+  const [inCash, online] = [await ann.sell(office.order(1)), await buyer.ok('POST', 'orders', office.order(1))]
+  await buyer.ok('POST', `orders/${online.order_id}/payments`, { method: 'sandbox' })
+  const refund = (order) => ann.call('POST', counter(order, 'refunds'), {}, `late-${order.order_id}`)
   const early = await withStoreStalled(office, async () => {
     await ann.sell(office.order(1))
-    return close(ann, shifts.ann, 0)
+    return Promise.all([close(ann, shifts.ann, 0), refund(inCash), refund(online)])
   })
-  same('a shift does not close while the store is behind', errorOf(early), 'cash_not_up_to_date')
+  same('while the store is behind, no shift closes and no cash goes out, but other refunds go on', early.map(errorOf), ['cash_not_up_to_date', 'cash_not_up_to_date', ''])
+  const late = (await refund(inCash)).body
+  ann.cash -= late.cash_paid_out.amount
+  same('the repeated refund then pays the cash out', [late.cash_paid_out.amount > 0, late.cash_paid_out], [true, late.order.refunded])
   const closed = (await close(ann, shifts.ann, float + ann.cash - 150, 'close')).body
   same('the expected cash is what the clerk handled', [closed.expected.amount, closed.difference.amount, closed.note], [float + ann.cash, -150, note])
   same('closing is idempotent, and final', [(await close(ann, shifts.ann, float + ann.cash - 150, 'close')).body, errorOf(await close(ann, shifts.ann, 0))], [closed, 'shift_closed'])
@@ -150,10 +156,14 @@ async function checkClosing(same, office, { ann, bob, boss }, shifts) {
 
 async function checkWaitingRoom(same, office, { ann, boss }) {
   const { clock, travelDay } = office
-  const paid = await ann.sell(office.order(1))
+  const body = office.order(1)
+  const paid = await ann.takeCash(await ann.ok('POST', 'admin/counter/orders', body, 'before-the-queue'))
+  const changed = await ann.afterSale('change', await ann.sell(office.order(1)), office.leg(2))
   await boss.ok('POST', 'admin/sales', { name: 'Holiday', first_date: travelDay, last_date: travelDay, doors_at: clock.timestamp(hour), opens_at: clock.timestamp(2 * hour), ends_at: clock.timestamp(3 * hour) })
   const refusals = [await ann.call('POST', 'admin/counter/orders', office.order(1)), await ann.call('POST', counter(paid, 'changes'), office.leg(2))]
   same('a waiting room applies at the counter', refusals.map(errorOf), ['waiting_room', 'waiting_room'])
+  const repeats = [await ann.ok('POST', 'admin/counter/orders', body, 'before-the-queue'), (await ann.ok(...changed.request)).order]
+  same('but not to the repeat of an earlier request', repeats.map(({ order_id }) => order_id), [paid.order_id, changed.order.order_id])
 }
 
 async function checkBooks(same, office, boss, expected) {

@@ -22,8 +22,10 @@ CREATE INDEX cash_movements_by_staff ON cash_movements(staff, currency, position
 CREATE INDEX cash_movements_by_order ON cash_movements(order_id);
 CREATE TABLE cash_staff(staff INTEGER, currency TEXT, PRIMARY KEY(currency, staff)) WITHOUT ROWID;
 -- What a payout does not say about its payment. A provider's payment has a row only if it is not in
--- cash_usual_currency, so most of them cost nothing here. order_id is NULL unless it was cash.
-CREATE TABLE cash_payments(payment TEXT PRIMARY KEY, currency TEXT NOT NULL, order_id TEXT)
+-- cash_usual_currency, so most of them cost nothing here. order_id is NULL unless it went into a
+-- drawer.
+CREATE TABLE cash_payments(
+  payment TEXT PRIMARY KEY, currency TEXT NOT NULL, is_counter INTEGER NOT NULL, order_id TEXT)
   WITHOUT ROWID;
 CREATE TABLE cash_usual_currency(currency TEXT NOT NULL);
 -- `cash` is the balance of the closed books with its sign turned: all that came in and stayed.
@@ -35,15 +37,20 @@ CREATE TABLE cash_closings(
 // LedgerAccount in proto/event.proto.
 constexpr auto kCounterAccount = std::uint8_t{7};
 
+// A task's payment id starts with its payer (agency/service/task_fares.cc). Any other is a hash.
+bool is_agency_fare(payment_begun const& e) {
+  return e.method == payment_method::counter && e.payment.high == std::to_underlying(e.staff);
+}
+
 class cash_fold final : public reporting_fold {
  public:
   explicit cash_fold(sqlite::connection& db)
       : db_{db},
         sums_{db},
         add_movement_{db.prepare("INSERT INTO cash_movements VALUES (?,?,?,?,?,?,?,?,?,?,?)")},
-        add_payment_{db.prepare("INSERT OR REPLACE INTO cash_payments VALUES (?,?,?)")},
-        find_payment_{
-            db.prepare("SELECT currency, order_id FROM cash_payments WHERE payment = ?")} {
+        add_payment_{db.prepare("INSERT OR REPLACE INTO cash_payments VALUES (?,?,?,?)")},
+        find_payment_{db.prepare(
+            "SELECT currency, order_id, is_counter FROM cash_payments WHERE payment = ?")} {
     if (auto row = db.prepare("SELECT currency FROM cash_usual_currency"); row.step()) {
       usual_currency_ = currency_in_column(row, 0);
     }
@@ -65,8 +72,11 @@ class cash_fold final : public reporting_fold {
 
   // Cash is begun, received and captured in one record, and only this event names the clerk.
   void fold(payment_begun const& e, instant at) {
-    if (e.method == payment_method::counter) {
-      fill(add_payment_, to_text(e.payment), e.money, to_text(e.order)).run();
+    if (is_agency_fare(e)) {
+      fill(add_payment_, to_text(e.payment), e.money, true, std::optional<std::string>{}).run();
+      add_agency_fare(at, e.money, e.amount);
+    } else if (e.method == payment_method::counter) {
+      fill(add_payment_, to_text(e.payment), e.money, true, to_text(e.order)).run();
       add({.at = at,
            .staff = e.staff,
            .kind = cash_kind::payment,
@@ -78,20 +88,25 @@ class cash_fold final : public reporting_fold {
       run_once(db_, "INSERT INTO cash_usual_currency VALUES (?)", e.money);
       usual_currency_ = e.money;
     } else if (e.money != *usual_currency_) {
-      fill(add_payment_, to_text(e.payment), e.money, std::optional<std::string>{}).run();
+      fill(add_payment_, to_text(e.payment), e.money, false, std::optional<std::string>{}).run();
     }
   }
 
   void fold(payout_settled const& e, instant at) {
     auto money = usual_currency_.value_or(currency{});
     auto paid_in_cash_for = std::optional<order_id>{};
+    auto is_counter = false;
     if (fill(find_payment_, to_text(e.payment)).step()) {
       money = currency_in_column(find_payment_, 0);
       paid_in_cash_for = parse_order_id(find_payment_.text(1));
+      is_counter = find_payment_.integer(2) != 0;
     }
     find_payment_.reset();
-    if (!paid_in_cash_for && !e.outside_provider) {
+    if (!is_counter && !e.outside_provider) {
       return;
+    }
+    if (e.staff == kAgencyFunds) {
+      return add_agency_fare(at, money, e.covered - e.amount);
     }
     // Any other reference is text that somebody typed.
     auto const handled = order_of_counter_payout(e.reference);
@@ -121,6 +136,16 @@ class cash_fold final : public reporting_fold {
                  e.day.days, minor_units{} - line.balance);
       }
     }
+  }
+
+  void add_agency_fare(instant at, currency money, minor_units amount) {
+    add({.at = at,
+         .staff = kAgencyFunds,
+         .kind = cash_kind::agency_fare,
+         .money = money,
+         .amount = amount,
+         .order = {},
+         .reference = {}});
   }
 
   void add(cash_movement const& m) {

@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include <fmt/format.h>
+
 #include "platform/db/values.h"
 
 namespace chepiao {
@@ -35,6 +37,8 @@ std::string_view name_of(cash_kind kind) {
       return "manual_refund";
     case cash_kind::balance:
       return "balance";
+    case cash_kind::agency_fare:
+      return "agency_fare";
   }
   std::unreachable();
 }
@@ -69,16 +73,22 @@ std::vector<cash_movement> cash_movements_of(sqlite::connection& reporting,
                                              currency money,
                                              cash_range range,
                                              std::size_t limit) {
-  auto rows = reporting.prepare(std::string{kSelectMovements} +
-                                "WHERE staff = ? AND currency = ? AND position > ? "
-                                "AND position <= ? ORDER BY position DESC LIMIT ?");
+  auto rows =
+      reporting.prepare(fmt::format("{}WHERE staff = ? AND currency = ? AND position > ? "
+                                    "AND position <= ? ORDER BY position DESC LIMIT ?",
+                                    kSelectMovements));
   return read_movements(fill(rows, staff, money, range.after, range.through, limit));
 }
 
 std::vector<cash_movement> cash_movements_of(sqlite::connection& reporting, order_id order) {
   auto rows =
-      reporting.prepare(std::string{kSelectMovements} + "WHERE order_id = ? ORDER BY position");
+      reporting.prepare(fmt::format("{}WHERE order_id = ? ORDER BY position", kSelectMovements));
   return read_movements(fill(rows, to_text(order)));
+}
+
+std::optional<bool> is_drawer_payment(sqlite::connection& reporting, payment_id payment) {
+  auto row = reporting.prepare("SELECT order_id FROM cash_payments WHERE payment = ?");
+  return fill(row, to_text(payment)).step() ? std::optional{!row.is_null(0)} : std::nullopt;
 }
 
 std::string counter_payout_reference(order_id order, std::uint64_t request) {

@@ -38,7 +38,10 @@ enum class cash_kind : std::uint8_t {
   payout,         // a cash payment went back
   manual_refund,  // a provider's payment went back by hand
   balance,        // paid in for an account, or out
+  agency_fare,    // prepaid for an agency's task, or credited back to its funds
 };
+// The `staff` of agency fares. The ledger has them as cash, but they pass through no drawer.
+constexpr auto kAgencyFunds = account_id{};
 std::string_view name_of(cash_kind);
 
 struct cash_movement {
@@ -76,6 +79,9 @@ std::vector<cash_movement> cash_movements_of(
     sqlite::connection& reporting, account_id staff, currency, cash_range, std::size_t limit);
 // Oldest first.
 std::vector<cash_movement> cash_movements_of(sqlite::connection& reporting, order_id);
+
+// Whether a payment by the method `counter` was real cash. Nothing if it is not folded yet.
+std::optional<bool> is_drawer_payment(sqlite::connection& reporting, payment_id);
 
 // The journaled reference of a payout at the counter. It names the order that was being handled,
 // which after a change is not the one that was paid for, and the request that paid.

@@ -25,6 +25,26 @@ result<minor_units> paid_under(reporting_store& reporting,
   return paid;
 }
 
+// The engine does not say who took a payment, so the store is asked.
+result<std::vector<payout_view>> keep_drawer_payouts(reporting_store& reporting,
+                                                     std::vector<payout_view> payouts) {
+  auto out = std::vector<payout_view>{};
+  for (auto& each : payouts) {
+    auto const look_up = [&](sqlite::connection& db) {
+      return is_drawer_payment(db, each.payment);
+    };
+    auto is_cash = reporting.read(look_up);
+    if (!is_cash.has_value() && reporting.catch_up()) {
+      is_cash = reporting.read(look_up);
+    }
+    if (!is_cash.has_value()) return refuse(refusal_code::cash_not_up_to_date);
+    if (*is_cash) {
+      out.push_back(std::move(each));
+    }
+  }
+  return out;
+}
+
 }  // namespace
 
 result<std::vector<payout_view>> cash_payouts::due(std::span<order_id const> orders) const {
@@ -40,19 +60,22 @@ result<std::vector<payout_view>> cash_payouts::due(std::span<order_id const> ord
     }
     from = page.next;
   }
-  return out;
+  return keep_drawer_payouts(reporting_, std::move(out));
 }
 
 result<minor_units> cash_payouts::pay_out(cash_payout_request const& request) {
+  // While the store is rebuilt, refunds without cash go on, and the others wait side by side.
+  if (!request.may_be_repeat && TRY(due(request.orders)).empty()) {
+    return minor_units{};
+  }
+  if (!reporting_.catch_up()) return refuse(refusal_code::cash_not_up_to_date);
+
   auto const lock = std::lock_guard{mutex_};
   auto const order = request.orders.front();
   auto const reference = counter_payout_reference(order, request.identity);
   auto const payouts = TRY(due(request.orders));
-  auto earlier = paid_under(reporting_, order, reference);
-  if (!earlier && payouts.empty() && !request.may_be_repeat) {
-    return minor_units{};  // no cash is involved, so the refund need not wait for the store
-  }
-  if (!earlier || *earlier > minor_units{} || payouts.empty()) {
+  auto const earlier = TRY(paid_under(reporting_, order, reference));
+  if (earlier > minor_units{} || payouts.empty()) {
     return earlier;
   }
   for (auto const& each : payouts) {

@@ -27,7 +27,8 @@ class cash_payouts {
   cash_payouts(pipeline& sales, reporting_store& reporting)
       : sales_{sales}, reporting_{reporting} {}
 
-  // The unsettled payouts of cash payments for these orders.
+  // The unsettled payouts of cash payments for these orders. An agency's prepaid fare is not among
+  // them: it goes back to the agency's funds. Refusals: as pay_out.
   result<std::vector<payout_view>> due(std::span<order_id const> orders) const;
 
   // What this request has paid out; a repeat gets the same amount and pays nothing more. Refusals:

@@ -69,7 +69,9 @@ std::int64_t add_staff_cash(bounded_day& day,
     movements_inside += part.movements;
   }
   figures.in_shifts += inside;
-  if (movements_inside != all.movements) {
+  if (staff == kAgencyFunds) {
+    figures.agency_fares = all.net();
+  } else if (movements_inside != all.movements) {
     figures.outside_shifts += all.net() - inside;
     figures.outside_by_staff.push_back({.staff = staff, .amount = all.net() - inside});
   }

@@ -22,6 +22,7 @@ struct cash_day {
   minor_units ledger{};
   minor_units in_shifts{};
   minor_units outside_shifts{};
+  minor_units agency_fares{};
   std::vector<outside> outside_by_staff;  // everybody who moved cash without an open shift
 };
 

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include <fmt/format.h>
+
 #include "platform/base/bytes.h"
 #include "platform/db/values.h"
 #include "retail/counter/refusals.h"
@@ -51,7 +53,7 @@ std::vector<cash_shift> cash_shifts::read(sqlite::statement& rows) const {
 }
 
 std::optional<cash_shift> cash_shifts::find(sqlite::connection& db, std::int64_t id) const {
-  auto rows = db.prepare(std::string{kSelectShifts} + "WHERE id = ?");
+  auto rows = db.prepare(fmt::format("{}WHERE id = ?", kSelectShifts));
   return first_shift(read(fill(rows, id)));
 }
 
@@ -61,7 +63,7 @@ std::optional<cash_shift> cash_shifts::find(std::int64_t id) const {
 
 result<cash_shift> cash_shifts::open(cash_shift const& shift, std::string_view key) {
   return db_.write([&](sqlite::connection& db) -> result<cash_shift> {
-    auto same_key = db.prepare(std::string{kSelectShifts} + "WHERE clerk = ? AND open_key = ?");
+    auto same_key = db.prepare(fmt::format("{}WHERE clerk = ? AND open_key = ?", kSelectShifts));
     if (auto earlier = first_shift(read(fill(same_key, shift.clerk, key)))) {
       if (earlier->opening_float != shift.opening_float) {
         return refuse(refusal_code::idempotency_key_reused);
@@ -69,7 +71,7 @@ result<cash_shift> cash_shifts::open(cash_shift const& shift, std::string_view k
       return *std::move(earlier);
     }
     auto latest =
-        db.prepare(std::string{kSelectShifts} + "WHERE clerk = ? ORDER BY id DESC LIMIT 1");
+        db.prepare(fmt::format("{}WHERE clerk = ? ORDER BY id DESC LIMIT 1", kSelectShifts));
     auto out = shift;
     if (auto const previous = first_shift(read(fill(latest, shift.clerk)))) {
       if (!previous->closed) return refuse(refusal_code::shift_already_open);
@@ -112,7 +114,7 @@ result<cash_shift> cash_shifts::close(std::int64_t id,
 }
 
 std::vector<cash_shift> cash_shifts::list(shift_query const& q) const {
-  auto sql = std::string{kSelectShifts} + "WHERE opened_at >= ?1 AND opened_at < ?2";
+  auto sql = fmt::format("{}WHERE opened_at >= ?1 AND opened_at < ?2", kSelectShifts);
   sql += q.clerk ? " AND clerk = ?3" : "";
   if (q.is_open) {
     sql += *q.is_open ? " AND closed_at IS NULL" : " AND closed_at IS NOT NULL";
@@ -130,8 +132,8 @@ std::vector<cash_shift> cash_shifts::list(shift_query const& q) const {
 std::vector<cash_shift> cash_shifts::overlapping(cash_range range) const {
   constexpr auto kPositionsPerRow = end_of_row(0);
   return db_.read([&](sqlite::connection& db) {
-    auto rows = db.prepare(std::string{kSelectShifts} +
-                           "WHERE opened_seq <= ? AND (closed_seq IS NULL OR closed_seq >= ?)");
+    auto rows = db.prepare(fmt::format(
+        "{}WHERE opened_seq <= ? AND (closed_seq IS NULL OR closed_seq >= ?)", kSelectShifts));
     return read(fill(rows, range.through / kPositionsPerRow, range.after / kPositionsPerRow));
   });
 }

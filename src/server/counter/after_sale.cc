@@ -120,10 +120,15 @@ handler_result change_order(dependencies const& deps, http::request const& reque
   auto const pays_out = TRY(pays_out_now(deps, request, target.staff));
   auto wanted = TRY(for_owner(v1::read_change(deps.schedule, deps.accounts, request), target));
   auto& command = wanted.asked;
-  command.admitted = TRY(deps.admission.check(target.staff, request, {command.leg.departure}));
+  auto const admitted = deps.admission.check(target.staff, request, {command.leg.departure});
+  if (admitted) {
+    command.admitted = *admitted;
+  } else {
+    command.quoted = kRepeatOnly;
+  }
   command.new_order = deps.random.next_order_id(deps.time.now());
-  auto const decided =
-      TRY(submit_for_owner(deps, request, target.staff, std::move(command), wanted.meaning));
+  auto const decided = TRY(unless_turned_away(
+      submit_for_owner(deps, request, target.staff, std::move(command), wanted.meaning), admitted));
   return finish_after_sale(deps, request, target.staff, decided, pays_out, 201);
 }
 

@@ -5,6 +5,7 @@
 #include <memory>
 #include <utility>
 
+#include <fmt/format.h>
 #include <boost/json.hpp>
 
 #include "retail/counter/counter_services.h"
@@ -65,7 +66,7 @@ class row_builder {
                 handler handle,
                 worker_pool& pool) const {
     return {method,
-            std::string{"/api/v1/admin"}.append(path),
+            fmt::format("/api/v1/admin{}", path),
             {.access = needs(permission), .priority = priority, .audit = std::move(audit)},
             [deps = deps_, handle, priority, &pool](http::request request, reply_to reply) {
               respond_from(pool, priority, std::move(reply),

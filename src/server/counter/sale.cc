@@ -70,7 +70,7 @@ handler_result create_sale(dependencies const& deps, http::request const& reques
   for (auto const& leg : order.legs) {
     departures.push_back(leg.departure);
   }
-  auto const admitted = TRY(deps.admission.check(clerk, request, departures));
+  auto const admitted = deps.admission.check(clerk, request, departures);
 
   auto const guest = deps.accounts.guests().id_for(clerk, key);
   auto const known = TRY(deps.accounts.ids_of(guest, order.travellers));
@@ -78,17 +78,21 @@ handler_result create_sale(dependencies const& deps, http::request const& reques
   auto travellers = order.travellers;
   auto hold = v1::order_request_of({.account = guest, .order = std::move(order)}, known,
                                    deps.random.next_order_id(deps.time.now()));
-  hold.admitted = admitted;
-  TRY(check_before_storing(deps, hold));
-
-  TRY(await_result<account_id>(
-      [&](auto done) { deps.accounts.guests().create(clerk, key, contact, std::move(done)); }));
-  TRY(await_result<std::vector<known_traveller>>(
-      [&](auto done) { deps.accounts.remember(guest, std::move(travellers), std::move(done)); }));
-  auto const held = TRY(await_result<reply>([&](auto done) {
+  if (admitted) {
+    hold.admitted = *admitted;
+    TRY(check_before_storing(deps, hold));
+    TRY(await_result<account_id>(
+        [&](auto done) { deps.accounts.guests().create(clerk, key, contact, std::move(done)); }));
+    TRY(await_result<std::vector<known_traveller>>(
+        [&](auto done) { deps.accounts.remember(guest, std::move(travellers), std::move(done)); }));
+  } else {
+    hold.quoted = kRepeatOnly;
+  }
+  auto placed = await_result<reply>([&](auto done) {
     counter_orders(deps).place(std::move(hold), request_key_of(key, request, meaning),
                                std::move(done));
-  }));
+  });
+  auto const held = TRY(unless_turned_away(std::move(placed), admitted));
   record_clerk(deps, held, clerk);
   auto response = order_response(deps, 201, held);
   response.headers.emplace_back("Location", "/api/v1/admin/orders/" + to_text(held.order.order));

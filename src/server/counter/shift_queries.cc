@@ -82,9 +82,9 @@ std::string day_json(dependencies const& deps, cash_day const& day) {
                            staff_json(deps, each.staff), money_json(each.amount, day.money));
   }
   return fmt::format(R"({{"day":"{}","closed":{},"ledger":{},"in_shifts":{},)"
-                     R"("outside_shifts":{},"outside_by_staff":[{}]}})",
+                     R"("agency_fares":{},"outside_shifts":{},"outside_by_staff":[{}]}})",
                      to_text(day.day), day.is_closed, money_json(day.ledger, day.money),
-                     money_json(day.in_shifts, day.money),
+                     money_json(day.in_shifts, day.money), money_json(day.agency_fares, day.money),
                      money_json(day.outside_shifts, day.money), outside);
 }
 

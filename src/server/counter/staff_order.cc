@@ -74,6 +74,15 @@ result<reply> submit_for_owner(dependencies const& deps,
   return decided;
 }
 
+result<reply> unless_turned_away(result<reply> decided,
+                                 result<std::optional<hall_admission>> const& admitted) {
+  // After `overloaded` it is still unknown whether this is a repeat.
+  if (!decided && !admitted && row_of(decided.error().code).http_status < 500) {
+    return std::unexpected{admitted.error()};
+  }
+  return decided;
+}
+
 result<void> check_empty_body(http::request const& request) {
   auto memory = json_memory{};
   auto const body = TRY(parse_optional_body(request, memory));

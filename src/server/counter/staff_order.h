@@ -1,5 +1,6 @@
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -38,6 +39,13 @@ result<reply> submit_for_owner(dependencies const&,
                                account_id staff,
                                sales::order_command,
                                std::string_view meaning);
+
+// A quote that has expired, so a command with it can only be answered as a repeat. The waiting room
+// may refuse the retry of a request that it once let through, and that must not hide the order.
+constexpr auto kRepeatOnly = quoted_cost{};
+
+// The waiting room's refusal in place of the one that kRepeatOnly caused.
+result<reply> unless_turned_away(result<reply>, result<std::optional<hall_admission>> const&);
 
 // Refuses any body but none or {}.
 result<void> check_empty_body(http::request const&);

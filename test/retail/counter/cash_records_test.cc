@@ -89,6 +89,25 @@ TEST_F(cash_records, count_a_providers_refund_only_if_it_is_made_by_hand) {
   EXPECT_EQ(movements[0].reference, "") << "typed text may name a person";
 }
 
+TEST_F(cash_records, keep_an_agencys_prepaid_fare_out_of_its_payers_drawer) {
+  auto const shift = open_shift(0, "day");
+  auto fare = payment(1, payment_method::counter, 900);
+  fare.payment.high = std::to_underlying(fare.staff);
+  fold_row(1, {fare, payment(2, payment_method::counter, 20)});
+  fold_row(2, {payout_settled{.payment = fare.payment,
+                              .number = 1,
+                              .amount = minor_units{850},
+                              .reference = "agency"}});
+
+  EXPECT_EQ(net(kClerk, kYuan, shift.range()), 20);
+  EXPECT_EQ(is_drawer_payment(reporting, fare.payment), false);
+  EXPECT_TRUE(cash_movements_of(reporting, fare.order).empty());
+  auto const day = days().at(0);
+  EXPECT_EQ(count(day.ledger), 70);
+  EXPECT_EQ(count(day.agency_fares), 50);
+  EXPECT_TRUE(day.outside_by_staff.empty());
+}
+
 TEST_F(cash_records, split_a_night_shift_where_the_day_closed_within_a_row) {
   fold_row(1, {payment(1, payment_method::counter, 1)});
   auto const shift = open_shift(1, "night");
