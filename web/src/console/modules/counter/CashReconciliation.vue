@@ -25,12 +25,15 @@ const columns = computed((): Column<CashDay>[] => [
   { id: 'day', header: t('c.counter.reconciliation.day'), text: (row) => dayText(row.day, 'long') },
   { id: 'ledger', header: t('c.counter.reconciliation.ledger'), text: (row) => money(row.ledger), numeric: true },
   { id: 'in_shifts', header: t('c.counter.reconciliation.inShifts'), text: (row) => money(row.in_shifts), numeric: true, secondary: true },
+  ...(list.rows?.some((row) => row.agency_fares.amount)
+    ? [{ id: 'agency_fares', header: t('c.counter.reconciliation.agencyFares'), text: (row: CashDay) => money(row.agency_fares), numeric: true, secondary: true }]
+    : []),
   { id: 'outside', header: t('c.counter.reconciliation.outside'), numeric: true },
   { id: 'verdict', header: t('c.counter.shift.statusLabel') },
 ])
 
 function verdictOf(row: CashDay): { key: string; tone: Tone } {
-  if (row.ledger.amount !== row.in_shifts.amount + row.outside_shifts.amount) return { key: 'differs', tone: 'danger' }
+  if (row.ledger.amount !== row.in_shifts.amount + row.agency_fares.amount + row.outside_shifts.amount) return { key: 'differs', tone: 'danger' }
   if (row.outside_by_staff.length) return { key: 'hasOutside', tone: 'warn' }
   return row.closed ? { key: 'agrees', tone: 'good' } : { key: 'open', tone: 'neutral' }
 }

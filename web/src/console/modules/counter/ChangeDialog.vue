@@ -69,6 +69,11 @@ function settled(order: Order) {
   if (order.status === 'CANCELLED') close()
 }
 
+function discard() {
+  finish()
+  emit('close')
+}
+
 function close() {
   if (!result.value) return void (pending.value || emit('close'))
   finish()
@@ -101,7 +106,7 @@ function close() {
       </div>
       <UiProblem :problem="quoted.problem" :retry="quoted.reload" />
       <UiNotice v-if="lacksShift" tone="warn">{{ $t('c.counter.needsShift') }}</UiNotice>
-      <RequestProblem :problem="problem" :is-uncertain="isUncertain" @retry="retry" />
+      <RequestProblem :problem="problem" :is-uncertain="isUncertain" @retry="retry" @discard="discard" />
       <div class="flex flex-wrap items-end justify-end gap-2">
         <QuoteSummary v-if="quote" :quote="quote" class="me-auto w-full sm:w-80" />
         <UiButton @click="close">{{ $t('c.ui.cancel') }}</UiButton>

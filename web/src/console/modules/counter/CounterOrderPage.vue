@@ -20,9 +20,9 @@ import KeyHint from './KeyHint.vue'
 import OrderCash from './OrderCash.vue'
 import PrintButtons from './PrintButtons.vue'
 import RefundDialog from './RefundDialog.vue'
+import { findRequest } from './storedRequests'
 import TenderForm from './TenderForm.vue'
 import TicketLines from './TicketLines.vue'
-import { hasOpenRequest } from './useDurableRequest'
 import { useOwnShift } from './useOwnShift'
 import { useShortcuts } from './useShortcuts'
 
@@ -33,13 +33,19 @@ const access = useAccessStore()
 const shift = useOwnShift()
 const order = useResource((signal) => counterApi.order(props.id, signal))
 const cash = useTemplateRef('cash')
-// A refund or change that a reload interrupted goes on.
-const dialog = ref<'refund' | 'change' | 'find' | undefined>((['refund', 'change'] as const).find((name) => hasOpenRequest(`${name}.${props.id}`)))
+// A refund or change that a reload interrupted is shown again.
+const dialog = ref<'refund' | 'change' | 'find' | undefined>((['refund', 'change'] as const).find((name) => findRequest(`${name}.${props.id}`)))
 const tender = shallowRef<{ amount: number; change: Money }>()
 
 const hasUnused = computed(() => order.data?.tickets.some(isUnused) === true)
 const can = computed(() => ({ refund: hasUnused.value && access.may('refundAnyOrder'), change: hasUnused.value && access.may('changeAnyOrder'), find: access.may('searchOrders') }))
 const open = (name: 'refund' | 'change' | 'find') => () => can.value[name] && (dialog.value = name)
+
+// Also after Cancel: a request without a response may have gone through.
+function closeAfterSale() {
+  dialog.value = undefined
+  void order.reload()
+}
 
 function noteTender(amount: number, { due, total }: Order) {
   tender.value = { amount, change: { ...total, amount: amount - (due ?? total).amount } }
@@ -77,8 +83,8 @@ useShortcuts({ F2: () => router.push('/counter'), F3: open('find'), F4: open('ch
           <OrderCash ref="cash" :order="data" />
         </div>
       </div>
-      <RefundDialog v-if="dialog === 'refund'" :order="data" @close="dialog = undefined" @done="order.reload" />
-      <ChangeDialog v-if="dialog === 'change'" :order="data" @close="dialog = undefined" @done="router.push(`/counter/orders/${$event.order_id}`)" />
+      <RefundDialog v-if="dialog === 'refund'" :order="data" @close="closeAfterSale" />
+      <ChangeDialog v-if="dialog === 'change'" :order="data" @close="closeAfterSale" @done="router.push(`/counter/orders/${$event.order_id}`)" />
     </AsyncContent>
     <FindOrderDialog v-if="dialog === 'find'" @close="dialog = undefined" />
   </ConsolePage>

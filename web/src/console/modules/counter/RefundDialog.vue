@@ -29,7 +29,12 @@ const { confirm, finish, retry, quote, quoted, result, pending, problem, isUncer
 })
 
 const submit = useTemplateRef<ComponentPublicInstance>('submit')
-watch(quote, () => submit.value?.$el.focus(), { flush: 'post', once: true })
+watch(quote, () => isUncertain.value || submit.value?.$el.focus(), { flush: 'post', once: true })
+
+function discard() {
+  finish()
+  emit('close')
+}
 
 function close() {
   if (!result.value) return void (pending.value || emit('close'))
@@ -48,7 +53,7 @@ function close() {
       <UiProblem :problem="quoted.problem" :retry="quoted.reload" />
       <QuoteSummary v-if="quote" :quote="quote" />
       <p class="text-sm text-muted">{{ $t('c.counter.refundWay') }}</p>
-      <RequestProblem :problem="problem" :is-uncertain="isUncertain" @retry="retry" />
+      <RequestProblem :problem="problem" :is-uncertain="isUncertain" @retry="retry" @discard="discard" />
       <div class="flex flex-wrap justify-end gap-2">
         <UiButton @click="close">{{ $t('c.ui.cancel') }}</UiButton>
         <UiButton ref="submit" type="submit" variant="danger" :disabled="!quote" :aria-busy="pending || quoted.pending">{{ $t('c.counter.confirmRefund') }} <KeyHint name="Enter" /></UiButton>

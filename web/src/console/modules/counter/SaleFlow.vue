@@ -3,6 +3,7 @@
 import { ref, useTemplateRef } from 'vue'
 import { useSessionStorage } from '@vueuse/core'
 import type { Order } from '@/api/types'
+import { useSessionStore } from '@/stores/session'
 import { useResource } from '../../composables/useResource'
 import AsyncContent from '../../ui/AsyncContent.vue'
 import PageSection from '../../ui/PageSection.vue'
@@ -11,11 +12,10 @@ import SaleForm from './SaleForm.vue'
 import SaleResult from './SaleResult.vue'
 import TenderForm from './TenderForm.vue'
 import TicketLines from './TicketLines.vue'
-import { counterStorageKey } from './useDurableRequest'
 
 const emit = defineEmits<{ paid: [] }>()
 
-const sale = useSessionStorage<{ orderId?: string; tendered?: number }>(counterStorageKey('order'), {}, { flush: 'sync' })
+const sale = useSessionStorage<{ orderId?: string; tendered?: number }>(`chepiao.counter.order.${useSessionStore().username}`, {}, { flush: 'sync' })
 // A repeated hold reports the order as it was then, so the order is always read.
 const order = useResource(async (signal) => (sale.value.orderId ? counterApi.order(sale.value.orderId, signal) : undefined))
 const form = useTemplateRef('form')

@@ -31,7 +31,7 @@ const root = useTemplateRef('root')
 const picker = useTemplateRef('picker')
 const rows = useTemplateRef('rows')
 
-const hold = useDurableRequest('sale', counterApi.hold)
+const hold = useDurableRequest('sale', counterApi.hold, { isHarmless: true })
 // Most passengers leave from the counter's own station.
 const last = useSessionStorage<{ from?: Station }>('chepiao.counter.last', {}, { flush: 'sync' })
 const blankPassenger = (): NewPassenger => ({ name: '', document_type: defaultDocument(), document_number: '', type: 'adult' })
@@ -113,6 +113,6 @@ defineExpose({ isBusy: computed(() => hold.pending.value || hold.isUncertain.val
       </PageSection>
     </div>
     <UiNotice v-if="tried && !offer && !hold.problem.value" tone="danger">{{ $t('c.counter.chooseTrain') }}</UiNotice>
-    <RequestProblem v-if="!isShownAtField" :problem="hold.problem.value" :is-uncertain="hold.isUncertain.value" @retry="hold.retry" />
+    <RequestProblem v-if="!isShownAtField" :problem="hold.problem.value" :is-uncertain="hold.isUncertain.value" @retry="hold.retry" @discard="hold.finish" />
   </form>
 </template>

@@ -25,6 +25,7 @@ export default {
   phone: 'Phone (optional)',
   hold: 'Hold seats',
   uncertain: 'It may have gone through. Try again: it will not be done twice.',
+  discard: 'Do not retry',
   joinQueue: 'Join the queue in the shop, then come back in this tab',
 
   tickets: 'Tickets',
@@ -121,6 +122,7 @@ export default {
     ledger: 'Ledger',
     inShifts: 'In shifts',
     outside: 'Outside shifts',
+    agencyFares: 'Agency fares',
     agrees: 'Reconciled',
     open: 'Day not closed',
     hasOutside: 'Cash outside shifts',

@@ -1,5 +1,6 @@
 import { Banknote, Store } from 'lucide-vue-next'
 import type { ConsoleModule } from '../../module'
+import { forgetRequestsOnSignOut } from './storedRequests'
 
 export default {
   routes: [
@@ -12,4 +13,5 @@ export default {
     { group: 'sales', path: '/counter', icon: Store, order: 10 },
     { group: 'sales', path: '/shifts', icon: Banknote, order: 40 },
   ],
+  start: forgetRequestsOnSignOut,
 } satisfies ConsoleModule

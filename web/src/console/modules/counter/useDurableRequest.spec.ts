@@ -2,17 +2,21 @@ import { flushPromises } from '@vue/test-utils'
 import { createPinia, setActivePinia } from 'pinia'
 import { beforeEach, expect, it, vi } from 'vitest'
 import { ApiError, networkProblem } from '@/api/problem'
-import { hasOpenRequest, useDurableRequest } from './useDurableRequest'
+import type { Settings } from '@/api/types'
+import { useSessionStore } from '@/stores/session'
+import { useSettingsStore } from '@/stores/settings'
+import { findRequest, forgetRequestsOnSignOut, storeRequest } from './storedRequests'
+import { useDurableRequest } from './useDurableRequest'
 
-const failing = (status: number) => vi.fn<(body: string, key: string) => Promise<string>>().mockRejectedValue(new ApiError({ ...networkProblem, status }))
+const failing = (status: number, code = networkProblem.code) => vi.fn<(body: string, key: string) => Promise<string>>().mockRejectedValue(new ApiError({ ...networkProblem, status, code }))
 
 beforeEach(() => {
   sessionStorage.clear()
   setActivePinia(createPinia())
 })
 
-it.each([0, 503])('repeats the first request after a failure with status %i, whatever is sent next', async (status) => {
-  const call = failing(status)
+it.each<[number, string?]>([[0], [408], [503], [403, 'unexpected_answer']])('repeats the first request after a failure with status %i, whatever is sent next', async (status, code) => {
+  const call = failing(status, code)
   const request = useDurableRequest('sale', call)
   await request.send('first')
   expect(request.isUncertain.value).toBe(true)
@@ -24,7 +28,7 @@ it('starts anew after a refusal', async () => {
   const call = failing(409)
   const request = useDurableRequest('sale', call)
   await request.send('first')
-  expect([request.isUncertain.value, hasOpenRequest('sale')]).toEqual([false, false])
+  expect([request.isUncertain.value, findRequest('sale')]).toEqual([false, undefined])
   await request.send('second')
   expect(call.mock.calls[1]?.[0]).toBe('second')
   expect(call.mock.calls[1]?.[1]).not.toBe(call.mock.calls[0]?.[1])
@@ -39,4 +43,30 @@ it('gets its result again after a reload, until it is finished', async () => {
   expect([after.resumed, after.result.value]).toEqual(['first', before.result.value])
   after.finish()
   expect(useDurableRequest('sale', call).resumed).toBeUndefined()
+})
+
+it('waits for a retry before it repeats an unanswered request, unless that is harmless', async () => {
+  const call = failing(0)
+  await useDurableRequest('refund', call).send('first')
+  expect([useDurableRequest('refund', call).isUncertain.value, call.mock.calls.length]).toEqual([true, 1])
+  useDurableRequest('refund', call, { isHarmless: true })
+  expect(call).toHaveBeenCalledTimes(2)
+})
+
+it('forgets a request that is older than a hold', () => {
+  useSettingsStore().settings = { hold_seconds: 600 } as Settings
+  storeRequest('sale', { key: 'k', body: 'Li Hua', sentAt: Date.now() - 601_000 })
+  expect([findRequest('sale'), sessionStorage.length]).toEqual([undefined, 0])
+})
+
+it('forgets requests when their clerk signs out', async () => {
+  vi.stubGlobal('fetch', async () => new Response(null, { status: 204 }))
+  localStorage.setItem('chepiao.session', JSON.stringify({ username: 'ann', token: 't', expiresAt: '2999-01-01T00:00:00Z' }))
+  storeRequest('sale', { key: 'k', body: 'Li Hua', sentAt: Date.now() })
+  forgetRequestsOnSignOut()
+  expect(findRequest('sale')?.body).toBe('Li Hua')
+  await useSessionStore().signOut()
+  await flushPromises()
+  expect(sessionStorage).toHaveLength(0)
+  vi.unstubAllGlobals()
 })

@@ -1,57 +1,51 @@
 import { computed, shallowRef } from 'vue'
 import { newKey } from '@/api/key'
-import { ApiError } from '@/api/problem'
+import { ApiError, unexpectedProblem } from '@/api/problem'
 import { useAsyncAction } from '@/composables/useAsyncAction'
-import { useSessionStore } from '@/stores/session'
-
-interface Stored<Body> {
-  key: string
-  body: Body
-}
-
-// Keys belong to one account, so another clerk in the same tab must not resume a request.
-export const counterStorageKey = (name: string) => `chepiao.counter.${useSessionStore().username}.${name}`
-
-export const hasOpenRequest = (name: string) => sessionStorage.getItem(counterStorageKey(name)) !== null
+import { findRequest, forgetRequest, storeRequest } from './storedRequests'
 
 // The server has decided against it. After any other failure the request may have taken effect.
 export function isRefusal(error: unknown): boolean {
-  const status = error instanceof ApiError ? error.problem.status : 0
-  return status >= 400 && status < 500 && status !== 401 && status !== 429
+  if (!(error instanceof ApiError) || error.problem.code === unexpectedProblem.code) return false
+  const { status } = error.problem
+  return status >= 400 && status < 500 && ![401, 408, 429].includes(status)
 }
 
 // A request that is stored with its idempotency key before it is sent, and until `finish`. After a lost
-// response or a reload it is sent again unchanged, so it takes effect once and its result is not lost.
-export function useDurableRequest<Body, Result>(name: string, call: (body: Body, key: string) => Promise<Result>) {
-  const storageKey = counterStorageKey(name)
-  const stored = shallowRef<Stored<Body> | undefined>(JSON.parse(sessionStorage.getItem(storageKey) ?? 'null') ?? undefined)
+// response or a reload it can be sent again unchanged, so it takes effect once and its result is not lost.
+// One that was never answered waits for `retry`, unless it `isHarmless`.
+export function useDurableRequest<Body, Result>(name: string, call: (body: Body, key: string) => Promise<Result>, { isHarmless = false } = {}) {
+  const found = findRequest<Body>(name)
+  const stored = shallowRef(found)
   const result = shallowRef<Result>()
-  const found = stored.value
-
-  function finish() {
-    sessionStorage.removeItem(storageKey)
-    stored.value = undefined
-  }
 
   const { run: retry, pending, problem } = useAsyncAction(async () => {
-    if (!stored.value) return
+    const request = stored.value
+    if (!request) return
     try {
-      result.value = await call(stored.value.body, stored.value.key)
+      const answer = await call(request.body, request.key)
+      storeRequest(name, { ...request, isAnswered: true })
+      result.value = answer
     } catch (error) {
       if (isRefusal(error)) finish()
       throw error
     }
   })
 
+  function finish() {
+    forgetRequest(name)
+    stored.value = problem.value = undefined
+  }
+
   function send(body: Body) {
-    stored.value ??= { key: newKey(), body }
-    sessionStorage.setItem(storageKey, JSON.stringify(stored.value))
+    stored.value ??= { key: newKey(), body, sentAt: Date.now() }
+    storeRequest(name, stored.value)
     return retry()
   }
 
   const isResumed = computed(() => found !== undefined && stored.value === found)
-  const isUncertain = computed(() => stored.value !== undefined && problem.value !== undefined)
+  const isUncertain = computed(() => stored.value !== undefined && !pending.value && result.value === undefined)
 
-  if (found) void retry()
+  if (found && (isHarmless || found.isAnswered)) void retry()
   return { send, retry, finish, result, pending, problem, resumed: found?.body, isResumed, isUncertain }
 }

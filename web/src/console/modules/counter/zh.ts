@@ -23,6 +23,7 @@ export default {
   phone: '手机号（选填）',
   hold: '占座',
   uncertain: '无法确定是否已办理成功。请重试，不会重复办理。',
+  discard: '不再重试',
   joinQueue: '到购票网站排队，轮到后在本标签页返回',
 
   tickets: '车票',
@@ -119,6 +120,7 @@ export default {
     ledger: '账簿现金',
     inShifts: '当班期间',
     outside: '未开班时',
+    agencyFares: '代理预付票款',
     agrees: '一致',
     open: '尚未日结',
     hasOutside: '有未开班收支',
