@@ -5,11 +5,13 @@
 #include <span>
 #include <string_view>
 #include <tuple>
+#include <unordered_map>
 #include <unordered_set>
 #include <utility>
 
 #include "catalog/timetable/position.h"
 #include "platform/base/bytes.h"
+#include "platform/db/transaction.h"
 #include "platform/db/values.h"
 #include "platform/text/half_width.h"
 #include "platform/text/text_fold.h"
@@ -23,9 +25,15 @@ constexpr auto kDaySeconds = std::int32_t{86'400};
 constexpr auto kNextDaysMax = 31;
 
 constexpr auto kRecordedDays = R"sql(
-SELECT day, service, day_start, stops, runs_from, runs_to, tickets, waiting_passengers, delay_s,
-       sales_closed, peak_permille, title, calls
-FROM departures LEFT JOIN departure_itineraries USING (itinerary_no) WHERE day BETWEEN ? AND ?
+SELECT day, service, itinerary_no, day_start, stops, runs_from, runs_to, tickets,
+       waiting_passengers, delay_s, sales_closed, peak_permille
+FROM departures WHERE day BETWEEN ? AND ?
+)sql";
+
+// The index spares reading the rows, which hold the whole itinerary.
+constexpr auto kBriefItinerary = R"sql(
+SELECT title, calls FROM departure_itineraries INDEXED BY departure_itineraries_in_brief
+WHERE itinerary_no = ?
 )sql";
 
 // What a departure is filtered and sorted by.
@@ -33,7 +41,7 @@ struct board_candidate {
   departure_id id;
   stop_index stop{};
   instant at{};
-  std::string title{};
+  std::string_view title{};  // valid as long as its search
   std::int64_t sold = 0;
   std::int64_t peak_permille = 0;
   std::int64_t waiting = 0;
@@ -46,6 +54,13 @@ struct board_candidate {
 struct board_call {
   station_id station{};
   std::int32_t departs_s = 0;
+};
+
+// What the departures of one itinerary or service share.
+struct board_route {
+  std::string title;
+  std::vector<board_call> calls;
+  bool matches = false;  // the query's train and stations
 };
 
 std::string number_key(std::string_view text) {
@@ -106,17 +121,19 @@ class board_search {
         query_{query},
         train_{number_key(query.train)},
         first_day_{query.first_day},
-        last_day_{query.last_day} {
+        last_day_{query.last_day},
+        find_route_{db.prepare(kBriefItinerary)},
+        scheduled_routes_(schedule.services.size()) {
     if (!query.stations.empty()) {  // a day more at each end, for stations in other time zones
       first_day_ = first_day_ + -(longest_run_s() / kDaySeconds + 1);
       last_day_ = last_day_ + 1;
     }
   }
 
-  std::vector<board_candidate> run() && {
+  std::vector<board_candidate> run() {
     add_recorded();
     for (auto const& train : schedule_.services) {
-      if (!train.calls.empty()) {
+      if (!query_.state && !train.calls.empty()) {
         add_scheduled(train);
       }
     }
@@ -141,70 +158,62 @@ class board_search {
     fill(rows, first_day_.days, last_day_.days);
     while (rows.step()) {
       auto c = board_candidate{};
+      auto itinerary_no = std::optional<std::int64_t>{};
       auto day_start = instant{};
       auto stops = std::size_t{0};
       auto runs_to = stop_index{};
-      read_row(rows, c.id.day.days, c.id.service, day_start, stops, c.stop, runs_to, c.sold,
-               c.waiting, c.delay_s, c.sales_closed, c.peak_permille, c.title);
+      read_row(rows, c.id.day.days, c.id.service, itinerary_no, day_start, stops, c.stop, runs_to,
+               c.sold, c.waiting, c.delay_s, c.sales_closed, c.peak_permille);
       c.is_cancelled = c.stop == runs_to;
       c.is_shortened = !c.is_cancelled && (c.stop != stop_index{} || position(runs_to) + 1 < stops);
       c.stop = c.is_cancelled ? stop_index{} : c.stop;
-      if (!rows.is_null(12)) {
-        recorded_.insert(c.id);
-        read_calls(rows.blob(12));
-      } else if (auto const* const train = schedule_.find(c.id.service);
-                 train != nullptr && train->calls.size() == stops) {
-        recorded_.insert(c.id);
-        c.title = train_title(train->numbers);
-        take_calls(*train);
-        day_start = day_start_of(*train, c.id.day);
-      } else {
+      if (query_.state && !is_in_state(c, *query_.state)) {
         continue;
       }
-      if (has_number(c.title)) {
-        consider(std::move(c), day_start);
+      auto const* const train = schedule_.find(c.id.service);
+      if (!itinerary_no && (train == nullptr || train->calls.size() != stops)) {
+        continue;
+      }
+      auto const& route = itinerary_no ? recorded_route(*itinerary_no) : scheduled_route(*train);
+      if (train != nullptr && scheduled_route(*train).matches) {
+        recorded_.insert(c.id);
+      }
+      if (route.matches) {
+        auto const start = itinerary_no ? day_start : day_start_of(*train, route, c.id.day);
+        consider(c, route, start);
       }
     }
   }
 
   void add_scheduled(service const& train) {
-    auto const calls_there = [&](call const& each) { return is_wanted(each.at); };
-    if (query_.state ||
-        (!query_.stations.empty() && std::ranges::none_of(train.calls, calls_there))) {
-      return;
-    }
-    auto const title = train_title(train.numbers);
-    if (!has_number(title)) {
-      return;
-    }
-    take_calls(train);
-    for (auto day = first_day_; day <= last_day_; day = day + 1) {
+    auto const& route = scheduled_route(train);
+    for (auto day = first_day_; route.matches && day <= last_day_; day = day + 1) {
       if (auto const id = departure_id{train.id, day};
           schedule_.runs(id) && !recorded_.contains(id)) {
-        consider({.id = id, .title = title}, day_start_of(train, day));
+        consider({.id = id}, route, day_start_of(train, route, day));
       }
     }
   }
 
-  // For the departure whose stops are in calls_.
-  void consider(board_candidate c, instant day_start) {
+  void consider(board_candidate c, board_route const& route, instant day_start) {
     auto const time_at = [&](board_call each) { return day_start + seconds{each.departs_s}; };
     if (!query_.stations.empty()) {
-      auto const there = std::ranges::find_if(calls_, [&](board_call each) {
+      auto const there = std::ranges::find_if(route.calls, [&](board_call each) {
         if (!is_wanted(each.station)) {
           return false;
         }
         auto const date = schedule_.local_date(each.station, time_at(each));
         return query_.first_day <= date && date <= query_.last_day;
       });
-      if (there == calls_.end()) {
+      if (there == route.calls.end()) {
         return;
       }
-      c.stop = stop_index{static_cast<std::uint16_t>(there - calls_.begin())};
+      c.stop = stop_index{static_cast<std::uint16_t>(there - route.calls.begin())};
     }
-    c.at = time_at(calls_.at(position(c.stop)));
-    if ((!query_.state || is_in_state(c, *query_.state)) && !has_left(c)) {
-      found_.push_back(std::move(c));
+    c.at = time_at(route.calls.at(position(c.stop)));
+    c.title = route.title;
+    if (!has_left(c)) {
+      found_.push_back(c);
     }
   }
 
@@ -232,23 +241,44 @@ class board_search {
     return key.starts_with(train_) || key.contains('/' + train_);
   }
 
-  void read_calls(std::span<std::byte const> form) {
-    calls_.clear();
-    for (auto in = byte_reader{form}; !in.at_end();) {
-      calls_.push_back({.station = in.get<station_id>(), .departs_s = in.get<std::int32_t>()});
-    }
+  bool matches(board_route const& route) const {
+    auto const calls_there = [&](board_call each) { return is_wanted(each.station); };
+    return (query_.stations.empty() || std::ranges::any_of(route.calls, calls_there)) &&
+           has_number(route.title);
   }
 
-  void take_calls(service const& train) {
-    calls_.clear();
-    for (auto const& each : train.calls) {
-      calls_.push_back({each.at, each.departs_s != kNoTime ? each.departs_s : each.arrives_s});
+  board_route const& recorded_route(std::int64_t itinerary_no) {
+    auto const [at, is_new] = recorded_routes_.try_emplace(itinerary_no);
+    auto& route = at->second;
+    if (is_new) {
+      auto const reset = reset_after{find_route_};
+      if (fill(find_route_, itinerary_no).step()) {
+        route.title = find_route_.text(0);
+        for (auto in = byte_reader{find_route_.blob(1)}; !in.at_end();) {
+          route.calls.push_back({in.get<station_id>(), in.get<std::int32_t>()});
+        }
+        route.matches = matches(route);
+      }
     }
+    return route;
   }
 
-  // After take_calls.
-  instant day_start_of(service const& train, service_day day) const {
-    return schedule_.departs_at(train, day, stop_index{}) - seconds{calls_.front().departs_s};
+  board_route const& scheduled_route(service const& train) {
+    auto& route = scheduled_routes_.at(position(train.id));
+    if (route.calls.empty()) {
+      route.title = train_title(train.numbers);
+      route.calls.reserve(train.calls.size());
+      for (auto const& each : train.calls) {
+        route.calls.push_back(
+            {each.at, each.departs_s != kNoTime ? each.departs_s : each.arrives_s});
+      }
+      route.matches = matches(route);
+    }
+    return route;
+  }
+
+  instant day_start_of(service const& train, board_route const& route, service_day day) const {
+    return schedule_.departs_at(train, day, stop_index{}) - seconds{route.calls.front().departs_s};
   }
 
   sqlite::connection& db_;
@@ -257,8 +287,10 @@ class board_search {
   std::string train_;
   service_day first_day_;  // the service days to read
   service_day last_day_;
-  std::unordered_set<departure_id> recorded_;
-  std::vector<board_call> calls_;
+  sqlite::statement find_route_;
+  std::vector<board_route> scheduled_routes_;  // by service, each made at its first use
+  std::unordered_map<std::int64_t, board_route> recorded_routes_;
+  std::unordered_set<departure_id> recorded_;  // those that the timetable would add again
   std::vector<board_candidate> found_;
 };
 
@@ -267,7 +299,8 @@ class board_search {
 board_page read_board(sqlite::connection& reporting,
                       timetable const& schedule,
                       board_query const& query) {
-  auto found = board_search{reporting, schedule, query}.run();
+  auto search = board_search{reporting, schedule, query};
+  auto found = search.run();
   auto const first = std::min(query.offset, found.size());
   auto const end = std::min(first + query.limit, found.size());
   std::ranges::partial_sort(found, found.begin() + static_cast<std::ptrdiff_t>(end),

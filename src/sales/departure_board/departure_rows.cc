@@ -23,6 +23,7 @@ CREATE TABLE departure_itineraries (
   form          BLOB    NOT NULL UNIQUE
 ) STRICT;
 CREATE INDEX departure_itineraries_by_length ON departure_itineraries (last_stop_s);
+CREATE INDEX departure_itineraries_in_brief ON departure_itineraries (itinerary_no, title, calls);
 CREATE TABLE departures (
   day           INTEGER NOT NULL,
   service       INTEGER NOT NULL,

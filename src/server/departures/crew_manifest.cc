@@ -159,6 +159,7 @@ result<std::string> manifest_sheet(crew_manifest const& m,
     }
     return true;
   };
+  std::filesystem::create_directories(scratch_folder);
   return sheets::table_bytes(table, format, scratch_folder);
 }
 

@@ -21,7 +21,7 @@ constexpr auto kManifestHeading = 22.0;
 constexpr auto kManifestGap = 4.0;
 constexpr auto kManifestText = text_style{.size = 8};
 constexpr auto kManifestLabel = text_style{.size = 8, .grey = 0.4};
-constexpr auto kSeatsPerRow = std::size_t{14};
+constexpr auto kSeatsPerRow = std::size_t{16};
 
 struct manifest_column {
   char const* name;
@@ -70,11 +70,11 @@ class manifest_pages {
   void coach(std::span<crew_manifest::line const> lines) {
     auto columns = std::vector<manifest_column>{
         {m_.word("席位", "Seat"), 40},        {m_.word("席别", "Class"), 60},
-        {m_.word("上车站", "Boards at"), 82}, {m_.word("下车站", "Leaves at"), 82},
-        {m_.word("订单号", "Reference"), 54}, {m_.word("票种", "Type"), 40},
+        {m_.word("上车站", "Boards at"), 78}, {m_.word("下车站", "Leaves at"), 78},
+        {m_.word("订单号", "Reference"), 64}, {m_.word("票种", "Type"), 40},
         {m_.word("备注", "Remarks"), 62}};
     if (m_.has_names) {
-      columns.insert(columns.begin() + 1, {m_.word("姓名", "Name"), 90});
+      columns.insert(columns.begin() + 1, {m_.word("姓名", "Name"), 116});
       columns.insert(columns.begin() + 2, {m_.word("证件号码", "Document"), 84});
     }
     auto rows = std::vector<manifest_row>{};
@@ -106,15 +106,15 @@ class manifest_pages {
         auto const& line = m_.lines[each];
         return line.coach != head.coach || (head.coach.empty() && line.seat != head.seat);
       });
-      auto const* const name = first == lines.begin() ? label : "";
       if (head.coach.empty()) {
-        rows.push_back({name, "", fmt::format("{} × {}", head.seat, end - first)});
+        rows.push_back({label, "", fmt::format("{} × {}", head.seat, end - first)});
       }
       for (auto at = first; !head.coach.empty() && at != end; ++at) {
         if (static_cast<std::size_t>(at - first) % kSeatsPerRow == 0) {
-          rows.push_back({at == first ? name : "", head.coach, ""});
+          rows.push_back({label, head.coach, m_.lines[*at].seat});
+        } else {
+          rows.back().back() += ",  " + m_.lines[*at].seat;
         }
-        rows.back().back() += m_.lines[*at].seat + "   ";
       }
       first = end;
     }
