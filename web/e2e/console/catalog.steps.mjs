@@ -8,7 +8,7 @@ export async function reviewWorkingDraft({ page, t }) {
 
 // On the review page. `policy` is `move` or `refund`, for tickets that lose their train. Returns the version's number.
 export async function activateReviewedDraft({ page, t, button }, policy) {
-  if (policy) await page.getByRole('radio', { name: t(`c.catalog.activation.policies.${policy}`) }).check()
+  if (policy) await page.locator(`[type=radio][value=${policy}]`).check()
   await button(t('c.catalog.activation.now')).click()
   const link = page.getByRole('link', { name: t('c.catalog.activation.showVersion') })
   return Number((await link.getAttribute('href')).split('/').at(-1))
