@@ -17,16 +17,33 @@ namespace json = boost::json;
 
 constexpr auto kStyle = std::string_view{
     R"(:root { color-scheme: light dark; --line: #8884; --soft: #8882; --brand: #b3261e; }
-body { font: 16px/1.55 system-ui, "Noto Sans CJK SC", sans-serif; margin: 0 auto; max-width: 62rem; padding: 2rem 1.25rem 6rem; }
-h1, h2 { line-height: 1.2; }
-h2 { margin-top: 3rem; border-bottom: 2px solid var(--brand); padding-bottom: .3rem; }
-code { font: .9em ui-monospace, monospace; overflow-wrap: anywhere; }
-article { border: 1px solid var(--line); border-radius: .6rem; margin: 1rem 0; padding: .4rem 1.1rem 1rem; }
-article h3 { font-size: 1rem; }
-.method { background: var(--brand); border-radius: .3rem; color: #fff; margin-right: .5rem; padding: .1rem .5rem; }
-.lock { background: var(--soft); border-radius: .3rem; font-size: .8rem; padding: .1rem .4rem; }
-table { border-collapse: collapse; display: block; overflow-x: auto; width: 100%; }
-td, th { border-bottom: 1px solid var(--line); padding: .3rem .8rem .3rem 0; text-align: left; vertical-align: top; }
+body { font: 16px/1.55 system-ui, "Noto Sans CJK SC", sans-serif; margin: 0 auto; max-width: 75rem; padding-bottom: 6rem; }
+#plain { margin: 0 auto; max-width: 62rem; padding: 2rem 1.25rem 0; }
+#plain :is(h1, h2) { line-height: 1.2; }
+#plain h2 { margin-top: 3rem; border-bottom: 2px solid var(--brand); padding-bottom: .3rem; }
+#plain code { font: .9em ui-monospace, monospace; overflow-wrap: anywhere; }
+#plain article { border: 1px solid var(--line); border-radius: .6rem; margin: 1rem 0; padding: .4rem 1.1rem 1rem; content-visibility: auto; contain-intrinsic-size: auto 20rem; }
+#plain h3 { font-size: 1rem; }
+#plain .method { background: var(--brand); border-radius: .3rem; color: #fff; margin-right: .5rem; padding: .1rem .5rem; }
+#plain .lock { background: var(--soft); border-radius: .3rem; font-size: .8rem; padding: .1rem .4rem; }
+#plain table { border-collapse: collapse; display: block; overflow-x: auto; width: 100%; }
+#plain :is(td, th) { border-bottom: 1px solid var(--line); padding: .3rem .8rem .3rem 0; text-align: left; vertical-align: top; }
+)"};
+
+// The scripts (web/public/reference) replace the plain page, which stays if they do not run.
+constexpr auto kInteractiveHead = std::string_view{
+    R"(<link rel="icon" href="/favicon.svg">
+<link rel="stylesheet" href="/reference/swagger-ui.css">
+<link rel="stylesheet" href="/reference/page.css">
+<script defer src="/reference/swagger-ui-bundle.js"></script>
+<script type="module" src="/reference/start.js"></script>
+)"};
+constexpr auto kInteractiveBody = std::string_view{R"(<header id="tools" hidden>
+<input id="search" type="search" aria-label="Search the API" placeholder="Search by path, method or words">
+<label id="session"><input id="use-session" type="checkbox" checked> Send requests as <b id="username"></b></label>
+<a href="/openapi.json">openapi.json</a> <a href="/console">Console</a>
+</header>
+<main><div id="interactive"></div>
 )"};
 
 std::string_view last_of(std::string_view reference) {
@@ -202,11 +219,12 @@ std::string openapi_page(std::string_view openapi) {
   auto out = fmt::format(
       "<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\"><title>{0} API</title>\n"
       "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
-      "<link rel=\"stylesheet\" href=\"/api/style.css\"></head>\n<body><h1>{0} API "
-      "{1}</h1>\n<p>{2}</p>\n"
+      "<link rel=\"stylesheet\" href=\"/api/style.css\">\n{4}</head>\n<body>{5}"
+      "<div id=\"plain\"><h1>{0} API {1}</h1>\n<p>{2}</p>\n"
       "<p>For programs: <a href=\"/openapi.json\">openapi.json</a> (OpenAPI {3}).</p>\n",
       markup_text(string_at(info, "title")), markup_text(string_at(info, "version")),
-      markup_text(string_at(info, "description")), markup_text(string_at(document, "openapi")));
+      markup_text(string_at(info, "description")), markup_text(string_at(document, "openapi")),
+      kInteractiveHead, kInteractiveBody);
   for (auto const& tag : document.at("tags").as_array()) {
     auto const name = string_at(tag.as_object(), "name");
     out += fmt::format("<h2>{}</h2>\n", markup_text(string_at(tag.as_object(), "description")));
@@ -216,7 +234,7 @@ std::string openapi_page(std::string_view openapi) {
   for (auto const& [name, schema] : document.at("components").at("schemas").as_object()) {
     append_schema(out, name, schema.as_object());
   }
-  out += "</body></html>\n";
+  out += "</div></main></body></html>\n";
   return out;
 }
 

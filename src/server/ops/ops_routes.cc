@@ -43,6 +43,20 @@ http::handler static_document(std::string_view content_type, std::string text) {
   });
 }
 
+// Swagger UI sets style attributes, and has its icons in data: URLs.
+constexpr auto kReferencePolicy =
+    "default-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' data:; "
+    "object-src 'none'; base-uri 'self'; form-action 'self'; frame-ancestors 'none'";
+
+http::handler reference_page() {
+  return synchronous([page = std::make_shared<std::string const>(openapi_page(openapi_text()))](
+                         http::request const& request) {
+    auto response = shared_answer(request, "text/html; charset=utf-8", *page);
+    response.headers.emplace_back("Content-Security-Policy", kReferencePolicy);
+    return response;
+  });
+}
+
 }  // namespace
 
 route_table ops_routes(get_metrics const& metrics) {
@@ -54,10 +68,7 @@ route_table ops_routes(get_metrics const& metrics) {
        "/openapi.json",
        {.access = kPublic},
        static_document("application/json", std::string{openapi_text()})},
-      {"GET",
-       "/api",
-       {.access = kPublic},
-       static_document("text/html; charset=utf-8", openapi_page(openapi_text()))},
+      {"GET", "/api", {.access = kPublic}, reference_page()},
       {"GET",
        "/api/style.css",
        {.access = kPublic},

@@ -45,7 +45,9 @@ TEST(service, explains_its_api_without_scripts) {
   EXPECT_EQ(page.header("content-type"), "text/html; charset=utf-8");
   EXPECT_NE(page.body.find("/api/v1/orders/{id}/refunds"), std::string::npos);
   EXPECT_NE(page.body.find("id=\"NewOrder\""), std::string::npos);
-  EXPECT_EQ(page.body.find("<script"), std::string::npos);
+  EXPECT_EQ(page.body.find("<script>"), std::string::npos);
+  EXPECT_TRUE(
+      page.header("content-security-policy").value_or("").starts_with("default-src 'self';"));
   EXPECT_EQ(page.body.find("style="), std::string::npos);
   EXPECT_EQ(client.get("/api/style.css").header("content-type"), "text/css; charset=utf-8");
 }
