@@ -7,9 +7,11 @@ export const variants = ['en-desktop']
 
 export default async function ({ open, step, server }) {
   const { page, context, api, inspect } = await open({ username: 'staff' })
+  page.setDefaultTimeout(40_000)
   const origins = new Set()
   context.on('request', (request) => /^(data|blob):/.test(request.url()) || origins.add(new URL(request.url()).origin))
-  const search = page.getByRole('searchbox')
+  // Not by role: that would examine every element of the long plain page while the scripts start.
+  const search = page.locator('#search')
   const operations = page.locator('.opblock')
 
   async function execute() {
@@ -56,6 +58,6 @@ export default async function ({ open, step, server }) {
     const plain = (await open({ options: { javaScriptEnabled: false } })).page
     await plain.goto(`${server.url}/api`)
     assert.match(await plain.locator('#getOperatorSettings').textContent(), /\/api\/v1\/admin\/catalog\/settings/)
-    assert(await plain.getByRole('searchbox').isHidden())
+    assert(await plain.locator('#search').isHidden())
   })
 }
