@@ -70,6 +70,10 @@ chepiao_library(sales/reporting
   PUBLIC platform/db platform/journal sales/event
   EXTERNAL SQLite::SQLite3 spdlog::spdlog)
 chepiao_library(sales/dashboard PUBLIC sales/reporting)
+chepiao_library(sales/order_index PUBLIC sales/reporting PRIVATE sales/read_model)
+chepiao_library(sales/departure_board
+  PUBLIC catalog/timetable sales/reporting
+  PRIVATE sales/order_index sales/read_model)
 chepiao_library(sales/verify
   PUBLIC platform/journal
   PRIVATE platform/crypto platform/text sales/event)
@@ -101,10 +105,13 @@ chepiao_library(identity/oidc
 
 chepiao_domain(retail USES identity)
 chepiao_library(retail/back_office PUBLIC platform/db)
+chepiao_library(retail/counter
+  PUBLIC platform/crypto platform/runtime retail/back_office sales/pipeline sales/reporting)
 chepiao_library(retail/documents
   PUBLIC platform/base
   PRIVATE platform/crypto platform/render platform/text
   EXTERNAL OpenSSL::Crypto PkgConfig::pangocairo spdlog::spdlog tomlplusplus::tomlplusplus)
+
 chepiao_library(retail/catalog_versions
   PUBLIC catalog/import retail/documents sales/pipeline
   PRIVATE platform/crypto
@@ -115,12 +122,24 @@ chepiao_library(retail/realtime
   EXTERNAL proto spdlog::spdlog)
 chepiao_library(retail/catalog_drafts
   PUBLIC catalog/bundle_import retail/catalog_versions
-  PRIVATE platform/crypto
+  PRIVATE catalog/export platform/crypto
   EXTERNAL Boost::json spdlog::spdlog tomlplusplus::tomlplusplus)
+chepiao_library(retail/settings
+  PUBLIC retail/back_office retail/catalog_versions
+  PRIVATE retail/catalog_drafts
+  EXTERNAL Boost::json)
 chepiao_library(retail/watch_rules PUBLIC sales/command PRIVATE catalog/timetable)
 chepiao_library(retail/watch
   PUBLIC catalog/routing platform/db retail/watch_rules sales/availability sales/orders
   EXTERNAL proto)
+chepiao_library(retail/order_notes
+  PUBLIC identity/accounts
+  PRIVATE retail/back_office
+  EXTERNAL spdlog::spdlog)
+chepiao_library(retail/reports
+  PUBLIC notify/outbox platform/crypto platform/render retail/back_office retail/documents
+    sales/live_catalog sales/reporting
+  PRIVATE identity/accounts retail/catalog_versions retail/order_notes sales/departure_board)
 chepiao_library(retail/order_notices
   PUBLIC identity/accounts notify/push retail/watch sales/read_model
   EXTERNAL Boost::json)
@@ -159,18 +178,47 @@ chepiao_domain(server USES agency retail)
 chepiao_library(server/common
   PUBLIC catalog/routing identity/accounts platform/http_server retail/documents retail/payment
     retail/waiting_room sales/availability sales/orders
-  PRIVATE identity/abuse platform/render retail/catalog_drafts retail/watch
+  PRIVATE identity/abuse platform/render retail/reports retail/counter retail/order_notes
+    retail/catalog_drafts retail/watch
   EXTERNAL Boost::json)
 chepiao_library(server/middleware PUBLIC identity/abuse identity/audit_log server/common)
 chepiao_library(server/v1
   PUBLIC identity/oidc retail/realtime retail/watch server/middleware
   PRIVATE platform/render retail/order_notices
   EXTERNAL Boost::json)
+chepiao_library(server/departures
+  PUBLIC sales/departure_board server/middleware
+  PRIVATE platform/render server/v1
+  EXTERNAL Boost::json PkgConfig::pangocairo)
+chepiao_library(server/reports
+  PUBLIC server/middleware
+  PRIVATE retail/reports
+  EXTERNAL Boost::json)
+chepiao_library(server/dashboard
+  PUBLIC server/middleware
+  PRIVATE notify/outbox retail/reports sales/dashboard sales/read_model server/departures)
 chepiao_library(server/admin PUBLIC server/v1 EXTERNAL Boost::json)
+chepiao_library(server/customers
+  PUBLIC server/v1
+  PRIVATE platform/render
+  EXTERNAL Boost::json)
+chepiao_library(server/admin_orders
+  PUBLIC retail/order_notices server/v1
+  PRIVATE retail/order_notes sales/order_index
+  EXTERNAL Boost::json)
+chepiao_library(server/counter
+  PUBLIC server/v1
+  PRIVATE retail/counter retail/order_notes server/admin
+  EXTERNAL Boost::json)
 chepiao_library(server/catalog
   PUBLIC retail/catalog_drafts server/middleware
   PRIVATE catalog/export
   EXTERNAL Boost::json)
+chepiao_library(server/pricing PUBLIC server/catalog EXTERNAL Boost::json)
+chepiao_library(server/settings
+  PUBLIC server/middleware
+  PRIVATE retail/settings server/catalog
+  EXTERNAL Boost::json spdlog::spdlog)
 chepiao_library(server/agency
   PUBLIC server/middleware
   PRIVATE agency/nlu agency/reports agency/service
@@ -185,10 +233,12 @@ chepiao_library(server/ops
   EXTERNAL Boost::json prometheus-cpp::core)
 chepiao_library(server/wiring
   PUBLIC identity/abuse identity/oidc retail/back_office retail/catalog_drafts retail/realtime
-    sales/reporting server/common
-  PRIVATE agency/service retail/order_notices server/admin server/agency server/catalog
-    server/compat12306
-    server/ops
+    retail/counter retail/reports sales/reporting server/common
+  PRIVATE agency/service retail/order_notes retail/order_notices sales/order_index
+    server/admin_orders server/admin server/agency server/catalog
+    server/compat12306 server/customers server/pricing server/settings
+    sales/dashboard server/dashboard server/departures server/ops
+    server/counter server/reports
   EXTERNAL Boost::json OpenSSL::Crypto SQLite::SQLite3 spdlog::spdlog)
 
 chepiao_domain(cli USES server)

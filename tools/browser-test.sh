@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# In a real browser against the real program on a free port: the main job (search, hold, pay, ticket, refund), then what
-# staff does with trains and orders, then accounts and their devices, then passengers whose names are scripts.
+# In a real browser against the real program on a free port: the main job (search, hold, pay, ticket, refund), then
+# accounts and their devices, then passengers whose names are scripts. The console's stories are in web/e2e/console.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 program=${CHEPIAO:-build/dev/chepiao}
@@ -19,7 +19,7 @@ done
 export SCREENSHOT_DIR=${SCREENSHOT_DIR:-$PWD/build/screenshots}
 mkdir -p "$SCREENSHOT_DIR"
 status=0 passed=0 failed=0
-for story in journey staff account scripts; do
+for story in journey account scripts; do
   BASE_URL=$url node "web/e2e/$story.mjs" | tee "$data/$story.log" || status=1
   line=$(grep -E '^[0-9]+ passed, [0-9]+ failed' "$data/$story.log" | tail -n 1 || true)
   if [[ $line =~ ^([0-9]+)\ passed,\ ([0-9]+)\ failed ]]; then

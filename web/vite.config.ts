@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import tailwindcss from '@tailwindcss/vite'
 import vue from '@vitejs/plugin-vue'
@@ -17,8 +18,25 @@ const consoleEntry: Plugin = {
   },
 }
 
+// Swagger UI for the API reference is copied as it is, since bundling it would slow the build down.
+const swaggerFiles = ['swagger-ui-bundle.js', 'swagger-ui.css', 'swagger-ui-bundle.js.LICENSE.txt', 'LICENSE', 'NOTICE']
+const swaggerFile = (name: string) => readFileSync(new URL(`node_modules/swagger-ui-dist/${name}`, import.meta.url))
+const apiReference: Plugin = {
+  name: 'api-reference',
+  generateBundle() {
+    for (const name of swaggerFiles) this.emitFile({ type: 'asset', fileName: `reference/${name}`, source: swaggerFile(name) })
+  },
+  configureServer(server) {
+    server.middlewares.use((request, response, next) => {
+      const name = swaggerFiles.find((each) => request.url === `/reference/${each}`)
+      if (name) response.setHeader('content-type', name.endsWith('.css') ? 'text/css' : 'text/javascript').end(swaggerFile(name))
+      else next()
+    })
+  },
+}
+
 export default defineConfig({
-  plugins: [vue(), tailwindcss(), consoleEntry],
+  plugins: [vue(), tailwindcss(), consoleEntry, apiReference],
   resolve: { alias: { '@': fileURLToPath(new URL('./src', import.meta.url)) } },
   define: {
     __VUE_OPTIONS_API__: false,
@@ -35,7 +53,7 @@ export default defineConfig({
     chunkSizeWarningLimit: 800,
     rollupOptions: { input: ['index.html', 'console.html'] },
   },
-  server: { proxy: { '/api': backend } },
+  server: { proxy: { '/openapi.json': backend, '/api': backend } },
   test: {
     environment: 'jsdom',
     projects: [

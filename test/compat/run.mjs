@@ -6,14 +6,16 @@ import { newFolder, removeFolder } from '../drill/server.mjs'
 import * as clients from './checks/clients.mjs'
 import * as customers from './checks/customers.mjs'
 import * as names from './checks/names.mjs'
+import * as orders from './checks/orders.mjs'
 import * as recovery from './checks/recovery.mjs'
+import * as reports from './checks/reports.mjs'
 import * as stores from './checks/stores.mjs'
 import * as usage from './checks/usage.mjs'
 import { Fixture } from './lib/fixture.mjs'
 import { Release } from './lib/release.mjs'
 
 // The clients come first: a server makes terminals wait for ten seconds after it starts.
-const scenarios = [clients, customers, recovery, stores, usage, names].flatMap((module) => Object.entries(module))
+const scenarios = [clients, customers, orders, recovery, reports, stores, usage, names].flatMap((module) => Object.entries(module))
 const concurrency = 4
 const detailLines = 15
 let [passed, failed] = [0, 0]

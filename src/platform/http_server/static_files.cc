@@ -100,10 +100,11 @@ response serve(asset const& file, request const& asked) {
     answer.headers.emplace_back("Vary", "Accept-Encoding");
   }
   if (file.mime.starts_with("text/html")) {
-    // The gate's barcode decoder is WebAssembly.
-    auto const* const scripts =
-        file.path == "/console.html" ? "; script-src 'self' 'wasm-unsafe-eval'" : "";
-    answer.headers.emplace_back("Content-Security-Policy", std::string{kPolicy} + scripts);
+    // The gate's barcode decoder is WebAssembly, and the counter prints a PDF from a frame.
+    auto const* const extra = file.path == "/console.html"
+                                  ? "; script-src 'self' 'wasm-unsafe-eval'; frame-src blob:"
+                                  : "";
+    answer.headers.emplace_back("Content-Security-Policy", std::string{kPolicy} + extra);
   }
   auto const unchanged = has_already(asked, etag);
   answer.headers.emplace_back("ETag", std::move(etag));

@@ -25,7 +25,7 @@ INSERT INTO progress VALUES (1, 0, zeroblob(32), '');
 
 sqlite::connection open_with_tables(std::filesystem::path const& file, std::string const& schema) {
   auto db = open_database(file, durability::in_order, {{1, kProgressTable}});
-  db.execute("PRAGMA cache_size=-32768");
+  db.execute("PRAGMA cache_size=-131072");
   if (db.query_text("SELECT schema FROM progress").empty()) {
     auto work = transaction{db};
     db.execute(schema);

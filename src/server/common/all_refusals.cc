@@ -5,10 +5,14 @@
 
 #include "catalog/fare/refusals.h"
 #include "identity/abuse/refusals.h"
+#include "identity/accounts/customer_refusals.h"
 #include "identity/accounts/refusals.h"
 #include "retail/catalog_drafts/refusals.h"
 #include "retail/catalog_versions/refusals.h"
+#include "retail/counter/refusals.h"
+#include "retail/order_notes/refusals.h"
 #include "retail/payment/refusals.h"
+#include "retail/reports/refusals.h"
 #include "retail/watch/refusals.h"
 #include "sales/command/refusals.h"
 #include "sales/inventory/refusals.h"
@@ -21,8 +25,8 @@ std::span<refusal_id const> all_refusals() {
     using namespace refusal_code;
     auto all = std::vector<refusal_id>{};
     for (auto const table : std::initializer_list<std::span<refusal_row const>>{
-             kCommon, kAccount, kAbuse, kFare, kInventory, kSales, kCatalogVersions, kCatalogDrafts,
-             kPayment, kWatch, kApi}) {
+             kCommon, kAccount, kCustomer, kAbuse, kFare, kInventory, kSales, kCatalogVersions,
+             kCatalogDrafts, kCounter, kOrderNotes, kPayment, kReports, kWatch, kApi}) {
       for (auto const& row : table) {
         all.emplace_back(row);
       }

@@ -4,15 +4,21 @@
 #include <utility>
 #include <vector>
 
+#include "retail/counter/cash_fold.h"
+#include "retail/order_notes/staff_note_keys.h"
+#include "retail/reports/sales_fold.h"
+#include "sales/dashboard/failed_payments.h"
+#include "sales/dashboard/waitlist_demand.h"
+#include "sales/departure_board/departure_fold.h"
+#include "sales/order_index/order_index_fold.h"
 #include "server/wiring/store_copy.h"
 
 namespace chepiao::app {
 namespace {
 
-std::vector<fold_definition> reporting_folds([[maybe_unused]] module_environment const& env,
-                                             [[maybe_unused]] read_model_module& read_model) {
-  auto folds = std::vector<fold_definition>{};
-  return folds;
+std::vector<fold_definition> reporting_folds(live_catalog& catalog) {
+  return {order_index_fold(),    cash_fold_definition(), departure_fold_definition(),
+          waitlist_total_fold(), failed_payments_fold(), reports::sales_fold(catalog)};
 }
 
 std::vector<journal::row> read_rows(pipeline& sales, std::uint64_t after, std::size_t bytes) {
@@ -31,20 +37,24 @@ std::vector<journal::row> read_rows(pipeline& sales, std::uint64_t after, std::s
 back_office_module::back_office_module(module_environment const& env,
                                        journal::log& log,
                                        pipeline& sales,
-                                       read_model_module& read_model)
+                                       identity const& accounts)
     : records{env.config.folder},
-      reporting{env.config.folder, reporting_folds(env, read_model),
+      reporting{env.config.folder, reporting_folds(env.catalog),
                 [&log](std::uint64_t seq) { return log.find(seq); }},
+      note_cipher{staff_note_keys(accounts), env.random},
+      counter{records, note_cipher, reporting, sales},
       folder_{env.config.folder},
       sales_{sales} {}
 
 void back_office_module::start() {
+  counter.shifts.limit_to(sales_.figures().durable_seq);
   reporting.start({.end = [this] { return sales_.figures().durable_seq; },
                    .read = [this](std::uint64_t after,
                                   std::size_t bytes) { return read_rows(sales_, after, bytes); }});
 }
 
 void back_office_module::stop() {
+  counter.pool.stop();
   reporting.stop();
   lookups.stop();
   reports.stop();

@@ -4,23 +4,30 @@
 
 #include "platform/runtime/worker_pool.h"
 #include "retail/back_office/back_office_db.h"
+#include "retail/counter/counter_services.h"
 #include "sales/reporting/reporting_store.h"
 #include "server/wiring/sales_modules.h"
 #include "server/wiring/server_module.h"
 
+namespace chepiao {
+class identity;
+}
+
 namespace chepiao::app {
 
-// The stores behind the operator console. Threads: the reporting store's, and two pools.
+// The stores behind the operator console. Threads: the reporting store's, and three pools.
 class back_office_module final : public server_module {
  public:
-  back_office_module(module_environment const&, journal::log&, pipeline&, read_model_module&);
+  back_office_module(module_environment const&, journal::log&, pipeline&, identity const&);
   void start() override;
   void stop() override;
   void backup(std::filesystem::path const&) override;
 
   back_office_db records;
   reporting_store reporting;
-  // For searches, lists and the counter, where a person waits.
+  cipher const note_cipher;
+  counter_services counter;
+  // For searches and lists, where a person waits.
   api::worker_pool lookups{{.threads = 2, .queue_max = 128, .name = "console"}};
   // For reports and exports, which must not take a core from sales.
   api::worker_pool reports{{.threads = 1, .queue_max = 32, .name = "reports", .niceness = 15}};

@@ -91,30 +91,30 @@ std::vector<job> daily_jobs(daily_work with) {
   auto out = std::vector<job>{};
   out.push_back({.name = "new-day",
                  .text_zh = "检查新起售日期的车次",
-                 .text_en = "Looks through the departures of the day that goes on sale",
+                 .text_en = "Checks the departures of the day that goes on sale",
                  .at = std::chrono::minutes{5},
                  .work = logged("new-day", [with] { return look_at_new_day(with); })});
   out.push_back({.name = "checkpoint",
-                 .text_zh = "签署操作日志的校验点",
-                 .text_en = "Signs where the logbook ends",
+                 .text_zh = "生成操作日志的校验点",
+                 .text_en = "Creates a checkpoint of the audit log",
                  .at = std::chrono::hours{1},
                  .work = logged("checkpoint", with.checkpoint)});
   out.push_back({.name = "agencies",
                  .text_zh = "清理代理商的过期数据",
-                 .text_en = "Clears away what agencies need no longer",
+                 .text_en = "Deletes expired agency data",
                  .at = std::chrono::hours{2},
                  .work = logged("agencies", with.tidy_agencies)});
   if (with.check_bills) {
     out.push_back({.name = "payments",
                    .text_zh = "与支付机构对账",
-                   .text_en = "Compares our books with the payment providers' bills",
+                   .text_en = "Reconciles the ledger with the payment providers' bills",
                    .at = std::chrono::hours{14},  // the bills are ready by noon
                    .work = logged("payments", with.check_bills)});
   }
   if (with.backups) {
     out.push_back({.name = "backup",
                    .text_zh = "备份数据",
-                   .text_en = "Makes a backup of everything, checked",
+                   .text_en = "Makes and verifies a backup",
                    .at = std::chrono::hours{3},
                    .work = logged("backup", [with] { return make_backup(with); })});
   }
@@ -123,6 +123,11 @@ std::vector<job> daily_jobs(daily_work with) {
                  .text_en = "Updates the demand forecasts for bid prices",
                  .at = std::chrono::hours{4},
                  .work = logged("forecasts", with.refresh_forecasts)});
+  out.push_back({.name = "reports",
+                 .text_zh = "发送定时报表",
+                 .text_en = "Mails the scheduled reports",
+                 .at = std::chrono::hours{6},
+                 .work = logged("reports", with.mail_reports)});
   return out;
 }
 

@@ -4,6 +4,7 @@
 #include <iterator>
 #include <utility>
 
+#include "retail/order_notes/order_notes.h"
 #include "server/admin/access_routes.h"
 #include "server/admin/departure_routes.h"
 #include "server/admin/failure_routes.h"
@@ -11,12 +12,22 @@
 #include "server/admin/operations_routes.h"
 #include "server/admin/order_routes.h"
 #include "server/admin/sales.h"
+#include "server/admin_orders/order_console_routes.h"
+#include "server/agency/farewell.h"
 #include "server/agency/routes.h"
 #include "server/catalog/draft_routes.h"
 #include "server/catalog/export_routes.h"
 #include "server/catalog/version_routes.h"
+#include "server/counter/counter_routes.h"
+#include "server/customers/customer_routes.h"
+#include "server/customers/setup_routes.h"
+#include "server/dashboard/dashboard_routes.h"
+#include "server/departures/board_routes.h"
 #include "server/middleware/middleware_chain.h"
 #include "server/ops/ops_endpoints.h"
+#include "server/pricing/pricing_routes.h"
+#include "server/reports/report_routes.h"
+#include "server/settings/settings_routes.h"
 #include "server/v1/account_routes.h"
 #include "server/v1/after_sale_routes.h"
 #include "server/v1/document_routes.h"
@@ -30,6 +41,7 @@
 #include "server/v1/search_routes.h"
 #include "server/v1/session_routes.h"
 #include "server/v1/watch_jobs.h"
+#include "server/wiring/catalogue.h"
 #include "server/wiring/server.h"
 
 namespace chepiao::app {
@@ -52,6 +64,28 @@ v1::past_orders order_history(server& s, api::worker_pool& pool) {
   return {s.sales.writer, s.read_model.projection, *s.read_model.orders, pool};
 }
 
+v1::get_personal_data personal_data_export(server& s, catalog_resources const& version) {
+  return {s.accounts.service, order_history(s, s.handlers.resources().readers),
+          order_renderer(s, version).text, s.watch.scheduler};
+}
+
+v1::erase_account account_erasure(server& s, catalog_resources const& version) {
+  auto const erase_notes = [&s](account_id who) {
+    order_notes{s.back_office.records, s.accounts.service, s.env.random}.erase_customer(who);
+  };
+  auto const erase_agency_data = [all = s.agencies.state()](account_id who, api::reply_to reply) {
+    return all != nullptr ? api::cloud::with_farewell(*all, who, std::move(reply))
+                          : std::move(reply);
+  };
+  return {.schedule = version.catalog->schedule(),
+          .people = s.accounts.service,
+          .past = order_history(s, s.handlers.resources().readers),
+          .time = s.env.time,
+          .letters = s.notify.mail(),
+          .watch = s.watch.scheduler,
+          .hooks = {.before = erase_notes, .around = erase_agency_data}};
+}
+
 void add_v1_rows(route_table& table, server& s, catalog_resources& version) {
   auto const& schedule = version.catalog->schedule();
   auto& accounts = s.accounts.service;
@@ -67,9 +101,6 @@ void add_v1_rows(route_table& table, server& s, catalog_resources& version) {
   auto const admission = api::doorkeeper{schedule, rooms, shared.admissions, s.env.time};
   auto const documents = api::ticket_papers{schedule, accounts, shared.ticket_signer,
                                             shared.rail_signer, version.facts.operator_name};
-  auto const around_erasure = [agencies = s.agencies.state()](http::handler erase) {
-    return agencies != nullptr ? api::with_agency_erasure(std::move(erase), *agencies) : erase;
-  };
 
   append(table, v1::metadata_routes({.schedule = schedule,
                                      .prices = prices,
@@ -99,15 +130,10 @@ void add_v1_rows(route_table& table, server& s, catalog_resources& version) {
                                     .provider = s.sign_in.provider(),
                                     .readers = shared.readers}));
   append(table, v1::channel_routes(accounts, s.notify.channels(), shared.readers));
-  append(table, v1::personal_data_routes({.schedule = schedule,
-                                          .accounts = accounts,
-                                          .watch = s.watch.scheduler,
-                                          .mail = s.notify.mail(),
-                                          .renderer = renderer,
-                                          .history = history,
-                                          .around_erasure = around_erasure,
-                                          .readers = shared.readers,
-                                          .time = s.env.time}));
+  append(table, v1::personal_data_routes({.accounts = accounts,
+                                          .data_export = personal_data_export(s, version),
+                                          .erasure = account_erasure(s, version),
+                                          .readers = shared.readers}));
   append(table, v1::account_routes(version.facts.operator_name, accounts, shared.readers));
   append(table, v1::waiting_room_routes({.schedule = schedule,
                                          .accounts = accounts,
@@ -180,6 +206,17 @@ void add_admin_rows(route_table& table, server& s, catalog_resources& version) {
                                          .history = history,
                                          .readers = shared.readers}));
   append(table, admin::order_routes(accounts, sales, renderer, history));
+  append(table, admin::order_console_routes(
+                    {.text = renderer.text,
+                     .documents = {schedule, accounts, shared.ticket_signer, shared.rail_signer,
+                                   version.facts.operator_name},
+                     .history = order_history(s, s.back_office.lookups),
+                     .reporting = s.back_office.reporting,
+                     .records = s.back_office.records,
+                     .mail = s.notify.mail(),
+                     .recipients = std::bind_front(&notify_module::recipients, &s.notify),
+                     .time = s.env.time,
+                     .random = s.env.random}));
   append(table, admin::finance_routes({.schedule = schedule,
                                        .accounts = accounts,
                                        .sales = sales,
@@ -196,6 +233,49 @@ void add_admin_rows(route_table& table, server& s, catalog_resources& version) {
                                           .wake_jobs = [&jobs = s.jobs] { jobs.wake(); },
                                           .readers = shared.readers,
                                           .time = s.env.time}));
+  append(table, admin::customer_routes({.schedule = schedule,
+                                        .accounts = accounts,
+                                        .data_export = personal_data_export(s, version),
+                                        .erasure = account_erasure(s, version),
+                                        .lookups = s.back_office.lookups,
+                                        .exports = s.back_office.reports,
+                                        .scratch_folder = s.env.config.folder / kScratchFolder}));
+  append(table, api::counter::counter_routes(
+                    {.schedule = schedule,
+                     .limits = version.catalog->limits,
+                     .accounts = accounts,
+                     .sales = sales,
+                     .services = s.back_office.counter,
+                     .admission = {schedule, rooms, shared.admissions, s.env.time},
+                     .renderer = renderer.text,
+                     .documents = {schedule, accounts, shared.ticket_signer, shared.rail_signer,
+                                   version.facts.operator_name},
+                     .history = history,
+                     .printers = shared.printers,
+                     .time = s.env.time,
+                     .random = s.env.random}));
+  append(table, admin::board_routes({.schedule = schedule,
+                                     .quotas = version.catalog->quotas.get(),
+                                     .accounts = accounts,
+                                     .reporting = s.back_office.reporting,
+                                     .lookups = s.back_office.lookups,
+                                     .printers = s.back_office.reports,
+                                     .time = s.env.time,
+                                     .scratch_folder = s.env.config.folder / kScratchFolder},
+                                    history));
+  append(table, admin::dashboard_routes({.catalog = *version.catalog,
+                                         .accounts = accounts,
+                                         .audit_log = s.accounts.audit_log,
+                                         .sales = sales,
+                                         .projection = s.read_model.projection,
+                                         .reporting = s.back_office.reporting,
+                                         .payments = s.payments.counter,
+                                         .mail = s.notify.mail(),
+                                         .failures = s.failures,
+                                         .jobs = s.jobs.board(),
+                                         .data_folder = s.config.folder,
+                                         .pool = s.back_office.lookups,
+                                         .time = s.env.time}));
   append(table, admin::failure_routes(schedule, s.failures));
   append(table, admin::access_routes(schedule, accounts, shared.readers));
   append(table, admin::sale_routes(schedule, sales, rooms, s.env.time));
@@ -218,13 +298,21 @@ route_table lasting_rows(server& s) {
     append(table, api::agency_routes(*agencies));
     append(table, api::signed_agency_routes(*agencies));
   }
+  append(table, admin::setup_routes(
+                    {s.accounts.service, s.accounts.audit_log, shared.audit_writer, s.env.time}));
   append(table, admin::draft_routes(s.drafts.service, s.accounts.service));
+  append(table, admin::pricing_routes(s.drafts.service, s.env.time));
+  append(table, admin::settings_routes({s.drafts.service, s.catalog, s.back_office.records,
+                                        s.accounts.service, s.env.time}));
+  append(table, admin::report_routes(
+                    {s.reports, s.catalog, s.accounts.service, s.env.time, s.back_office.reports}));
   append(table, admin::version_routes(s.catalogs.service, s.accounts.service, s.env.time));
   append(table, admin::export_routes(s.catalogs.service, s.catalog, s.env.config.site, s.env.time));
   append(table, api::ops::ops_routes({s.sales.writer, s.read_model.projection, s.accounts.service,
                                       s.metrics, shared.readers, s.env.time, shared.shedder,
                                       s.waiting_rooms.rooms(), shared.http_figures, s.notify.mail(),
-                                      s.agencies.state(), s.failures, s.catalog}));
+                                      s.agencies.state(), s.failures, s.catalog,
+                                      s.back_office.reporting}));
   return table;
 }
 

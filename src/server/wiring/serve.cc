@@ -5,6 +5,7 @@
 #include <spdlog/sinks/stdout_sinks.h>
 #include <spdlog/spdlog.h>
 
+#include "identity/accounts/first_administrator.h"
 #include "platform/crypto/hash.h"
 #include "platform/http_server/server.h"
 #include "platform/http_server/static_files.h"
@@ -82,7 +83,8 @@ struct other_servers {
 void say_welcome(serve_arguments const& arguments,
                  std::string const& address,
                  other_servers const& others,
-                 api::public_facts const& facts) {
+                 api::public_facts const& facts,
+                 std::string const& setup_link) {
   fmt::print("chepiao {} sells \"{}\" from {}\n\n  open   {}\n  API    {}/api\n", CHEPIAO_VERSION,
              facts.operator_name, arguments.data.string(), address, address);
   if (others.wire) {
@@ -95,6 +97,11 @@ void say_welcome(serve_arguments const& arguments,
   }
   for (auto const& account : facts.demo_accounts) {
     fmt::print("  sign in as {} with {}\n", account.username, account.password);
+  }
+  // The link is a secret, so it does not go through the logger.
+  if (!setup_link.empty()) {
+    fmt::print("\nThere is no administrator yet. Set up with this one-time link:\n\n  {}\n",
+               setup_link);
   }
   fmt::print("\nCtrl-C stops it.\n");
   std::fflush(stdout);
@@ -112,7 +119,7 @@ int serve(serve_arguments const& arguments) {
   if (config.catalog->version == catalog_version{}) {
     spdlog::warn(
         "there is nothing to sell in {0} yet; import a timetable (chepiao import native demo "
-        "--data {0}), or build one in a draft",
+        "--data {0}), or build one in the console",
         arguments.data.string());
   }
   prepare_stores(folder.path(), manifest);
@@ -134,7 +141,9 @@ int serve(serve_arguments const& arguments) {
   {
     auto const control =
         control_server{folder.path(), [&](std::string const& line) { return obey(backend, line); }};
-    say_welcome(arguments, address_of(options, listener.port()), others, backend.config.facts);
+    auto const token = backend.accounts.service.first_run().issue_token();
+    say_welcome(arguments, address_of(options, listener.port()), others, backend.config.facts,
+                token ? fmt::format("{}/console/setup#token={}", site, *token) : "");
     spdlog::info("stopping on signal {}", signals.wait());
   }
   others.stop();

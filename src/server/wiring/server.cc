@@ -10,6 +10,7 @@
 
 #include "platform/journal/backup.h"
 #include "platform/journal/sqlite_log.h"
+#include "server/wiring/catalogue.h"
 #include "server/wiring/daily_jobs.h"
 #include "server/wiring/forecast_job.h"
 #include "server/wiring/store_check.h"
@@ -64,7 +65,15 @@ server::server(server_config settings, server_overrides overrides)
              override_or(overrides_.external_calls, external_client.dialer)},
       sales{env, journal_},
       read_model{env, journal_.end().seq},
-      back_office{env, journal_, sales.writer, read_model},
+      back_office{env, journal_, sales.writer, accounts.service},
+      reports{back_office.reporting,
+              back_office.records,
+              accounts.service,
+              catalog,
+              notify.mail(),
+              env.time,
+              env.random,
+              config.folder / kScratchFolder},
       catalogs{env, sales.writer},
       drafts{env, catalogs.service},
       abuse{env, accounts.service, sales.writer},
@@ -188,6 +197,7 @@ std::vector<job> server::list_daily_jobs() {
              return refresh_forecasts(catalogs.service, *catalog.current(), config.folder,
                                       env.time.now());
            },
+       .mail_reports = [this] { return reports.mailer.send_due(); },
        .check_bills = payments.bill_checker(*read_model.orders)});
 }
 

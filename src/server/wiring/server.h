@@ -7,6 +7,7 @@
 #include "platform/base/io.h"
 #include "platform/base/rng.h"
 #include "platform/base/steady_wall_clock.h"
+#include "retail/reports/report_service.h"
 #include "server/middleware/request_metrics.h"
 #include "server/wiring/agency_module.h"
 #include "server/wiring/api_module.h"
@@ -74,6 +75,7 @@ class server {
   sales_module sales;
   read_model_module read_model;
   back_office_module back_office;
+  reports::report_service reports;
   catalog_module catalogs;
   drafts_module drafts;
   abuse_module abuse;

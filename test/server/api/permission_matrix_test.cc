@@ -45,8 +45,9 @@ answer answer_in(http_response const& r) {
   if (r.status == 403) return answer::not_allowed;
   constexpr auto kNotThere = std::to_array<std::string_view>(
       {"unknown_order", "unknown_departure", "unknown_job", "unknown_role", "unknown_session",
-       "unknown_sign_in", "unknown_message", "unknown_sale", "unknown_payment", "unknown_payout",
-       "unknown_account", "unknown_client", "unknown_draft", "not_found"});
+       "unknown_shift", "unknown_sign_in", "unknown_message", "unknown_sale", "unknown_payment",
+       "unknown_payout", "unknown_account", "unknown_client", "unknown_draft",
+       "unknown_report_schedule", "not_found"});
   if (std::ranges::find(kNotThere, code) != kNotThere.end()) {
     return answer::not_there;
   }
@@ -208,11 +209,21 @@ std::vector<object> objects_of(row const& r, everybody_and_everything const& all
   if (r.pattern.find("/payouts/{id}") != std::string_view::npos) {
     return {{"a payout that is not there", "0123456789abcdef0123456789abcdef-1", ""}};
   }
+  if (r.pattern.contains("/customers/{id}")) {
+    return {{"a customer who is not there", "0123456789abcdef", ""}};
+  }
   if (r.pattern.find("/balances/{name}") != std::string_view::npos) {
     return {{"an account", "owner", "anybody"}, {"an account that is not there", "nothing", ""}};
   }
   if (r.pattern.find("/payment-notices/{name}") != std::string_view::npos) {
     return {{"a provider that is not in use", "alipay", ""}};
+  }
+  if (r.pattern.contains("/shifts/{id}")) {
+    return {{"a shift that is not there", "4711", ""}, {"no shift", "1%20or%201", ""}};
+  }
+  if (r.pattern.contains("/report-schedules/{id}")) {
+    return r.method == "PUT" ? std::vector<object>{{"a schedule", "morning", "anybody"}}
+                             : std::vector<object>{{"a schedule that is not there", "nothing", ""}};
   }
   if (r.pattern.contains("/drafts/{draft}")) {
     return {{"a draft that is not there", "", ""}};

@@ -21,9 +21,10 @@ export default async function ({ open, step, t, device, server }) {
     assert(paths.length >= 20, `only ${paths}`)
   })
 
-  for (const path of paths) {
+  // The gate must open without a network, so it loads nothing. Its own story covers its states.
+  for (const path of paths.filter((each) => each !== '/console/gate')) {
     await step(`${path} loads, fails, recovers and passes axe`, async () => {
-      await followSidebar(staff, path === '/console/jobs' ? '/console/roles' : '/console/jobs')
+      await followSidebar(staff, path === '/console/jobs' ? '/console/audit-log' : '/console/jobs')
       await staff.loaded()
       let fail
       const failure = new Promise((resolve) => (fail = resolve))

@@ -953,6 +953,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/admin/cash-reconciliation": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Reconcile the ledger's cash with the shifts, by day
+         * @description Covers at most 366 days.
+         */
+        get: operations["getCashReconciliation"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/admin/catalog/drafts": {
         parameters: {
             query?: never;
@@ -1127,7 +1147,11 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        get?: never;
+        /**
+         * Get the full import report of a draft
+         * @description Imports the feed again, and lists up to 10,000 findings of each kind.
+         */
+        get: operations["getDraftFeedReport"];
         /**
          * Upload a feed into a draft
          * @description A zip archive of at most 64 MiB. It is imported in the background: the draft shows `progress`, and then `feed.report` or `failure`. `If-Match` is needed to replace a feed.
@@ -1471,6 +1495,364 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/admin/counter/orders": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Hold seats for a walk-in
+         * @description The order belongs to a new guest account and has the sales channel `counter`. Take the money with `POST /api/v1/admin/orders/{id}/payments`. During a sale with a waiting room the caller needs an admission of their own.
+         */
+        post: operations["createCounterOrder"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/counter/orders/{id}/cancel": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Cancel an unpaid counter sale or change
+         * @description Any other order is refused as `not_counter_order`. Refused for the caller's own order: `own_order`.
+         */
+        post: operations["cancelCounterOrder"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/counter/orders/{id}/cash": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the cash taken, paid out and due for an order */
+        get: operations["getOrderCash"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/counter/orders/{id}/change-quotes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Quote a change of any order
+         * @description The quote is valid only for the caller. Refused for the caller's own order: `own_order`.
+         */
+        post: operations["quoteAnyChange"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/counter/orders/{id}/changes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Change tickets of any order
+         * @description If the change costs more, the new order is RESERVED until its `due` is paid, and the old tickets stay valid until then. Cash that is due back is paid out in the same step; other payments go back the way they came. After `cash_not_up_to_date` the tickets may already be gone: repeat the request with the same key to get the amount. Refused for the caller's own order: `own_order`.
+         */
+        post: operations["changeAnyOrder"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/counter/orders/{id}/payouts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Pay out the cash that is due back for an order
+         * @description Settles every payout of a cash payment for this order and for those that it replaces. Each is paid once: the same key gets the same amount again, and another key gets 0. Refused for the caller's own order: `own_order`.
+         */
+        post: operations["payOutCash"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/counter/orders/{id}/refund-quotes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Quote a refund of any order
+         * @description The quote is valid only for the caller. Refused for the caller's own order: `own_order`.
+         */
+        post: operations["quoteAnyRefund"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/counter/orders/{id}/refunds": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Refund tickets of any order, with the fee of its rules
+         * @description Cash that is due back is paid out in the same step; other payments go back the way they came. After `cash_not_up_to_date` the tickets may already be gone: repeat the request with the same key to get the amount. Refused for the caller's own order: `own_order`.
+         */
+        post: operations["refundAnyOrder"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/counter/orders/{id}/tickets.pdf": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Print the tickets and cash receipt of any order
+         * @description An order with neither a usable ticket nor cash is refused as `unknown_ticket`.
+         */
+        get: operations["printTickets"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/counter/shifts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the caller's cash shifts */
+        get: operations["listOwnShifts"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/customer-export": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Export the customer list
+         * @description Refused with `invalid_field` (`from`) beyond 1,000,000 rows or 64 MB; export shorter periods then.
+         */
+        get: operations["exportCustomers"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/customer-searches": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Search for customers
+         * @description Finds a whole name, document number, email, phone, username or account id. The audit log records whose rows were shown, but not the text.
+         */
+        post: operations["searchCustomers"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/customers": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List customers
+         * @description Registered accounts, staff included, and walk-in guests. The audit log records whose rows were shown.
+         */
+        get: operations["listCustomers"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/customers/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * View a customer
+         * @description The access is logged.
+         */
+        get: operations["getCustomer"];
+        put?: never;
+        post?: never;
+        /**
+         * Erase a customer
+         * @description Erases the account, its contact details, travellers, watch jobs and order notes. Orders and invoices stay. Refused while an order is open (`journeys_ahead`) and for staff and API clients (`account_has_role`). Refused for one's own account (`own_account`), the last administrator (`last_administrator`) and an account with permissions that the caller lacks (`more_privileged_account`).
+         */
+        delete: operations["eraseCustomer"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/customers/{id}/data": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Export one customer's data
+         * @description The file that the customer gets from `/api/v1/me/data`. The access is logged.
+         */
+        get: operations["exportCustomerData"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/customers/{id}/status": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Disable or enable a customer
+         * @description Disabling ends the account's sessions, refuses sign-in with `account_disabled`, pauses its watch jobs and stops its API keys. Its tickets stay valid. Refused for one's own account (`own_account`), the last administrator (`last_administrator`) and an account with permissions that the caller lacks (`more_privileged_account`).
+         */
+        put: operations["setCustomerStatus"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/dashboard": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Today's sales, the next departures, failures and system health
+         * @description Each part is present only if the caller may see the list behind it. It is meant to be polled: the audit log gets one entry an hour for each caller and address.
+         */
+        get: operations["getDashboard"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/departures": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List departures with their state and load
+         * @description Past days are included. A departure that was sold or changed is shown as it was recorded, even if the catalog no longer has it. All others come from the timetable in force.
+         */
+        get: operations["listDepartures"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/admin/departures/{id}": {
         parameters: {
             query?: never;
@@ -1548,6 +1930,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/admin/departures/{id}/chart": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get who sits where on a departure
+         * @description Seats, tickets, blocks, quotas and waitlist of an open or past departure. It holds no personal data.
+         */
+        get: operations["getDepartureChart"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/admin/departures/{id}/close": {
         parameters: {
             query?: never;
@@ -1588,6 +1990,46 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/admin/departures/{id}/impact": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Count the passengers that a change would affect
+         * @description Without parameters the change is a cancellation. With `formation` the counts are lower bounds. Nothing is changed.
+         */
+        get: operations["getDepartureImpact"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/departures/{id}/manifest": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Download the crew manifest of a departure
+         * @description Sold tickets by coach and seat. The PDF also lists who boards and leaves at each stop. The access is written to the audit log.
+         */
+        get: operations["getManifest"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/admin/departures/{id}/open": {
         parameters: {
             query?: never;
@@ -1602,6 +2044,26 @@ export interface paths {
          * @description The waitlist is served first.
          */
         post: operations["openRunSales"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/departures/{id}/passengers": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the names of a departure's passengers
+         * @description The access is written to the audit log.
+         */
+        get: operations["getDeparturePassengers"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -1682,6 +2144,23 @@ export interface paths {
          * @description The same for who wanted to go further.
          */
         post: operations["shortenRun"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/failed-payments": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Payments that ended without money, and those without a result */
+        get: operations["listFailedPayments"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -1908,6 +2387,46 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/admin/order-searches": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Search orders
+         * @description Finds orders by reference, order id, ticket number, payment id, barcode, passenger name, document number, email, phone or username. Only whole values match. It is a POST so that the text stays out of URLs. The audit log records the references that were found, and never the text.
+         */
+        post: operations["searchOrders"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/orders": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List all orders
+         * @description The filters combine. The audit log records the references that were shown.
+         */
+        get: operations["listAnyOrders"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/admin/orders/{id}": {
         parameters: {
             query?: never;
@@ -1915,11 +2434,78 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** An order, whosever it is */
+        /**
+         * An order, whosever it is
+         * @description Passenger names are masked. The access is audited.
+         */
         get: operations["getAnyOrder"];
         put?: never;
         post?: never;
         delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/orders/{id}/confirmations": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Resend the confirmation email
+         * @description Sends it to the customer's confirmed address, with the valid tickets attached as a PDF. At most five times in 24 hours for one order. Refusals: `no_valid_tickets`, `email_not_configured`, `no_email_address`, `too_many_resends`.
+         */
+        post: operations["resendConfirmation"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/orders/{id}/notes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the notes on an order
+         * @description Notes are encrypted, and are deleted when the customer is erased. The access is audited.
+         */
+        get: operations["listOrderNotes"];
+        put?: never;
+        /**
+         * Add a note to an order
+         * @description An order has at most 200 notes. The text is not written to the audit log.
+         */
+        post: operations["addOrderNote"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/orders/{id}/notes/{n}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /**
+         * Delete a note on an order
+         * @description The note cannot be restored.
+         */
+        delete: operations["deleteOrderNote"];
         options?: never;
         head?: never;
         patch?: never;
@@ -1982,6 +2568,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/admin/orders/{id}/timeline": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the timeline of an order
+         * @description What happened to the order, oldest first, with its channel and customer. Of a very long timeline, the last 500 entries. The access is audited.
+         */
+        get: operations["getOrderTimeline"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/admin/payouts": {
         parameters: {
             query?: never;
@@ -2033,6 +2639,227 @@ export interface paths {
          * @description It is not sent any more. Asked again nothing happens.
          */
         post: operations["settlePayout"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/report-schedules": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the reports that are mailed regularly
+         * @description There are at most 100, so the list has no pages.
+         */
+        get: operations["listReportSchedules"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/report-schedules/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Create or replace a report schedule
+         * @description The caller becomes its owner, and must be allowed to read the report. The first email covers the current period, and is sent after it has ended.
+         */
+        put: operations["putReportSchedule"];
+        post?: never;
+        /** Delete a report schedule */
+        delete: operations["deleteReportSchedule"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/report-schedules/{id}/send": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Mail the last ended period now
+         * @description The regular emails are not affected. The caller must be allowed to read the report. A repeat of the schedule's latest request, by its Idempotency-Key, sends nothing.
+         */
+        post: operations["sendScheduledReport"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/reports/channels": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Report sales by channel or payment method
+         * @description `totals` has tickets, revenue, orders, gross, refunded and fees. Each request is written to the audit log.
+         */
+        get: operations["getChannelsReport"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/reports/origin-destination": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Report sales by pair of stations
+         * @description `totals` has tickets, refunded_tickets and revenue. Each leg of a journey with changes counts for its own pair. Each request is written to the audit log.
+         */
+        get: operations["getOriginDestinationReport"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/reports/refunds": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Report refunds and changes
+         * @description `totals` has refunded_tickets, refunded, refund_fees, changed_tickets, change_fees, reversals and late_payments. Each request is written to the audit log.
+         */
+        get: operations["getRefundsReport"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/reports/revenue": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Report revenue and fees as the ledger books them
+         * @description `totals` has gross, change_difference, refunded, refund_fees, revenue, change_fees, fees, income and reversals. Each request is written to the audit log.
+         */
+        get: operations["getRevenueReport"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/reports/sales": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Report tickets and revenue by day of sale
+         * @description `totals` has tickets, revenue, orders, sold_tickets, refunded_tickets, changed_tickets, gross, refunded and fees. `by=train` takes no channel, method or class. Each request is written to the audit log.
+         */
+        get: operations["getSalesReport"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/reports/segment-load": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Report the load of departures by day of travel
+         * @description `totals` has load_permille, departures, sold_out and tickets. Departures that never had a booking or an operation, and cancelled ones, are left out. With `departure`, the rows are its segments and `totals` has load_permille, peak_permille and seats. Each request is written to the audit log.
+         */
+        get: operations["getSegmentLoadReport"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/reports/tax": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Report the tax contained in income
+         * @description `totals` has income, net and tax, by the rates of the invoice terms. A row is one rate in one period. Each request is written to the audit log.
+         */
+        get: operations["getTaxReport"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/reports/unmet-demand": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Report waitlist passengers who were not served
+         * @description Passengers count on the day their deposit was paid, under their first choice. `totals` has unmet, requested, served, waiting, expired and withdrawn; with a station filter only unmet, requested and waiting. Searches and sold-out refusals are not counted. Each request is written to the audit log.
+         */
+        get: operations["getUnmetDemandReport"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -2142,6 +2969,147 @@ export interface paths {
         get: operations["listServiceFailures"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/shifts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List everybody's cash shifts */
+        get: operations["listShifts"];
+        put?: never;
+        /**
+         * Open a cash shift
+         * @description From now on the cash that the caller takes or pays out belongs to it. A second open shift is refused as `shift_already_open`.
+         */
+        post: operations["openShift"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/shifts/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get a cash shift with its running total
+         * @description Another clerk's shift also needs the permission `listShifts`.
+         */
+        get: operations["getShift"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/shifts/{id}/close": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Close the caller's cash shift
+         * @description Refused as `cash_not_up_to_date` while the reporting store is behind the journal.
+         */
+        post: operations["closeShift"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/shifts/{id}/force-close": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Close anybody's cash shift
+         * @description For a shift that its clerk left open. Refused as `cash_not_up_to_date` while the reporting store is behind the journal.
+         */
+        post: operations["closeAnyShift"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/shifts/{id}/movements": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the cash movements of a shift
+         * @description Another clerk's shift also needs the permission `listShifts`.
+         */
+        get: operations["listShiftMovements"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/shifts/{id}/report.pdf": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Print a shift report
+         * @description On A4 it also lists the last 2,000 movements. Another clerk's shift also needs the permission `listShifts`.
+         */
+        get: operations["printShiftReport"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/train-searches": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Search trains by number
+         * @description Up to five train numbers of the timetable in force that begin with the text, shortest first. It is a POST because the console's search box sends whatever is typed, which may be personal data.
+         */
+        post: operations["searchTrains"];
         delete?: never;
         options?: never;
         head?: never;
@@ -3902,6 +4870,46 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/setup": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Whether the first administrator is still to be created
+         * @description The console asks this before it shows the first step of the setup.
+         */
+        get: operations["getSetup"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/setup/administrator": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Create the first administrator
+         * @description Takes the token of the link that the server printed at its latest start. Refused with `setup_link_invalid` for any other token, and with `setup_complete` once there is an administrator. Sign in afterwards as usual.
+         */
+        post: operations["createFirstAdministrator"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/statement": {
         parameters: {
             query?: never;
@@ -5170,6 +6178,46 @@ export interface components {
             /** @description Station; default: the last. */
             to?: string;
         };
+        /** @description A departure with its state and load. `origin` and `terminus` are the ends of the part that runs. `stop` is the call at the station searched for, or else the origin. */
+        BoardDeparture: {
+            /**
+             * Format: date
+             * @description Service day.
+             */
+            date: string;
+            /** @description The longest delay at any stop that is served. */
+            delay_minutes: number;
+            departure_id: string;
+            /** @description Tickets of unpaid orders. */
+            held: number;
+            kind: string;
+            /** @description The mean over all segments that run, likewise. */
+            load_permille: number;
+            origin: components["schemas"]["BoardStop"];
+            /** @description The most sold tickets on one segment. Standing tickets count; lap tickets do not. */
+            peak: number;
+            /** @description `peak` in thousandths of `seats`. */
+            peak_permille: number;
+            /**
+             * @description By the schedule and the announced delays.
+             * @enum {string}
+             */
+            phase: "scheduled" | "under_way" | "finished";
+            sales_closed: boolean;
+            /** @description Seats and berths of all classes; 0 if it is cancelled. */
+            seats: number;
+            /** @description Train number as shown. */
+            service: string;
+            /** @description Tickets that are paid and not given back. */
+            sold: number;
+            /** @enum {string} */
+            status: "runs" | "shortened" | "cancelled";
+            stop: components["schemas"]["BoardStop"];
+            terminus: components["schemas"]["BoardStop"];
+            /** @description Paid orders on the waitlist. */
+            waiting_orders: number;
+            waiting_passengers: number;
+        };
         Boarding: {
             /** @description The departure. */
             departure_id: string;
@@ -5223,6 +6271,24 @@ export interface components {
             ticket_id: string;
             to?: components["schemas"]["StationRef"];
         };
+        BoardStop: {
+            /**
+             * Format: date-time
+             * @description As scheduled. Absent at the first stop of the route.
+             */
+            arrives_at?: string;
+            delay_minutes: number;
+            /**
+             * Format: date-time
+             * @description As scheduled. Absent at the last stop of the route.
+             */
+            departs_at?: string;
+            /** @description Only where it is known. */
+            platform?: string;
+            /** @description False if the departure is cancelled, or shortened so that it does not call here. */
+            served: boolean;
+            station: components["schemas"]["StationRef"];
+        };
         BookPnrRequest: {
             api_key?: string;
             /** @description The operation's parameters as a JSON object in a string, instead of at the top level. */
@@ -5253,6 +6319,11 @@ export interface components {
             /** @description In any case. */
             username?: string;
         } | unknown | unknown;
+        BoundedCount: {
+            count: number;
+            /** @description Counting stopped early, so there may be more. */
+            more: boolean;
+        };
         CancelPassengerRequest: {
             api_key?: string;
             /** @description The operation's parameters as a JSON object in a string, instead of at the top level. */
@@ -5297,6 +6368,54 @@ export interface components {
         CancelRun: {
             /** @description Departures that may take passengers, best first; who finds no seat there gets all of the price back. */
             move_to?: string[];
+        };
+        CashDay: {
+            /** @description Fares prepaid for agency tasks, less those credited back. The ledger books them as cash, but they pass through no drawer. */
+            agency_fares: components["schemas"]["Money"];
+            /** @description Whether the books of the day are closed. */
+            closed: boolean;
+            /** Format: date */
+            day: string;
+            in_shifts: components["schemas"]["Money"];
+            /** @description Net cash in: the change of the closed books' `counter` account, with the opposite sign. Until the day is closed, the sum of its movements. */
+            ledger: components["schemas"]["Money"];
+            outside_by_staff: {
+                amount: components["schemas"]["Money"];
+                staff: components["schemas"]["CashHandler"];
+            }[];
+            outside_shifts: components["schemas"]["Money"];
+        };
+        /** @description A member of staff. */
+        CashHandler: {
+            account_id: string;
+            /** @description Null if the account was erased. */
+            username: string | null;
+        };
+        CashMovement: {
+            /** @description Negative if it was paid out. */
+            amount: components["schemas"]["Money"];
+            /** Format: date-time */
+            at: string;
+            /**
+             * @description `manual_refund`: a provider's payment that was refunded by hand. `balance`: a change of an account's balance.
+             * @enum {string}
+             */
+            kind: "payment" | "payout" | "manual_refund" | "balance";
+            movement_id: string;
+            order_id: string | null;
+            /** @description Of the order. */
+            reference: string | null;
+        };
+        CashMovements: {
+            movements: components["schemas"]["CashMovement"][];
+            next_cursor: string | null;
+            /** @description False while the reporting store is behind the journal: the latest movements may be missing. */
+            up_to_date: boolean;
+        };
+        CashReconciliation: {
+            days: components["schemas"]["CashDay"][];
+            /** @description False while the reporting store is behind the journal: the latest movements may be missing. */
+            up_to_date: boolean;
         };
         CatalogActivation: {
             impact: components["schemas"]["CatalogImpact"];
@@ -5486,6 +6605,33 @@ export interface components {
             /** @description The service's own words. */
             said: string;
         };
+        ChartTicket: {
+            /** @enum {string} */
+            channel: "web" | "counter" | "agency";
+            /** @description Class code. */
+            class: string;
+            /** @description Empty without a seat. */
+            coach: string;
+            /** @description Index into `stops`. */
+            from: number;
+            /** @description The departure no longer carries it. It is about to be moved or refunded. */
+            lost: boolean;
+            order_id: string;
+            /** @enum {string} */
+            passenger_type: "adult" | "child" | "student" | "disabled";
+            /** @enum {string} */
+            place: "seat" | "standing" | "lap" | "none";
+            /** @description The order's short reference. */
+            reference: string;
+            seat: string;
+            /** @enum {string} */
+            status: "held" | "sold" | "checked_in";
+            /** @description Paid through the sandbox. */
+            test: boolean;
+            ticket_id: string;
+            /** @description Index into `stops`. */
+            to: number;
+        };
         CheapestClasses: {
             /** @description The class of each leg, in order of travel. */
             classes: string[];
@@ -5556,6 +6702,233 @@ export interface components {
          * @enum {string}
          */
         ConflictPolicy: "refuse" | "move" | "refund";
+        CounterResult: {
+            /** @description Cash that is still due back. */
+            cash_due: components["schemas"]["Money"];
+            /** @description What this request paid out: hand it to the buyer. A repeated request names the same amount, and pays nothing more. */
+            cash_paid_out: components["schemas"]["Money"];
+            order: components["schemas"]["Order"];
+        };
+        Customer: {
+            account_id: string;
+            /** Format: date-time */
+            created_at: string;
+            /**
+             * Format: date-time
+             * @description Null while the account is active.
+             */
+            disabled_at: string | null;
+            /** @description Null when there is none. */
+            email: string | null;
+            /** @description Never true for a guest. */
+            email_confirmed: boolean;
+            /**
+             * @description A guest belongs to one counter sale and cannot sign in.
+             * @enum {string}
+             */
+            kind: "registered" | "guest" | "api_client";
+            /** @enum {string} */
+            language: "zh" | "en";
+            /** @description The name of the account's first traveller. */
+            name: string | null;
+            /** @description In E.164 form. */
+            phone: string | null;
+            /** @description The account has a role. */
+            staff: boolean;
+            /** @enum {string} */
+            status: "active" | "disabled";
+            /** @description Of a guest: `guest:` and the id. */
+            username: string;
+        };
+        CustomerDetail: {
+            account_id: string;
+            /** Format: date-time */
+            created_at: string;
+            /**
+             * Format: date-time
+             * @description Null while the account is active.
+             */
+            disabled_at: string | null;
+            /** @description Null when there is none. */
+            email: string | null;
+            /** @description Never true for a guest. */
+            email_confirmed: boolean;
+            /**
+             * @description A guest belongs to one counter sale and cannot sign in.
+             * @enum {string}
+             */
+            kind: "registered" | "guest" | "api_client";
+            /** @enum {string} */
+            language: "zh" | "en";
+            /** @description The name of the account's first traveller. */
+            name: string | null;
+            /** @description In E.164 form. */
+            phone: string | null;
+            /** @description The account has a role. */
+            staff: boolean;
+            /** @enum {string} */
+            status: "active" | "disabled";
+            /** @description The oldest 200 of the account's list. */
+            travellers: {
+                /** @description Masked. */
+                document_number: string;
+                document_type: components["schemas"]["DocumentType"];
+                name: string;
+                type: components["schemas"]["PassengerType"];
+            }[];
+            /** @description Of a guest: `guest:` and the id. */
+            username: string;
+        };
+        CustomerMatch: {
+            account_id: string;
+            /** Format: date-time */
+            created_at: string;
+            /**
+             * Format: date-time
+             * @description Null while the account is active.
+             */
+            disabled_at: string | null;
+            /** @description Null when there is none. */
+            email: string | null;
+            /** @description Never true for a guest. */
+            email_confirmed: boolean;
+            /**
+             * @description A guest belongs to one counter sale and cannot sign in.
+             * @enum {string}
+             */
+            kind: "registered" | "guest" | "api_client";
+            /** @enum {string} */
+            language: "zh" | "en";
+            /**
+             * @description The field that matched.
+             * @enum {string}
+             */
+            matched: "account_id" | "username" | "email" | "phone" | "document" | "name";
+            /** @description The traveller whose name or document matched. */
+            matched_name?: string;
+            /** @description The name of the account's first traveller. */
+            name: string | null;
+            /** @description In E.164 form. */
+            phone: string | null;
+            /** @description The account has a role. */
+            staff: boolean;
+            /** @enum {string} */
+            status: "active" | "disabled";
+            /** @description Of a guest: `guest:` and the id. */
+            username: string;
+        };
+        Dashboard: {
+            /** Format: date-time */
+            as_of: string;
+            /** @description The next eight. Needs `listDepartures`. */
+            departures?: components["schemas"]["BoardDeparture"][];
+            /** @description Needs `listLetters`. */
+            emails?: {
+                /** @description In the last 14 days. */
+                failed: components["schemas"]["BoundedCount"];
+                /** @description A mail server is set. */
+                sending: boolean;
+                waiting: number;
+            };
+            health?: components["schemas"]["DashboardHealth"];
+            /** @description Needs `listFailedPayments`. */
+            payments?: {
+                /** @description Ended without money. */
+                failed_today: components["schemas"]["BoundedCount"];
+                /** @description The provider has not given a result. */
+                retrying: components["schemas"]["BoundedCount"];
+            };
+            /** @description Needs `listServiceFailures`. */
+            providers?: {
+                /** @description Entries of `listServiceFailures` that occurred in the last 24 hours. */
+                recent_errors: number;
+            };
+            /** @description Needs `listPayouts`. */
+            refunds?: {
+                due: components["schemas"]["BoundedCount"];
+                /** @description Those that the provider rejected or did not answer. */
+                failing: components["schemas"]["BoundedCount"];
+                open_disputes: components["schemas"]["BoundedCount"];
+            };
+            /** @description Needs `getSalesReport`. */
+            sales?: {
+                last_week: components["schemas"]["DashboardSales"];
+                today: components["schemas"]["DashboardSales"];
+            };
+            /** @description False: reporting.db is behind the journal, and the sums lack the latest sales. */
+            up_to_date: boolean;
+            /** @description Needs `listDepartures`. */
+            waitlist?: {
+                /** @description The five with the most waiting passengers. */
+                departures: components["schemas"]["BoardDeparture"][];
+                /** @description Waitlist orders with a paid deposit. */
+                orders: number;
+                passengers: number;
+            };
+        };
+        /** @description Needs `listJobs`. */
+        DashboardHealth: {
+            /** @description The last run of the daily backup job. */
+            backup: {
+                /** Format: date-time */
+                ended_at: string | null;
+                /** @enum {string} */
+                status: "not_scheduled" | "never_ran" | "done" | "failed";
+            };
+            /** @description Of the data folder; null if it cannot be read. */
+            disk: {
+                free_bytes: number;
+                total_bytes: number;
+            } | null;
+            /** @description The daily jobs whose last run failed. */
+            failed_jobs: string[];
+            journal: {
+                commands_waiting: number;
+                /** @description Since the server started. */
+                failed_snapshots: number;
+                /** @description The last durable row. */
+                position: number;
+                /** @description Nothing can be sold until there is space. */
+                storage_full: boolean;
+            };
+            /** @description store.db */
+            order_store: {
+                /** @description Failed updates since the server started. */
+                failures: number;
+                /** @description Journal rows that it does not have yet. */
+                lag_rows: number;
+                /** @description It is not updated again until a restart. */
+                stopped: boolean;
+            };
+            /** @description reporting.db */
+            reporting_store: {
+                /** @description Failed updates since the server started. */
+                failures: number;
+                /** @description Journal rows that it does not have yet. */
+                lag_rows: number;
+            };
+        };
+        DashboardSales: {
+            /** Format: date */
+            date: string;
+            /** @description The whole day by the hour of the operator's clock, 0 to 23. */
+            hours: {
+                /** @description In minor units. */
+                revenue: number;
+                tickets: number;
+            }[];
+            orders: number;
+            refunded: components["schemas"]["Money"];
+            refunded_tickets: number;
+            revenue: components["schemas"]["Money"];
+            /** @description As in the sales report, like the other sums. */
+            tickets: number;
+            /**
+             * Format: date-time
+             * @description The sums count sales before this time: the end of the current quarter hour, on that day.
+             */
+            until: string;
+        };
         DelayRun: {
             /** @description The station from which on the delay applies, by code or name; default: the first. Earlier stops keep their delays. */
             from?: string;
@@ -5598,6 +6971,107 @@ export interface components {
             status: components["schemas"]["LegStatus"];
             stops: components["schemas"]["Stop"][];
         };
+        DepartureBoard: {
+            /**
+             * Format: date
+             * @description The first day shown.
+             */
+            date: string;
+            departures: components["schemas"]["BoardDeparture"][];
+            /** @description Absent on the last page. */
+            next_cursor?: string;
+            /** @description Departures on all pages. */
+            total: number;
+            /** @description False while the reporting store is behind the journal, so that the latest sales may be missing. */
+            up_to_date: boolean;
+        };
+        DepartureChart: {
+            blocks: {
+                coach: string;
+                /** @description Index into `stops`. */
+                from: number;
+                seat: string;
+                /** @description Index into `stops`. */
+                to: number;
+            }[];
+            classes: {
+                class: string;
+                class_name: string;
+                class_name_en: string;
+                seats: number;
+                /** @description Sold tickets on each segment. */
+                sold: number[];
+            }[];
+            /** @description Absent if the catalog no longer has the seats with which the departure was sold. */
+            coaches?: {
+                coach: string;
+                seats: {
+                    class: string;
+                    /** @enum {string} */
+                    position: "window" | "middle" | "aisle" | "lower_berth" | "middle_berth" | "upper_berth" | "other";
+                    seat: string;
+                }[];
+            }[];
+            departure: components["schemas"]["BoardDeparture"];
+            /** @description Empty if it is not known any more. */
+            formation: string;
+            /** @description Delays, blocks and other changes are accepted: it is in the timetable, and neither cancelled nor over. */
+            operable: boolean;
+            /** @description The quota plan in force. Absent if none applies, or the departure is cancelled or finished. */
+            quota?: {
+                bid_prices: boolean;
+                name: string;
+                protections: {
+                    /** @description Only passengers who board at these stops; empty: any. */
+                    boards_at: number[];
+                    /** @description Only these sales channels; empty: any. */
+                    channels: string[];
+                    /** @description Index into `stops`. */
+                    from: number;
+                    releases: {
+                        left_permille: number;
+                        minutes_before: number;
+                    }[];
+                    seats: {
+                        class: string;
+                        /** @description What is left after the releases so far. */
+                        now: number;
+                        planned: number;
+                    }[];
+                    /** @description Only journeys of at least so many segments may have these seats. */
+                    segments_min: number;
+                    /** @description Index into `stops`. */
+                    to: number;
+                }[];
+            };
+            /** @description No ticket is `lost`. */
+            settled: boolean;
+            stops: components["schemas"]["BoardStop"][];
+            /** @description Held or sold, by coach and seat; then those without a seat. */
+            tickets: components["schemas"]["ChartTicket"][];
+            /** @description False while the reporting store is behind the journal, so that the latest sales may be missing. */
+            up_to_date: boolean;
+            /** @description One entry for each choice of a waiting order, first paid first. */
+            waitlist: {
+                accepts_standing: boolean;
+                class: string;
+                /**
+                 * Format: date-time
+                 * @description The waitlist deadline.
+                 */
+                closes_at: string;
+                /** @description Index into `stops`. */
+                from: number;
+                order_id: string;
+                /** Format: date-time */
+                paid_at: string;
+                passengers: number;
+                /** @description The order's short reference. */
+                reference: string;
+                /** @description Index into `stops`. */
+                to: number;
+            }[];
+        };
         DepartureClass: {
             /** @description What the API calls the class. */
             class: string;
@@ -5607,6 +7081,27 @@ export interface components {
             name_en: string;
             /** @description How many seats there are. */
             seats: number;
+        };
+        DepartureImpact: {
+            orders: number;
+            passengers: number;
+            /** @description Held or sold tickets that would lose their train or their seat. */
+            tickets: number;
+            /** @description Orders that wait for something that would no longer run. */
+            waiting_orders: number;
+            /** @description Those that would be moved to another departure or refunded. */
+            without_place: number;
+        };
+        DeparturePassengers: {
+            /** @description Erased passengers are left out. */
+            passengers: {
+                /** @description Masked. */
+                document_number: string;
+                name: string;
+                ticket_id: string;
+            }[];
+            /** @description False while the reporting store is behind the journal, so that the latest sales may be missing. */
+            up_to_date: boolean;
         };
         /** @description How a departure is run, and what hangs on it. */
         DepartureRun: {
@@ -5924,6 +7419,9 @@ export interface components {
             assumed?: boolean;
             /** @description The imported area fares that depend on routes or times. They apply, but are not listed. */
             readonly conditional_fares?: number;
+            /** @description That of `network`. */
+            readonly currency?: string;
+            readonly currency_exponent?: number;
             rounding_step: number;
         };
         /** @description `festivals/{name}` */
@@ -6041,11 +7539,15 @@ export interface components {
             channel?: string;
             id?: string | number;
             kinds?: string[];
+            /** @description It has been in force, so only `valid_until` can change. */
+            readonly locked?: boolean;
             name: string;
             numbers?: string[];
             pairs?: {
                 ends: string[];
             }[];
+            /** @description Sets with a lower one are tried first. */
+            readonly position?: number;
             /** @description Absent: no refunds. */
             refund?: {
                 /** @enum {string} */
@@ -6238,6 +7740,33 @@ export interface components {
             /** @description otpauth://, to be scanned. */
             uri: string;
         };
+        FailedPayments: {
+            next_cursor: string | null;
+            /** @description Declined, abandoned or replaced by another payment; newest first. */
+            payments: {
+                /** Format: date-time */
+                ended_at: string;
+                method: components["schemas"]["PaymentMethod"];
+                order_id: string;
+                payment_id: string;
+                total: components["schemas"]["Money"];
+            }[];
+            /** @description Open payments that the server fails to check with the provider; at most 500, the same on every page. */
+            retrying: {
+                attempts: number;
+                /** @description The last error. */
+                message: string;
+                method: components["schemas"]["PaymentMethod"];
+                /** Format: date-time */
+                next_attempt_at: string;
+                payment_id: string;
+                /** Format: date-time */
+                since: string;
+                total: components["schemas"]["Money"];
+            }[];
+            /** @description False: the latest ones may be missing. */
+            up_to_date: boolean;
+        };
         FareMatrix: {
             class: string;
             classes: string[];
@@ -6340,7 +7869,7 @@ export interface components {
             remedy?: string;
             remedy_zh?: string;
         };
-        /** @description What an import read. Each list has its first 100 findings, and one of every further reason. */
+        /** @description What an import read. In a draft, each list has its first 100 findings, and one of every further reason. */
         ImportReport: {
             departures: number;
             encodings: {
@@ -6542,7 +8071,7 @@ export interface components {
              */
             ended_at?: string;
             /** @enum {string} */
-            kind: "confirm_email" | "recover_password" | "password_changed" | "new_sign_in" | "order_ticketed" | "order_refunded" | "order_moved" | "seats_found" | "train_cancelled" | "money_returned" | "waitlist_ended" | "seats_held" | "seats_seen" | "waitlist_joined" | "watch_stopped" | "schedule_changed" | "train_delayed" | "platform_changed" | "connection_missed";
+            kind: "confirm_email" | "recover_password" | "password_changed" | "new_sign_in" | "order_ticketed" | "order_refunded" | "order_moved" | "seats_found" | "train_cancelled" | "money_returned" | "waitlist_ended" | "seats_held" | "seats_seen" | "waitlist_joined" | "watch_stopped" | "schedule_changed" | "train_delayed" | "platform_changed" | "connection_missed" | "report";
             letter_id: string;
             /**
              * Format: date-time
@@ -6716,6 +8245,19 @@ export interface components {
             /** @description Station code (a name is understood, too). */
             to: string;
         };
+        NewCounterOrder: {
+            /** @description Receives the emails about the order. */
+            email?: string;
+            /**
+             * @description Of the emails; `zh` if absent.
+             * @enum {string}
+             */
+            language?: "zh" | "en";
+            /** @description In order of travel. */
+            legs: components["schemas"]["NewLeg"][];
+            passengers: components["schemas"]["NewPassenger"][];
+            phone?: string;
+        };
         NewGrant: {
             role: string;
             /**
@@ -6774,6 +8316,9 @@ export interface components {
             /** @description What `order-quotes` answered to the same body: the order costs exactly that, or is refused. */
             quote?: string;
         };
+        NewOrderNote: {
+            text: string;
+        };
         NewPassenger: {
             /** @description As on the document. Spaces, dashes, full-width forms and case do not matter. */
             document_number: string;
@@ -6806,6 +8351,18 @@ export interface components {
             quote?: string;
             /** @description Tickets of this order; left out or empty: all that are left. */
             ticket_ids?: string[];
+        };
+        NewReportSchedule: {
+            /** @enum {string} */
+            format: "csv" | "xlsx" | "pdf";
+            /** @enum {string} */
+            frequency: "daily" | "weekly" | "monthly";
+            /** @enum {string} */
+            lang: "zh" | "en";
+            name: string;
+            /** @description Email addresses. */
+            recipients: string[];
+            report: components["schemas"]["ReportName"];
         };
         NewRole: {
             /** @description Operations, by their `operationId`. */
@@ -6851,6 +8408,13 @@ export interface components {
             renewable?: boolean;
             /** @description User name. */
             username: string;
+        };
+        NewShift: {
+            /**
+             * Format: int64
+             * @description The cash in the drawer, in minor units.
+             */
+            opening_float: number;
         };
         NewWaiting: {
             /**
@@ -7055,11 +8619,15 @@ export interface components {
             version: number;
         };
         Order: {
+            /** @description Only in the staff's order list and search. */
+            channel?: components["schemas"]["OrderChannel"];
             /**
              * Format: date-time
              * @description When the seats were held.
              */
             created_at: string;
+            /** @description Only in the staff's order list and search. Null if the account was erased. */
+            customer?: components["schemas"]["OrderCustomer"] | null;
             /** @description What is still to be paid; null unless RESERVED or INIT. Of a change only what it costs beyond the old tickets. */
             due: components["schemas"]["Money"] | null;
             /**
@@ -7071,11 +8639,13 @@ export interface components {
             legs: components["schemas"]["OrderLeg"][];
             /** @description 32 hex digits. */
             order_id: string;
+            reference: components["schemas"]["OrderReference"];
             refunded: components["schemas"]["Money"];
             /** @description Of a change: the tickets that this order was given for. Until it is paid they are as good as before. */
             replaces: {
                 fee: components["schemas"]["Money"];
                 order_id: string;
+                reference: components["schemas"]["OrderReference"];
                 ticket_ids: string[];
             } | null;
             status: components["schemas"]["OrderStatus"];
@@ -7083,6 +8653,26 @@ export interface components {
             tickets: components["schemas"]["Ticket"][];
             total: components["schemas"]["Money"];
             waits_for: components["schemas"]["Waiting"] | null;
+        };
+        OrderCash: {
+            /** @description Due back in cash, for this order and those that it replaces. */
+            due: components["schemas"]["Money"];
+            movements: components["schemas"]["CashMovement"][];
+            paid_out: components["schemas"]["Money"];
+            taken: components["schemas"]["Money"];
+            /** @description False while the reporting store is behind the journal: the latest movements may be missing. */
+            up_to_date: boolean;
+        };
+        /**
+         * @description A change has the channel of the order that it replaces.
+         * @enum {string}
+         */
+        OrderChannel: "web" | "counter" | "agency";
+        OrderCustomer: {
+            customer_id: string;
+            /** @enum {string} */
+            kind: "registered" | "guest" | "api_client";
+            username: string;
         };
         /** @description One train of an order. `service`, `from`, `to`, `departs_at` and `arrives_at` are what was sold, and never change. */
         OrderLeg: {
@@ -7126,6 +8716,17 @@ export interface components {
             status: components["schemas"]["LegStatus"];
             to: components["schemas"]["StationRef"];
         };
+        OrderNote: {
+            /** Format: date-time */
+            at: string;
+            note_id: number;
+            staff: components["schemas"]["StaffMember"];
+            /** @description Empty if the stored note is damaged. */
+            text: string;
+        };
+        OrderNotes: {
+            notes: components["schemas"]["OrderNote"][];
+        };
         OrderQuote: {
             /** @description To be sent with the same body to orders. */
             quote: string;
@@ -7144,14 +8745,68 @@ export interface components {
             /** Format: date-time */
             valid_until: string;
         };
+        /** @description A short name of the order that can be read out on the phone. It never changes. Two orders may share one, so use `order_id` as a key. */
+        OrderReference: string;
         Orders: {
             /** @description Pass as `cursor` for the next page; null at the end. */
             next_cursor: string | null;
             /** @description Newest first. */
             orders: components["schemas"]["Order"][];
         };
+        OrderSearch: {
+            /** @description 50 unless given. */
+            limit?: number;
+            /** @description The text as it was typed or scanned; a binary barcode in base64url. */
+            q: string;
+        };
+        OrderSearchResult: {
+            orders: components["schemas"]["Order"][];
+            /** @description More orders may match. */
+            truncated: boolean;
+            /** @description False while the index is catching up, as after an upgrade: orders or recent changes may be missing. */
+            up_to_date: boolean;
+        };
         /** @enum {string} */
         OrderStatus: "INIT" | "RESERVED" | "PAID" | "TICKETED" | "CANCELLED" | "EXPIRED" | "REFUNDED" | "CHANGED";
+        OrderTimeline: {
+            /** @description Null until the index has the order. */
+            channel: components["schemas"]["OrderChannel"] | null;
+            /** @description Null if the account was erased. */
+            customer: components["schemas"]["OrderCustomer"] | null;
+            entries: components["schemas"]["OrderTimelineEntry"][];
+            /** @description False while the index is catching up, as after an upgrade: orders or recent changes may be missing. */
+            up_to_date: boolean;
+        };
+        OrderTimelineEntry: {
+            /** @description The total of `held`, the deposit of `waitlisted`, what was paid, or what goes back. Left out if zero. */
+            amount?: components["schemas"]["Money"];
+            /** Format: date-time */
+            at: string;
+            /** @enum {string} */
+            cause?: "waived" | "disruption";
+            delay_seconds?: number;
+            fee?: components["schemas"]["Money"];
+            /**
+             * @description Later releases may add kinds.
+             * @enum {string}
+             */
+            kind: "held" | "waitlisted" | "payment_started" | "payment_abandoned" | "late_payment" | "paid" | "granted" | "cancelled" | "expired" | "refunded" | "changed" | "change_completed" | "checked_in" | "delayed" | "schedule_changed" | "platform_changed" | "connection_missed" | "reseated" | "payout" | "payout_failed" | "external_refund" | "dispute_opened" | "dispute_lost" | "reversal_cancelled" | "confirmation_resent";
+            /** @enum {string} */
+            method?: "sandbox" | "alipay" | "wechat_pay" | "stripe" | "counter" | "balance";
+            /** @description The other order of a change, or the one that a late payment bought instead. */
+            other_order?: {
+                order_id: string;
+                reference: components["schemas"]["OrderReference"];
+            };
+            /**
+             * @description Why the fee was waived.
+             * @enum {string}
+             */
+            reason?: "connection_broken" | "death" | "equipment_failure" | "payment_failure" | "sales_staff_error" | "stop_not_served" | "strike" | "technical_failure" | "ticket_not_used" | "inability_to_travel" | "disruption" | "medical_condition" | "delay_compensation" | "other";
+            /** @description The staff member who did it. Null for the customer, a payment provider or the server. */
+            staff: components["schemas"]["StaffMember"] | null;
+            ticket_ids?: string[];
+        };
         Passenger: {
             /** @description With all but its ends masked; empty when it was erased. */
             document_number: string;
@@ -7377,7 +9032,7 @@ export interface components {
              * @description Stable code to program against.
              * @enum {string}
              */
-            code: "malformed_json" | "invalid_field" | "missing_idempotency_key" | "invalid_idempotency_key" | "idempotency_key_reused" | "unsupported_media_type" | "body_too_large" | "headers_too_large" | "bad_framing" | "request_timeout" | "method_not_allowed" | "not_found" | "unauthenticated" | "wrong_credentials" | "username_taken" | "unknown_account" | "weak_password" | "too_many_attempts" | "rate_limited" | "challenge_required" | "challenge_failed" | "automated_request" | "waiting_room" | "admission_invalid" | "unknown_sale" | "not_allowed" | "own_order" | "second_factor_required" | "code_invalid" | "session_reused" | "unknown_session" | "unknown_sign_in" | "email_not_verified" | "identity_provider_failed" | "unknown_role" | "unknown_client" | "journeys_ahead" | "unknown_station" | "ambiguous_station" | "unknown_departure" | "unknown_class" | "unknown_seat" | "not_served" | "past_date" | "departed" | "departure_cancelled" | "not_on_sale" | "not_on_sale_yet" | "no_fare" | "sold_out" | "seat_taken" | "seats_available" | "waitlist_closed" | "too_many_wishes" | "duplicate_wish" | "too_many_waiting" | "wish_not_met" | "not_admitted" | "overlapping_legs" | "too_many_passengers" | "duplicate_passenger" | "unpaid_order_exists" | "too_many_orders" | "too_many_cancellations" | "ticket_exists" | "journey_conflict" | "child_alone" | "age_does_not_fit" | "student_trips_used_up" | "unknown_order" | "unknown_ticket" | "hold_expired" | "not_payable" | "not_cancellable" | "already_cancelled" | "unknown_formation" | "same_formation" | "not_refundable" | "already_refunded" | "not_changeable" | "already_changed" | "change_too_late" | "destination_change_too_late" | "station_change_not_allowed" | "too_many_lap_children" | "change_pending" | "quote_outdated" | "quote_expired" | "quote_invalid" | "unsupported_payment_method" | "unknown_payment" | "payment_pending" | "payment_mismatch" | "notice_invalid" | "payment_provider_failed" | "insufficient_balance" | "unknown_payout" | "ticket_invalid" | "already_checked_in" | "other_departure" | "conflicting_headers" | "check_in_closed" | "watched_station_unknown" | "watched_trains_removed" | "unknown_job" | "job_running" | "unknown_message" | "address_not_allowed" | "overloaded" | "stopping" | "storage_full" | "too_many_streams" | "internal" | "unknown_version" | "catalog_invalid" | "version_damaged" | "unknown_draft" | "unknown_entity" | "precondition_required" | "precondition_failed" | "entity_in_use" | "draft_conflict" | "draft_locked" | "draft_empty" | "draft_too_large" | "too_many_drafts" | "feed_unusable" | "catalog_conflict" | "catalog_outdated" | "sales_closed";
+            code: "malformed_json" | "invalid_field" | "missing_idempotency_key" | "invalid_idempotency_key" | "idempotency_key_reused" | "unsupported_media_type" | "body_too_large" | "headers_too_large" | "bad_framing" | "request_timeout" | "method_not_allowed" | "not_found" | "unauthenticated" | "wrong_credentials" | "username_taken" | "unknown_account" | "weak_password" | "too_many_attempts" | "rate_limited" | "challenge_required" | "challenge_failed" | "automated_request" | "waiting_room" | "admission_invalid" | "unknown_sale" | "not_allowed" | "own_order" | "second_factor_required" | "code_invalid" | "session_reused" | "unknown_session" | "unknown_sign_in" | "email_not_verified" | "identity_provider_failed" | "unknown_role" | "unknown_client" | "journeys_ahead" | "unknown_station" | "ambiguous_station" | "unknown_departure" | "unknown_class" | "unknown_seat" | "not_served" | "past_date" | "departed" | "departure_cancelled" | "not_on_sale" | "not_on_sale_yet" | "no_fare" | "sold_out" | "seat_taken" | "seats_available" | "waitlist_closed" | "too_many_wishes" | "duplicate_wish" | "too_many_waiting" | "wish_not_met" | "not_admitted" | "overlapping_legs" | "too_many_passengers" | "duplicate_passenger" | "unpaid_order_exists" | "too_many_orders" | "too_many_cancellations" | "ticket_exists" | "journey_conflict" | "child_alone" | "age_does_not_fit" | "student_trips_used_up" | "unknown_order" | "unknown_ticket" | "hold_expired" | "not_payable" | "not_cancellable" | "already_cancelled" | "unknown_formation" | "same_formation" | "not_refundable" | "already_refunded" | "not_changeable" | "already_changed" | "change_too_late" | "destination_change_too_late" | "station_change_not_allowed" | "too_many_lap_children" | "change_pending" | "quote_outdated" | "quote_expired" | "quote_invalid" | "unsupported_payment_method" | "unknown_payment" | "payment_pending" | "payment_mismatch" | "notice_invalid" | "payment_provider_failed" | "insufficient_balance" | "unknown_payout" | "ticket_invalid" | "already_checked_in" | "other_departure" | "conflicting_headers" | "check_in_closed" | "watched_station_unknown" | "watched_trains_removed" | "unknown_job" | "job_running" | "unknown_message" | "address_not_allowed" | "overloaded" | "stopping" | "storage_full" | "too_many_streams" | "internal" | "unknown_version" | "catalog_invalid" | "version_damaged" | "unknown_draft" | "unknown_entity" | "precondition_required" | "precondition_failed" | "entity_in_use" | "draft_conflict" | "draft_locked" | "draft_empty" | "draft_too_large" | "too_many_drafts" | "feed_unusable" | "catalog_conflict" | "catalog_outdated" | "sales_closed" | "account_disabled" | "own_account" | "last_administrator" | "more_privileged_account" | "account_has_role" | "setup_link_invalid" | "setup_complete" | "unknown_shift" | "shift_already_open" | "shift_closed" | "cash_not_up_to_date" | "not_counter_order" | "unknown_note" | "too_many_notes" | "no_valid_tickets" | "no_email_address" | "email_not_configured" | "too_many_resends" | "report_range_invalid" | "report_not_ready" | "unknown_report_schedule" | "too_many_report_schedules" | "report_schedule_stopped" | "report_mail_unavailable";
             /** @description With `draft_conflict`. */
             conflicts?: components["schemas"]["DraftEntityName"][];
             /** @description Text for people, in English. */
@@ -7502,6 +9157,122 @@ export interface components {
         Refresh: {
             refresh_token: string;
         };
+        Report: {
+            /** @enum {string} */
+            by: "period" | "channel" | "method" | "class" | "cause" | "train" | "pair" | "departure";
+            /** @description The fields of each row, in the order of the exported file. */
+            columns: string[];
+            /** @description The currencies that were sold or refunded in the range. */
+            currencies: string[];
+            currency: string;
+            /** Format: date */
+            from: string;
+            next_cursor: string | null;
+            /** @enum {string} */
+            period: "day" | "week" | "month";
+            report: components["schemas"]["ReportName"];
+            rows: components["schemas"]["ReportFigures"][];
+            /** @description The totals of each period, with its `from` and `until`. */
+            series: components["schemas"]["ReportFigures"][];
+            /** @description With `departure`: its train number and date. */
+            subject?: string;
+            totals: components["schemas"]["ReportFigures"];
+            /** Format: date */
+            until: string;
+            /** @description False while the sums are catching up with the journal: recent sales may be missing. */
+            up_to_date: boolean;
+        };
+        ReportDays: {
+            /** Format: date */
+            from: string;
+            /** Format: date */
+            until: string;
+        };
+        /** @description Each report has some of these fields. A refund or change counts on the day on which it was made. */
+        ReportFigures: {
+            cause?: components["schemas"]["ReportLabel"];
+            /** @description The prices of new tickets in changes, less those of the old ones. */
+            change_difference?: components["schemas"]["Money"];
+            /** @description What changes kept. */
+            change_fees?: components["schemas"]["Money"];
+            /** @description Tickets given back in changes, also when the operator moved them. */
+            changed_tickets?: number;
+            channel?: components["schemas"]["ReportLabel"];
+            class?: components["schemas"]["ReportLabel"];
+            /** Format: date */
+            date?: string;
+            departure_id?: string;
+            /** @description Departures that run and have had a booking or an operation. */
+            departures?: number;
+            destination?: components["schemas"]["ReportLabel"] | null;
+            /** @description Those whose request ended without seats. */
+            expired?: number;
+            /** @description refund_fees + change_fees: the movement of the ledger account `fees`. */
+            fees?: components["schemas"]["Money"];
+            /** Format: date */
+            from?: string;
+            /** @description The prices of sold_tickets. */
+            gross?: components["schemas"]["Money"];
+            /** @description revenue + fees. */
+            income?: components["schemas"]["Money"];
+            /** @description Payments that arrived after their order had ended, and go back in full. Never revenue. */
+            late_payments?: components["schemas"]["Money"];
+            /** @description Passenger segments, of seat segments. In thousandths; null without seats. */
+            load_permille?: number | null;
+            method?: components["schemas"]["ReportLabel"];
+            /** @description Income without tax. */
+            net?: components["schemas"]["Money"];
+            /** @description Orders that were ticketed, without those of changes. */
+            orders?: number;
+            origin?: components["schemas"]["ReportLabel"] | null;
+            /** @description Seated and standing passengers on the segment. */
+            passengers?: number;
+            /** @description Passengers on the busiest segment, of seats. In thousandths; null without seats. */
+            peak_permille?: number | null;
+            /** @description What refunds kept. */
+            refund_fees?: components["schemas"]["Money"];
+            /** @description What refunds gave back to buyers. */
+            refunded?: components["schemas"]["Money"];
+            /** @description Tickets refunded. */
+            refunded_tickets?: number;
+            /** @description Passengers who joined the waitlist. */
+            requested?: number;
+            /** @description gross + change_difference - refunded - refund_fees: the movement of the ledger account `revenue`. */
+            revenue?: components["schemas"]["Money"];
+            /** @description Lost to disputes and to refunds made at the provider: the movement of the ledger account `reversals`, negated. Not taken off revenue. */
+            reversals?: components["schemas"]["Money"];
+            /** @description Seats and berths. */
+            seats?: number;
+            /** @description Those who got seats. */
+            served?: number;
+            /** @description Those with at least as many passengers as seats on some segment. */
+            sold_out?: number;
+            /** @description Their tickets. */
+            sold_tickets?: number;
+            /** @description The tax that income contains. */
+            tax?: components["schemas"]["Money"];
+            /** @description The tax rate in thousandths. */
+            tax_permille?: number;
+            /** @description Tickets sold less tickets refunded; a change counts once. For load: the valid tickets of the departures. */
+            tickets?: number;
+            train?: string;
+            /** @description requested - served. */
+            unmet?: number;
+            /** Format: date */
+            until?: string;
+            /** @description Those who still wait. */
+            waiting?: number;
+            /** @description Those who cancelled. */
+            withdrawn?: number;
+        };
+        ReportLabel: {
+            /** @description Empty if the value is unknown or does not apply. */
+            code: string;
+            name: string;
+            name_en: string;
+        };
+        /** @enum {string} */
+        ReportName: "sales" | "revenue" | "refunds" | "segment-load" | "origin-destination" | "channels" | "unmet-demand" | "tax";
         ReportResultRequest: {
             error_message?: string | null;
             /** @description A decimal amount in CNY. */
@@ -7521,6 +9292,34 @@ export interface components {
                 bytes: number;
                 sha256: string;
             } | null;
+        };
+        ReportSchedule: {
+            /** @enum {string} */
+            format: "csv" | "xlsx" | "pdf";
+            /** @enum {string} */
+            frequency: "daily" | "weekly" | "monthly";
+            /** @enum {string} */
+            lang: "zh" | "en";
+            /** Format: date-time */
+            last_sent_at: string | null;
+            name: string;
+            /** @description What it mails next, on the morning after `until`. */
+            next_period: components["schemas"]["ReportDays"];
+            /** @description The username of who saved it last. */
+            owner: string | null;
+            recipients: string[];
+            report: components["schemas"]["ReportName"];
+            schedule_id: string;
+            /**
+             * @description `stopped` while its owner may not read the report or keep schedules.
+             * @enum {string}
+             */
+            status: "active" | "stopped";
+        };
+        ReportSchedules: {
+            /** @description False if no mail server is set up. */
+            can_send: boolean;
+            schedules: components["schemas"]["ReportSchedule"][];
         };
         RestockRun: {
             /** @description The name of other coaches, one of `formations`. */
@@ -7788,6 +9587,41 @@ export interface components {
             from: string;
             permille: number;
         }[] | null;
+        Shift: {
+            clerk: components["schemas"]["CashHandler"];
+            /** Format: date-time */
+            closed_at: string | null;
+            closed_by: components["schemas"]["CashHandler"] | null;
+            counted: components["schemas"]["Money"] | null;
+            /** @description `counted` less `expected`: negative if cash is missing. */
+            difference: components["schemas"]["Money"] | null;
+            /** @description The float, plus `taken`, less `paid_out`. */
+            expected: components["schemas"]["Money"];
+            movements: number;
+            note: string;
+            /** Format: date-time */
+            opened_at: string;
+            opening_float: components["schemas"]["Money"];
+            paid_out: components["schemas"]["Money"];
+            shift_id: string;
+            /** @enum {string} */
+            status: "open" | "closed";
+            taken: components["schemas"]["Money"];
+            /** @description False while the reporting store is behind the journal: the latest movements may be missing. */
+            up_to_date: boolean;
+        };
+        ShiftClosing: {
+            /**
+             * Format: int64
+             * @description The cash in the drawer, float included, in minor units.
+             */
+            counted: number;
+            note?: string;
+        };
+        Shifts: {
+            next_cursor: string | null;
+            shifts: components["schemas"]["Shift"][];
+        };
         ShortenRun: {
             /** @description The first station it still calls at, by code or name. */
             from: string;
@@ -7845,6 +9679,17 @@ export interface components {
             target: string;
             /** @description What was signed, without the secret. */
             text?: string;
+        };
+        StaffMember: {
+            account_id: string;
+            /** @description Empty if the account was erased. */
+            username: string;
+        };
+        StaffOrdersPage: {
+            next_cursor: string | null;
+            orders: components["schemas"]["Order"][];
+            /** @description False while the index is catching up, as after an upgrade: orders or recent changes may be missing. */
+            up_to_date: boolean;
         };
         Statement: {
             /** @description false: there were more than 10,000 lines; the latest are left out */
@@ -8053,6 +9898,16 @@ export interface components {
         };
         /** @enum {string} */
         TicketStatus: "RESERVED" | "PAID" | "TICKETED" | "CANCELLED" | "EXPIRED" | "REFUNDED" | "CHANGED";
+        TrainSearch: {
+            q: string;
+        };
+        TrainSearchResult: {
+            trains: {
+                from: components["schemas"]["StationRef"];
+                number: string;
+                to: components["schemas"]["StationRef"];
+            }[];
+        };
         Translation: {
             /** @description BCP 47; empty when the feed names none. */
             language: string;
@@ -8376,8 +10231,38 @@ export interface components {
         OrderId: string;
         /** @description A payout_id. */
         PayoutId: string;
+        /** @description A comma-separated list of `web`, `counter` and `agency`. */
+        ReportChannel: string;
+        /** @description The code of a class. */
+        ReportClass: string;
+        /** @description The currency to report; currencies are never added up. Default: that of the catalog or, if only others were sold in the range, the first of `currencies`. */
+        ReportCurrency: string;
+        /** @description `next_cursor` of the previous page. Paging ends after 10,000 rows. */
+        ReportCursor: string;
+        /** @description A station or city, by code or name. With it, `series` is empty. */
+        ReportDestination: string;
+        /** @description A file has the first 10,000 rows, whatever `cursor` and `limit` are, and then one row for all others. */
+        ReportFormat: "json" | "csv" | "xlsx" | "pdf";
+        /** @description The first day, in the operator's time zone. Default: 29 days before `until`; for segment-load, today. */
+        ReportFrom: string;
+        /** @description The language of a file. */
+        ReportLanguage: "zh" | "en";
+        /** @description The most rows on a page. */
+        ReportLimit: number;
+        /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `balance` and `agency_prepaid`. */
+        ReportMethod: string;
+        /** @description A station or city, by code or name. With it, `series` is empty. */
+        ReportOrigin: string;
+        /** @description The length of the periods. Weeks begin on Monday. The first and the last period are cut to the range. */
+        ReportPeriod: "day" | "week" | "month";
+        /** @description Chosen by the client when it creates the schedule. */
+        ReportScheduleId: string;
+        /** @description The last day, inclusive. The range has at most 732 days. Default: today; for segment-load, 29 days after `from`. */
+        ReportUntil: string;
         /** @description a sale with a waiting room */
         SaleId: string;
+        /** @description The id of a cash shift. */
+        ShiftId: string;
     };
     requestBodies: never;
     headers: never;
@@ -10492,6 +12377,35 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    getCashReconciliation: {
+        parameters: {
+            query?: {
+                /** @description The first day; by default 30 days before `until`. */
+                from?: string;
+                /** @description The last day; by default today. */
+                until?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The days on which cash moved, latest first. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CashReconciliation"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     listDrafts: {
         parameters: {
             query?: never;
@@ -11155,6 +13069,35 @@ export interface operations {
             415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["Unprocessable"];
             428: components["responses"]["PreconditionRequired"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getDraftFeedReport: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The id of a draft. For reading entities, `in-force` stands for the catalog in force. */
+                draft: components["parameters"]["DraftId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ImportReport"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
             503: components["responses"]["Unavailable"];
         };
     };
@@ -12024,6 +13967,704 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    createCounterOrder: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description of who was let in, where the sale has a waiting room */
+                Admission?: components["parameters"]["Admission"];
+                /** @description 1 to 255 visible ASCII characters, e.g. a UUID; new for every new wish, the same for every repetition of it. */
+                "Idempotency-Key": components["parameters"]["IdempotencyKey"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewCounterOrder"];
+            };
+        };
+        responses: {
+            /** @description Seats are held until `hold_expires_at`. Names are masked. */
+            201: {
+                headers: {
+                    /** @description true when this is the first answer told again */
+                    "Idempotency-Replayed"?: "true";
+                    /** @description the row of the journal that holds what this answer tells; a later one when it is told again */
+                    "X-Data-Seq"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Order"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    cancelCounterOrder: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description 1 to 255 visible ASCII characters, e.g. a UUID; new for every new wish, the same for every repetition of it. */
+                "Idempotency-Key": components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description An order_id. Another account's order looks like one that does not exist. */
+                id: components["parameters"]["OrderId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["Empty"];
+            };
+        };
+        responses: {
+            /** @description The order, CANCELLED. */
+            200: {
+                headers: {
+                    /** @description true when this is the first answer told again */
+                    "Idempotency-Replayed"?: "true";
+                    /** @description the row of the journal that holds what this answer tells; a later one when it is told again */
+                    "X-Data-Seq"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Order"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getOrderCash: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description An order_id. Another account's order looks like one that does not exist. */
+                id: components["parameters"]["OrderId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The cash of the order. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OrderCash"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    quoteAnyChange: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description An order_id. Another account's order looks like one that does not exist. */
+                id: components["parameters"]["OrderId"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewChange"];
+            };
+        };
+        responses: {
+            /** @description What it costs now. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Quote"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    changeAnyOrder: {
+        parameters: {
+            query?: {
+                /** @description `false` leaves cash that is due back for a later `payouts`. So does a caller without the permission `payOutCash`. */
+                pay_out?: boolean;
+            };
+            header: {
+                /** @description of who was let in, where the sale has a waiting room */
+                Admission?: components["parameters"]["Admission"];
+                /** @description 1 to 255 visible ASCII characters, e.g. a UUID; new for every new wish, the same for every repetition of it. */
+                "Idempotency-Key": components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description An order_id. Another account's order looks like one that does not exist. */
+                id: components["parameters"]["OrderId"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewChange"];
+            };
+        };
+        responses: {
+            /** @description The new order, and the cash to hand over. */
+            201: {
+                headers: {
+                    /** @description true when this is the first answer told again */
+                    "Idempotency-Replayed"?: "true";
+                    /** @description the row of the journal that holds what this answer tells; a later one when it is told again */
+                    "X-Data-Seq"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CounterResult"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    payOutCash: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description 1 to 255 visible ASCII characters, e.g. a UUID; new for every new wish, the same for every repetition of it. */
+                "Idempotency-Key": components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description An order_id. Another account's order looks like one that does not exist. */
+                id: components["parameters"]["OrderId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["Empty"];
+            };
+        };
+        responses: {
+            /** @description The order, and the cash to hand over. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CounterResult"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    quoteAnyRefund: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description An order_id. Another account's order looks like one that does not exist. */
+                id: components["parameters"]["OrderId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["NewRefund"];
+            };
+        };
+        responses: {
+            /** @description What it costs now. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Quote"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    refundAnyOrder: {
+        parameters: {
+            query?: {
+                /** @description `false` leaves cash that is due back for a later `payouts`. So does a caller without the permission `payOutCash`. */
+                pay_out?: boolean;
+            };
+            header: {
+                /** @description 1 to 255 visible ASCII characters, e.g. a UUID; new for every new wish, the same for every repetition of it. */
+                "Idempotency-Key": components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description An order_id. Another account's order looks like one that does not exist. */
+                id: components["parameters"]["OrderId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["NewRefund"];
+            };
+        };
+        responses: {
+            /** @description The order, and the cash to hand over. */
+            200: {
+                headers: {
+                    /** @description true when this is the first answer told again */
+                    "Idempotency-Replayed"?: "true";
+                    /** @description the row of the journal that holds what this answer tells; a later one when it is told again */
+                    "X-Data-Seq"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CounterResult"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    printTickets: {
+        parameters: {
+            query?: {
+                /** @description How the barcode is written, see docs/reference/barcode-format.md: `CP1`, or `U2` for gates that read the codes of European railways. */
+                format?: "CP1" | "U2";
+                /** @description Language of the document. */
+                lang?: "zh" | "en";
+                /** @description A4 sheets, or an 80 mm roll. */
+                paper?: "a4" | "roll";
+                /** @description The cash that the buyer handed over, in minor units. It is printed with the change, and not stored. */
+                tendered?: number;
+            };
+            header?: never;
+            path: {
+                /** @description An order_id. Another account's order looks like one that does not exist. */
+                id: components["parameters"]["OrderId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The PDF. On a roll each ticket and the receipt has its own page. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/pdf": string;
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    listOwnShifts: {
+        parameters: {
+            query?: {
+                /** @description `next_cursor` of the page before. */
+                cursor?: string;
+                /** @description Opened on or after this day. */
+                from?: string;
+                /** @description Page size. */
+                limit?: number;
+                /** @description Order of the list. */
+                sort?: "opened_at" | "-opened_at";
+                /** @description Only open or only closed shifts. */
+                status?: "open" | "closed";
+                /** @description Opened on or before this day. */
+                until?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of shifts. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Shifts"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    exportCustomers: {
+        parameters: {
+            query: {
+                /** @description The file format. */
+                format: "csv" | "xlsx";
+                /** @description First day of creation, in the operator's zone. */
+                from?: string;
+                /** @description Only registered accounts, or only walk-in guests. */
+                kind?: "registered" | "guest";
+                /** @description The language of the headings. */
+                lang?: "zh" | "en";
+                /** @description A leading minus sorts descending. */
+                sort?: "created_at" | "-created_at" | "username" | "-username";
+                /** @description Only accounts with this status. */
+                status?: "active" | "disabled";
+                /** @description Last day of creation, inclusive. */
+                until?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The spreadsheet. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
+                    "text/csv": string;
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    searchCustomers: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    /** @description Case, width, Latin accents, the order of names and a missing country code do not matter. */
+                    q: string;
+                };
+            };
+        };
+        responses: {
+            /** @description The customers of the first 100 matches. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        customers: components["schemas"]["CustomerMatch"][];
+                        /** @description There are more matches. */
+                        truncated: boolean;
+                        /** @description False while travellers of an earlier release are still being indexed. */
+                        up_to_date: boolean;
+                    };
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    listCustomers: {
+        parameters: {
+            query?: {
+                /** @description `next_cursor` of the previous page. */
+                cursor?: string;
+                /** @description First day of creation, in the operator's zone. */
+                from?: string;
+                /** @description Only registered accounts, or only walk-in guests. */
+                kind?: "registered" | "guest";
+                /** @description Rows in a page. */
+                limit?: number;
+                /** @description A leading minus sorts descending. */
+                sort?: "created_at" | "-created_at" | "username" | "-username";
+                /** @description Only accounts with this status. */
+                status?: "active" | "disabled";
+                /** @description Last day of creation, inclusive. */
+                until?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One page. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        customers: components["schemas"]["Customer"][];
+                        /** @description Null on the last page. */
+                        next_cursor: string | null;
+                    };
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getCustomer: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The customer's `account_id`. */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The customer. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CustomerDetail"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    eraseCustomer: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The customer's `account_id`. */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Erased. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    exportCustomerData: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The customer's `account_id`. */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Names and documents are unmasked. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PersonalData"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    setCustomerStatus: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The customer's `account_id`. */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    /** @enum {string} */
+                    status: "active" | "disabled";
+                };
+            };
+        };
+        responses: {
+            /** @description The account has this status. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getDashboard: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The parts that the caller may see. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Dashboard"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    listDepartures: {
+        parameters: {
+            query?: {
+                /** @description The `next_cursor` of the page before. */
+                cursor?: string;
+                /** @description The service day; with `station`, the date at that station. Today by default. */
+                date?: string;
+                /** @description Departures on a page. */
+                limit?: number;
+                /** @description `load` is `peak_permille`. A leading `-` reverses the order. */
+                sort?: "time" | "train" | "sold" | "load" | "waiting" | "delay" | "-time" | "-train" | "-sold" | "-load" | "-waiting" | "-delay";
+                /** @description Only departures in this state. */
+                state?: "delayed" | "cancelled" | "shortened" | "sales_closed" | "waitlisted";
+                /** @description A station or city, by code or name. */
+                station?: string;
+                /** @description The start of a train number. */
+                train?: string;
+                /** @description The last day of a period of up to 31 days. */
+                until?: string;
+                /** @description Only those that have not left their `stop` yet. */
+                upcoming?: boolean;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One page. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DepartureBoard"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     getRun: {
         parameters: {
             query?: never;
@@ -12150,6 +14791,33 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    getDepartureChart: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description A departure_id. */
+                id: components["parameters"]["DepartureId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The chart. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DepartureChart"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     closeRunSales: {
         parameters: {
             query?: never;
@@ -12222,6 +14890,79 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    getDepartureImpact: {
+        parameters: {
+            query?: {
+                /** @description To swap its coaches: the new formation. */
+                formation?: string;
+                /** @description To shorten it: the new origin. */
+                from?: string;
+                /** @description To shorten it: the new terminus. */
+                to?: string;
+            };
+            header?: never;
+            path: {
+                /** @description A departure_id. */
+                id: components["parameters"]["DepartureId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The counts. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DepartureImpact"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getManifest: {
+        parameters: {
+            query?: {
+                /** @description The kind of file. */
+                format?: "pdf" | "xlsx" | "csv";
+                /** @description The language of the file. */
+                lang?: "zh" | "en";
+                /** @description Adds names and masked document numbers. It needs the permission `getDeparturePassengers`. */
+                names?: boolean;
+            };
+            header?: never;
+            path: {
+                /** @description A departure_id. */
+                id: components["parameters"]["DepartureId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The file. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/pdf": string;
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
+                    "text/csv": string;
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     openRunSales: {
         parameters: {
             query?: never;
@@ -12255,6 +14996,33 @@ export interface operations {
             413: components["responses"]["BodyTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getDeparturePassengers: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description A departure_id. */
+                id: components["parameters"]["DepartureId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description In the order of the chart. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DeparturePassengers"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
             503: components["responses"]["Unavailable"];
         };
     };
@@ -12398,6 +15166,35 @@ export interface operations {
             409: components["responses"]["Conflict"];
             413: components["responses"]["BodyTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    listFailedPayments: {
+        parameters: {
+            query?: {
+                /** @description `next_cursor` of the page before. */
+                cursor?: string;
+                /** @description Payments on a page. */
+                limit?: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of them. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FailedPayments"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
             422: components["responses"]["Unprocessable"];
             503: components["responses"]["Unavailable"];
         };
@@ -12740,6 +15537,80 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    searchOrders: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OrderSearch"];
+            };
+        };
+        responses: {
+            /** @description The matching orders, newest first. Passenger names are masked. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OrderSearchResult"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    listAnyOrders: {
+        parameters: {
+            query?: {
+                /** @description Where the order was sold. */
+                channel?: components["schemas"]["OrderChannel"];
+                /** @description `next_cursor` of the previous page, with the same filters and sort. */
+                cursor?: string;
+                /** @description A `customer_id`. */
+                customer?: string;
+                /** @description Orders that have or had a ticket for this departure, or waited for one. */
+                departure?: string;
+                /** @description The first day of sale, in the operator's time zone. */
+                from?: string;
+                /** @description The page size. */
+                limit?: number;
+                /** @description A leading `-` sorts downwards. */
+                sort?: "created_at" | "-created_at" | "total" | "-total";
+                /** @description One order status, or several separated by commas. */
+                status?: string;
+                /** @description The last day of sale, inclusive. */
+                until?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of orders. Passenger names are masked. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["StaffOrdersPage"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     getAnyOrder: {
         parameters: {
             query?: never;
@@ -12760,6 +15631,130 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["Order"];
                 };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    resendConfirmation: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description 1 to 255 visible ASCII characters, e.g. a UUID; new for every new wish, the same for every repetition of it. */
+                "Idempotency-Key": components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description An order_id. Another account's order looks like one that does not exist. */
+                id: components["parameters"]["OrderId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The email is queued. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    listOrderNotes: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description An order_id. Another account's order looks like one that does not exist. */
+                id: components["parameters"]["OrderId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The notes, oldest first. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OrderNotes"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    addOrderNote: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description 1 to 255 visible ASCII characters, e.g. a UUID; new for every new wish, the same for every repetition of it. */
+                "Idempotency-Key": components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description An order_id. Another account's order looks like one that does not exist. */
+                id: components["parameters"]["OrderId"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewOrderNote"];
+            };
+        };
+        responses: {
+            /** @description The note. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OrderNote"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    deleteOrderNote: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description An order_id. Another account's order looks like one that does not exist. */
+                id: components["parameters"]["OrderId"];
+                /** @description A `note_id`. */
+                n: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description It is deleted. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             401: components["responses"]["Unauthenticated"];
             403: components["responses"]["Forbidden"];
@@ -12880,6 +15875,33 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    getOrderTimeline: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description An order_id. Another account's order looks like one that does not exist. */
+                id: components["parameters"]["OrderId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The timeline. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OrderTimeline"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     listPayouts: {
         parameters: {
             query?: {
@@ -12966,6 +15988,545 @@ export interface operations {
             404: components["responses"]["NotFound"];
             413: components["responses"]["BodyTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    listReportSchedules: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description All schedules, oldest first. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ReportSchedules"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    putReportSchedule: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description Chosen by the client when it creates the schedule. */
+                id: components["parameters"]["ReportScheduleId"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewReportSchedule"];
+            };
+        };
+        responses: {
+            /** @description The schedule. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ReportSchedule"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    deleteReportSchedule: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description Chosen by the client when it creates the schedule. */
+                id: components["parameters"]["ReportScheduleId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description It is deleted. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    sendScheduledReport: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description 1 to 255 visible ASCII characters, e.g. a UUID; new for every new wish, the same for every repetition of it. */
+                "Idempotency-Key": components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description Chosen by the client when it creates the schedule. */
+                id: components["parameters"]["ReportScheduleId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The emails are queued durably. */
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ReportDays"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getChannelsReport: {
+        parameters: {
+            query?: {
+                /** @description What a row stands for. */
+                by?: "channel" | "method";
+                /** @description A comma-separated list of `web`, `counter` and `agency`. */
+                channel?: components["parameters"]["ReportChannel"];
+                /** @description The code of a class. */
+                class?: components["parameters"]["ReportClass"];
+                /** @description The currency to report; currencies are never added up. Default: that of the catalog or, if only others were sold in the range, the first of `currencies`. */
+                currency?: components["parameters"]["ReportCurrency"];
+                /** @description `next_cursor` of the previous page. Paging ends after 10,000 rows. */
+                cursor?: components["parameters"]["ReportCursor"];
+                /** @description A file has the first 10,000 rows, whatever `cursor` and `limit` are, and then one row for all others. */
+                format?: components["parameters"]["ReportFormat"];
+                /** @description The first day, in the operator's time zone. Default: 29 days before `until`; for segment-load, today. */
+                from?: components["parameters"]["ReportFrom"];
+                /** @description The language of a file. */
+                lang?: components["parameters"]["ReportLanguage"];
+                /** @description The most rows on a page. */
+                limit?: components["parameters"]["ReportLimit"];
+                /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `balance` and `agency_prepaid`. */
+                method?: components["parameters"]["ReportMethod"];
+                /** @description The length of the periods. Weeks begin on Monday. The first and the last period are cut to the range. */
+                period?: components["parameters"]["ReportPeriod"];
+                /** @description Any of `columns`. A leading `-` sorts descending. */
+                sort?: string;
+                /** @description The last day, inclusive. The range has at most 732 days. Default: today; for segment-load, 29 days after `from`. */
+                until?: components["parameters"]["ReportUntil"];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The report. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Report"];
+                    "application/pdf": string;
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
+                    "text/csv": string;
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getOriginDestinationReport: {
+        parameters: {
+            query?: {
+                /** @description The currency to report; currencies are never added up. Default: that of the catalog or, if only others were sold in the range, the first of `currencies`. */
+                currency?: components["parameters"]["ReportCurrency"];
+                /** @description `next_cursor` of the previous page. Paging ends after 10,000 rows. */
+                cursor?: components["parameters"]["ReportCursor"];
+                /** @description A station or city, by code or name. With it, `series` is empty. */
+                destination?: components["parameters"]["ReportDestination"];
+                /** @description A file has the first 10,000 rows, whatever `cursor` and `limit` are, and then one row for all others. */
+                format?: components["parameters"]["ReportFormat"];
+                /** @description The first day, in the operator's time zone. Default: 29 days before `until`; for segment-load, today. */
+                from?: components["parameters"]["ReportFrom"];
+                /** @description The language of a file. */
+                lang?: components["parameters"]["ReportLanguage"];
+                /** @description The most rows on a page. */
+                limit?: components["parameters"]["ReportLimit"];
+                /** @description A station or city, by code or name. With it, `series` is empty. */
+                origin?: components["parameters"]["ReportOrigin"];
+                /** @description The length of the periods. Weeks begin on Monday. The first and the last period are cut to the range. */
+                period?: components["parameters"]["ReportPeriod"];
+                /** @description `tickets` (the default, descending), `refunded_tickets` or `revenue`. A leading `-` sorts descending. */
+                sort?: string;
+                /** @description The last day, inclusive. The range has at most 732 days. Default: today; for segment-load, 29 days after `from`. */
+                until?: components["parameters"]["ReportUntil"];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The report. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Report"];
+                    "application/pdf": string;
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
+                    "text/csv": string;
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getRefundsReport: {
+        parameters: {
+            query?: {
+                /** @description What a row stands for. */
+                by?: "period" | "cause" | "class" | "channel" | "method";
+                /** @description A comma-separated list of `web`, `counter` and `agency`. */
+                channel?: components["parameters"]["ReportChannel"];
+                /** @description The code of a class. */
+                class?: components["parameters"]["ReportClass"];
+                /** @description The currency to report; currencies are never added up. Default: that of the catalog or, if only others were sold in the range, the first of `currencies`. */
+                currency?: components["parameters"]["ReportCurrency"];
+                /** @description `next_cursor` of the previous page. Paging ends after 10,000 rows. */
+                cursor?: components["parameters"]["ReportCursor"];
+                /** @description A file has the first 10,000 rows, whatever `cursor` and `limit` are, and then one row for all others. */
+                format?: components["parameters"]["ReportFormat"];
+                /** @description The first day, in the operator's time zone. Default: 29 days before `until`; for segment-load, today. */
+                from?: components["parameters"]["ReportFrom"];
+                /** @description The language of a file. */
+                lang?: components["parameters"]["ReportLanguage"];
+                /** @description The most rows on a page. */
+                limit?: components["parameters"]["ReportLimit"];
+                /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `balance` and `agency_prepaid`. */
+                method?: components["parameters"]["ReportMethod"];
+                /** @description The length of the periods. Weeks begin on Monday. The first and the last period are cut to the range. */
+                period?: components["parameters"]["ReportPeriod"];
+                /** @description Any of `columns`. A leading `-` sorts descending. */
+                sort?: string;
+                /** @description The last day, inclusive. The range has at most 732 days. Default: today; for segment-load, 29 days after `from`. */
+                until?: components["parameters"]["ReportUntil"];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The report. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Report"];
+                    "application/pdf": string;
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
+                    "text/csv": string;
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getRevenueReport: {
+        parameters: {
+            query?: {
+                /** @description What a row stands for. */
+                by?: "period" | "class" | "channel" | "method";
+                /** @description A comma-separated list of `web`, `counter` and `agency`. */
+                channel?: components["parameters"]["ReportChannel"];
+                /** @description The code of a class. */
+                class?: components["parameters"]["ReportClass"];
+                /** @description The currency to report; currencies are never added up. Default: that of the catalog or, if only others were sold in the range, the first of `currencies`. */
+                currency?: components["parameters"]["ReportCurrency"];
+                /** @description `next_cursor` of the previous page. Paging ends after 10,000 rows. */
+                cursor?: components["parameters"]["ReportCursor"];
+                /** @description A file has the first 10,000 rows, whatever `cursor` and `limit` are, and then one row for all others. */
+                format?: components["parameters"]["ReportFormat"];
+                /** @description The first day, in the operator's time zone. Default: 29 days before `until`; for segment-load, today. */
+                from?: components["parameters"]["ReportFrom"];
+                /** @description The language of a file. */
+                lang?: components["parameters"]["ReportLanguage"];
+                /** @description The most rows on a page. */
+                limit?: components["parameters"]["ReportLimit"];
+                /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `balance` and `agency_prepaid`. */
+                method?: components["parameters"]["ReportMethod"];
+                /** @description The length of the periods. Weeks begin on Monday. The first and the last period are cut to the range. */
+                period?: components["parameters"]["ReportPeriod"];
+                /** @description Any of `columns`. A leading `-` sorts descending. */
+                sort?: string;
+                /** @description The last day, inclusive. The range has at most 732 days. Default: today; for segment-load, 29 days after `from`. */
+                until?: components["parameters"]["ReportUntil"];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The report. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Report"];
+                    "application/pdf": string;
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
+                    "text/csv": string;
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getSalesReport: {
+        parameters: {
+            query?: {
+                /** @description What a row stands for. */
+                by?: "period" | "class" | "train" | "channel" | "method";
+                /** @description A comma-separated list of `web`, `counter` and `agency`. */
+                channel?: components["parameters"]["ReportChannel"];
+                /** @description The code of a class. */
+                class?: components["parameters"]["ReportClass"];
+                /** @description The currency to report; currencies are never added up. Default: that of the catalog or, if only others were sold in the range, the first of `currencies`. */
+                currency?: components["parameters"]["ReportCurrency"];
+                /** @description `next_cursor` of the previous page. Paging ends after 10,000 rows. */
+                cursor?: components["parameters"]["ReportCursor"];
+                /** @description A file has the first 10,000 rows, whatever `cursor` and `limit` are, and then one row for all others. */
+                format?: components["parameters"]["ReportFormat"];
+                /** @description The first day, in the operator's time zone. Default: 29 days before `until`; for segment-load, today. */
+                from?: components["parameters"]["ReportFrom"];
+                /** @description The language of a file. */
+                lang?: components["parameters"]["ReportLanguage"];
+                /** @description The most rows on a page. */
+                limit?: components["parameters"]["ReportLimit"];
+                /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `balance` and `agency_prepaid`. */
+                method?: components["parameters"]["ReportMethod"];
+                /** @description The length of the periods. Weeks begin on Monday. The first and the last period are cut to the range. */
+                period?: components["parameters"]["ReportPeriod"];
+                /** @description Any of `columns`. A leading `-` sorts descending. */
+                sort?: string;
+                /** @description The last day, inclusive. The range has at most 732 days. Default: today; for segment-load, 29 days after `from`. */
+                until?: components["parameters"]["ReportUntil"];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The report. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Report"];
+                    "application/pdf": string;
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
+                    "text/csv": string;
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getSegmentLoadReport: {
+        parameters: {
+            query?: {
+                /** @description What a row stands for. */
+                by?: "departure" | "period";
+                /** @description With `departure`: the code of a class. */
+                class?: string;
+                /** @description `next_cursor` of the previous page. Paging ends after 10,000 rows. */
+                cursor?: components["parameters"]["ReportCursor"];
+                /** @description The id of a departure. */
+                departure?: string;
+                /** @description A file has the first 10,000 rows, whatever `cursor` and `limit` are, and then one row for all others. */
+                format?: components["parameters"]["ReportFormat"];
+                /** @description The first day, in the operator's time zone. Default: 29 days before `until`; for segment-load, today. */
+                from?: components["parameters"]["ReportFrom"];
+                /** @description The language of a file. */
+                lang?: components["parameters"]["ReportLanguage"];
+                /** @description The most rows on a page. */
+                limit?: components["parameters"]["ReportLimit"];
+                /** @description The length of the periods. Weeks begin on Monday. The first and the last period are cut to the range. */
+                period?: components["parameters"]["ReportPeriod"];
+                /** @description For departures `peak_permille` (the default, descending) or `load_permille`; otherwise any of `columns`. A leading `-` sorts descending. */
+                sort?: string;
+                /** @description A train number. */
+                train?: string;
+                /** @description The last day, inclusive. The range has at most 732 days. Default: today; for segment-load, 29 days after `from`. */
+                until?: components["parameters"]["ReportUntil"];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The report. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Report"];
+                    "application/pdf": string;
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
+                    "text/csv": string;
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getTaxReport: {
+        parameters: {
+            query?: {
+                /** @description The currency to report; currencies are never added up. Default: that of the catalog or, if only others were sold in the range, the first of `currencies`. */
+                currency?: components["parameters"]["ReportCurrency"];
+                /** @description `next_cursor` of the previous page. Paging ends after 10,000 rows. */
+                cursor?: components["parameters"]["ReportCursor"];
+                /** @description A file has the first 10,000 rows, whatever `cursor` and `limit` are, and then one row for all others. */
+                format?: components["parameters"]["ReportFormat"];
+                /** @description The first day, in the operator's time zone. Default: 29 days before `until`; for segment-load, today. */
+                from?: components["parameters"]["ReportFrom"];
+                /** @description The language of a file. */
+                lang?: components["parameters"]["ReportLanguage"];
+                /** @description The most rows on a page. */
+                limit?: components["parameters"]["ReportLimit"];
+                /** @description A comma-separated list of `sandbox`, `alipay`, `wechat_pay`, `stripe`, `counter` (cash), `balance` and `agency_prepaid`. */
+                method?: components["parameters"]["ReportMethod"];
+                /** @description The length of the periods. Weeks begin on Monday. The first and the last period are cut to the range. */
+                period?: components["parameters"]["ReportPeriod"];
+                /** @description Any of `columns`. A leading `-` sorts descending. */
+                sort?: string;
+                /** @description The last day, inclusive. The range has at most 732 days. Default: today; for segment-load, 29 days after `from`. */
+                until?: components["parameters"]["ReportUntil"];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The report. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Report"];
+                    "application/pdf": string;
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
+                    "text/csv": string;
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getUnmetDemandReport: {
+        parameters: {
+            query?: {
+                /** @description What a row stands for. */
+                by?: "pair" | "period";
+                /** @description `next_cursor` of the previous page. Paging ends after 10,000 rows. */
+                cursor?: components["parameters"]["ReportCursor"];
+                /** @description A station or city, by code or name. With it, `series` is empty. */
+                destination?: components["parameters"]["ReportDestination"];
+                /** @description A file has the first 10,000 rows, whatever `cursor` and `limit` are, and then one row for all others. */
+                format?: components["parameters"]["ReportFormat"];
+                /** @description The first day, in the operator's time zone. Default: 29 days before `until`; for segment-load, today. */
+                from?: components["parameters"]["ReportFrom"];
+                /** @description The language of a file. */
+                lang?: components["parameters"]["ReportLanguage"];
+                /** @description The most rows on a page. */
+                limit?: components["parameters"]["ReportLimit"];
+                /** @description A station or city, by code or name. With it, `series` is empty. */
+                origin?: components["parameters"]["ReportOrigin"];
+                /** @description The length of the periods. Weeks begin on Monday. The first and the last period are cut to the range. */
+                period?: components["parameters"]["ReportPeriod"];
+                /** @description For pairs `unmet` (the default, descending), `requested` or `waiting`; otherwise any of `columns`. A leading `-` sorts descending. */
+                sort?: string;
+                /** @description The last day, inclusive. The range has at most 732 days. Default: today; for segment-load, 29 days after `from`. */
+                until?: components["parameters"]["ReportUntil"];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The report. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Report"];
+                    "application/pdf": string;
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
+                    "text/csv": string;
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
             422: components["responses"]["Unprocessable"];
             503: components["responses"]["Unavailable"];
         };
@@ -13167,6 +16728,283 @@ export interface operations {
             };
             401: components["responses"]["Unauthenticated"];
             403: components["responses"]["Forbidden"];
+        };
+    };
+    listShifts: {
+        parameters: {
+            query?: {
+                /** @description Only the shifts of this account id. */
+                clerk?: string;
+                /** @description `next_cursor` of the page before. */
+                cursor?: string;
+                /** @description Opened on or after this day. */
+                from?: string;
+                /** @description Page size. */
+                limit?: number;
+                /** @description Order of the list. */
+                sort?: "opened_at" | "-opened_at";
+                /** @description Only open or only closed shifts. */
+                status?: "open" | "closed";
+                /** @description Opened on or before this day. */
+                until?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of shifts. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Shifts"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    openShift: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description 1 to 255 visible ASCII characters, e.g. a UUID; new for every new wish, the same for every repetition of it. */
+                "Idempotency-Key": components["parameters"]["IdempotencyKey"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewShift"];
+            };
+        };
+        responses: {
+            /** @description The shift. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Shift"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getShift: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The id of a cash shift. */
+                id: components["parameters"]["ShiftId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The shift. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Shift"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    closeShift: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description 1 to 255 visible ASCII characters, e.g. a UUID; new for every new wish, the same for every repetition of it. */
+                "Idempotency-Key": components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description The id of a cash shift. */
+                id: components["parameters"]["ShiftId"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ShiftClosing"];
+            };
+        };
+        responses: {
+            /** @description The shift, with its difference. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Shift"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    closeAnyShift: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description 1 to 255 visible ASCII characters, e.g. a UUID; new for every new wish, the same for every repetition of it. */
+                "Idempotency-Key": components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description The id of a cash shift. */
+                id: components["parameters"]["ShiftId"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ShiftClosing"];
+            };
+        };
+        responses: {
+            /** @description The shift, with its difference. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Shift"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    listShiftMovements: {
+        parameters: {
+            query?: {
+                /** @description `next_cursor` of the page before. */
+                cursor?: string;
+                /** @description Page size. */
+                limit?: number;
+            };
+            header?: never;
+            path: {
+                /** @description The id of a cash shift. */
+                id: components["parameters"]["ShiftId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of movements, newest first. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CashMovements"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    printShiftReport: {
+        parameters: {
+            query?: {
+                /** @description Language of the document. */
+                lang?: "zh" | "en";
+                /** @description A4 sheets, or an 80 mm roll. */
+                paper?: "a4" | "roll";
+            };
+            header?: never;
+            path: {
+                /** @description The id of a cash shift. */
+                id: components["parameters"]["ShiftId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The PDF. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/pdf": string;
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    searchTrains: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["TrainSearch"];
+            };
+        };
+        responses: {
+            /** @description The matching trains. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TrainSearchResult"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
         };
     };
     listWatched: {
@@ -16478,6 +20316,68 @@ export interface operations {
                     "application/json": components["schemas"]["Settings"];
                 };
             };
+        };
+    };
+    getSetup: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The state of the first run. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description While true, the server prints a setup link at each start. */
+                        needs_administrator: boolean;
+                    };
+                };
+            };
+        };
+    };
+    createFirstAdministrator: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    email: string;
+                    /** @enum {string} */
+                    language?: "zh" | "en";
+                    password: string;
+                    /** @description What follows `#token=` in the link. */
+                    token: string;
+                    username: string;
+                };
+            };
+        };
+        responses: {
+            /** @description The administrator's account. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Account"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            403: components["responses"]["Forbidden"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
         };
     };
     getStatement: {

@@ -9,6 +9,8 @@ declare module 'vue-router' {
     needs?: string
     // Shown without the sidebar and without signing in.
     standalone?: boolean
+    // The page works without a network, and says so itself.
+    offline?: boolean
   }
 }
 
@@ -21,6 +23,8 @@ export interface NavEntry {
   icon: Component
   // Lower comes first within the group.
   order: number
+  // Left out for those with this permission, who reach the page by a tab of another one.
+  unless?: string
 }
 
 // One area of the console: the default export of modules/NAME/index.ts. The default exports of en.ts

@@ -69,7 +69,7 @@ watch(
       <UserMenu />
     </header>
     <main id="main" ref="main" tabindex="-1" class="mx-auto w-full max-w-[110rem] px-3 py-5 outline-none sm:px-6 print:p-0">
-      <UiProblem :problem="store.problem" :retry="store.load" class="mb-4" />
+      <UiProblem v-if="!route.meta.offline" :problem="store.problem" :retry="store.load" class="mb-4" />
       <LoadingRows v-if="!ready" />
       <template v-else-if="allowed">
         <component :is="banner" v-for="(banner, index) in banners" :key="index" />

@@ -13,7 +13,7 @@ export function useNavigation() {
     modules
       .flatMap(({ nav = [] }) => nav)
       .map((entry) => ({ ...entry, meta: router.resolve(entry.path).meta }))
-      .filter(({ meta }) => !meta.needs || access.may(meta.needs))
+      .filter(({ meta, unless }) => (!meta.needs || access.may(meta.needs)) && !(unless && access.may(unless)))
       .map(({ meta, ...entry }) => ({ ...entry, title: meta.title ?? '' }))
       .sort((a, b) => navGroups.indexOf(a.group) - navGroups.indexOf(b.group) || a.order - b.order),
   )
