@@ -141,7 +141,9 @@ async function checkManifest(o, { id, first }) {
   o.check('a name in the spreadsheet stays text', workbook.includes(oddName) && !workbook.includes('<f>'))
   const { entries } = await o.call('GET', 'admin/logbook?limit=100')
   const logged = entries.filter(({ status, what }) => status === 200 && what.startsWith('GET')).map(({ what, outcome }) => what.split('/').at(-1) + outcome)
-  o.same('each look is audited', logged.reverse(), ['manifest{"names":false}', 'passengers', ...Array(3).fill('manifest{"names":true}')])
+  const isPolled = (each) => ['departures', 'chart'].includes(each)
+  o.check('views of the board and the chart are audited', logged.includes('departures') && logged.includes('chart'), logged.join())
+  o.same('each other look is audited', logged.filter((each) => !isPolled(each)).reverse(), [...Array(3).fill('impact'), 'manifest{"names":false}', 'passengers', ...Array(3).fill('manifest{"names":true}')])
   o.check('without names', !/旅客|买买提/.test(JSON.stringify(entries)))
 }
 

@@ -24,7 +24,7 @@ struct board_order {
     bool is_gone = false;
   };
 
-  struct wish {
+  struct waitlist_choice {
     departure_id departure;
     bool is_counted = false;  // a wish for an added train may come before the train is opened
   };
@@ -32,7 +32,7 @@ struct board_order {
   bool is_paid = false;
   std::vector<ticket> tickets{};
   std::vector<std::uint8_t> gives_back{};  // of a change: tickets of the old order
-  std::vector<wish> wishes{};              // while it waits for seats
+  std::vector<waitlist_choice> wishes{};   // while it waits for seats
   std::uint8_t passengers = 0;             // likewise
   instant paid_at{};                       // likewise: its place in the queue
 };

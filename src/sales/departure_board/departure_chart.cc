@@ -42,7 +42,9 @@ void add_chart_tickets(departure_chart& chart, departure_order const& entry, sto
   }
 }
 
-void add_chart_wishes(departure_chart& chart, order_waitlisted const& waiting, instant paid_at) {
+void add_waitlist_entries(departure_chart& chart,
+                          order_waitlisted const& waiting,
+                          instant paid_at) {
   for (auto const& wish : waiting.wishes) {
     if (wish.departure == chart.departure.id) {
       chart.waitlist.push_back({waiting.order, waiting.passengers.size(), paid_at, wish});
@@ -89,12 +91,12 @@ std::optional<departure_chart> read_departure_chart(sqlite::connection& reportin
       add_chart_tickets(out, entry, *order);
     } else if (order->status == order_status::paid && order->waits_for) {
       if (auto const queued = find_board_order(reporting, entry.order); queued && queued->is_paid) {
-        add_chart_wishes(out, *order->waits_for, queued->paid_at);
+        add_waitlist_entries(out, *order->waits_for, queued->paid_at);
       }
     }
   }
   sort_chart_tickets(out);
-  std::ranges::stable_sort(out.waitlist, {}, &chart_wish::paid_at);
+  std::ranges::stable_sort(out.waitlist, {}, &chart_waitlist_entry::paid_at);
   return out;
 }
 

@@ -26,7 +26,7 @@ struct chart_ticket {
 };
 
 // One wish of an order in the queue.
-struct chart_wish {
+struct chart_waitlist_entry {
   order_id order;
   std::size_t passengers = 0;
   instant paid_at{};
@@ -38,7 +38,7 @@ struct departure_chart {
   departure_record departure;
   formation const* coaches = nullptr;  // see formation_sold; lives as long as the timetable
   std::vector<chart_ticket> tickets;   // by coach, seat and first stop; then those without a seat
-  std::vector<chart_wish> waitlist;    // first paid, first served
+  std::vector<chart_waitlist_entry> waitlist;  // first paid, first served
 };
 
 // Nothing where find_board_departure finds nothing. Blocks; throws sqlite::error, corrupt_bytes.

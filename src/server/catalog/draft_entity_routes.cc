@@ -224,8 +224,10 @@ constexpr auto kDraftEntityRoutes = std::to_array<draft_route<draft_entity_api>>
     {"DELETE", "/{draft}/services/{key}/stops/{index}", "deleteDraftStop",
      &draft_entity_api::remove_stop},
     {"POST", "/{draft}/edits", "editDraftEntities", &draft_entity_api::edit_all, kBatchBytesMax},
-    {"GET", "/{draft}/station-matches", "matchDraftStations", &draft_entity_api::match_stations},
-    {"GET", "/{draft}/diagram", "getDraftDiagram", &draft_entity_api::diagram, 0, true},
+    {"GET", "/{draft}/station-matches", "matchDraftStations", &draft_entity_api::match_stations, 0,
+     false, audit_mode::status_only},
+    {"GET", "/{draft}/diagram", "getDraftDiagram", &draft_entity_api::diagram, 0, true,
+     audit_mode::status_only},
 });
 
 }  // namespace

@@ -44,13 +44,14 @@ struct draft_route {
   http::response (Api::*handle)(http::request const&) const;
   std::size_t body_max = 0;
   bool builds_catalog = false;  // so it runs on the catalog's thread, and edits do not wait for it
+  audit_mode read_audit = audit_mode::none;  // of a GET
 };
 
 template <typename Api, typename Routes>
 void add_draft_rows(route_table& table, Api const& api, Routes const& routes) {
   for (auto const& route : routes) {
     auto const audit =
-        std::string_view{route.method} == "GET" ? audit_mode::none : audit_mode::with_response;
+        std::string_view{route.method} == "GET" ? route.read_audit : audit_mode::with_response;
     table.push_back(
         {route.method,
          std::string{kDraftsPath}.append(route.path),

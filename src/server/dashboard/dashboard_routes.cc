@@ -15,7 +15,7 @@
 #include "server/common/caller.h"
 #include "server/dashboard/dashboard_parts.h"
 #include "server/dashboard/failed_payment_list.h"
-#include "server/dashboard/view_audit.h"
+#include "server/middleware/view_audit.h"
 
 namespace chepiao::api::admin {
 namespace {

@@ -23,6 +23,7 @@
 #include "server/departures/board_text.h"
 #include "server/departures/chart_text.h"
 #include "server/departures/crew_manifest.h"
+#include "server/middleware/view_audit.h"
 #include "server/v1/past_orders.h"
 
 namespace chepiao::api::admin {
@@ -36,7 +37,7 @@ bool wants_manifest_names(http::request const& request) {
 class board_handlers {
  public:
   board_handlers(board_dependencies deps, v1::past_orders const& history)
-      : deps_{std::move(deps)}, history_{history} {}
+      : deps_{std::move(deps)}, history_{history}, views_{deps_.audit_log} {}
 
   result<http::response> board(http::request const& request) const {
     auto const now = deps_.time.now();
@@ -45,6 +46,7 @@ class board_handlers {
       return refused_with_suggestions(deps_.schedule, query.error(),
                                       request.query_value("station").value_or(""));
     }
+    TRY(record_view(request));
     auto const is_up_to_date = deps_.reporting.catch_up();
     auto const page = deps_.reporting.read(
         [&](sqlite::connection& db) { return read_board(db, deps_.schedule, *query); });
@@ -61,9 +63,10 @@ class board_handlers {
 
   result<http::response> chart(http::request const& request) const {
     auto const is_up_to_date = catch_up();
+    auto const found = TRY(read_chart(request));
+    TRY(record_view(request));
     return private_json(
-        200, chart_text(TRY(read_chart(request)),
-                        {deps_.schedule, deps_.quotas, deps_.time.now(), is_up_to_date}));
+        200, chart_text(found, {deps_.schedule, deps_.quotas, deps_.time.now(), is_up_to_date}));
   }
 
   result<http::response> passengers(http::request const& request) const {
@@ -171,8 +174,21 @@ class board_handlers {
     return &deps_.accounts;
   }
 
+  // The board and the chart poll, so they are not logged each time.
+  result<void> record_view(http::request const& request) const {
+    views_.record({.at = deps_.time.now(),
+                   .who = TRY(account_of(deps_.accounts, request)),
+                   .peer = request.peer,
+                   .what = "GET " + request.path,
+                   .asked = {},
+                   .status = 200,
+                   .outcome = {}});
+    return {};
+  }
+
   board_dependencies deps_;
   v1::past_orders history_;
+  mutable view_audit views_;
 };
 
 // The audit log keeps the path without its query.
@@ -195,15 +211,21 @@ route_table board_routes(board_dependencies const& deps, v1::past_orders const& 
   return {
       {"GET",
        "/api/v1/admin/departures",
-       {.access = needs("listDepartures"), .priority = urgency::money},
+       {.access = needs("listDepartures"),
+        .priority = urgency::money,
+        .audit = {audit_mode::by_handler}},
        on(deps.lookups, &board_handlers::board)},
       {"GET",
        "/api/v1/admin/departures/{id}/chart",
-       {.access = needs("getDepartureChart"), .priority = urgency::money},
+       {.access = needs("getDepartureChart"),
+        .priority = urgency::money,
+        .audit = {audit_mode::by_handler}},
        on(deps.lookups, &board_handlers::chart)},
       {"GET",
        "/api/v1/admin/departures/{id}/impact",
-       {.access = needs("getDepartureImpact"), .priority = urgency::money},
+       {.access = needs("getDepartureImpact"),
+        .priority = urgency::money,
+        .audit = {audit_mode::status_only}},
        on(deps.lookups, &board_handlers::impact)},
       {"GET",
        "/api/v1/admin/departures/{id}/passengers",

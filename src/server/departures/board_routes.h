@@ -9,6 +9,7 @@
 namespace chepiao {
 class clock;
 class identity;
+class logbook;
 class quota_policies;
 class reporting_store;
 struct timetable;
@@ -24,6 +25,7 @@ struct board_dependencies {
   timetable const& schedule;
   quota_policies const* quotas;  // may be null
   identity const& accounts;
+  logbook& audit_log;
   reporting_store& reporting;
   worker_pool& lookups;
   worker_pool& printers;

@@ -58,7 +58,7 @@ class chart_writer {
       text("seat", each.label);
       out_ += '}';
     });
-    list("waitlist", chart_.waitlist, [&](chart_wish const& each) { wish(each); });
+    list("waitlist", chart_.waitlist, [&](chart_waitlist_entry const& each) { wish(each); });
     quota();
     out_ += '}';
     return std::move(out_);
@@ -112,7 +112,7 @@ class chart_writer {
     out_ += '}';
   }
 
-  void wish(chart_wish const& each) {
+  void wish(chart_waitlist_entry const& each) {
     ride(each.wish);
     order(each.order);
     class_code(each.wish.place_class);

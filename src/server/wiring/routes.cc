@@ -257,6 +257,7 @@ void add_admin_rows(route_table& table, server& s, catalog_resources& version) {
   append(table, admin::board_routes({.schedule = schedule,
                                      .quotas = version.catalog->quotas.get(),
                                      .accounts = accounts,
+                                     .audit_log = s.accounts.audit_log,
                                      .reporting = s.back_office.reporting,
                                      .lookups = s.back_office.lookups,
                                      .printers = s.back_office.reports,

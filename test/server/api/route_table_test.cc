@@ -1,6 +1,8 @@
 #include <algorithm>
+#include <array>
 #include <stdexcept>
 #include <string>
+#include <string_view>
 
 #include <gtest/gtest.h>
 
@@ -39,6 +41,23 @@ TEST(route_table, audits_every_change_by_staff) {
   auto world = shop{};
   for (auto const& row : full_table(world)) {
     if (row.method != "GET" && row.pattern.starts_with("/api/v1/admin/")) {
+      EXPECT_NE(row.policy.audit.mode, api::audit_mode::none) << row.method << ' ' << row.pattern;
+    }
+  }
+}
+
+TEST(route_table, audits_what_the_console_reads) {
+  constexpr auto kParts = std::to_array<std::string_view>(
+      {"/dashboard", "/failed-payments", "/orders", "/customer", "/counter/", "/shifts",
+       "/cash-reconciliation", "/report", "/catalog/settings", "/price-test", "/fares", "/diagram",
+       "/station-matches", "/feed", "/chart", "/departures/{id}/impact", "/passengers",
+       "/manifest"});
+  auto world = shop{};
+  for (auto const& row : full_table(world)) {
+    auto const is_listed =
+        std::ranges::any_of(kParts, [&](auto part) { return row.pattern.contains(part); });
+    if (row.pattern.starts_with("/api/v1/admin/") &&
+        (is_listed || row.pattern.ends_with("/departures"))) {
       EXPECT_NE(row.policy.audit.mode, api::audit_mode::none) << row.method << ' ' << row.pattern;
     }
   }

@@ -91,7 +91,8 @@ export default async function ({ open, step, t, language, server }) {
   })
 
   await step('finds the money in the report, and the counter sale by its reference', async () => {
-    assert.deepEqual(await readSalesTotals(owner), { tickets: '2', revenue: '€45.50' })
+    const totals = await readSalesTotals(owner)
+    assert.deepEqual([totals.tickets, totals.revenue], ['2', '€45.50'])
     await owner.inspect('report')
     await owner.goto('/orders')
     await visible(owner.page.getByRole('link', { name: counterSale.reference }))

@@ -50,7 +50,7 @@ export default async function ({ open, step, t, device, server }) {
     await visible(customer.page.getByText(t('c.ui.forbiddenText')))
     await customer.inspect('forbidden')
     const scripts = []
-    customer.page.on('response', (response) => response.request().resourceType() === 'script' && scripts.push(response.text()))
+    customer.page.on('response', (response) => response.ok() && response.request().resourceType() === 'script' && scripts.push(response.text()))
     await customer.page.goto(server.url)
     await visible(customer.page.getByRole('combobox'))
     assert(scripts.length > 0 && !(await Promise.all(scripts)).some((text) => text.includes(t('c.ui.forbiddenText'))))

@@ -12,11 +12,11 @@ defineEmits<{ fill: [{ username: string; password: string }] }>()
       <li v-for="account in store.settings.demo_accounts" :key="account.username">
         <button
           type="button"
-          :aria-label="$t('account.fillDemo', { name: account.username })"
+          :aria-label="$t('account.fillDemo', { name: `${account.username} ${account.password}` })"
           class="flex min-h-11 w-full items-center justify-between gap-3 rounded-lg border border-line px-3 hover:border-rail"
           @click="$emit('fill', account)"
         >
-          <span class="font-medium">{{ account.username }}</span>
+          <span class="font-medium">{{ account.username }}</span>{{ ' ' }}
           <code class="text-sm text-muted">{{ account.password }}</code>
         </button>
       </li>

@@ -113,7 +113,7 @@ function leave() {
     </UiField>
     <div
       v-show="open && (options.length || nothing || problem)"
-      class="absolute inset-x-0 top-full z-10 mt-1 min-w-60 overflow-hidden rounded-xl border border-line bg-card shadow-lg"
+      class="absolute inset-x-0 top-full z-10 mt-1 overflow-hidden rounded-xl border border-line bg-card shadow-lg sm:min-w-60"
     >
       <p v-if="!typed && options.length" class="px-4 pt-3 text-sm text-muted">{{ $t('search.popular') }}</p>
       <p v-if="typed && doubt" class="px-4 pt-3 text-sm text-muted">{{ $t(`search.${doubt}`) }}</p>

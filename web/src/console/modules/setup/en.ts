@@ -68,7 +68,7 @@ export default {
     counter: 'Sell at the counter',
     counterText: 'Open a shift, take cash and print the ticket.',
     sandbox: 'Online payments use the sandbox, which issues tickets without taking money. Configure a payment provider before you open to the public.',
-    noPayments: 'No online payment provider is configured, so only the counter can take money for now.',
+    noPayments: 'No online payment provider is configured, so only the counter can take money.',
     next: 'What to do next',
     services: 'Add the return trip and more services',
     rules: "Check the refund and change rules, which start as China Railway's",

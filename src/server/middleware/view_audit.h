@@ -8,10 +8,10 @@
 
 #include "identity/audit_log/logbook.h"
 
-namespace chepiao::api::admin {
+namespace chepiao::api {
 
-// Audit log writer for a page that polls. It writes one entry an hour for each account, and another
-// one whenever the account's address or what it was shown changes. Any thread.
+// Audit log writer for a page that polls. It writes one entry an hour for each account and route,
+// and another one whenever the account's address or what it was shown changes. Any thread.
 class view_audit {
  public:
   static constexpr auto kInterval = std::chrono::hours{1};
@@ -22,11 +22,11 @@ class view_audit {
   void record(logbook_entry const&);
 
  private:
-  using viewer = std::tuple<account_id, std::string, std::string>;
+  using viewer = std::tuple<account_id, std::string, std::string, std::string>;
 
   logbook& log_;
   std::mutex mutex_;
   std::map<viewer, instant> logged_at_;  // within the last interval
 };
 
-}  // namespace chepiao::api::admin
+}  // namespace chepiao::api

@@ -1,9 +1,9 @@
-#include "server/dashboard/view_audit.h"
+#include "server/middleware/view_audit.h"
 
 #include <cstddef>
 #include <utility>
 
-namespace chepiao::api::admin {
+namespace chepiao::api {
 namespace {
 
 // Beyond it views are logged each time.
@@ -14,7 +14,7 @@ constexpr auto kViewersMax = std::size_t{1024};
 void view_audit::record(logbook_entry const& entry) {
   auto const lock = std::lock_guard{mutex_};
   std::erase_if(logged_at_, [&](auto const& each) { return each.second + kInterval <= entry.at; });
-  auto key = viewer{entry.who, entry.peer, entry.outcome};
+  auto key = viewer{entry.who, entry.peer, entry.what, entry.outcome};
   if (logged_at_.contains(key)) {
     return;
   }
@@ -24,4 +24,4 @@ void view_audit::record(logbook_entry const& entry) {
   }
 }
 
-}  // namespace chepiao::api::admin
+}  // namespace chepiao::api
