@@ -18,13 +18,15 @@ const { values: options } = parseArgs({
   },
 })
 
+const salesPerSecond = 6000
 const samples = 60
-const holdRounds = 5
-const holdSeconds = 4
+const holdRounds = 7
+const holdSeconds = 5
 const hubs = ['北京南', '北京西', '上海虹桥', '广州南', '深圳北', '武汉', '郑州东', '西安北', '成都东', '长沙南', '南京南', '杭州东', '济南西', '沈阳北']
 const network = hubs.flatMap((from) => hubs.filter((to) => to !== from).flatMap((to) => ['--line', `${from},${to}`]))
 const reports = ['sales', 'revenue', 'refunds', 'segment-load', 'origin-destination', 'channels', 'unmet-demand', 'tax']
 const reportPath = (name) => `/api/v1/admin/reports/${name}?from=${day(-15)}&until=${day(14)}`
+const heavyReports = [`${reportPath('origin-destination')}&format=xlsx`, `${reportPath('segment-load')}&format=xlsx`, reportPath('sales')]
 
 const quantile = (values, share) => [...values].sort((a, b) => a - b)[Math.ceil(values.length * share) - 1]
 
@@ -65,14 +67,13 @@ class Site {
   // Paid orders between any two stops: a twentieth is refunded, and a tenth is for a new traveller.
   async fill(orders) {
     let made = 0
-    for (let rate = 3000; made < orders; ) {
-      const seconds = Math.max(0.5, (orders - made) / rate)
+    while (made < orders) {
+      const seconds = Math.max(0.1, (1.01 * (orders - made)) / salesPerSecond)
       const { operations } = await this.load(...network, '--accounts', 64, '--fresh-travellers', 0.1, '--scenario', 'purchase=19', '--scenario', 'purchase-refund=1',
-        '--connections', 256, '--seconds', seconds, '--seed', orders + made)
+        '--connections', 256, '--rate', salesPerSecond, '--fixed-rate', '--seconds', seconds, '--seed', orders + made)
       const paid = Object.entries(operations.pay?.status ?? {}).reduce((sum, [status, count]) => sum + (status < 300 ? count : 0), 0)
       assert(paid > 0, `nothing was sold: ${JSON.stringify(operations)}`)
       made += paid
-      rate = paid / seconds
     }
     return made
   }
@@ -137,7 +138,10 @@ async function holdRate(site, seed, withReports) {
   let isRunning = true
   let answered = 0
   const reporting = (async () => {
-    while (withReports && isRunning) await site.call('GET', reportPath(reports[answered++ % reports.length]))
+    for (let n = 0; withReports && isRunning; ++n) {
+      const { status } = await site.client.call('GET', heavyReports[n % heavyReports.length], { token: site.staff })
+      if (status === 200) ++answered
+    }
   })()
   const { operations } = await site.load('--line', '广州南,武汉', '--line', '武汉,广州南', '--accounts', 8, '--scenario', 'hold-cancel', '--connections', 64, '--seconds', holdSeconds, '--seed', seed)
   isRunning = false
@@ -147,10 +151,12 @@ async function holdRate(site, seed, withReports) {
 
 async function holdsBesideReports(site) {
   const ratios = []
-  console.log('\nholds a second, alone and beside reports that are asked for without a pause')
+  console.log('\nholds a second, alone and beside spreadsheets and reports that are asked for without a pause')
   for (let round = 0; round < holdRounds; ++round) {
-    const alone = await holdRate(site, 2 * round + 1, false)
-    const beside = await holdRate(site, 2 * round + 2, true)
+    // They take turns at going first, because the server's state grows.
+    const runs = new Map()
+    for (const withReports of round % 2 ? [true, false] : [false, true]) runs.set(withReports, await holdRate(site, 2 * round + runs.size + 1, withReports))
+    const [alone, beside] = [runs.get(false), runs.get(true)]
     ratios.push(beside.rate / alone.rate)
     console.log(`  ${alone.rate.toFixed(0)}  ${beside.rate.toFixed(0)}  (${beside.answered} reports)`)
   }

@@ -4,6 +4,7 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <atomic>
 #include <condition_variable>
 #include <exception>
@@ -26,6 +27,9 @@ constexpr auto kChunkBytes = std::size_t{128} << 10U;
 // Long transactions write each page once; short ones let a waiting reader in.
 constexpr auto kTransactionBytes = std::size_t{8} << 20U;
 constexpr auto kPollInterval = milliseconds{1000};
+// Readers that ask without a pause would force many small commits, which take the disk from the
+// journal. With this pause, above 500 records a second there is one commit in each poll interval.
+constexpr auto kPausePerRecord = milliseconds{2};
 constexpr auto kRetryInterval = milliseconds{2000};
 constexpr auto kNiceness = 15;
 constexpr auto kIdleReadersMax = std::size_t{4};
@@ -54,6 +58,7 @@ struct reporting_store::impl {
   sqlite::connection writer;
   journal::position position;
   std::vector<std::unique_ptr<reporting_fold>> folds;
+  std::int64_t records_in_round = 0;
 
   std::atomic<std::uint64_t> applied;
   std::atomic<std::uint64_t> failures = 0;
@@ -72,6 +77,7 @@ void reporting_store::impl::run(std::stop_token const& stop) {
   ::pthread_setname_np(::pthread_self(), "reporting");
   ::setpriority(PRIO_PROCESS, static_cast<id_t>(::gettid()), kNiceness);
   while (!stop.stop_requested()) {
+    records_in_round = 0;
     try {
       fold_until(source.end(), stop);
     } catch (std::exception const& e) {
@@ -85,7 +91,9 @@ void reporting_store::impl::run(std::stop_token const& stop) {
       continue;
     }
     auto lock = std::unique_lock{mutex};
-    wake.wait_for(lock, stop, kPollInterval, [&] { return wanted > position.seq; });
+    auto const pause = std::min(kPollInterval, milliseconds{kPausePerRecord * records_in_round});
+    wake.wait_for(lock, stop, pause, [] { return false; });
+    wake.wait_for(lock, stop, kPollInterval - pause, [&] { return wanted > position.seq; });
   }
   folds.clear();
 }
@@ -131,6 +139,7 @@ void reporting_store::impl::fold_row(journal::row const& row, journal::position 
   if (row.kind != journal::row_kind::data) {
     return;
   }
+  records_in_round += row.records;
   for (auto const& each : decode(row.payload)) {
     for (auto const& fold : folds) {
       fold->apply(row.seq, each);
