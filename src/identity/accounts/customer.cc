@@ -26,8 +26,8 @@ std::string customer_id_text(account_id account) {
 std::optional<account_id> parse_customer_id(std::string_view text) {
   constexpr auto kDigits = std::size_t{16};
   auto value = std::uint64_t{};
-  auto const* const end = text.data() + text.size();
-  if (text.size() != kDigits || std::from_chars(text.data(), end, value, 16).ptr != end) {
+  if (text.size() != kDigits ||
+      std::from_chars(text.begin(), text.end(), value, 16).ptr != text.end()) {
     return std::nullopt;
   }
   return account_id{value};

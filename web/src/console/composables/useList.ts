@@ -60,7 +60,7 @@ export function useList<Page extends ListPage<unknown>, Filters extends Record<s
   const resource = useResource((signal) => options.load(query.value, signal), { watch: () => JSON.stringify(query.value), refreshMs: options.refreshMs })
   const nextCursor = computed(() => String(resource.data?.next ?? ''))
 
-  return reactive({
+  const list = reactive({
     filters,
     sort: computed({ get: () => place.sort, set: (sort) => (place.sort = sort) }),
     page: computed(() => resource.data),
@@ -79,5 +79,6 @@ export function useList<Page extends ListPage<unknown>, Filters extends Record<s
     previous: () => void (place.cursor = earlier.value.pop() ?? ''),
     clearFilters: () => void Object.assign(filters, defaults),
     reload: resource.reload,
-  }) as List<Page['rows'][number], Filters, Page>
+  })
+  return list as List<Page['rows'][number], Filters, Page>
 }

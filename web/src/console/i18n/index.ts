@@ -16,5 +16,5 @@ export function consoleMessages(language: Locale): Record<string, object> {
 
 // They go under `c`, beside the shop's messages, which shared components use.
 export function addConsoleMessages() {
-  for (const language of ['en', 'zh'] as const) i18n.global.mergeLocaleMessage<object>(language, { c: consoleMessages(language) })
+  for (const language of ['en', 'zh'] as const) i18n.global.mergeLocaleMessage<Record<string, object>>(language, { c: consoleMessages(language) })
 }

@@ -15,7 +15,7 @@ it('has every message in both languages, with the same placeholders', () => {
 })
 
 it('has only messages that compile', () => {
-  for (const locale of ['en', 'zh']) {
+  for (const locale of ['en', 'zh'] as const) {
     for (const key of en.keys()) expect(() => i18n.global.t(key, {}, { locale }), key).not.toThrow()
   }
 })
