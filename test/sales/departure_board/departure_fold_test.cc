@@ -7,6 +7,7 @@
 #include <memory>
 #include <set>
 #include <string>
+#include <tuple>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -108,25 +109,25 @@ class departure_board : public testing::Test {
       leg.standing = standing_choice::if_no_seat;
       auto const hold = hold_of(n, {leg}, 1U + pick(2));
       if (!d.ask(hold)) {
-        (void)d.ask(join_waitlist{.order = hold.order,
-                                  .account = kOwner,
-                                  .wishes = {{leg.departure, leg.from, leg.to}},
-                                  .passengers = hold.passengers});
+        std::ignore = d.ask(join_waitlist{.order = hold.order,
+                                          .account = kOwner,
+                                          .wishes = {{leg.departure, leg.from, leg.to}},
+                                          .passengers = hold.passengers});
       }
-      if (choice < 50) (void)d.ask(pay_order{hold.order, kOwner, {}});
+      if (choice < 50) std::ignore = d.ask(pay_order{hold.order, kOwner, {}});
     } else if (choice < 75) {
-      (void)d.ask(refund_tickets{old, kOwner, {0}});
+      std::ignore = d.ask(refund_tickets{old, kOwner, {0}});
     } else if (choice < 88) {
-      (void)d.ask(change_tickets{old, kOwner, {}, {0, n}, leg});
-      (void)d.ask(pay_order{{0, n}, kOwner, {}});
+      std::ignore = d.ask(change_tickets{old, kOwner, {}, {0, n}, leg});
+      std::ignore = d.ask(pay_order{{0, n}, kOwner, {}});
     } else if (choice < 93) {
-      (void)d.ask(cancel_order{old, kOwner});
+      std::ignore = d.ask(cancel_order{old, kOwner});
     } else if (choice < 97) {
-      (void)d.ask(restock_departure{leg.departure, schedule->formations[pick(2)].name, {}});
+      std::ignore = d.ask(restock_departure{leg.departure, schedule->formations[pick(2)].name, {}});
     } else if (choice < 99) {
-      (void)d.ask(shorten_departure{leg.departure, leg.from, leg.to, {}});
+      std::ignore = d.ask(shorten_departure{leg.departure, leg.from, leg.to, {}});
     } else {
-      (void)d.ask(cancel_departure{leg.departure, {{kNight, leg.departure.day + 1}}});
+      std::ignore = d.ask(cancel_departure{leg.departure, {{kNight, leg.departure.day + 1}}});
     }
     d.clock.advance(30s);
     d.run_timers();
