@@ -42,7 +42,7 @@ async function own({ language, phone: device }) {
     await phone.page.goto(`${base}/sign-in`)
     await button(t.newHere, phone.page).click()
     await phone.page.getByLabel(t.username).fill(username)
-    await phone.page.getByLabel(t.password).fill(password)
+    await phone.page.getByLabel(t.password, { exact: true }).fill(password)
     await phone.page.getByLabel(t.email).fill(`${username}@example.org`)
     await button(t.createAccount, phone.page).click()
     await signedIn(phone)
@@ -85,7 +85,7 @@ async function own({ language, phone: device }) {
 
     await screen.page.goto(`${base}/sign-in`)
     await screen.page.getByLabel(t.username).fill(username)
-    await screen.page.getByLabel(t.password).fill(password)
+    await screen.page.getByLabel(t.password, { exact: true }).fill(password)
     const submit = screen.page.getByRole('main').locator('form').getByRole('button', { name: t.signIn })
     await submit.click()
     // The one that was shown to turn it on is used; clocks may be a step ahead.

@@ -71,8 +71,8 @@ async function buy(language) {
     const { page } = current
     await page.goto(url)
     await page.getByLabel(t.username).fill(username)
-    await page.getByLabel(t.password).fill(password)
-    await page.getByLabel(t.password).press('Enter')
+    await page.getByLabel(t.password, { exact: true }).fill(password)
+    await page.getByLabel(t.password, { exact: true }).press('Enter')
     await page.getByRole('radio', { name: t.wechat }).check()
     // A full-page screenshot resets Chromium's touch emulation, and the phone would then count as a computer.
     const picture = (of) => current.picture(of, { fullPage: false })
