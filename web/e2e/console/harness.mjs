@@ -32,7 +32,7 @@ async function checkAccessibility(page) {
 }
 
 // A browser of its own, signed in as `username` if that is given.
-export async function openPerson({ browser, url, name, language, device, t }, { username, password, options } = {}) {
+export async function openPerson({ application, browser, url, name, language, device, t }, { username, password, options } = {}) {
   const locale = language === 'zh' ? 'zh-CN' : 'en-GB'
   const { context, page, complaints, picture } = await open(browser, name, { ...devices[device], deviceScaleFactor: 1, locale, ...options })
   if (process.env.VITE_URL) page.setDefaultTimeout(40_000)
@@ -40,7 +40,7 @@ export async function openPerson({ browser, url, name, language, device, t }, { 
   const person = {
     context, page, picture, t, language, url,
     api: apiClient(url),
-    goto: (path) => page.goto(`${url}/console${path}`),
+    goto: (path) => page.goto(`${url}/${application}${path}`),
     button: (text, scope = page) => scope.getByRole('button', { name: text, exact: true }),
     field: (text, scope = page) => scope.getByLabel(text, { exact: true }),
     // Until no placeholder of loading content is left.
@@ -50,7 +50,7 @@ export async function openPerson({ browser, url, name, language, device, t }, { 
       await person.loaded()
       await picture(what)
       await fitWidth(page)
-      assert.deepEqual((await page.locator('body').innerText()).match(/\bc\.[a-z]+\.[\w.-]+/g) ?? [], [], 'messages are missing')
+      assert.deepEqual((await page.locator('body').innerText()).match(/\b[ac]\.[a-z][a-zA-Z]+\.[\w.-]+/g) ?? [], [], 'messages are missing')
       assert.deepEqual(complaints.splice(0).filter((line) => !/^Failed to load resource|\[vite\]|^WebSocket/.test(line)), [], 'the page logged errors')
       await checkAccessibility(page)
     },

@@ -11,14 +11,18 @@ async function load(path) {
   return import(`data:text/javascript,${encodeURIComponent(outputText)}`)
 }
 
+async function messagesOf(application, language) {
+  const messages = { ui: (await load(`${application}/i18n/${language}.ts`)).default }
+  for (const name of readdirSync(new URL(`${application}/modules`, source))) {
+    const path = `${application}/modules/${name}/${language}.ts`
+    if (existsSync(new URL(path, source))) messages[name] = (await load(path)).default
+  }
+  return messages
+}
+
 // Returns t(key, values). Of a message with plural forms it takes the last, or the first for a count of 1.
 export async function translator(language) {
-  const c = { ui: (await load(`console/i18n/${language}.ts`)).default }
-  for (const name of readdirSync(new URL('console/modules', source))) {
-    const path = `console/modules/${name}/${language}.ts`
-    if (existsSync(new URL(path, source))) c[name] = (await load(path)).default
-  }
-  const messages = { ...(await load(`i18n/${language}.ts`))[language], c }
+  const messages = { ...(await load(`i18n/${language}.ts`))[language], c: await messagesOf('console', language), a: await messagesOf('agency', language) }
   return (key, values = {}) => {
     const message = key.split('.').reduce((node, name) => node?.[name], messages)
     if (typeof message !== 'string') throw new Error(`there is no message ${key}`)

@@ -14,6 +14,7 @@ async function serveLivePages(viteUrl, port) {
       response.pipe(outgoing.writeHead(response.statusCode, response.headers))
     })
     incoming.pipe(forwarded.on('error', () => outgoing.destroy()))
+    outgoing.on('close', () => forwarded.destroy())
   })
   await once(proxy.listen(0, '127.0.0.1'), 'listening')
   return proxy

@@ -76,6 +76,13 @@ export async function getBlob(path: string, query?: Query): Promise<Blob> {
   return read((await send('GET', path, { query })).blob())
 }
 
+// The body of a response that goes on, such as an event stream.
+export async function getStream(path: string, signal: AbortSignal): Promise<ReadableStream<Uint8Array>> {
+  const { body } = await send('GET', path, { signal })
+  if (!body) throw new ApiError(unexpectedProblem)
+  return body
+}
+
 // One page of a file, and the cursor of the next page if there is one.
 export async function getTextPage(path: string, query?: Query) {
   const response = await send('GET', path, { query })

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { modules } from '@/console/module'
+import { modules } from '@/console/modules'
 import { consoleAddress } from './consoleAddress'
 
 const consolePaths = modules.flatMap(({ routes }) => routes.map(({ path }) => `/console${path}`))

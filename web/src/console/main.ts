@@ -1,12 +1,17 @@
-import { createApp } from 'vue'
-import { createPinia } from 'pinia'
-import { i18n, locale, setLocale } from '@/i18n'
-import './console.css'
 import { addConsoleMessages } from './i18n'
-import { router } from './router'
-import ConsoleApp from './shell/ConsoleApp.vue'
+import { modules } from './modules'
+import { mountConsole } from './shell/mount'
 
 addConsoleMessages()
-setLocale(locale.value)
-const app = createApp(ConsoleApp).use(createPinia()).use(i18n).use(router)
-void router.isReady().finally(() => app.mount('#app'))
+mountConsole({
+  base: '/console',
+  name: 'c.ui.name',
+  modules,
+  navGroups: ['overview', 'sales', 'operations', 'timetable', 'pricing', 'finance', 'system'],
+  links: () => [
+    { href: '/', text: 'c.ui.shop' },
+    { href: '/agency', text: 'c.ui.agencyConsole' },
+    { href: '/account', text: 'c.ui.myAccount' },
+    { href: '/api', text: 'c.ui.apiReference' },
+  ],
+})

@@ -14,11 +14,11 @@ declare module 'vue-router' {
   }
 }
 
-export const navGroups = ['overview', 'sales', 'operations', 'timetable', 'pricing', 'finance', 'system'] as const
+export type NavGroup = 'overview' | 'sales' | 'operations' | 'timetable' | 'pricing' | 'tasks' | 'organisation' | 'finance' | 'integration' | 'system'
 
 // A link in the sidebar. Its text and permission are the `title` and `needs` of the route at `path`.
 export interface NavEntry {
-  group: (typeof navGroups)[number]
+  group: NavGroup
   path: string
   icon: Component
   // Lower comes first within the group.
@@ -27,8 +27,8 @@ export interface NavEntry {
   unless?: string
 }
 
-// One area of the console: the default export of modules/NAME/index.ts. The default exports of en.ts
-// and zh.ts beside it are its messages, under the key `NAME` of `c`.
+// One area of a console: the default export of modules/NAME/index.ts. The default exports of en.ts and
+// zh.ts beside it are its messages, under `c.NAME` in the operator's console and `a.NAME` in the agencies'.
 export interface ConsoleModule {
   routes: RouteRecordRaw[]
   nav?: NavEntry[]
@@ -39,5 +39,3 @@ export interface ConsoleModule {
   // Shown above every page.
   banner?: () => Promise<Component>
 }
-
-export const modules = Object.values(import.meta.glob<ConsoleModule>('./modules/*/index.ts', { eager: true, import: 'default' }))

@@ -1,17 +1,13 @@
 import { i18n, type Locale } from '@/i18n'
 import en from './en'
+import { moduleMessages } from './moduleMessages'
 import zh from './zh'
 
 const ofModules = import.meta.glob<{ default: object }>('../modules/*/{en,zh}.ts', { eager: true })
 
 // The shell's messages as `ui`, and those of each module under its name.
 export function consoleMessages(language: Locale): Record<string, object> {
-  const messages: Record<string, object> = { ui: { en, zh }[language] }
-  for (const [path, texts] of Object.entries(ofModules)) {
-    const [name = '', file] = path.split('/').slice(-2)
-    if (file === `${language}.ts`) messages[name] = texts.default
-  }
-  return messages
+  return { ui: { en, zh }[language], ...moduleMessages(ofModules, language) }
 }
 
 // They go under `c`, beside the shop's messages, which shared components use.

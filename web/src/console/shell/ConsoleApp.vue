@@ -7,13 +7,14 @@ import ChallengeDialog from '@/features/challenge/ChallengeDialog.vue'
 import { useChallengeStore } from '@/stores/challenge'
 import { useSessionStore } from '@/stores/session'
 import { useSettingsStore } from '@/stores/settings'
+import { useApplication } from '../application'
 import { useTheme } from '../composables/useTheme'
-import { modules } from '../module'
 import ConfirmHost from './ConfirmHost.vue'
 import ConsoleLayout from './ConsoleLayout.vue'
 import StandaloneLayout from './StandaloneLayout.vue'
 import ToastHost from './ToastHost.vue'
 
+const { modules, name } = useApplication()
 const route = useRoute()
 const router = useRouter()
 const session = useSessionStore()
@@ -26,7 +27,7 @@ void nameDevice()
 for (const { start } of modules) start?.()
 
 watchEffect(() => {
-  document.title = [route.meta.title && t(route.meta.title), t('c.ui.name')].filter(Boolean).join(' · ')
+  document.title = [route.meta.title && t(route.meta.title), t(name)].filter(Boolean).join(' · ')
 })
 
 watch(

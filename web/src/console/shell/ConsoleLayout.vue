@@ -7,7 +7,7 @@ import { useAccessStore } from '@/stores/access'
 import { useSettingsStore } from '@/stores/settings'
 import UiEmpty from '@/ui/UiEmpty.vue'
 import UiProblem from '@/ui/UiProblem.vue'
-import { modules } from '../module'
+import { useApplication } from '../application'
 import LoadingRows from '../ui/LoadingRows.vue'
 import LanguageButton from './LanguageButton.vue'
 import PageOutlet from './PageOutlet.vue'
@@ -15,6 +15,7 @@ import SidebarNav from './SidebarNav.vue'
 import UserMenu from './UserMenu.vue'
 import { useNavigation } from './useNavigation'
 
+const { modules } = useApplication()
 const route = useRoute()
 const router = useRouter()
 const access = useAccessStore()

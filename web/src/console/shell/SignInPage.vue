@@ -4,7 +4,9 @@ import { useRoute, useRouter } from 'vue-router'
 import AccountForm from '@/features/account/AccountForm.vue'
 import ProviderButton from '@/features/account/ProviderButton.vue'
 import { ownPath } from '@/features/account/ownPath'
+import { useApplication } from '../application'
 
+const { base } = useApplication()
 const route = useRoute()
 const router = useRouter()
 const next = computed(() => ownPath(route.query['next']))
@@ -15,7 +17,7 @@ const next = computed(() => ownPath(route.query['next']))
     <h1 class="mb-4 text-2xl font-semibold">{{ $t('account.signIn') }}</h1>
     <div class="card p-5">
       <AccountForm @done="router.replace(next)" />
-      <ProviderButton class="mt-5" :next="`/console${next}`" />
+      <ProviderButton class="mt-5" :next="base + next" />
     </div>
   </div>
 </template>

@@ -5,16 +5,12 @@ import {
   DropdownMenuRadioItem, DropdownMenuRoot, DropdownMenuSeparator, DropdownMenuTrigger,
 } from 'reka-ui'
 import { useSessionStore } from '@/stores/session'
+import { useApplication } from '../application'
 import { useTheme } from '../composables/useTheme'
 
 const session = useSessionStore()
 const { choice } = useTheme()
-
-const links = [
-  { href: '/', text: 'c.ui.shop' },
-  { href: '/account', text: 'c.ui.myAccount' },
-  { href: '/api', text: 'c.ui.apiReference' },
-]
+const { links } = useApplication()
 </script>
 
 <template>
@@ -25,7 +21,7 @@ const links = [
     </DropdownMenuTrigger>
     <DropdownMenuPortal>
       <DropdownMenuContent align="end" :side-offset="4" class="menu">
-        <DropdownMenuItem v-for="link in links" :key="link.href" as="a" :href="link.href" class="menu-item">{{ $t(link.text) }}</DropdownMenuItem>
+        <DropdownMenuItem v-for="link in links()" :key="link.href" as="a" :href="link.href" class="menu-item">{{ $t(link.text) }}</DropdownMenuItem>
         <DropdownMenuSeparator class="my-1 h-px bg-line" />
         <DropdownMenuLabel class="px-3 py-1 text-sm text-muted">{{ $t('c.ui.theme.label') }}</DropdownMenuLabel>
         <DropdownMenuRadioGroup v-model="choice">

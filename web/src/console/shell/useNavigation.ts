@@ -1,10 +1,11 @@
 import { computed } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { useAccessStore } from '@/stores/access'
-import { modules, navGroups } from '../module'
+import { useApplication } from '../application'
 
 // The sidebar's links that the user may open, and the one that the current page belongs to.
 export function useNavigation() {
+  const { modules, navGroups } = useApplication()
   const router = useRouter()
   const route = useRoute()
   const access = useAccessStore()

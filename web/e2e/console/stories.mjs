@@ -1,0 +1,52 @@
+// Runs the stories of a console in Chromium, each against a server of its own.
+// A story is NAME.story.mjs: a default function, and optionally `server` (for startServer) and `variants`.
+import { readdirSync } from 'node:fs'
+import { fileURLToPath } from 'node:url'
+import { parseArgs } from 'node:util'
+
+process.env.SCREENSHOT_DIR ??= fileURLToPath(new URL('../../../build/screenshots', import.meta.url))
+const { launch } = await import('../browser.mjs')
+const { Checks } = await import('../checks.mjs')
+const { openPerson } = await import('./harness.mjs')
+const { translator } = await import('./messages.mjs')
+
+// `application` is the console's path and the folder of its stories. Returns the exit code.
+export async function runStories(application, startServer) {
+  const folder = new URL(`../${application}/`, import.meta.url)
+  const { values, positionals } = parseArgs({ allowPositionals: true, options: { variant: { type: 'string', multiple: true } } })
+  const all = readdirSync(folder).flatMap((file) => file.match(/^(.*)\.story\.mjs$/)?.[1] ?? [])
+  const checks = new Checks()
+  for (const storyName of positionals.length ? positionals : all) {
+    const story = await import(new URL(`${storyName}.story.mjs`, folder))
+    const browser = await launch(story.browserFlags)
+    try {
+      for (const variant of values.variant ?? story.variants ?? ['zh-desktop', 'en-phone']) {
+        const server = await startServer(story.server)
+        await play({ application, browser, checks, server }, story, `${application}-${storyName}-${variant}`, variant).finally(server.stop)
+      }
+    } finally {
+      await browser.close()
+    }
+  }
+  return checks.report()
+}
+
+async function play({ application, browser, checks, server }, story, name, variant) {
+  const [language, device] = variant.split('-')
+  const t = await translator(language)
+  const people = []
+  checks.begin(name, () => Promise.all(people.map(({ picture }) => picture('failed'))))
+  try {
+    await story.default({
+      server, language, device, t,
+      step: (text, action) => checks.step(text, action),
+      async open(who) {
+        const setting = { application, browser, url: server.url, name: people.length ? `${name}-person${people.length + 1}` : name, language, device, t }
+        people.push(await openPerson(setting, who))
+        return people.at(-1)
+      },
+    })
+  } finally {
+    await Promise.all(people.map(({ context }) => context.close()))
+  }
+}
