@@ -34,10 +34,14 @@ chepiao_suite(manual/examples PROGRAMS chepiao INPUTS . SECONDS 20 COMMAND node 
 chepiao_suite(manual/reference PROGRAMS chepiao INPUTS . COMMAND node tools/generate-reference.mjs --check)
 
 chepiao_suite(web/browser PROGRAMS chepiao INPUTS web SECONDS 150 COMMAND bash tools/browser-test.sh)
-file(GLOB stories CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/web/e2e/console/*.story.mjs")
-list(TRANSFORM stories REPLACE ".*/(.*)\\.story\\.mjs" "\\1")
-foreach(story IN LISTS stories)
-  chepiao_suite(console/${story} PROGRAMS chepiao INPUTS web SECONDS 60 COMMAND node web/e2e/console/run.mjs ${story})
+foreach(application IN ITEMS console agency)
+  file(GLOB stories CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/web/e2e/${application}/*.story.mjs")
+  list(TRANSFORM stories REPLACE ".*/(.*)\\.story\\.mjs" "\\1")
+  string(REPLACE agency agency-console group ${application})
+  foreach(story IN LISTS stories)
+    chepiao_suite(${group}/${story} PROGRAMS chepiao INPUTS web SECONDS 60
+                  COMMAND node web/e2e/${application}/run.mjs ${story})
+  endforeach()
 endforeach()
 chepiao_suite(web/wechat-pay PROGRAMS chepiao chepiao_providers INPUTS web SECONDS 20 COMMAND node web/e2e/wechat-pay.mjs)
 chepiao_suite(web/components INPUTS web SECONDS 40

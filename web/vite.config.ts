@@ -12,7 +12,8 @@ const consoleEntry: Plugin = {
   name: 'console-entry',
   configureServer(server) {
     server.middlewares.use((request, _response, next) => {
-      if (/^\/console(\/[^.?]*)?(\?|$)/.test(request.url ?? '')) request.url = '/console.html'
+      const entry = /^\/(console|agency)(\/[^.?]*)?(\?|$)/.exec(request.url ?? '')?.[1]
+      if (entry) request.url = `/${entry}.html`
       next()
     })
   },
@@ -51,7 +52,7 @@ export default defineConfig({
     reportCompressedSize: false,
     // The charts are one chunk, which only pages with a chart load.
     chunkSizeWarningLimit: 800,
-    rollupOptions: { input: ['index.html', 'console.html'] },
+    rollupOptions: { input: ['index.html', 'console.html', 'agency.html'] },
   },
   server: { proxy: { '/openapi.json': backend, '/api': backend } },
   test: {

@@ -1,10 +1,12 @@
 import { afterEach } from 'vitest'
 import { config, enableAutoUnmount } from '@vue/test-utils'
+import { addAgencyMessages } from '@/agency/i18n'
 import { addConsoleMessages } from '@/console/i18n'
 import { i18n, setLocale } from '@/i18n'
 
 config.global.plugins = [i18n]
 addConsoleMessages()
+addAgencyMessages()
 setLocale('en')
 
 // jsdom knows the element but not how to open it.

@@ -105,6 +105,9 @@ response serve(asset const& file, request const& asked) {
                                   ? "; script-src 'self' 'wasm-unsafe-eval'; frame-src blob:"
                                   : "";
     answer.headers.emplace_back("Content-Security-Policy", std::string{kPolicy} + extra);
+    // Only the agency console takes voice input.
+    answer.headers.emplace_back(
+        "Permissions-Policy", file.path == "/agency.html" ? "microphone=(self)" : "microphone=()");
   }
   auto const unchanged = has_already(asked, etag);
   answer.headers.emplace_back("ETag", std::move(etag));

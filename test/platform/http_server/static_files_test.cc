@@ -11,7 +11,8 @@ namespace {
 
 using chepiao::test::header_list;
 
-constexpr auto kFiles = std::array<asset, 4>{{
+constexpr auto kFiles = std::array<asset, 5>{{
+    {"/agency.html", "text/html; charset=utf-8", "\"g\"", "<agency>", ""},
     {"/assets/app-1a2b.js", "text/javascript; charset=utf-8", "\"a\"", "let plain", "zipped"},
     {"/console.html", "text/html; charset=utf-8", "\"c\"", "<console>", ""},
     {"/favicon.svg", "image/svg+xml", "\"f\"", "<svg/>", ""},
@@ -82,6 +83,11 @@ TEST_F(files, let_only_the_console_run_web_assembly) {
   };
   EXPECT_TRUE(allows("/console/gate"));
   EXPECT_FALSE(allows("/"));
+}
+
+TEST_F(files, let_only_the_agency_console_use_the_microphone) {
+  EXPECT_EQ(get("/agency/new-task", kBrowser).header("permissions-policy"), "microphone=(self)");
+  EXPECT_EQ(get("/", kBrowser).header("permissions-policy"), "microphone=()");
 }
 
 TEST_F(files, send_the_page_for_the_applications_own_addresses) {

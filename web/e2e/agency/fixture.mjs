@@ -1,0 +1,66 @@
+// The server of an agency story. Every account has the demo password.
+//
+//   staff                      super admin
+//   north-admin, north-user    of /north: air office PEK001, terminal NORTH1
+//   south-admin, south-user    of /south: air office CAN001, terminal SOUTH1
+//
+// Users have 1,000 CNY, and every task costs 0.50. With `rail`, north-user also has the rail office BJS001.
+import { apiClient, demoPassword, signInToApi } from '../console/harness.mjs'
+import { startServer } from '../console/server.mjs'
+import { addTerminal } from './terminal.mjs'
+
+export const inDays = (days) => new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 10)
+export const flight = { from: 'PEK', to: 'SHA', date: inDays(3), flight: 'CA1501', cabin: 'Y' }
+
+const agency = '/admin/agency'
+
+async function addAccount(url, username) {
+  await apiClient(url)('POST', '/accounts', { username, password: demoPassword, email: `${username}@example.org` })
+}
+
+async function addPart(url, staff, part, office) {
+  const [scope, admin, user] = [`/${part}`, `${part}-admin`, `${part}-user`]
+  await Promise.all([addAccount(url, admin), addAccount(url, user)])
+  await staff('PUT', '/admin/grants', { username: admin, role: 'administrator', scope })
+  await staff('PUT', '/admin/grants', { username: user, role: 'clerk', scope })
+  await staff('PUT', `${agency}/offices/${office}`, { name: `${part} office`, kind: 'air', scope })
+  for (const name of [admin, user]) {
+    await staff('PUT', `${agency}/members/${name}`, { status: 'active', scope })
+    await staff('PUT', `${agency}/offices/${office}/users/${name}`, {})
+  }
+  await staff('POST', `${agency}/members/${user}/funds`, { kind: 'recharge', amount: '1000', remark: `${part} transfer` })
+  const terminal = await addTerminal(url, staff, { office, pid: `${part.toUpperCase()}1`, name: `${part} PC` })
+  const { api } = await signInToApi(url, user)
+  return {
+    admin, user, office, terminal,
+    // The user's API client.
+    api,
+    // Submits a task as the user and has the terminal report it. Returns the task's id.
+    async runTask({ type = 'query_av', params = flight, ...report } = {}) {
+      const { task_id: id } = await api('POST', '/tasks', { type, params, terminals: [terminal.id] })
+      await terminal.finish({ result: {}, ...report })
+      return id
+    },
+  }
+}
+
+// `empty` starts `serve --agency-only` on an empty folder, as a newcomer does.
+export async function startAgencyServer({ empty = false, rail = false, flags = [] } = {}) {
+  const server = await startServer({ empty, flags: [...(empty ? ['--agency-only'] : []), '--callback-network', '127.0.0.0/8', ...flags] })
+  if (empty) return server
+  try {
+    const { api: staff } = await signInToApi(server.url, 'staff')
+    // A story's terminals are silent between its steps.
+    await staff('PUT', `${agency}/settings/terminals.silent_after`, { value: '300' })
+    await staff('POST', `${agency}/prices`, { charged: 'on_success', tiers: [{ from: 0, fee: '0.5' }] })
+    const [north, south] = await Promise.all([addPart(server.url, staff, 'north', 'PEK001'), addPart(server.url, staff, 'south', 'CAN001')])
+    if (rail) {
+      await staff('PUT', `${agency}/offices/BJS001`, { name: 'north rail office', scope: '/north', station: 'VNP', buyer: north.user })
+      await staff('PUT', `${agency}/offices/BJS001/users/${north.user}`, {})
+    }
+    return { ...server, staff, north, south }
+  } catch (error) {
+    await server.stop()
+    throw error
+  }
+}

@@ -1,0 +1,21 @@
+export default {
+  title: '开通向导',
+  description: '按顺序完成下面几步，就能跑通第一个任务。每一步是否完成，以服务器上的实际情况为准。',
+  banner: '还没有完成过任务。',
+  resume: '继续开通向导',
+  progress: '已完成 {done} / {all} 步',
+  complete: '全部就绪',
+  done: '（已完成）',
+  missing: '（未完成）',
+  useOwnAccount: '使用我自己的账号',
+  steps: {
+    office: { title: '登记 Office', text: '终端和 PNR 都属于某个 Office。机票代理请选“航空”。', action: '添加 Office' },
+    user: { title: '开通用户', text: '用户获得 Office 授权后才能发布任务。可以先用自己的账号试一试。', action: '添加用户' },
+    price: { title: '设置价格', text: '没有价格的任务会被拒绝。不收费的话，设为免费即可。', action: '添加价格' },
+    funds: { title: '为用户充值', text: '发布任务时冻结费用，完成后从余额扣除。', action: '充值' },
+    terminal: { title: '添加终端', text: '每台执行任务的电脑是一个终端，用 Office 号加 PID 标识。', action: '添加终端' },
+    online: { title: '启动终端', text: '获取注册码，在终端电脑上运行页面给出的命令。终端上线后，这一步自动完成。', action: '打开终端' },
+    task: { title: '发布第一个任务', text: '查询余位不会改动任何数据，适合用来试跑。', action: '发布任务' },
+    callback: { title: '对接自己的系统（可选）', text: '创建接口密钥并填写回调地址，任务完成后结果会带签名推送过去。', action: '创建接口密钥' },
+  },
+}

@@ -1,0 +1,12 @@
+import type { components } from '@/api/schema'
+
+export type Task = components['schemas']['AgencyTask']
+export type TaskType = Task['type']
+export type TaskState = Task['state']
+
+export const taskTypes: TaskType[] = ['query_av', 'book_pnr', 'extract_pnr', 'cancel_passenger', 'cancel_pnr', 'issue_ticket', 'extract_ticket_no', 'authorize_pnr']
+export const taskStates: TaskState[] = ['PENDING', 'ASSIGNED', 'RUNNING', 'RETRY_WAIT', 'UNCERTAIN', 'MANUAL', 'DONE', 'FAILED', 'CANCELLED', 'EXPIRED']
+
+// A write changes something in the reservation system.
+export const isWrite = (type: TaskType): boolean => !['query_av', 'extract_pnr', 'extract_ticket_no'].includes(type)
+export const isFinished = (state: TaskState): boolean => ['DONE', 'FAILED', 'CANCELLED', 'EXPIRED'].includes(state)
