@@ -32,6 +32,8 @@ endforeach()
 
 install(TARGETS chepiao DESTINATION usr/bin)
 install(DIRECTORY demo DESTINATION usr/share/chepiao PATTERN make.mjs EXCLUDE)
+install(DIRECTORY clients/python DESTINATION usr/share/chepiao
+        REGEX "/clients/python/(build|tests)$|/__pycache__$|\\.egg-info$" EXCLUDE)
 install(FILES deploy/chepiao.service DESTINATION lib/systemd/system)
 install(FILES deploy/copyright CHANGELOG.md DESTINATION usr/share/doc/chepiao)
 install(DIRECTORY docs/ DESTINATION usr/share/doc/chepiao FILES_MATCHING PATTERN *.md PATTERN images EXCLUDE)
