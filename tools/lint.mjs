@@ -19,6 +19,7 @@ if (process.argv.includes('--list')) {
 } else {
   const cpp = files.filter((file) => /\.(cc|h)$/.test(file))
   const scripts = files.filter((file) => /\.(js|mjs|ts|vue)$/.test(file))
+  const python = files.filter((file) => file.endsWith('.py'))
   // These two were rewritten under their old names.
   const shell = [...files, 'dev', '.ci/run'].filter((file) => file.endsWith('.sh') || /^#!.*\b(ba)?sh\b/.test(readFileSync(file, 'latin1')))
 
@@ -30,11 +31,16 @@ if (process.argv.includes('--list')) {
     return status === 0
   }
   const withPackages = (folder, ...command) => run('bash', '-c', 'bash tools/npm-install.sh "$0" && exec "$@"', folder, ...command)
+  const pythonTool = (...command) => run('bash', '-c',
+    'bash tools/pip-install.sh tools/lint/requirements.txt "$0" && exec "$0/bin/python" -m "$@"', 'build/lint-python', ...command)
 
   report(`clang-format, ${cpp.length} files`, run('clang-format-19', '--dry-run', '-Werror', ...cpp))
   report(`ShellCheck, ${shell.length} files`, run('shellcheck', '--external-sources', ...shell))
   report(`ESLint, ${scripts.length} files`,
     withPackages('tools/lint', 'tools/lint/node_modules/.bin/eslint', '--config', 'tools/lint/eslint.config.js', '--max-warnings', '0', ...scripts))
+  report(`ruff check, ${python.length} files`, pythonTool('ruff', 'check', ...python))
+  report(`ruff format, ${python.length} files`, pythonTool('ruff', 'format', '--diff', ...python))
+  report('mypy', pythonTool('mypy', '--config-file', 'clients/python/pyproject.toml', '--cache-dir', 'build/mypy-cache', 'clients/python/src'))
   report('vue-tsc', withPackages('web', 'npm', '--prefix', 'web', 'run', '--silent', 'check:types'))
   report(`clang-tidy, ${cpp.length} files`, await runClangTidy(cpp))
   tally.finish()
