@@ -6,6 +6,7 @@
 
 #include "sim/agency/customers.h"
 #include "sim/agency/fairness.h"
+#include "sim/agency/simple_machine.h"
 #include "sim/agency/staff.h"
 #include "sim/agency/terminal_machine.h"
 
@@ -17,7 +18,7 @@ using namespace agency;
 constexpr auto kStep = seconds{10};
 constexpr auto kQuietMax = std::chrono::hours{2};
 // Longer than anybody asks again, with a clock that is set.
-constexpr auto kRules = dispatch_rules{.remembered = seconds{300}};
+constexpr auto kRules = dispatch_rules{.remembered = seconds{300}, .simple_timeout = seconds{60}};
 
 class stage {
  public:
@@ -33,6 +34,10 @@ class stage {
         users_{world_, server_, books_, {.tasks = what.tasks, .terminals = what.terminals}} {
     for (auto i = 1U; i <= what.terminals; ++i) {
       auto const id = terminal_id{i};
+      if (is_simple(id)) {
+        simple_machines_.push_back(std::make_unique<simple_machine>(world_, server_, host_, id));
+        continue;
+      }
       machines_.push_back(std::make_unique<terminal_machine>(
           terminal_machine::parts{world_, server_, host_, kRules, machines_seen_}, id,
           slots_of(id)));
@@ -76,6 +81,7 @@ class stage {
   customers users_;
   terminal_machine::tally machines_seen_;
   std::vector<std::unique_ptr<terminal_machine>> machines_;
+  std::vector<std::unique_ptr<simple_machine>> simple_machines_;
 };
 
 std::string stage::summary(seconds busy) const {
@@ -90,13 +96,15 @@ std::string stage::summary(seconds busy) const {
       "staff\n"
       "server: {} deaths that lost {} records and {} answers; {} records, {} full checks\n"
       "users: {} requests repeated, {} forged, {} refused for want of money, {} cancelled; {} "
-      "payments\n",
+      "payments\n"
+      "simple terminals: {} writes, {} of them for a person; {} tasks ended by a late report\n",
       books_.tasks(), busy.count(), ended(task_state::done), ended(task_state::failed),
       ended(task_state::cancelled), ended(task_state::expired), host_.changes(), books.leases,
       books.checks, books.leases_lost, books.late, machines_seen_.repeated, machines_seen_.deaths,
       machines_seen_.sleeps, machines_seen_.silences, staff_.settled(), died.deaths,
       died.records_lost, died.answers_lost, died.records, died.checks, asked.repeated, asked.forged,
-      asked.poor, asked.cancelled, books.moves_of_money);
+      asked.poor, asked.cancelled, books.moves_of_money, books.simple_writes, books.simple_manual,
+      books.settled_late);
 }
 
 }  // namespace

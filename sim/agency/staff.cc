@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/agency/customers.h"
+#include "sim/agency/simple_machine.h"
 
 namespace chepiao::sim {
 
@@ -18,6 +19,10 @@ constexpr auto kOwnRequests = std::uint64_t{1} << 40U;  // nobody else has these
 
 std::uint8_t slots_of(terminal_id id) {
   return std::to_underlying(id) % 10 == 0 ? 3 : 1;
+}
+
+bool is_simple(terminal_id id) {
+  return std::to_underlying(id) % 7 == 3;
 }
 
 staff::staff(parts with, std::uint32_t terminals)
@@ -41,8 +46,12 @@ void staff::open_all() {
 }
 
 void staff::put(terminal_id id, terminal_mode mode) {
-  tell(put_terminal{
-      id, {.office = office_of(id), .group = group_of(id), .slots = slots_of(id), .mode = mode}});
+  tell(put_terminal{id,
+                    {.office = office_of(id),
+                     .group = group_of(id),
+                     .slots = slots_of(id),
+                     .mode = mode,
+                     .is_simple = is_simple(id)}});
 }
 
 void staff::look() {
@@ -62,6 +71,11 @@ void staff::settle(task_id task) {
   using enum settle_task::verdict;
   auto const seen = server_.state().find(task);
   if (!seen || seen->state != task_state::manual) {
+    return;
+  }
+  // A person makes sure that a simple terminal has stopped before looking at the host.
+  auto const stopped_by = seen->since + kSimpleWorkMax + 3 * kClockWrongMax;
+  if (seen->simple_terminal != terminal_id{} && world_.now() < stopped_by) {
     return;
   }
   auto const& wish = seen->what.wish;

@@ -45,5 +45,6 @@ class staff {
 
 // By how many tasks at once a terminal may have.
 std::uint8_t slots_of(agency::terminal_id);
+bool is_simple(agency::terminal_id);
 
 }  // namespace chepiao::sim

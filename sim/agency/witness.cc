@@ -90,6 +90,11 @@ void witness::on(task_taken const& e) {
   auto& there = terminals_[e.terminal];
   demand(++there.at_work <= there.slots, "terminal {} has more to do than it can",
          std::to_underlying(e.terminal));
+  demand(!task.is_simple_write, "write {} was handed out again after a simple terminal got it", id);
+  demand(!there.is_simple || e.mode == task_mode::execute, "a simple terminal is to verify task {}",
+         id);
+  task.is_simple_write = there.is_simple && !is_read(task.type);
+  seen_.simple_writes += task.is_simple_write ? 1 : 0;
   last_lease_ = std::to_underlying(e.lease);
   task.lease = e.lease;
   task.terminal = e.terminal;
@@ -115,9 +120,19 @@ void witness::on(task_released const& e) {
     demand(task.lease != lease_id{}, "task {} lost a lease that it had not", id);
     auto const was_heard = task.heard_in == restarts_;
     auto const since = was_heard ? std::max(task.taken_at, task.heard_at) : task.taken_at;
-    demand(now_ - since >= rules_.lease || now_ - task.taken_at >= rules_.work_max,
+    auto const& there = terminals_[task.terminal];
+    // A simple terminal whose slots are full may have polled, which leaves no event.
+    demand(there.is_simple
+               ? now_ - task.taken_at >= rules_.simple_timeout || there.at_work >= there.slots
+               : now_ - since >= rules_.lease || now_ - task.taken_at >= rules_.work_max,
            "the lease of task {} was too short", id);
     ++seen_.leases_lost;
+  }
+  if (task.is_simple_write) {
+    task.is_simple_write = e.why != task_released::reason::asked_again_by_staff;
+    seen_.simple_manual += task.is_simple_write ? 1 : 0;
+    demand(!task.is_simple_write || e.now == task_state::manual,
+           "write {} of a simple terminal is in doubt and does not go to a person", id);
   }
   end_lease(task, e.task);
   manual_.erase(e.task);
@@ -141,6 +156,7 @@ void witness::on(task_ended const& e) {
     demand((e.state == task_state::done) == task.is_all_done, "task {} does not sum up its parts",
            id);
   }
+  seen_.settled_late += e.late_lease ? 1 : 0;
   settle_money(task, e);
   end_lease(task, e.task);
   manual_.erase(e.task);
@@ -206,6 +222,7 @@ void witness::demand_host_agrees(task_id id, life const& task) const {
 
 void witness::on(terminal_put const& e) {
   terminals_[e.terminal].slots = e.terms.slots;
+  terminals_[e.terminal].is_simple = e.terms.is_simple;
 }
 
 void witness::pay(account_id user, std::int64_t amount, int other) {

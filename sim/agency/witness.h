@@ -45,6 +45,9 @@ class witness {
     std::uint64_t leases_lost = 0;  // ended without a word
     std::uint64_t late = 0;         // results
     std::uint64_t moves_of_money = 0;
+    std::uint64_t simple_writes = 0;
+    std::uint64_t simple_manual = 0;  // of those
+    std::uint64_t settled_late = 0;
   };
   tally const& seen() const { return seen_; }
 
@@ -55,6 +58,7 @@ class witness {
     std::int64_t fee = 0;
     bool is_charged_always = false;
     bool is_begun = false;
+    bool is_simple_write = false;  // a simple terminal got it, and no person has asked for it again
     std::int64_t fare_most = 0;
     instant deadline{};
     instant taken_at{};
@@ -121,6 +125,7 @@ class witness {
   struct desk {
     std::size_t slots = 0;
     std::size_t at_work = 0;
+    bool is_simple = false;
   };
   std::map<agency::terminal_id, desk> terminals_;
   std::map<account_id, purse> purses_;

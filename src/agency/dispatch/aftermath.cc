@@ -107,6 +107,10 @@ void nobody_knows(
     book const& b, task_row const& row, task_released::reason why, instant now, events& out) {
   if (row.mode == task_mode::verify) {
     check_again(b, row, why, now, out);
+  } else if (!is_read(row.wish().type) && row.was_taken_by_simple()) {
+    // It may still be at work, and cannot be told to stop: what another terminal sees proves
+    // nothing.
+    out.push_back(task_released{.task = row.id(), .why = why, .now = task_state::manual});
   } else if (!is_read(row.wish().type)) {
     out.push_back(task_released{.task = row.id(),
                                 .why = why,

@@ -1,6 +1,7 @@
 #include <limits>
 
 #include "agency/dispatch/apply.h"
+#include "agency/dispatch/simple_terminal.h"
 #include "agency/dispatch/whereabouts.h"
 #include "platform/base/check.h"
 
@@ -134,10 +135,14 @@ void apply(book& b, task_taken const& e, instant at) {
   }
   row.lease = e.lease;
   row.lease_lasts = e.lasts > seconds{0} ? e.lasts : b.rules.lease;
+  row.simple_terminal = e.is_simple ? e.terminal : terminal_id{};
   row.taken_at = at;
   row.office = terminal.terms.office;
   b.lines[row.office].charge(row.wish().user, row.wish().share);
   put_under_lease(b, row, terminal, at + row.lease_lasts);
+  if (e.is_simple) {
+    renew_silence(b, terminal, at);
+  }
 }
 
 void apply(book& b, task_released const& e, instant at) {
@@ -186,7 +191,7 @@ void apply(book& b, task_ended const& e, instant at) {
         e.fee == (row.owes_fee(e.state) ? row.wish().fee : fine_units{}));
   CHECK(count(e.fee) >= 0 && count(e.fare) >= 0 && e.fee + e.fare <= row.held &&
         row.parts_left == 0);
-  if (row.where == whereabouts::leased && e.terminal == row.terminal) {
+  if (e.late_lease || (row.where == whereabouts::leased && e.terminal == row.terminal)) {
     row.closed = {row.lease, e.state == task_state::done};
   }
   if (e.state == task_state::failed) {

@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <deque>
+#include <limits>
 #include <map>
 #include <vector>
 
@@ -59,12 +60,15 @@ struct book {
   std::array<std::size_t, 10> in_state{};  // how many tasks, without those that sum up others
 };
 
+// Where tasks wait to be verified. Simple terminals do not look there. No group has this number.
+constexpr auto kVerifyDoor = door{terminal_group{std::numeric_limits<std::uint32_t>::max()}, {}};
+
 // Calls visit(office, door) for each place where a task stands in line.
 template <typename Visit>
 void each_place(task_row const& row, Visit const& visit) {
   // Whoever verifies has to see the office's bookings, and nothing else matters.
   if (row.next_mode() == task_mode::verify) {
-    visit(row.office, door{});
+    visit(row.office, kVerifyDoor);
     return;
   }
   auto const& target = row.wish().target;

@@ -74,8 +74,9 @@ struct rank_task {
   account_id staff{};
 };
 
-// A terminal asks for work: up to `most` of its tasks, within its slots. Refusals: not_found (no
-// such terminal), not_allowed (disabled).
+// A terminal asks for work: up to `most` of its tasks, within its slots. A simple terminal that
+// asks while its slots are full gives up its oldest task instead, and gets nothing this time.
+// Refusals: not_found (no such terminal), not_allowed (disabled).
 struct take_tasks {
   terminal_id terminal{};
   std::uint8_t most = 1;
@@ -94,7 +95,7 @@ struct report_task {
   };
   terminal_id terminal{};
   task_id task{};
-  std::optional<lease_id> lease{};  // none: it is kept as a late result
+  std::optional<lease_id> lease{};  // none: a late result, unless the terminal is simple
   outcome says{};
   std::optional<locator> pnr{};  // made or used
   std::uint8_t tickets = 0;      // issued

@@ -11,7 +11,7 @@ using outcome = report_task::outcome;
 
 bool is_live(task_row const& row, report_task const& said, instant now) {
   return row.where == whereabouts::leased && row.terminal == said.terminal &&
-         said.lease == row.lease && now < row.due;
+         said.lease == row.lease && (now < row.due || row.was_taken_by_simple());
 }
 
 // Somebody has looked and seen nothing, or the terminal itself had said so: one of them is
@@ -46,10 +46,12 @@ decision not_counted(book const& b, task_row const& row, report_task const& said
   if (!is_known && row.late.count < kLateResultsMax) {
     out.happened.emplace_back(late_result{said.task, said.terminal, said.lease, said.says});
     if (was_done_after_all(row, said)) {  // before it is done twice, somebody looks again
-      out.happened.emplace_back(task_released{.task = row.id(),
-                                              .why = task_released::reason::cannot_tell,
-                                              .now = task_state::uncertain,
-                                              .retry_at = now + b.rules.calm});
+      auto const is_manual = row.was_taken_by_simple();
+      out.happened.emplace_back(
+          task_released{.task = row.id(),
+                        .why = task_released::reason::cannot_tell,
+                        .now = is_manual ? task_state::manual : task_state::uncertain,
+                        .retry_at = is_manual ? instant{} : now + b.rules.calm});
     }
   }
   return out;
@@ -87,20 +89,56 @@ void find_paid(book const& b, task_row const& row, instant paid_at, events& out)
   }
 }
 
+// A simple terminal names no lease, so it means its own. Its writes are never tried again.
+report_task as_meant(task_row const& row, report_task said) {
+  if (row.simple_terminal == said.terminal) {
+    said.lease = said.lease.value_or(row.lease);
+    auto const asks_for_retry = said.says == outcome::try_later || said.says == outcome::not_done;
+    if (asks_for_retry && !is_read(row.wish().type)) {
+      said.says = outcome::failed;
+    }
+  }
+  return said;
+}
+
+// The end that a simple terminal's report brings after its lease, if no terminal has taken the task
+// since and nothing casts doubt on the report.
+std::optional<task_ended> late_end(book const& b, task_row const& row, report_task const& said) {
+  if (row.simple_terminal != said.terminal || said.lease != row.lease || is_over(row.state)) {
+    return std::nullopt;
+  }
+  auto out = done_as(row, said);
+  if (said.says == outcome::failed && !row.is_yet_to_begin() && !may_have_own_tickets(row)) {
+    out = {.task = row.id(),
+           .state = row.is_to_be_cancelled ? task_state::cancelled : task_state::failed,
+           .terminal = said.terminal};
+  } else if (said.says != outcome::done || paid_before(b, row, said)) {
+    return std::nullopt;
+  }
+  out.late_lease = row.lease;
+  return out;
+}
+
 }  // namespace
 
-result<decision> decide(book const& b, report_task const& said, instant now) {
-  auto const* const row = b.tasks.find(said.task);
+result<decision> decide(book const& b, report_task const& report, instant now) {
+  auto const* const row = b.tasks.find(report.task);
   if (row == nullptr) {
     return refuse(refusal_code::unknown_job);
   }
-  if (b.terminals.find(said.terminal) == nullptr) {
+  if (b.terminals.find(report.terminal) == nullptr) {
     return refuse(refusal_code::not_found);
   }
-  if (!is_live(*row, said, now)) {
-    return not_counted(b, *row, said, now);
-  }
+  auto const said = as_meant(*row, report);
   auto out = decision{.happened = {}, .answer = report_standing::counted};
+  if (!is_live(*row, said, now)) {
+    auto const end = late_end(b, *row, said);
+    if (!end) {
+      return not_counted(b, *row, said, now);
+    }
+    end_task(b, *row, *end, out.happened);
+    return out;
+  }
   auto const is_check = row->mode == task_mode::verify;
   using enum task_released::reason;
   switch (said.says) {

@@ -1,7 +1,9 @@
 #include <algorithm>
 
+#include "agency/dispatch/aftermath.h"
 #include "agency/dispatch/decide.h"
 #include "agency/dispatch/picker.h"
+#include "agency/dispatch/simple_terminal.h"
 
 namespace chepiao::agency {
 namespace {
@@ -26,7 +28,11 @@ result<decision> decide(book const& b, take_tasks const& asked, instant now) {
     out.happened.emplace_back(terminal_seen{terminal->id, true});
   }
   auto taken = taken_tasks{};
-  if (terminal->terms.mode == terminal_mode::active) {
+  if (auto const* const lost = asked.most > 0 ? abandoned_task(b, *terminal) : nullptr) {
+    nobody_knows(b, *lost, task_released::reason::lease_ended, now, out.happened);
+  } else if (terminal->terms.mode == terminal_mode::active) {
+    auto const is_simple = terminal->terms.is_simple;
+    auto const lasts = is_simple ? b.rules.simple_timeout : b.rules.lease;
     auto next = picker{b, *terminal};
     auto const slots = std::size_t{terminal->terms.slots};
     auto const free = slots - std::min(slots, terminal->running.size());
@@ -44,11 +50,11 @@ result<decision> decide(book const& b, take_tasks const& asked, instant now) {
       }
       auto const lease = lease_id{b.next_lease + taken.tasks.size()};
       out.happened.emplace_back(
-          task_taken{row.id(), terminal->id, lease, row.next_mode(), b.rules.lease});
-      taken.tasks.push_back({row.id(), lease, row.next_mode(), now + b.rules.lease});
+          task_taken{row.id(), terminal->id, lease, row.next_mode(), lasts, is_simple});
+      taken.tasks.push_back({row.id(), lease, row.next_mode(), now + lasts});
     }
     // There is room again for what waits in line.
-    for (; waiting < terminal->terms.queue_max; ++waiting) {
+    for (; !is_simple && waiting < terminal->terms.queue_max; ++waiting) {
       auto const found = next.keep(terminal->running.size() + taken.tasks.size() + waiting);
       if (!found) {
         break;

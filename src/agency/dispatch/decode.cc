@@ -68,7 +68,8 @@ task_taken taken_from(wire::TaskTaken const& from) {
           .terminal = terminal_id{from.terminal()},
           .lease = lease_id{from.lease()},
           .mode = enum_from_wire(from.mode(), task_mode::verify),
-          .lasts = seconds{from.lease_seconds()}};
+          .lasts = seconds{from.lease_seconds()},
+          .is_simple = from.is_simple()};
 }
 
 task_ranked taken_from(wire::TaskRanked const& from) {
@@ -90,7 +91,8 @@ task_ended taken_from(wire::TaskEnded const& from) {
           .fee = fine_units{from.fee()},
           .fare = fine_units{from.fare()},
           .staff = account_id{from.staff()},
-          .user = account_id{from.user()}};
+          .user = account_id{from.user()},
+          .late_lease = id_or_none<lease_id>(from.late_lease())};
 }
 
 late_result taken_from(wire::LateResult const& from) {
@@ -108,7 +110,8 @@ terminal_put taken_from(wire::TerminalPut const& from) {
                     .slots = narrowed<std::uint8_t>(from.slots()),
                     .queue_max = narrowed<std::uint8_t>(from.queue_max()),
                     .weight = narrowed<std::uint8_t>(from.weight()),
-                    .mode = enum_from_wire(from.mode(), terminal_mode::disabled)}};
+                    .mode = enum_from_wire(from.mode(), terminal_mode::disabled),
+                    .is_simple = from.is_simple()}};
 }
 
 terminal_seen taken_from(wire::TerminalSeen const& from) {

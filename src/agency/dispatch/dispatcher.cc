@@ -8,23 +8,16 @@
 #include "agency/dispatch/decide.h"
 #include "agency/dispatch/flaw.h"
 #include "agency/dispatch/placement.h"
+#include "agency/dispatch/simple_terminal.h"
 #include "agency/dispatch/whereabouts.h"
 
 namespace chepiao::agency {
 namespace {
 
-void renew_silence(book& b, terminal_row& terminal, instant now) {
-  if (terminal.is_online) {
-    auto const until = now + b.rules.silent_after;
-    b.due.silences.move(terminal.heard_at + b.rules.silent_after, terminal.id, until);
-    terminal.heard_at = now;
-  }
-}
-
 void renew_lease(book& b, task_row& row, instant now) {
   auto const until =
       std::min(now + row.lease_lasts, std::max(row.taken_at, b.resumed_at) + b.rules.work_max);
-  if (row.due > now && until > row.due) {
+  if (!row.was_taken_by_simple() && row.due > now && until > row.due) {
     put_off(b, row, until);
   }
 }
@@ -83,11 +76,11 @@ void dispatcher::heard_from(terminal_id id, std::span<lease_id const> at_work, i
 void dispatcher::resume(instant now) {
   book_->resumed_at = now;
   for (auto const& [id, row] : book_->terminals.all()) {
-    renew_silence(*book_, *book_->terminals.find(id), now);
     for (auto const task : row.running) {
       auto& at_work = *book_->tasks.find(task);
       put_off(*book_, at_work, now + at_work.lease_lasts);
     }
+    renew_silence(*book_, *book_->terminals.find(id), now);
     renew_queue(*book_, row, now);
   }
 }

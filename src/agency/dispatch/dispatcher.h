@@ -29,6 +29,7 @@ struct dispatch_rules {
   // What a terminal sent at the last moment may still arrive at the host: nobody looks earlier than
   // this after the end of a lease.
   seconds calm{5};
+  seconds simple_timeout{600};  // for a simple terminal to report a task
 };
 
 struct book;  // the state, book.h
@@ -47,6 +48,9 @@ struct task_view {
   std::uint8_t attempts = 0;
   bool is_to_be_cancelled = false;
   instant since{};  // in this state
+  // If the latest lease, running or not, is a simple terminal's: whose and which. Otherwise 0.
+  terminal_id simple_terminal{};
+  lease_id simple_lease{};
 };
 
 // What a terminal would find if it asked now.
@@ -54,7 +58,8 @@ struct terminal_glance {
   terminal_mode mode{};
   bool is_online = false;
   bool has_free_slot = false;
-  bool has_work = false;  // that waits for it
+  bool has_work = false;       // that waits for it
+  bool would_abandon = false;  // a task, by polling: see take_tasks
 };
 
 struct terminal_view {
@@ -104,6 +109,11 @@ class dispatcher {
   std::optional<terminal_view> find(terminal_id) const;
   std::optional<terminal_glance> glance_at(terminal_id) const;  // cheaper
   std::vector<terminal_id> terminals() const;                   // in order
+  // Whether an unfinished task is at this terminal, was left in doubt by it, or can go to no other.
+  // Scans all tasks.
+  bool has_unfinished_tasks(terminal_id) const;
+  // Whether an unfinished task may be given to this office. Scans all tasks.
+  bool has_open_tasks(office_no) const;
   // Asked for in which tasks are to be stopped at this terminal.
   std::vector<task_id> to_be_cancelled_at(terminal_id) const;
   // Its leases, and when they end if nothing is heard of it any more.

@@ -66,6 +66,7 @@ void put_event(wire::Event& out, task_taken const& e) {
   to.set_lease(number(e.lease));
   to.set_mode(enum_to_wire<wire::TaskMode>(e.mode));
   to.set_lease_seconds(static_cast<std::uint32_t>(e.lasts.count()));
+  to.set_is_simple(e.is_simple);
 }
 
 void put_event(wire::Event& out, task_ranked const& e) {
@@ -92,6 +93,7 @@ void put_event(wire::Event& out, task_ended const& e) {
   to.set_fare(count(e.fare));
   to.set_staff(number(e.staff));
   to.set_user(number(e.user));
+  to.set_late_lease(number(e.late_lease.value_or(lease_id{})));
 }
 
 void put_event(wire::Event& out, late_result const& e) {
@@ -112,6 +114,7 @@ void put_event(wire::Event& out, terminal_put const& e) {
   to.set_queue_max(e.terms.queue_max);
   to.set_weight(e.terms.weight);
   to.set_mode(enum_to_wire<wire::TerminalMode>(e.terms.mode));
+  to.set_is_simple(e.terms.is_simple);
 }
 
 void put_event(wire::Event& out, terminal_seen const& e) {

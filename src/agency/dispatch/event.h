@@ -62,6 +62,7 @@ struct task_taken {
   task_mode mode{};
   // Without a word of the terminal, whatever the rules say later; 0, in old journals: as they say.
   seconds lasts{};
+  bool is_simple = false;  // the terminal was simple then: nothing renews the lease
   friend bool operator==(task_taken const&, task_taken const&) = default;
 };
 struct task_ranked {
@@ -87,6 +88,8 @@ struct task_ended {
   fine_units fare{};
   account_id staff{};  // who settled it; 0: a terminal, the user or the clock
   account_id user{};   // whose task and money it was
+  // Set if a simple terminal's report ended the task after this lease was over.
+  std::optional<lease_id> late_lease{};
   friend bool operator==(task_ended const&, task_ended const&) = default;
 };
 // Somebody reported under a lease that was over.

@@ -24,6 +24,9 @@
 namespace chepiao::agency {
 
 constexpr auto kSnapshotFormat = std::uint8_t{2};
+// The same, followed by what is simple. Written only if something is, so that replaying an older
+// journal still gives the very bytes of its snapshots.
+constexpr auto kSnapshotFormatWithSimple = std::uint8_t{3};
 
 class field_writer {
  public:

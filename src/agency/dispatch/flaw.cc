@@ -12,6 +12,7 @@
 //   tasks      The state says where a task is, and it is there and nowhere else: at all its places
 //              in line, at its one terminal, among the times that are due. So none hangs.
 //   leases     A task has one at most, and no two tasks the same. Running means having one.
+//   simple     What a simple terminal took is never verified by a terminal.
 //   money      I1 all balances sum to nothing. I2 nobody is below their credit limit. I3 what is
 //              held of a user is the sum of their open holds. I4, I8 a task that is not over has
 //              all of its hold, one that is over nothing; only what is done was charged, or its fee
@@ -119,6 +120,9 @@ flaw_text money_flaw(task_row const& row) {
 flaw_text task_flaw(book const& b, task_row const& row) {
   if (!is_where_it_should_be(row)) return "is not where its state says";
   if (!is_known_there(b, row)) return "is not known where it is";
+  if (row.was_taken_by_simple() && row.state == task_state::uncertain) {
+    return "waits to be verified after a simple terminal took it";
+  }
   if (row.can_expire() && !b.due.deadlines.holds(row.wish().deadline, row.id())) {
     return "has a deadline that nobody watches";
   }

@@ -166,12 +166,29 @@ void load_forgettable(book& b, field_reader& file) {
   }
 }
 
+void load_simple(book& b, field_reader& file) {
+  for (auto const id : next<std::vector<terminal_id>>(file)) {
+    auto* const row = b.terminals.find(id);
+    expect(row != nullptr, "agency: an unknown simple terminal");
+    row->terms.is_simple = true;
+    b.terminals.recount(*row);
+  }
+  for (auto const id : next<std::vector<task_id>>(file)) {
+    auto* const row = b.tasks.find(id);
+    auto const terminal = next<terminal_id>(file);
+    expect(row != nullptr && b.terminals.find(terminal) != nullptr,
+           "agency: an unknown task of a simple terminal");
+    row->simple_terminal = terminal;
+  }
+}
+
 }  // namespace
 
 void dispatcher::load(byte_reader& in) {
   auto fresh = std::make_unique<book>();
   auto file = field_reader{in};
-  expect(next<std::uint8_t>(file) == kSnapshotFormat,
+  auto const format = next<std::uint8_t>(file);
+  expect(format == kSnapshotFormat || format == kSnapshotFormatWithSimple,
          "agency: a format that this release does not know");
   fresh->rules = book_->rules;
   file(fresh->next_task), file(fresh->next_lease), file(fresh->given);
@@ -180,6 +197,9 @@ void dispatcher::load(byte_reader& in) {
   load_money(*fresh, file);
   load_tasks(*fresh, file);
   load_forgettable(*fresh, file);
+  if (format == kSnapshotFormatWithSimple) {
+    load_simple(*fresh, file);
+  }
   if (auto const wrong = flaw_of(*fresh)) {
     throw corrupt_bytes{"agency: " + *wrong};
   }

@@ -27,6 +27,9 @@ picker::picker(book const& all, terminal_row const& terminal)
     now_ = line_->now();
   }
   doors_ = {door{}, {{}, terminal.id}};
+  if (!terminal.terms.is_simple) {
+    doors_.push_back(kVerifyDoor);
+  }
   if (auto const group = terminal.terms.group; group != terminal_group{}) {
     doors_.push_back({group, {}});
     doors_.push_back({group, terminal.id});

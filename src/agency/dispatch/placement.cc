@@ -16,12 +16,15 @@ bool may_work_there(terminal_row const& terminal, errand const& e) {
                                      : std::ranges::binary_search(e.wish.target.offices, office);
 }
 
+bool is_capable(terminal_row const& terminal, errand const& e) {
+  return terminal.can_do(e.wish.type) && !(terminal.terms.is_simple && e.mode == task_mode::verify);
+}
+
 // Of the right office and, if any are named, one of those: what is left to ask.
 bool fits(terminal_row const& terminal, errand const& e) {
   auto const group = e.wish.target.group;
-  return terminal.can_do(e.wish.type) &&
-         (e.mode == task_mode::verify || group == terminal_group{} ||
-          group == terminal.terms.group);
+  return is_capable(terminal, e) && (e.mode == task_mode::verify || group == terminal_group{} ||
+                                     group == terminal.terms.group);
 }
 
 template <typename Visit>
@@ -153,7 +156,7 @@ errand errand_of(task_row const& row) {
 }
 
 bool may_do(terminal_row const& terminal, errand const& e) {
-  return terminal.can_do(e.wish.type) && may_work_there(terminal, e);
+  return is_capable(terminal, e) && may_work_there(terminal, e);
 }
 
 bool another_could(book const& b, errand const& e) {

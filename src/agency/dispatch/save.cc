@@ -24,6 +24,26 @@ void save_money(book const& b, field_writer& file) {
   }
 }
 
+struct simple_ids {
+  std::vector<terminal_id> terminals;
+  std::vector<task_id> tasks;  // last taken by a simple terminal
+};
+
+simple_ids find_simple(book const& b) {
+  auto out = simple_ids{};
+  for (auto const& [id, row] : b.terminals.all()) {
+    if (row.terms.is_simple) {
+      out.terminals.push_back(id);
+    }
+  }
+  b.tasks.each([&](task_row const& row) {
+    if (row.was_taken_by_simple()) {
+      out.tasks.push_back(row.id());
+    }
+  });
+  return out;
+}
+
 }  // namespace
 
 // The order: counters, terminals, turns, money, tasks, then what will be forgotten.
@@ -31,7 +51,9 @@ void dispatcher::save(byte_writer& out) const {
   auto const& b = *book_;
   out.reserve(out.bytes().size() + b.tasks.size() * kBytesOfTask);
   auto file = field_writer{out};
-  file(kSnapshotFormat);
+  auto const simple = find_simple(b);
+  auto const has_simple = !simple.terminals.empty() || !simple.tasks.empty();
+  file(has_simple ? kSnapshotFormatWithSimple : kSnapshotFormat);
   file(b.next_task), file(b.next_lease), file(b.given);
   file(std::uint64_t{b.terminals.all().size()});
   for (auto const& [id, row] : b.terminals.all()) {
@@ -52,6 +74,12 @@ void dispatcher::save(byte_writer& out) const {
   for (auto const& each : b.paid) {
     auto const what = b.paid_requests.find(each.request).value();
     file(each.at), file(each.request), fields(file, what);
+  }
+  if (has_simple) {
+    file(simple.terminals), file(simple.tasks);
+    for (auto const id : simple.tasks) {
+      file(b.tasks.find(id)->simple_terminal);
+    }
   }
 }
 

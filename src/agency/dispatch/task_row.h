@@ -25,11 +25,12 @@ struct task_row {
   whereabouts where{};
   task_mode mode{};  // of what its terminal is to do, does or did
   bool is_to_be_cancelled = false;
-  terminal_id terminal{};  // that has it or had it last
-  terminal_id shunned{};   // gave it back or lost it: others come first
-  office_no office;        // of the terminal that took it last: there it is verified
-  lease_id lease{};        // the latest
-  seconds lease_lasts{};   // it ends when its terminal is silent for so long
+  terminal_id terminal{};         // that has it or had it last
+  terminal_id shunned{};          // gave it back or lost it: others come first
+  office_no office;               // of the terminal that took it last: there it is verified
+  lease_id lease{};               // the latest
+  seconds lease_lasts{};          // it ends when its terminal is silent for so long
+  terminal_id simple_terminal{};  // holder of the latest lease, if that was a simple terminal
   instant accepted_at{};
   instant since{};  // in this state
   instant taken_at{};
@@ -57,6 +58,7 @@ struct task_row {
 
   task_id id() const { return what.task; }
   accept_task const& wish() const { return what.wish; }
+  bool was_taken_by_simple() const { return simple_terminal != terminal_id{}; }
   bool sums_up() const { return what.parts > 0; }
   // No terminal has begun it, or what was begun came to nothing.
   bool is_yet_to_begin() const {

@@ -22,6 +22,9 @@ struct terminal_terms {
   std::uint8_t queue_max = 2;           // assigned and not yet taken, 1 to 100
   std::uint8_t weight = 10;             // of load_balance, 1 to 100: twice as much, twice as many
   terminal_mode mode{};
+  // Only polls and reports. It cannot renew a lease or verify, so a write whose outcome is unknown
+  // goes to a person.
+  bool is_simple = false;
   friend bool operator==(terminal_terms const&, terminal_terms const&) = default;
 };
 

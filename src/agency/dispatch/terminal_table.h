@@ -32,14 +32,18 @@ struct terminal_row {
   std::uint32_t failing = 0;  // how much of late, of 1,024
   std::array<std::uint32_t, kTaskTypes>
       pace{};          // milliseconds that a task takes of late; 0: unknown
-  instant heard_at{};  // not saved
+  instant heard_at{};  // not saved; in the future while a simple terminal is at work
   // Where it stands in the rotas of its office.
   std::optional<preference> in_turns{};
   std::optional<preference> in_loads{};
   std::optional<preference> in_free{};
 
   bool is_serving() const { return is_online && terms.mode == terminal_mode::active; }
-  bool has_room() const { return is_serving() && queued.size() < terms.queue_max; }
+  // Nothing queues behind the work of a simple terminal, which may not poll for minutes.
+  bool has_room() const {
+    return is_serving() && queued.size() < terms.queue_max &&
+           (!terms.is_simple || load() < terms.slots);
+  }
   // Would begin another task at once.
   bool is_free() const { return has_room() && load() < terms.slots; }
   bool can_do(task_type type) const { return terms.types[std::to_underlying(type)]; }

@@ -3,6 +3,7 @@
 #include "agency/dispatch/book.h"
 #include "agency/dispatch/picker.h"
 #include "agency/dispatch/placement.h"
+#include "agency/dispatch/simple_terminal.h"
 
 namespace chepiao::agency {
 
@@ -19,6 +20,8 @@ std::optional<task_view> dispatcher::find(task_id id) const {
       .attempts = row->attempts,
       .is_to_be_cancelled = row->is_to_be_cancelled,
       .since = row->since,
+      .simple_terminal = row->simple_terminal,
+      .simple_lease = row->was_taken_by_simple() ? row->lease : lease_id{},
   };
 }
 
@@ -51,7 +54,8 @@ std::optional<terminal_glance> dispatcher::glance_at(terminal_id id) const {
   return terminal_glance{.mode = row->terms.mode,
                          .is_online = row->is_online,
                          .has_free_slot = row->running.size() < row->terms.slots,
-                         .has_work = std::ranges::any_of(row->queued, waits_for_it)};
+                         .has_work = std::ranges::any_of(row->queued, waits_for_it),
+                         .would_abandon = abandoned_task(*book_, *row) != nullptr};
 }
 
 std::vector<terminal_id> dispatcher::terminals() const {
@@ -61,6 +65,28 @@ std::vector<terminal_id> dispatcher::terminals() const {
     out.push_back(id);
   }
   return out;
+}
+
+bool dispatcher::has_unfinished_tasks(terminal_id id) const {
+  auto found = false;
+  book_->tasks.each([&](task_row const& row) {
+    if (found || is_over(row.state)) {
+      return;
+    }
+    auto const is_waiting = row.state == task_state::pending || row.state == task_state::retry_wait;
+    auto const& named = row.wish().target.terminals;
+    found = is_waiting ? named.size() == 1 && named.front() == id : row.terminal == id;
+  });
+  return found;
+}
+
+bool dispatcher::has_open_tasks(office_no office) const {
+  auto found = false;
+  book_->tasks.each([&](task_row const& row) {
+    found = found ||
+            (!is_over(row.state) && std::ranges::binary_search(row.wish().target.offices, office));
+  });
+  return found;
 }
 
 std::vector<task_id> dispatcher::to_be_cancelled_at(terminal_id id) const {

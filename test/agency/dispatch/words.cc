@@ -115,6 +115,8 @@ void set_term(terminal_terms& terms, std::string const& name_and_value) {
     terms.group = terminal_group{small(value)};
   } else if (name == "mode") {
     terms.mode = called<terminal_mode>(kModes, value);
+  } else if (name == "simple") {
+    terms.is_simple = value == "yes";
   } else if (name == "types") {
     terms.types.reset();
     for (auto const& type : split(value, ',')) {
