@@ -26,6 +26,18 @@ void nonce_book::keep_for(seconds time) {
   kept_ = time;
 }
 
+std::uint64_t nonce_book::digest_of(std::string_view key, std::string_view nonce) {
+  return number_of(key, nonce);
+}
+
+void nonce_book::restore(std::uint64_t digest, instant used_at) {
+  auto const lock = std::lock_guard{mutex_};
+  forget(used_at);
+  auto& latest = stretches_.back();
+  latest.last_at = std::max(latest.last_at, used_at);
+  latest.seen.insert(digest);
+}
+
 nonce_book::outcome nonce_book::use(std::string_view key, std::string_view nonce, instant now) {
   auto const number = number_of(key, nonce);
   auto const owner = number_of(key, "");

@@ -24,6 +24,10 @@ class nonce_book {
   void keep_for(seconds);
   outcome use(std::string_view key, std::string_view nonce, instant now);
 
+  // How a nonce is remembered, and the way back after a restart: oldest first, before any use().
+  static std::uint64_t digest_of(std::string_view key, std::string_view nonce);
+  void restore(std::uint64_t digest, instant used_at);
+
  private:
   // What came in one stretch of time is forgotten together.
   struct stretch {

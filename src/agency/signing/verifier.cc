@@ -14,8 +14,18 @@ constexpr auto kWindowMax = seconds{600};
 }  // namespace
 
 verifier::verifier(verifier_terms terms)
-    : terms_{terms}, nonces_{2 * terms.window, terms.nonces_max} {
-  CHECK(terms.window <= kWindowMax && terms.ahead >= seconds{0} && terms.ahead <= terms.window);
+    : terms_{std::move(terms)}, nonces_{2 * terms_.window, terms_.nonces_max} {
+  CHECK(terms_.window <= kWindowMax && terms_.ahead >= seconds{0} && terms_.ahead <= terms_.window);
+  if (!terms_.log) {
+    return;
+  }
+  auto const known = nonce_log::read(*terms_.log)
+                         .value_or(nonce_log::history{.remembers_from = terms_.remembers_from});
+  terms_.remembers_from = known.remembers_from;
+  for (auto const& each : known.nonces) {
+    nonces_.restore(each.digest, each.at);
+  }
+  log_.emplace(*terms_.log, known);
 }
 
 std::optional<fault> verifier::check(claim const& c,
@@ -53,6 +63,9 @@ std::optional<fault> verifier::use_up(claim const& c, instant now) {
   }
   switch (nonces_.use(c.key, c.request_id, now)) {
     case nonce_book::outcome::fresh:
+      if (log_ && !log_->append({nonce_book::digest_of(c.key, c.request_id), now})) {
+        return fault::too_many_calls;
+      }
       return std::nullopt;
     case nonce_book::outcome::used:
       return fault::replayed;

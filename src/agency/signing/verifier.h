@@ -8,6 +8,7 @@
 
 #include "agency/signing/claim.h"
 #include "agency/signing/nonce_book.h"
+#include "agency/signing/nonce_log.h"
 #include "platform/base/instant.h"
 
 // How a call is checked, in this order:
@@ -23,13 +24,15 @@ namespace chepiao::signing {
 struct verifier_terms {
   seconds window{300};  // how far a call's time may be off, at most 600
   // How far a call that is `once` may be signed in the future. Smaller than the window: for so long
-  // after a restart such calls are refused.
+  // after a restart without a complete nonce log such calls are refused.
   seconds ahead{10};
   // When this process started, if there may have been one before it: that one's nonces are
   // forgotten, so what it may have answered is refused. A client that cannot wait for `ahead` to
   // pass signs with a time up to that much later than now.
   instant remembers_from{};
   std::size_t nonces_max = 1'000'000;
+  // Carries nonces over a restart. If it is complete, its `remembers_from` replaces the one above.
+  std::optional<nonce_log_options> log{};
 };
 
 enum class call_kind : std::uint8_t {
@@ -44,7 +47,7 @@ class verifier {
 
   // Nothing: the call is from whom it says. `owner` is null when nobody has the claim's key. A call
   // that is refused uses up nothing. One that is `once` and has no time (tier md5, where the
-  // credential allows it) is known again for two windows, and not after a restart.
+  // credential allows it) is known again for two windows, and after a restart only from the log.
   //
   // `has_room` is asked once the call is believed, before it uses up anything; where it says no,
   // the answer is too_many_calls.
@@ -64,6 +67,7 @@ class verifier {
   std::shared_mutex mutex_;  // for the terms: a call is checked by those of one moment
   verifier_terms terms_;
   nonce_book nonces_;
+  std::optional<nonce_log> log_;
 };
 
 }  // namespace chepiao::signing

@@ -200,7 +200,7 @@ TEST_F(faults, who_wants_to_see_the_screen_is_shown_it) {
   EXPECT_EQ((std::vector<std::string>{"counted"}), story.server.standings);
 }
 
-// A server that has started refuses terminals for ten seconds: it has forgotten their nonces.
+// After a power cut a server refuses terminals for ten seconds: it has lost their nonces.
 TEST_F(faults, work_goes_on_seconds_after_the_server_is_back_however_long_it_was_away) {
   for (auto away = seconds{0}; away < seconds{300}; away += seconds{13}) {
     auto const back = story.desk.time.now() + away;

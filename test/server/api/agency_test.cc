@@ -361,14 +361,13 @@ TEST(terminals, work_at_the_host_for_their_own_office) {
   EXPECT_NE(text_at(type("SI:SHH002"), "/data/code"), "ok");
 }
 
-// A nonce is good for one call, and what the process before this one may have seen is not taken.
+// A nonce is good for one call, also after a restart, which keeps nobody else waiting.
 TEST(terminals, cannot_be_imitated_by_who_listens) {
   auto h = agency_house{};
   EXPECT_EQ(h.post(h.terminal, "/api/get_task", "{}", "nonce-once").status, 200);
   EXPECT_EQ(text_at(h.post(h.terminal, "/api/get_task", "{}", "nonce-once"), "/code"), "40901");
   h.world.restart();
-  EXPECT_EQ(text_at(h.post(h.terminal, "/api/get_task", "{}", "nonce-once"), "/code"), "42901");
-  h.world.advance(std::chrono::seconds{11});
+  EXPECT_EQ(text_at(h.post(h.terminal, "/api/get_task", "{}", "nonce-once"), "/code"), "40901");
   EXPECT_EQ(h.post(h.terminal, "/api/get_task", "{}").status, 200);
 }
 
