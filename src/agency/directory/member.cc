@@ -34,7 +34,8 @@ description described(member const& m) {
           {.name = "types", .value = words_of(m.types)},
           {.name = "share", .value = fmt::to_string(m.share)},
           {.name = "credit", .value = to_text(m.credit)},
-          {.name = "low_balance", .value = m.low_balance ? to_text(*m.low_balance) : ""}};
+          {.name = "low_balance", .value = m.low_balance ? to_text(*m.low_balance) : ""},
+          {.name = "granted", .value = m.is_granted ? words_of(true) : ""}};
 }
 
 member const* member_book::find(account_id who) const {

@@ -35,6 +35,9 @@ struct member {
   std::optional<agency::fine_units>
       low_balance{};  // below it they are warned; none: as the setting
   instant since{};
+  bool is_granted = false;     // an administrator granted `types`, so they need no role
+  bool is_managed = false;     // an administrator created the account, for this membership
+  bool locks_account = false;  // the account was disabled with the membership, and returns with it
   friend bool operator==(member const&, member const&) = default;
 
   bool may_publish(agency::task_type type) const {
@@ -48,6 +51,8 @@ std::optional<member_status> member_status_named(std::string_view);
 
 struct member_book {
   std::unordered_map<account_id, member> members;
+  // The parts of removed members, whose administrators still see their tasks and ledger.
+  std::unordered_map<account_id, scope> former;
 
   member const* find(account_id) const;
 };

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "agency/directory/limits.h"
+#include "agency/directory/member_rows.h"
 #include "agency/directory/office_rows.h"
 #include "agency/directory/price_rows.h"
 #include "agency/directory/terminal_rows.h"
@@ -93,8 +94,12 @@ result<change> member_desk::keep(sqlite::connection& db, records& next, member a
   auto made = difference("member " + words_of(asked.account),
                          old != nullptr ? described(*old) : description{}, described(asked));
   store(db, file_.seals(), asked);
-  edit(next.members,
-       [&](member_book& book) { book.members.insert_or_assign(asked.account, std::move(asked)); });
+  store_member_flags(db, asked);
+  erase_former_member(db, asked.account);
+  edit(next.members, [&](member_book& book) {
+    book.former.erase(asked.account);
+    book.members.insert_or_assign(asked.account, std::move(asked));
+  });
   return made;
 }
 
@@ -105,10 +110,23 @@ result<change> member_desk::join(account_id who, std::string username, scope con
     if (next.members->find(who) != nullptr) {
       return change{.subject = "member " + words_of(who), .fields = {}};
     }
-    asked.status = next.settings->is_on(setting::approval_needed, where) ? member_status::waiting
-                                                                         : member_status::active;
+    auto const former = next.members->former.find(who);
+    auto const was_removed = former != next.members->former.end();
+    if (was_removed) {
+      asked.where = former->second;
+    }
+    asked.status = was_removed || next.settings->is_on(setting::approval_needed, where)
+                       ? member_status::waiting
+                       : member_status::active;
     return keep(db, next, std::move(asked));
   });
+}
+
+result<change> member_desk::add(member asked, editor const& by) {
+  TRY(check(asked));
+  if (!by.over.covers(asked.where)) return refuse(refusal_code::not_allowed, "scope");
+  return file_.write(
+      [&](sqlite::connection& db, records& next) { return keep(db, next, std::move(asked)); });
 }
 
 result<change> member_desk::put(member asked, editor const& by) {
@@ -119,16 +137,24 @@ result<change> member_desk::put(member asked, editor const& by) {
   });
 }
 
-result<change> member_desk::forget(account_id who) {
+result<change> member_desk::forget(account_id who, bool has_history) {
   return file_.write([&](sqlite::connection& db, records& next) -> result<change> {
     auto const* const old = next.members->find(who);
     auto made =
         difference("member " + words_of(who), old != nullptr ? described(*old) : description{}, {});
+    auto const keeps_history = has_history && old != nullptr;
     leave_offices(db, file_.seals(), next, who);
     drop_configs(db, next, who);
     drop_prices(db, next, who);
     erase_member(db, who);
-    edit(next.members, [&](member_book& book) { book.members.erase(who); });
+    erase_member_flags(db, who);
+    edit(next.members, [&](member_book& book) {
+      if (keeps_history && book.former.size() < kMembersMax) {
+        store_former_member(db, who, old->where);
+        book.former.emplace(who, old->where);
+      }
+      book.members.erase(who);
+    });
     return made;
   });
 }

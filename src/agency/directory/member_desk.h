@@ -19,8 +19,12 @@ class member_desk {
 
   // Somebody signs up by themselves, or an administrator of that part has just made the account:
   // active at once, or waiting, as the setting members.approval_needed says. Who is a member
-  // already stays what they are.
+  // already stays what they are. A removed member returns to their former part, since their
+  // history belongs to it.
   result<change> join(account_id, std::string username, scope const& where);
+
+  // A member for an account that the editor has just created. Refusal: not_allowed (scope).
+  result<change> add(member, editor const&);
 
   // Changes a member; `since` and an empty username stay as they were. Makes one only for who
   // administers the whole operator: nobody else can take a stranger's account into their part. Nor
@@ -30,8 +34,9 @@ class member_desk {
   result<change> put(member, editor const&);
 
   // The account is erased: so is all that is known of it here, API configurations and prices of its
-  // own included. Offices that buy as it have no buyer from then on.
-  result<change> forget(account_id);
+  // own included. Offices that buy as it have no buyer from then on. With `has_history` the part
+  // is kept: member_book::former.
+  result<change> forget(account_id, bool has_history = false);
 
  private:
   result<change> keep(sqlite::connection&, records& next, member);

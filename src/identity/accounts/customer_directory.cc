@@ -1,16 +1,26 @@
 #include "identity/accounts/customer_directory.h"
 
 #include <algorithm>
+#include <memory>
 #include <mutex>
 #include <utility>
 
 #include "identity/accounts/access_control.h"
 #include "identity/accounts/customer_refusals.h"
 #include "identity/accounts/decision.h"
+#include "identity/accounts/email_address.h"
+#include "identity/accounts/form.h"
+#include "identity/accounts/identity_jobs.h"
+#include "identity/accounts/letter_proofs.h"
+#include "identity/accounts/or_refusal.h"
 #include "identity/accounts/session_book.h"
+#include "identity/accounts/token.h"
 
 namespace chepiao {
 namespace {
+
+// Longer than a link by email: a person passes this one on, perhaps to the next shift.
+constexpr auto kResetLinkLifetime = std::chrono::hours{24};
 
 // Lapsed roles count too: those from single sign-on lapse daily, and return at the next sign-in.
 bool has_all_roles_of(access_book const& book, account_id staff, account_id account, instant now) {
@@ -37,6 +47,26 @@ result<void> check_management(
   if (!has_all_roles_of(book, staff, account, now))
     return refuse(refusal_code::more_privileged_account);
   return {};
+}
+
+result<new_account> with_optional_email(new_account account) {
+  TRY(check_username(account.username));
+  if (!account.email.empty()) {
+    account.email = TRY(normal_email(account.email));
+  }
+  TRY(check_password(account.password));
+  return account;
+}
+
+stored_account hashed_account(identity_means const& with, new_account const& account) {
+  auto const id = new_account_id(with.random);
+  return {.id = id,
+          .username = normal_username(account.username),
+          .email = with.seals.seal(account.email, {"accounts.email", std::to_underlying(id)}),
+          .email_key = email_key(with.keys, account.email),
+          .speaks = account.speaks,
+          .password = with.hasher.hash(account.password),
+          .created_at = with.time.now()};
 }
 
 }  // namespace
@@ -81,6 +111,12 @@ std::vector<customer> customer_directory::list(customer_query const& query) cons
   });
 }
 
+std::optional<last_sign_in> customer_directory::last_sign_in_of(account_id account) const {
+  return with_.readers.with([&](identity_db& db) {
+    return read_last_sign_in(db.connection, with_.seals, account, with_.time.now());
+  });
+}
+
 bool customer_directory::is_disabled(account_id account) const {
   auto const lock = std::shared_lock{mutex_};
   return disabled_.contains(account);
@@ -122,6 +158,59 @@ void customer_directory::set_disabled(account_id staff,
         }
         sessions_.forget(*ended);
         callback({});
+      });
+}
+
+void customer_directory::create(new_account account, answer_to<account_id> callback) {
+  auto checked = with_optional_email(std::move(account));
+  if (!checked) {
+    return callback(std::unexpected{std::move(checked).error()});
+  }
+  auto const answer = std::make_shared<answer_to<account_id>>(std::move(callback));
+  auto const is_queued =
+      with_.hashing.post(hashing_kind::sign_up, [this, answer, given = *std::move(checked)] {
+        auto row = or_refusal([&] { return result<stored_account>{hashed_account(with_, given)}; });
+        if (!row) {
+          return (*answer)(std::unexpected{std::move(row).error()});
+        }
+        with_.writes.post(std::make_unique<store_account>(*std::move(row), std::move(*answer)));
+      });
+  if (!is_queued) {
+    (*answer)(refuse(refusal_code::overloaded));
+  }
+}
+
+void customer_directory::reset_password(account_id staff,
+                                        account_id account,
+                                        answer_to<password_reset> callback) {
+  using outcome = std::pair<password_reset, std::vector<digest256>>;  // and the ended tokens
+  decide<outcome>(
+      with_.writes,
+      [this, staff, account](identity_db& db) -> result<outcome> {
+        auto const now = with_.time.now();
+        auto const book = db.access.load();
+        TRY(check_management(db, book, staff, account, now));
+        // The link opens the account, so its roles must not outlast those of the staff member.
+        if (!book.has_all_of(staff, account, now)) {
+          return refuse(refusal_code::more_privileged_account);
+        }
+        db.accounts.set_password(account, with_.hasher.of_nothing());
+        db.proofs.erase_of(account, proof_purpose::recover_password);
+        // A pending change of address would let the previous holder recover the account.
+        db.proofs.erase_of(account, proof_purpose::confirm_email);
+        auto const proofs = letter_proofs{with_};
+        auto receipt = proofs.new_receipt();
+        receipt.expires_at = now + kResetLinkLifetime;
+        auto link = proofs.write(db, receipt, proof_purpose::recover_password, account, "");
+        return outcome{{.token = std::move(link.token), .expires_at = receipt.expires_at},
+                       session_book::erase_others(db, account, session_id{})};
+      },
+      [this, callback = std::move(callback)](result<outcome> done) mutable {
+        if (!done) {
+          return callback(std::unexpected{std::move(done).error()});
+        }
+        sessions_.forget(done->second);
+        callback(std::move(done->first));
       });
 }
 

@@ -4,11 +4,13 @@
 #include <functional>
 #include <optional>
 #include <shared_mutex>
+#include <string>
 #include <unordered_set>
 #include <vector>
 
 #include "identity/accounts/customer.h"
 #include "identity/accounts/customer_rows.h"
+#include "identity/accounts/last_sign_in.h"
 #include "identity/accounts/means.h"
 #include "platform/base/result.h"
 
@@ -16,10 +18,17 @@ namespace chepiao {
 
 class access_control;
 class session_book;
+struct new_account;
 
-// The staff's view of accounts: list, read, disable and enable. Any thread; callbacks as those of
-// identity. `find`, `list` and `may_manage` read the database and throw sqlite::error,
-// corrupt_bytes.
+// The secret of a link that sets a new password once.
+struct password_reset {
+  std::string token;
+  instant expires_at{};
+};
+
+// The staff's view of accounts: create, list, read, disable, enable and reset the password. Any
+// thread; callbacks as those of identity. `find`, `list`, `last_sign_in_of` and `may_manage` read
+// the database and throw sqlite::error, corrupt_bytes.
 class customer_directory {
  public:
   customer_directory(identity_means const&, access_control const&, session_book&);
@@ -27,6 +36,7 @@ class customer_directory {
   // Nothing for an account that was erased or never existed.
   std::optional<customer> find(account_id) const;
   std::vector<customer> list(customer_query const&) const;
+  std::optional<last_sign_in> last_sign_in_of(account_id) const;
 
   // From memory, so it may be called for each request.
   bool is_disabled(account_id) const;
@@ -41,6 +51,16 @@ class customer_directory {
                     account_id,
                     bool disabled,
                     std::move_only_function<void(result<void>)>);
+
+  // An account for a colleague, who need not have an email address. Refusals: invalid_field,
+  // weak_password, username_taken, overloaded, storage_full, stopping.
+  void create(new_account, std::move_only_function<void(result<account_id>)>);
+
+  // Voids the password and earlier links, and ends all sessions. A second factor stays. Refusals:
+  // as set_disabled.
+  void reset_password(account_id staff,
+                      account_id,
+                      std::move_only_function<void(result<password_reset>)>);
 
  private:
   customer decrypted(identity_db&, customer_row const&) const;

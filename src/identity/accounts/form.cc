@@ -79,10 +79,15 @@ result<void> check_password(std::string_view password) {
   return {};
 }
 
-result<void> check(new_account const& account) {
-  if (!is_username(account.username)) {
+result<void> check_username(std::string_view username) {
+  if (!is_username(username)) {
     return refuse_field(field_reason::username_shape, "username");
   }
+  return {};
+}
+
+result<void> check(new_account const& account) {
+  TRY(check_username(account.username));
   TRY(normal_email(account.email));
   return check_password(account.password);
 }

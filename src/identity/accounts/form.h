@@ -23,6 +23,9 @@ result<std::string> normal_name(std::string_view typed, std::string_view field);
 // The same for another line of text, such as a company or an address, of up to 200 characters.
 result<std::string> normal_line(std::string_view typed, std::string_view field);
 
+// Refusal: invalid_field.
+result<void> check_username(std::string_view);
+
 // Refusals: weak_password; invalid_field when it is too long.
 result<void> check_password(std::string_view);
 

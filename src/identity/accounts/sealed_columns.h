@@ -22,6 +22,7 @@ inline constexpr auto kSealedColumns = std::to_array<sealed_column>({
     {"proofs", "number", "email", "proofs.email"},
     {"factors", "account", "secret", "factors.secret"},
     {"sessions", "id", "visitor", "sessions.visitor"},
+    {"last_sign_ins", "account", "address", "last_sign_ins.address"},
     {"phones", "account", "number", "phones.number"},
     {"invoices", "number", "content", "invoices.content"},
     {"notification_channels", "id", "settings", "notification_channels.settings"},

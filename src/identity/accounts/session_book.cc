@@ -6,6 +6,7 @@
 
 #include "identity/accounts/customer_refusals.h"
 #include "identity/accounts/decision.h"
+#include "identity/accounts/last_sign_in.h"
 #include "identity/accounts/refresh_token.h"
 #include "identity/accounts/token.h"
 #include "platform/base/check.h"
@@ -106,7 +107,8 @@ void session_book::open(opening wish, std::move_only_function<void(result<sessio
   }
   decide<change>(
       with_.writes,
-      [row = std::move(row), opened = std::move(opened), proven = std::move(wish.still_proven),
+      [this, row = std::move(row), opened = std::move(opened),
+       proven = std::move(wish.still_proven), address = std::move(wish.from.peer),
        now](identity_db& db) mutable -> result<change> {
         TRY(proven(db));
         // Every way to sign in ends here.
@@ -116,6 +118,7 @@ void session_book::open(opening wish, std::move_only_function<void(result<sessio
         erase(db, db.sessions.some_expired(now));
         auto gone = erase(db, db.sessions.surplus(row.account, kSessionsPerAccountMax - 1));
         db.sessions.insert(row);
+        record_sign_in(db.connection, with_.seals, row.account, address, now);
         db.tokens.insert(
             digest_of(opened.token),
             {.account = row.account, .session = row.id, .expires_at = opened.expires_at});

@@ -35,6 +35,7 @@ void append_permission(std::string& out, permission_row const& p) {
   append_quoted(out, p.text_zh);
   out += ",\"text_en\":";
   append_quoted(out, p.text_en);
+  out += p.over == permission_row::reach::part ? ",\"scoped\":true" : ",\"scoped\":false";
   out += '}';
 }
 

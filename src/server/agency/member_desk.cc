@@ -6,9 +6,10 @@
 #include "agency/directory/amount.h"
 #include "agency/service/cloud.h"
 #include "agency/service/directory_updates.h"
+#include "agency/service/member_accounts.h"
 #include "server/agency/endpoints.h"
+#include "server/agency/member_json.h"
 #include "server/agency/read_types.h"
-#include "server/agency/task_text.h"
 #include "server/common/json_body.h"
 
 // Users of agencies: whoever publishes tasks.
@@ -16,29 +17,7 @@
 namespace chepiao::api::cloud {
 namespace {
 
-namespace json = boost::json;
-
 constexpr auto kShareMax = 100;
-
-json::object json_of(asking const& a, offices::member const& m) {
-  auto const funds = a.all.tasks.money().balance(m.account);
-  auto offices = json::array{};
-  auto const now = a.all.back.now();
-  for (auto const number : now->offices_of(m.account, a.all.with.time.now())) {
-    offices.push_back(json::value(number.text()));
-  }
-  return {{"user", m.username},
-          {"scope", m.where.text()},
-          {"status", offices::name_of(m.status)},
-          {"types", names_of(m.types)},
-          {"share", m.share},
-          {"offices", offices},
-          {"balance", offices::to_text(funds.cash)},
-          {"held", offices::to_text(funds.held)},
-          {"credit", offices::to_text(m.credit)},
-          {"low_balance", offices::to_text(now->low_balance_of(m.account))},
-          {"since", time_text(a.all, m.since)}};
-}
 
 result<agency::fine_units> amount_in(json_fields const& fields, std::string_view name) {
   auto const amount = offices::amount_in(TRY(fields.text(name, kWordMax)));
@@ -51,7 +30,7 @@ result<offices::member> read(http::request const& request, offices::member m) {
   auto memory = json_memory{};
   auto const body = TRY(parse_body(request, memory));
   auto const fields = json_fields{body, ""};
-  TRY(fields.only({"scope", "status", "types", "share", "credit", "low_balance"}));
+  TRY(fields.only({"scope", "status", "types", "share", "credit", "low_balance", "granted"}));
   if (fields.has("scope")) {
     auto const where = scope::parse(TRY(fields.text("scope", kWordMax)));
     if (!where) return refuse(refusal_code::invalid_field, "scope");
@@ -63,6 +42,7 @@ result<offices::member> read(http::request const& request, offices::member m) {
     m.status = *status;
   }
   m.types = fields.has("types") ? TRY(read_types(fields, "types")) : m.types;
+  m.is_granted = fields.has("granted") ? TRY(fields.flag("granted")) : m.is_granted;
   m.share = fields.has("share")
                 ? static_cast<std::uint8_t>(TRY(fields.number("share", 1, kShareMax)))
                 : m.share;
@@ -78,7 +58,7 @@ result<offices::member> read(http::request const& request, offices::member m) {
 result<told> get_membership(asking const& a) {
   auto const now = a.all.back.now();
   auto const* const known = now->members->find(a.who);
-  return known != nullptr ? result<told>{told{.body = json_of(a, *known)}}
+  return known != nullptr ? result<told>{told{.body = member_json(a, *known)}}
                           : refuse(refusal_code::not_found);
 }
 
@@ -96,16 +76,7 @@ result<told> join(asking const& a) {
   auto const now = a.all.back.now();
   auto const& made = *now->members->find(a.who);
   TRY(agency::apply_member_limits(a.all, made, a.who));
-  return told{.body = json_of(a, made), .status = 201};
-}
-
-result<told> list_members(asking const& a) {
-  auto const now = a.all.back.now();
-  auto out = json::array{};
-  for (auto const* const each : now->members_within(a.over)) {
-    out.push_back(json_of(a, *each));
-  }
-  return told{.body = json::object{{"members", out}}};
+  return told{.body = member_json(a, made), .status = 201};
 }
 
 result<told> put_member(asking const& a) {
@@ -116,9 +87,13 @@ result<told> put_member(asking const& a) {
   auto const fresh = offices::member{
       .account = *account, .username = a.all.with.people.username_of(*account).value_or("")};
   auto next = TRY(read(a.request, known != nullptr ? *known : fresh));
+  // Beyond the caller's reach, saving refuses without showing that the member exists.
+  if (a.over.covers(known != nullptr ? known->where : scope{}) && a.over.covers(next.where)) {
+    TRY(agency::check_granted_types(a.all, known, next, a.who));
+  }
   auto const made = TRY(agency::save_member(a.all, next, known, a.by()));
-  auto const now = a.all.back.now();
-  return told{.body = json_of(a, *now->members->find(*account)), .changed = made.text()};
+  auto saved = TRY(stored_member_json(a, *account));
+  return told{.body = std::move(saved), .changed = made.text()};
 }
 
 }  // namespace chepiao::api::cloud

@@ -1,0 +1,68 @@
+#include "agency/service/member_removal.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <utility>
+
+#include "agency/directory/member_refusals.h"
+#include "agency/service/cloud.h"
+#include "agency/service/member_accounts.h"
+#include "agency/service/told_by.h"
+#include "identity/accounts/access_control.h"
+#include "identity/accounts/customer_refusals.h"
+
+namespace chepiao::agency {
+namespace {
+
+result<void> check_settled(api::agency_cloud& service, account_id user) {
+  auto const open = service.tasks.tasks().open({user});
+  if (std::ranges::any_of(open, [](auto const& count) { return count.second > 0; })) {
+    return refuse(refusal_code::member_has_tasks);
+  }
+  auto const funds = service.tasks.money().balance(user);
+  if (funds.cash != fine_units{} || funds.held != fine_units{}) {
+    return refuse(refusal_code::member_has_funds);
+  }
+  return {};
+}
+
+}  // namespace
+
+result<void> check_removal(api::agency_cloud& service,
+                           offices::member const& member,
+                           offices::editor const& editor) {
+  TRY(check_within_reach(service, member, editor));
+  auto const book = service.with.people.access().book();
+  for (auto const& each : book->grants()) {
+    if (member.is_managed && each.holder == member.account &&
+        !check(take_role{each.number}, {}, *book, editor.who, service.with.time.now())) {
+      return refuse(refusal_code::more_privileged_account);
+    }
+  }
+  return check_settled(service, member.account);
+}
+
+result<void> prepare_removal(api::agency_cloud& service,
+                             offices::member const& member,
+                             offices::editor const& editor) {
+  auto stopped = member;
+  stopped.status = offices::member_status::disabled;
+  TRY(service.back.members.put(stopped, editor));
+  TRY(check_settled(service, member.account));
+  auto& access = service.with.people.access();
+  auto const book = access.book();
+  for (auto const& each : book->grants()) {
+    if (member.is_managed && each.holder == member.account) {
+      TRY(api::cloud::told_by<std::uint64_t>(
+          [&](auto done) { access.change(take_role{each.number}, editor.who, std::move(done)); }));
+    }
+  }
+  return {};
+}
+
+bool has_member_history(api::agency_cloud& service, account_id user) {
+  return !service.tasks.money().entries(user, {.limit = 1}).rows.empty() ||
+         !service.tasks.tasks().list({.users = {user}}, {.limit = 1}).rows.empty();
+}
+
+}  // namespace chepiao::agency
