@@ -1,5 +1,8 @@
 #pragma once
 
+#include <cstddef>
+#include <functional>
+
 #include "agency/reports/wording.h"
 #include "agency/tasks/money_desk.h"
 #include "agency/tasks/statistics.h"
@@ -12,8 +15,17 @@
 
 namespace chepiao::reports {
 
-// Newest first.
-sheets::table tasks(bureau::task_desk const&, bureau::task_filter const&, wording const&);
+// Whether the reader may see this task's result.
+using result_access = std::function<bool(bureau::task_row const&)>;
+
+// Newest first. With a result_access, two more columns hold each task's result and error text. A
+// long result is cut, and after `result_budget` bytes of them the cell says that it was left out.
+constexpr auto kResultBudget = std::size_t{32} << 20;
+sheets::table tasks(bureau::task_desk const&,
+                    bureau::task_filter const&,
+                    wording const&,
+                    result_access = {},
+                    std::size_t result_budget = kResultBudget);
 
 // Sums over tasks that are over, by the dimensions that are wished for. Refusal: invalid_field
 // (by): that would be too many rows.

@@ -3,6 +3,7 @@
 #include <string>
 #include <utility>
 
+#include <fmt/format.h>
 #include <boost/json.hpp>
 
 #include "agency/directory/task_names.h"
@@ -20,15 +21,6 @@ std::string retry_request_id(bureau::task_row const& task) {
   return "again-" + api::cloud::text_of(task.id);
 }
 
-result<bureau::task_row> last_in_retry_chain(api::agency_cloud& service, bureau::task_row task) {
-  for (auto i = 0; i < kRetryChainMax; ++i) {
-    auto next = service.tasks.tasks().find(task.user, retry_request_id(task));
-    if (!next) return task;
-    task = *std::move(next);
-  }
-  return refuse(refusal_code::not_allowed, "task");
-}
-
 result<api::cloud::task_order> original_order(api::agency_cloud& service,
                                               bureau::task_row const& task,
                                               bureau::filed_terms const& terms) {
@@ -40,7 +32,10 @@ result<api::cloud::task_order> original_order(api::agency_cloud& service,
       terms.choices.empty() ? boost::json::object{} : boost::json::parse(terms.choices).as_object();
   body["type"] = offices::name_of(task.type);
   body["params"] = params;
-  auto out = TRY(api::cloud::read_order(body));
+  auto const text = fmt::format(R"({{"params":{}}})", parameters.value_or(""));
+  auto out = TRY(api::cloud::read_order(body, text));
+  out.kind =
+      out.kind.value_or(offices::office_kind::rail);  // air parameters always name their kind
   if (task.part_of) {  // the other terminals' parts must not run twice
     out.terminals = {task.terminal};
   }
@@ -68,8 +63,24 @@ result<bureau::publication> prepare_retry(api::agency_cloud& service,
 
 }  // namespace
 
+std::optional<bureau::task_row> retry_of(api::agency_cloud& service, bureau::task_row const& task) {
+  return service.tasks.tasks().find(task.user, retry_request_id(task));
+}
+
+result<std::vector<bureau::task_row>> retry_chain(api::agency_cloud& service,
+                                                  bureau::task_row const& task) {
+  auto chain = std::vector{task};
+  for (auto i = 0; i < kRetryChainMax; ++i) {
+    auto next = retry_of(service, chain.back());
+    if (!next) return chain;
+    chain.push_back(*std::move(next));
+  }
+  return refuse(refusal_code::not_allowed, "task");
+}
+
 result<task_retry> republish_task(api::agency_cloud& service, bureau::task_row const& task) {
-  auto const last = TRY(last_in_retry_chain(service, task));
+  auto const chain = TRY(retry_chain(service, task));
+  auto const& last = chain.back();
   if (last.state == task_state::cancelled) return refuse(refusal_code::not_allowed, "state");
   if (last.parts > 0) return refuse(refusal_code::not_allowed, "parts");
   if (!is_over(last.state) || last.state == task_state::done) {

@@ -89,7 +89,7 @@ agency::fine_units credit_reported_refund(writer& w,
   // deleted together.
   auto query = w.db().prepare(
       "SELECT paid.id, paid.user, paid.fare_paid FROM tasks mine JOIN tasks paid "
-      "ON paid.pnr = mine.pnr AND paid.office = mine.office "
+      "INDEXED BY tasks_by_pnr ON paid.pnr = mine.pnr AND paid.office = mine.office "
       "WHERE mine.id = ?1 AND paid.type = ?2 AND paid.fare_paid > 0 "
       "AND EXISTS (SELECT 1 FROM papers WHERE task = coalesce(paid.part_of, paid.id) AND kind = "
       "?3) "

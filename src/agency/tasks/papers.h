@@ -11,7 +11,15 @@
 
 namespace chepiao::bureau {
 
-enum class paper_kind : std::uint8_t { parameters = 1, result, error, choices, host_payment };
+enum class paper_kind : std::uint8_t {
+  parameters = 1,
+  result,
+  error,
+  choices,
+  host_payment,
+  host_log,
+  reported_log
+};
 
 struct paper_name {
   agency::task_id task{};

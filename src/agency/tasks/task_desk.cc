@@ -1,6 +1,5 @@
 #include "agency/tasks/task_desk.h"
 
-#include <algorithm>
 #include <utility>
 
 #include <fmt/format.h>
@@ -11,6 +10,7 @@
 #include "agency/tasks/reading_room.h"
 #include "agency/tasks/task_lines.h"
 #include "agency/tasks/task_papers.h"
+#include "agency/tasks/task_query.h"
 #include "agency/tasks/ticket_payments.h"
 #include "agency/tasks/where.h"
 #include "agency/tasks/writer.h"
@@ -21,31 +21,6 @@ namespace {
 
 constexpr auto kReasonMax = std::size_t{500};
 constexpr auto kErasedAtOnce = 1000;  // tasks: terminals must not wait for more
-
-// Most tasks are over: among those the index of states would go through everybody's. (The plus
-// keeps it away.)
-std::string_view state_column(task_filter const& wanted) {
-  auto const is_of_user = wanted.users.size() == 1 && wanted.or_offices.empty();
-  auto const is_of_one = is_of_user || wanted.terminals.size() == 1;
-  return is_of_one && std::ranges::any_of(wanted.states, agency::is_over) ? "+state" : "state";
-}
-
-where conditions(task_filter const& wanted) {
-  auto only = where{};
-  only.either("user", wanted.users, "office", wanted.or_offices);
-  only.any_of("terminal", wanted.terminals);
-  only.any_of(state_column(wanted), wanted.states);
-  only.any_of("type", wanted.types);
-  only.any_of("source", wanted.sources);
-  only.equal("office", wanted.office);
-  only.equal("pnr", wanted.pnr);
-  only.equal("part_of", wanted.part_of);
-  if (!wanted.request_id.empty()) {
-    only.add("request_id = ?", wanted.request_id);
-  }
-  only.within("tasks", "created_at", wanted.from, wanted.until);
-  return only;
-}
 
 // The last of the user's next tasks; nothing when there are none.
 std::optional<agency::task_id> end_of_step(sqlite::connection& db,
@@ -73,7 +48,8 @@ void erase_tasks(sqlite::connection& db,
 
 void erase_person(sqlite::connection& db, account_id user) {
   for (auto const* table :
-       {"schedules", "notices", "endpoints", "watchers", "low_marks", "funds_remarks"}) {
+       {"schedules", "notices", "endpoints", "watchers", "low_marks", "funds_remarks",
+        "notice_preferences", "notice_emails", "announcements"}) {
     run_once(db, fmt::format("DELETE FROM {} WHERE user = ?", table), user);
   }
 }
@@ -147,21 +123,18 @@ std::optional<task_row> task_desk::find(account_id user, std::string_view reques
 }
 
 page<task_row> task_desk::list(task_filter const& wanted, page_place at) const {
-  return room_.with([&](auto& db) {
-    return page_of<task_row>(db, fmt::format("SELECT {} FROM tasks", kTaskColumns),
-                             conditions(wanted), "id", at, task_in,
-                             [](task_row const& row) { return row.id; });
-  });
+  return room_.with([&](auto& db) { return query_tasks(db, wanted, at); });
 }
 
 std::map<agency::task_state, std::uint64_t> task_desk::open(
-    std::vector<account_id> const& users) const {
+    std::vector<account_id> const& users, std::vector<agency::office_no> const& or_offices) const {
   auto only = where{};
   only.add("state < ?", agency::task_state::done);
-  only.any_of("user", users);
+  only.either("user", users, "office", or_offices);
   return room_.with([&](auto& db) {
-    auto query = db.prepare(fmt::format(
-        "SELECT state, count(*) FROM tasks{} AND ended_at IS NULL GROUP BY state", only.text()));
+    auto query = db.prepare(
+        fmt::format("SELECT state, count(*) FROM tasks INDEXED BY tasks_in_state{} GROUP BY state",
+                    only.text()));
     only.bind(query);
     auto out = std::map<agency::task_state, std::uint64_t>{};
     while (query.step()) {
@@ -257,6 +230,36 @@ std::string task_desk::result_of_lease(agency::task_id task, agency::lease_id le
   return room_.with([&](auto& db) {
     return papers{db, seal_}.read({task, paper_kind::result, lease}, 0, kInlineMax);
   });
+}
+
+void task_desk::log_host_command(agency::terminal_id terminal,
+                                 std::optional<agency::lease_id> named,
+                                 log_entry entry) {
+  auto record = [this, terminal, named, entry = std::move(entry)](auto refused) mutable {
+    if (refused) {
+      return;
+    }
+    auto leases = writer_.state().leases_of(terminal);
+    if (named) {
+      std::erase_if(leases, [&](auto const& each) { return each.lease != *named; });
+    }
+    if (leases.size() != 1) {  // a guess could show one user's passengers to another
+      return;
+    }
+    writer_.write([this, held = leases.front(), entry = std::move(entry)] {
+      auto store = papers{writer_.db(), seal_};
+      append_host_command(store, held.task, held.lease, entry);
+    });
+  };
+  writer_.enqueue(std::move(record), writer::books::may_lag);
+}
+
+std::vector<attempt_log> task_desk::command_log(agency::task_id task) const {
+  auto leases = std::vector<agency::lease_id>{};
+  for (auto const& each : attempts(task)) {
+    leases.push_back(each.lease);
+  }
+  return room_.with([&](auto& db) { return read_command_log(papers{db, seal_}, task, leases); });
 }
 
 void task_desk::erase(account_id user, told<void> tell) {

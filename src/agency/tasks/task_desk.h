@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "agency/dispatch/command.h"
+#include "agency/tasks/command_log.h"
 #include "agency/tasks/page.h"
 #include "agency/tasks/publication.h"
 #include "agency/tasks/task_row.h"
@@ -56,8 +57,10 @@ class task_desk {
   std::optional<task_row> find(agency::task_id) const;
   std::optional<task_row> find(account_id, std::string_view request_id) const;
   page<task_row> list(task_filter const&, page_place) const;
-  // How many are not over, by state; of these users, or of all.
-  std::map<agency::task_state, std::uint64_t> open(std::vector<account_id> const& users) const;
+  // How many are not over, by state; of these users or in these offices, or of all.
+  std::map<agency::task_state, std::uint64_t> open(
+      std::vector<account_id> const& users,
+      std::vector<agency::office_no> const& or_offices = {}) const;
   std::vector<task_event_row> timeline(agency::task_id) const;  // oldest first, at most 1000
   std::vector<attempt_row> attempts(agency::task_id) const;     // likewise
   std::vector<task_remark> remarks(agency::task_id) const;      // likewise
@@ -71,6 +74,11 @@ class task_desk {
   std::string result_part(agency::task_id, std::uint64_t start) const;
   // What a terminal reported of this lease, also too late.
   std::string result_of_lease(agency::task_id, agency::lease_id) const;
+
+  // Adds the entry to the log of the task that the terminal holds under this lease, or under its
+  // only one. Does not wait, and drops the entry when there is no such task or the queue is full.
+  void log_host_command(agency::terminal_id, std::optional<agency::lease_id>, log_entry);
+  std::vector<attempt_log> command_log(agency::task_id) const;
 
   // Of an account that is closed: parameters, results and callbacks of tasks that are over,
   // schedules, inbox and remarks are gone when it is told. The rest of the books names nobody.

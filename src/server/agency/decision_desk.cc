@@ -11,6 +11,7 @@
 #include "agency/service/task_retry.h"
 #include "agency/service/told_by.h"
 #include "server/agency/endpoints.h"
+#include "server/agency/task_actions.h"
 #include "server/agency/wanted_rows.h"
 #include "server/common/json_body.h"
 
@@ -106,25 +107,18 @@ result<told> move_task(asking const& a) {
   auto const task = TRY(task_in(a));
   auto said = decision{};
   TRY(read(a.request, {"reason", "terminal_id"}, said));
-  auto const id = id_in<agency::terminal_id>(
-      TRY((json_fields{said.body, ""}.text("terminal_id", kDecisionWordMax))));
-  auto const where = id ? a.all.back.now()->where_is(*id) : std::nullopt;
-  if (!where || !a.over.covers(*where)) return refuse(refusal_code::not_found, "terminal_id");
-  return decided(a, agency::move_task{.task = task.id, .to = *id, .staff = a.who},
-                 std::move(said.reason), "moved to terminal " + text_of(*id));
+  auto const id = TRY(read_target_terminal(a, json_fields{said.body, ""}));
+  return decided(a, agency::move_task{.task = task.id, .to = id, .staff = a.who},
+                 std::move(said.reason), "moved to terminal " + text_of(id));
 }
 
 result<told> rank_task(asking const& a) {
-  constexpr auto kPriorityMax = 5;
   auto const task = TRY(task_in(a));
   auto said = decision{};
   TRY(read(a.request, {"reason", "priority"}, said));
-  auto const priority = TRY((json_fields{said.body, ""}.number("priority", 1, kPriorityMax)));
-  return decided(
-      a,
-      agency::rank_task{
-          .task = task.id, .priority = static_cast<std::uint8_t>(priority), .staff = a.who},
-      std::move(said.reason), "priority " + std::to_string(priority));
+  auto const priority = TRY(read_priority(json_fields{said.body, ""}));
+  return decided(a, agency::rank_task{.task = task.id, .priority = priority, .staff = a.who},
+                 std::move(said.reason), "priority " + std::to_string(priority));
 }
 
 result<told> retry_task(asking const& a) {

@@ -16,6 +16,7 @@
 #include "identity/accounts/access_control.h"
 #include "platform/render/write_table.h"
 #include "server/agency/endpoints.h"
+#include "server/agency/task_access.h"
 #include "server/agency/wanted_rows.h"
 #include "server/common/answers.h"
 #include "server/common/query.h"
@@ -57,8 +58,24 @@ result<sheets::table> funds(asking const& a, wording const& w) {
   return reports::funds_changes(a.all.tasks.money(), TRY(funds_wanted(a)), w);
 }
 
+// Results name people: they are exported on request, and only where their own route shows them.
+result<reports::result_access> results_wanted(asking const& a) {
+  auto const wanted = a.request.query_value("results").value_or("false");
+  if (wanted == "false") {
+    return reports::result_access{};
+  }
+  if (wanted != "true" || a.request.query_value("format") == "pdf") {
+    return refuse(refusal_code::invalid_field, "results");
+  }
+  auto allowed = TRY(with_permission(a, "getTaskResult", "getAgencyTaskResult"));
+  return [allowed = std::move(allowed)](bureau::task_row const& task) {
+    return may_see(allowed, task);
+  };
+}
+
 result<sheets::table> tasks(asking const& a, wording const& w) {
-  return reports::tasks(a.all.tasks.tasks(), TRY(tasks_wanted(a)), w);
+  auto const wanted = TRY(tasks_wanted(a));
+  return reports::tasks(a.all.tasks.tasks(), wanted, w, TRY(results_wanted(a)));
 }
 
 result<sheets::table> figures(asking const& a, wording const& w) {

@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <ranges>
 #include <string>
 #include <utility>
 
@@ -11,7 +12,11 @@
 #include "agency/service/publishing.h"
 #include "agency/service/task_words.h"
 #include "agency/service/told_by.h"
+#include "platform/text/text.h"
 #include "server/agency/endpoints.h"
+#include "server/agency/task_access.h"
+#include "server/agency/task_callback.h"
+#include "server/agency/task_detail.h"
 #include "server/agency/task_text.h"
 #include "server/agency/wanted_rows.h"
 #include "server/common/caller.h"
@@ -21,19 +26,6 @@
 
 namespace chepiao::api::cloud {
 namespace {
-
-// Who administers the office where it is done may see it, too: an office is lent to users of other
-// parts.
-bool may_see(asking const& a, bureau::task_row const& task) {
-  if (!is_for_staff(a)) {
-    return task.user == a.who;
-  }
-  auto const records = a.all.back.now();
-  auto const user_at = records->where_is(task.user);
-  auto const office_at = task.office ? records->where_is(*task.office) : std::nullopt;
-  return a.over.is_everywhere() || (user_at && a.over.covers(*user_at)) ||
-         (office_at && a.over.covers(*office_at));
-}
 
 // One value of a list in the query, if it is there.
 template <typename What, typename Read>
@@ -49,29 +41,46 @@ result<std::vector<What>> one_of(asking const& a, std::string_view name, Read re
 
 template <typename What>
 result<std::optional<What>> named(asking const& a, std::string_view name) {
-  auto const all = TRY(one_of<What>(a, name, &What::parse));
+  auto const all = TRY(one_of<What>(
+      a, name, [](std::string_view text) { return What::parse(upper_case(trimmed(text))); }));
   return all.empty() ? std::nullopt : std::optional{all.front()};
+}
+
+// `state` names one and `states` several, with commas; a task must be in any of them.
+result<std::vector<agency::task_state>> states_in_query(asking const& a) {
+  auto out = TRY(one_of<agency::task_state>(a, "state", &state_named));
+  auto const list = a.request.query_value("states");
+  if (!list) {
+    return out;
+  }
+  for (auto const name : std::views::split(std::string_view{*list}, ',')) {
+    auto const state = state_named(std::string_view{name.begin(), name.end()});
+    if (!state) return refuse(refusal_code::invalid_field, "states");
+    if (std::ranges::count(out, *state) == 0) {
+      out.push_back(*state);
+    }
+  }
+  return out;
 }
 
 }  // namespace
 
 result<bureau::task_row> task_in(asking const& a) {
-  auto const id = id_in<agency::task_id>(a.capture());
-  auto const task = id ? a.all.tasks.tasks().find(*id) : std::nullopt;
-  return task && may_see(a, *task) ? result<bureau::task_row>{*task}
-                                   : refuse(refusal_code::unknown_job);
+  return visible_task(a, a.capture());
 }
 
 result<bureau::task_filter> tasks_wanted(asking const& a) {
   auto const whose = TRY(circle_of(a));
   auto out = bureau::task_filter{.users = whose.users, .or_offices = whose.offices};
   out.terminals = TRY(one_of<agency::terminal_id>(a, "terminal", &id_in<agency::terminal_id>));
-  out.states = TRY(one_of<agency::task_state>(a, "state", &state_named));
+  out.states = TRY(states_in_query(a));
   out.types = TRY(one_of<agency::task_type>(a, "type", &offices::task_type_named));
   out.sources = TRY(one_of<bureau::task_source>(a, "source", &source_named));
   out.office = TRY(named<agency::office_no>(a, "office"));
   out.pnr = TRY(named<agency::locator>(a, "pnr"));
   out.request_id = std::string{a.request.query_value("request_id").value_or("")};
+  auto const whole = TRY(one_of<agency::task_id>(a, "part_of", &id_in<agency::task_id>));
+  out.part_of = whole.empty() ? std::nullopt : std::optional{whole.front()};
   out.from = TRY(time_in_query(a.request, "from"));
   out.until = TRY(time_in_query(a.request, "until"));
   return out;
@@ -80,11 +89,16 @@ result<bureau::task_filter> tasks_wanted(asking const& a) {
 result<told> publish_task(asking const& a) {
   auto const key = TRY(idempotency_key(a.request));
   auto memory = json_memory{};
-  auto const body = TRY(parse_body(a.request, memory));
-  auto const order = TRY(read_order(body));
+  auto body = TRY(parse_body(a.request, memory));
+  auto callback = TRY(take_callback(a, body));
+  auto const order = TRY(read_order(body, a.request.body));
   auto const accepted = TRY(told_by<bureau::published_task>([&](auto tell) {
     publish(a.all, a.who, order,
-            {.source = bureau::task_source::page, .request_id = std::string{key}}, std::move(tell));
+            {.source = bureau::task_source::page,
+             .request_id = std::string{key},
+             .callback_url = std::move(callback.url),
+             .credential = callback.credential},
+            std::move(tell));
   }));
   auto const task = a.all.tasks.tasks().find(accepted.task);
   if (!task) return refuse(refusal_code::unknown_job);
@@ -94,8 +108,9 @@ result<told> publish_task(asking const& a) {
 // What it would cost, and whether it would be accepted but for the money.
 result<told> quote_task(asking const& a) {
   auto memory = json_memory{};
-  auto const body = TRY(parse_body(a.request, memory));
-  auto const order = TRY(read_order(body));
+  auto body = TRY(parse_body(a.request, memory));
+  TRY(take_callback(a, body));
+  auto const order = TRY(read_order(body, a.request.body));
   auto const made = TRY(draw_up(a.all, a.who, order));
   auto const times = order.for_each ? std::max<std::size_t>(order.terminals.size(), 1) : 1;
   auto const funds = a.all.tasks.money().balance(a.who);
@@ -116,7 +131,7 @@ result<told> list_tasks(asking const& a) {
 }
 
 result<told> get_task(asking const& a) {
-  return told{.body = detail_of(a.all, TRY(task_in(a)))};
+  return told{.body = task_with_records(a, TRY(task_in(a)))};
 }
 
 result<told> cancel_task(asking const& a) {

@@ -15,6 +15,7 @@
 #include "agency/tasks/list_limits.h"
 #include "platform/text/base64url.h"
 #include "platform/text/byte_view.h"
+#include "platform/text/json_members.h"
 
 namespace chepiao::api::cloud {
 namespace {
@@ -23,6 +24,15 @@ namespace json = boost::json;
 
 json::value terminal_text(agency::terminal_id id) {
   return id == agency::terminal_id{} ? json::value{} : json::value(text_of(id));
+}
+
+json::value terminal_name(offices::records const& records, agency::terminal_id id) {
+  auto const* const terminal = records.terminals->find_or_deleted(id);
+  if (terminal == nullptr) {
+    return nullptr;
+  }
+  return json::value(terminal->details.name.empty() ? terminal->details.pid
+                                                    : terminal->details.name);
 }
 
 template <typename Named>
@@ -56,16 +66,20 @@ bool is_online(agency_cloud const& all, offices::terminal const& terminal) {
 }
 
 // Of those that may do it for the user.
-bool has_terminal(agency_cloud const& all, bureau::task_row const& task) {
+bool has_terminal(agency_cloud& all, bureau::task_row const& task) {
   auto const records = all.back.now();
   auto const can_begin = [&](offices::terminal const* each) {
     auto const& terms = each->details.terms;
     return terms.mode == agency::terminal_mode::active &&
            terms.types.test(std::to_underlying(task.type)) && is_online(all, *each);
   };
+  auto const params = parse_object(all.tasks.tasks().parameters(task.id).value_or(""));
+  auto const is_air = params && string_at(*params, "kind") == "air";
+  auto const kind = is_air ? offices::office_kind::air : offices::office_kind::rail;
   return std::ranges::any_of(
       records->offices_of(task.user, all.with.time.now()), [&](agency::office_no office) {
-        return std::ranges::any_of(records->terminals->of(office), can_begin);
+        return records->offices->kind_of(office) == kind &&
+               std::ranges::any_of(records->terminals->of(office), can_begin);
       });
 }
 
@@ -162,6 +176,7 @@ json::object line_of(agency_cloud const& all, bureau::task_row const& task) {
           {"status", status_of(task.state)},
           {"priority", task.priority},
           {"terminal_id", terminal_text(task.terminal)},
+          {"terminal_name", terminal_name(*records, task.terminal)},
           {"office", named_text(task.office)},
           {"pnr", named_text(task.pnr)},
           {"request_id", task.request_id},

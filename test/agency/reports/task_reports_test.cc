@@ -51,6 +51,18 @@ TEST_F(task_reports, list_tasks_as_the_desk_does) {
   EXPECT_EQ(read[3][10], "0.0100");
 }
 
+TEST_F(task_reports, hold_results_for_those_who_may_see_them_within_a_budget) {
+  carry_out(kAlice, "a-1", outcome::done);
+  carry_out(kAlice, "a-2", outcome::done);
+  carry_out(kBob, "b-1", outcome::done);
+  auto const of_alice = [](bureau::task_row const& task) { return task.user == kAlice; };
+  auto const read = sheets::test::xlsx_lines(tasks(home->tasks(), {}, english(), of_alice, 1));
+  EXPECT_EQ(read.at(0).at(14), "Result");
+  EXPECT_THAT(read.at(1), testing::Not(testing::Contains("{}")));
+  EXPECT_EQ(read.at(2).at(14), "{}");
+  EXPECT_THAT(read.at(3).at(14), HasSubstr("left out"));
+}
+
 TEST_F(task_reports, sum_up_by_what_is_asked_for) {
   carry_out(kAlice, "a-1", outcome::done);
   carry_out(kAlice, "a-2", outcome::done);

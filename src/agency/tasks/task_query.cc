@@ -1,0 +1,240 @@
+#include "agency/tasks/task_query.h"
+
+#include <algorithm>
+#include <functional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include <fmt/format.h>
+
+#include "agency/tasks/task_lines.h"
+#include "agency/tasks/where.h"
+#include "platform/db/values.h"
+
+namespace chepiao::bureau {
+namespace {
+
+// The ranges of one index. Each range is ordered by id, so SQLite leaves it as soon as the page is
+// full.
+struct index_scan {
+  std::string_view index;  // empty: the table itself
+  where ranges{};
+  bool is_within_scope = false;  // every entry belongs to the filter's users or offices
+};
+
+// Scans that together find every match.
+using access_path = std::vector<index_scan>;
+
+template <typename Value>
+void add_ranges(where& ranges, std::string_view column, std::vector<Value> const& values) {
+  auto list = std::string{};
+  for (auto const& value : values) {
+    list += list.empty() ? '[' : ',';
+    if constexpr (std::is_enum_v<Value>) {
+      list += std::to_string(std::to_underlying(value));
+    } else {
+      list += fmt::format("\"{}\"", value.text());  // office numbers: letters and digits
+    }
+  }
+  ranges.add(fmt::format("{} IN (SELECT value FROM json_each(?))", column), list + ']');
+}
+
+template <typename Value>
+index_scan scan_of(std::string_view index, std::string_view column, Value const& value) {
+  auto out = index_scan{.index = index};
+  out.ranges.add(fmt::format("{} = ?", column), value);
+  return out;
+}
+
+template <typename Value>
+index_scan scan_of(std::string_view index,
+                   std::string_view column,
+                   std::vector<Value> const& values) {
+  auto out = index_scan{.index = index};
+  add_ranges(out.ranges, column, values);
+  return out;
+}
+
+template <typename Enum>
+std::vector<Enum> or_all(std::vector<Enum> values, Enum last) {
+  if (values.empty()) {
+    for (auto i = 0; i <= std::to_underlying(last); ++i) {
+      values.push_back(static_cast<Enum>(i));
+    }
+  }
+  return values;
+}
+
+// All three columns are given, because only then is a range ordered by id.
+access_path by_state_type_and_source(task_filter const& filter) {
+  auto scan = index_scan{.index = "tasks_in_state"};
+  add_ranges(scan.ranges, "state", or_all(filter.states, agency::task_state::expired));
+  add_ranges(scan.ranges, "type",
+             or_all(filter.types, static_cast<agency::task_type>(agency::kTaskTypes - 1)));
+  add_ranges(scan.ranges, "source", or_all(filter.sources, task_source::host));
+  return {std::move(scan)};
+}
+
+access_path by_scope(task_filter const& filter) {
+  auto out = access_path{};
+  if (!filter.users.empty()) {
+    out.push_back(scan_of("tasks_of_user", "user", filter.users));
+  }
+  if (!filter.or_offices.empty()) {
+    out.push_back(scan_of("tasks_of_office", "office", filter.or_offices));
+  }
+  for (auto& scan : out) {
+    scan.is_within_scope = true;
+  }
+  return out;
+}
+
+// Best first, for the case that all of them have many entries: each index holds the columns of
+// those after it. Only tasks_in_state holds the state, which changes too often to be in the others;
+// they look it up in the table, which is cheap as long as most rows match.
+std::vector<access_path> access_paths(task_filter const& filter) {
+  auto out = std::vector<access_path>{};
+  if (filter.part_of) {
+    out.push_back({scan_of("tasks_of_task", "part_of", *filter.part_of)});
+  }
+  if (!filter.request_id.empty()) {
+    out.push_back({scan_of("tasks_by_request", "request_id", filter.request_id)});
+  }
+  if (filter.pnr) {
+    out.push_back({scan_of("tasks_by_pnr", "pnr", *filter.pnr)});
+  }
+  auto const excludes_done =
+      !filter.states.empty() && std::ranges::count(filter.states, agency::task_state::done) == 0;
+  if (excludes_done) {
+    out.push_back(by_state_type_and_source(filter));
+  }
+  if (!filter.terminals.empty()) {
+    out.push_back({scan_of("tasks_of_terminal", "terminal", filter.terminals)});
+  }
+  if (filter.office) {
+    out.push_back({scan_of("tasks_of_office", "office", *filter.office)});
+  }
+  if (!filter.users.empty() || !filter.or_offices.empty()) {
+    out.push_back(by_scope(filter));
+  }
+  if (!excludes_done &&
+      (!filter.states.empty() || !filter.types.empty() || !filter.sources.empty())) {
+    out.push_back(by_state_type_and_source(filter));
+  }
+  return out;
+}
+
+std::string select_ids(index_scan const& scan, where const& conditions) {
+  return scan.index.empty()
+             ? fmt::format("SELECT id FROM tasks NOT INDEXED{}", conditions.text())
+             : fmt::format("SELECT id FROM tasks INDEXED BY {}{}", scan.index, conditions.text());
+}
+
+where ranges_on_page(index_scan const& scan, task_filter const& filter, page_place at) {
+  auto out = scan.ranges;
+  // One upper bound, since an index can use only one.
+  auto const before = at.before > 0 ? static_cast<std::int64_t>(at.before) : INT64_MAX;
+  if (filter.until) {
+    out.add(fmt::format("id < min({}, 1 + (SELECT id FROM tasks WHERE created_at < ? "
+                        "ORDER BY created_at DESC, id DESC LIMIT 1))",
+                        before),
+            *filter.until);
+  } else {
+    out.add("id < ?", before);
+  }
+  out.within("tasks", "created_at", filter.from, std::nullopt);
+  return out;
+}
+
+bool has_fewer_entries(sqlite::connection& db,
+                       access_path const& path,
+                       task_filter const& filter,
+                       page_place at,
+                       std::uint64_t most) {
+  auto entries = std::uint64_t{0};
+  for (auto const& scan : path) {
+    auto const ranges = ranges_on_page(scan, filter, at);
+    auto query =
+        db.prepare(fmt::format("SELECT count(*) FROM ({} LIMIT ?)", select_ids(scan, ranges)));
+    bind_value(query, ranges.bind(query), most - entries);
+    query.step();
+    entries += value_at<std::uint64_t>(query, 0);
+  }
+  return entries < most;
+}
+
+access_path choose_path(sqlite::connection& db,
+                        task_filter const& filter,
+                        page_place at,
+                        std::uint64_t few_entries) {
+  auto paths = access_paths(filter);
+  if (paths.size() <= 1) {
+    return paths.empty() ? access_path{index_scan{}} : std::move(paths.front());
+  }
+  auto const small = std::ranges::find_if(paths, [&](access_path const& path) {
+    return has_fewer_entries(db, path, filter, at, few_entries);
+  });
+  return std::move(small == paths.end() ? paths.front() : *small);
+}
+
+// The plus signs keep SQLite from using these conditions in place of the scan's ranges.
+void add_conditions(where& conditions, task_filter const& filter, bool checks_scope) {
+  conditions.any_of("+terminal", filter.terminals);
+  conditions.any_of("+type", filter.types);
+  conditions.any_of("+source", filter.sources);
+  conditions.equal("+office", filter.office);
+  if (checks_scope) {  // after the cheaper conditions
+    conditions.either("+user", filter.users, "+office", filter.or_offices);
+  }
+  conditions.any_of("+state", filter.states);
+  conditions.equal("+pnr", filter.pnr);
+  conditions.equal("+part_of", filter.part_of);
+  if (!filter.request_id.empty()) {
+    conditions.add("+request_id = ?", filter.request_id);
+  }
+}
+
+// The office either puts a task within the scope or plays no part in it.
+void simplify_scope(task_filter& filter) {
+  if (!filter.office || filter.users.empty()) {
+    return;
+  }
+  if (std::ranges::count(filter.or_offices, *filter.office) > 0) {
+    filter.users.clear();
+  }
+  filter.or_offices.clear();
+}
+
+}  // namespace
+
+page<task_row> query_tasks(sqlite::connection& db,
+                           task_filter filter,
+                           page_place at,
+                           std::uint64_t few_entries) {
+  simplify_scope(filter);
+  auto const limit = std::clamp<std::size_t>(at.limit, 1, kPageMax);
+  auto out = page<task_row>{};
+  for (auto const& scan : choose_path(db, filter, at, few_entries)) {
+    auto conditions = ranges_on_page(scan, filter, at);
+    add_conditions(conditions, filter, !scan.is_within_scope);
+    auto query =
+        db.prepare(fmt::format("SELECT {} FROM tasks WHERE id IN ({} ORDER BY id DESC LIMIT ?)",
+                               kTaskColumns, select_ids(scan, conditions)));
+    bind_value(query, conditions.bind(query), limit + 1);
+    while (query.step()) {
+      out.rows.push_back(task_in(query));
+    }
+  }
+  std::ranges::sort(out.rows, std::greater{}, &task_row::id);
+  auto const repeated = std::ranges::unique(out.rows, {}, &task_row::id);
+  out.rows.erase(repeated.begin(), repeated.end());
+  if (out.rows.size() > limit) {
+    out.rows.resize(limit);
+    out.next = std::to_underlying(out.rows.back().id);
+  }
+  return out;
+}
+
+}  // namespace chepiao::bureau
