@@ -1,4 +1,5 @@
 // What README.md promises to somebody who has just installed it: a watch job that ends with a ticket, in minutes.
+import { once } from 'node:events'
 import { join } from 'node:path'
 import { Client, day, traveller } from './client.mjs'
 import { newFolder, removeFolder, Server } from './server.mjs'
@@ -32,13 +33,29 @@ export async function drill(check) {
   check('paid in the sandbox, it is a ticket', paid.status === 200 && paid.body.status === 'TICKETED' && paid.body.tickets.length === 1, paid.text)
   console.log(`    ${((performance.now() - demo.started) / 1000).toFixed(1)} s from the program's start to the ticket`)
 
+  check('the demo agency finishes a task and verifies its callback', await hasVerifiedCallback(demo, client, 'first'), demo.output)
+
   await demo.stop()
   await demo.start()
+  check('its terminals and callbacks work after a restart', await hasVerifiedCallback(demo, client, 'second'), demo.output)
   const kept = await client.call('GET', `/api/v1/orders/${job.order_id}`, { token })
   check('the next start has the ticket still, and loads nothing again', kept.body?.status === 'TICKETED' && !demo.output.includes('Loading'), kept.text)
   client.close()
   check('it stops cleanly', (await demo.stop()).code === 0)
   removeFolder(folder)
+}
+
+async function hasVerifiedCallback(demo, client, name) {
+  const { token } = (await client.call('POST', '/api/v1/sessions', { body: { username: 'staff', password: 'demo-password' } })).body
+  const { terminals } = (await client.call('GET', '/api/v1/terminals', { token })).body
+  const { keys } = (await client.call('GET', '/api/v1/agency/keys', { token })).body
+  if (terminals.length !== 2 || keys.length !== 1) return false
+  const body = { type: 'query_av', params: { from: 'VNP', to: 'AOH', date: day(1) }, callback: { key_id: keys[0].key_id } }
+  const task = (await client.call('POST', '/api/v1/tasks', { token, key: `${name}-task`, body })).body
+  const line = `callback for task ${task.task_id}: DONE, signature verified`
+  const signal = AbortSignal.timeout(60_000)
+  while (!demo.output.includes(line) && !signal.aborted) await once(demo.process.stdout, 'data', { signal }).catch(() => {})
+  return demo.output.includes(line)
 }
 
 async function ordered(client, token, id) {

@@ -5,10 +5,12 @@
 #include <fmt/format.h>
 
 #include "cli/commands/demo_files.h"
+#include "cli/demo/demo_agency.h"
 #include "platform/base/io.h"
 #include "server/wiring/commands.h"
 #include "server/wiring/data_folder.h"
 #include "server/wiring/exit_code.h"
+#include "server/wiring/stop_signals.h"
 
 namespace chepiao::app {
 namespace {
@@ -55,7 +57,11 @@ int run_demo(demo_arguments const& arguments) {
   selling.data = arguments.data;
   selling.listen = fmt::format("127.0.0.1:{}", arguments.port);
   selling.run = serve_arguments::mode::demo;
-  return serve(selling);
+  [[maybe_unused]] auto const signals = stop_signals{};  // before the agency starts its threads
+  auto agency = demo::demo_agency{arguments.data / "demo-terminals"};
+  selling.callback_networks = {"127.0.0.1/32"};
+  selling.callback_ports = {agency.callback_port()};
+  return serve(selling, &agency);
 }
 
 }  // namespace chepiao::app

@@ -10,12 +10,6 @@
 #include "identity/accounts/access_control.h"
 
 namespace chepiao::app {
-namespace {
-
-constexpr auto kDemoPassword = "demo-password";
-constexpr auto kDemoStaff = "staff";
-
-}  // namespace
 
 std::vector<api::demo_account> demo_accounts::list() {
   return {{"demo", kDemoPassword}, {"demo2", kDemoPassword}, {kDemoStaff, kDemoPassword}};

@@ -10,6 +10,9 @@
 
 namespace chepiao::app {
 
+constexpr auto kDemoPassword = "demo-password";
+constexpr auto kDemoStaff = "staff";
+
 // Accounts of a demonstration: everybody may know their passwords. Each call waits for the people's
 // database, and throws std::runtime_error where it cannot be done.
 class demo_accounts {
