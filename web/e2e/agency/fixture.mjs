@@ -5,7 +5,7 @@
 //   south-admin, south-user    of /south: air office CAN001, terminal SOUTH1
 //
 // Users have 1,000 CNY, and every task costs 0.50. With `rail`, north-user also has the rail office BJS001.
-import { apiClient, demoPassword, signInToApi } from '../console/harness.mjs'
+import { demoPassword, signInToApi } from '../console/harness.mjs'
 import { startServer } from '../console/server.mjs'
 import { addTerminal } from './terminal.mjs'
 
@@ -14,19 +14,11 @@ export const flight = { from: 'PEK', to: 'SHA', date: inDays(3), flight: 'CA1501
 
 const agency = '/admin/agency'
 
-async function addAccount(url, username) {
-  await apiClient(url)('POST', '/accounts', { username, password: demoPassword, email: `${username}@example.org` })
-}
-
 async function addPart(url, staff, part, office) {
   const [scope, admin, user] = [`/${part}`, `${part}-admin`, `${part}-user`]
-  await Promise.all([addAccount(url, admin), addAccount(url, user)])
-  await staff('PUT', '/admin/grants', { username: admin, role: 'administrator', scope })
-  await staff('PUT', '/admin/grants', { username: user, role: 'clerk', scope })
   await staff('PUT', `${agency}/offices/${office}`, { name: `${part} office`, kind: 'air', scope })
-  for (const name of [admin, user]) {
-    await staff('PUT', `${agency}/members/${name}`, { status: 'active', scope })
-    await staff('PUT', `${agency}/offices/${office}/users/${name}`, {})
+  for (const username of [admin, user]) {
+    await staff('POST', `${agency}/members`, { username, password: demoPassword, email: `${username}@example.org`, scope, offices: [office], administrator: username === admin })
   }
   await staff('POST', `${agency}/members/${user}/funds`, { kind: 'recharge', amount: '1000', remark: `${part} transfer` })
   const terminal = await addTerminal(url, staff, { office, pid: `${part.toUpperCase()}1`, name: `${part} PC` })

@@ -1,6 +1,6 @@
 import { createSharedComposable } from '@vueuse/core'
 import { get } from '@/api/client'
-import { asProblem } from '@/api/problem'
+import { ApiError } from '@/api/problem'
 import type { components } from '@/api/schema'
 import { useResource, type Resource } from '@/console/composables/useResource'
 import { useLive } from './live'
@@ -11,7 +11,7 @@ export type Membership = components['schemas']['AgencyMembership']
 export const useMembership = createSharedComposable((): Resource<Membership | null> => {
   const membership = useResource((signal) =>
     get<Membership>('/agency/me', undefined, signal).catch((error: unknown) => {
-      if (asProblem(error).code === 'not_found') return null
+      if (error instanceof ApiError && error.problem.code === 'not_found') return null
       throw error
     }),
   )

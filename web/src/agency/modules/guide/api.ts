@@ -21,9 +21,10 @@ export async function loadFacts(signal: AbortSignal): Promise<SetupFacts> {
   return { offices, members, prices, terminals, hasTask, hasCallback: callbacks.length > 0 }
 }
 
-// Lets an administrator submit tasks to these offices. `scope` is for one who is no member yet.
+// Lets an administrator submit tasks to these offices. `scope` is for one who is no member yet, who
+// also gets a small credit limit, because nobody may top up their own account by hand.
 export async function enrolSelf(username: string, offices: string[], scope: string | undefined): Promise<void> {
   const name = encodeURIComponent(username)
-  await put(`${root}/members/${name}`, { status: 'active', scope })
+  await put(`${root}/members/${name}`, { status: 'active', ...(scope && { scope, credit: '100' }) })
   for (const office of offices) await put(`${root}/offices/${encodeURIComponent(office)}/users/${name}`, {})
 }

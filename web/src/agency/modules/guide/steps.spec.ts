@@ -5,7 +5,7 @@ const member = { user: 'li', status: 'active' as const, offices: ['PEK001'], bal
 const ready: SetupFacts = {
   offices: [{ office: 'PEK001', open: true, scope: '/' }],
   members: [member],
-  prices: [{ charged: 'on_success' }],
+  prices: [{ price_id: '2', charged: 'on_success' }],
   terminals: [{ terminal_id: '1', office: 'PEK001', online: true }],
   hasTask: true,
   hasCallback: true,
@@ -26,5 +26,9 @@ it('needs no money with credit or free tasks', () => {
   const broke = { ...member, balance: '0.0000' }
   expect(missing({ members: [broke] })).toEqual(['funds'])
   expect(missing({ members: [{ ...broke, credit: '50.0000' }] })).toEqual([])
-  expect(missing({ members: [broke], prices: [{ charged: 'free' }] })).toEqual([])
+  expect(missing({ members: [broke], prices: [{ price_id: '2', charged: 'free' }] })).toEqual([])
+})
+
+it('does not count the free price that a server starts with', () => {
+  expect(missing({ prices: [{ price_id: '1', charged: 'free' }] })).toEqual(['price'])
 })

@@ -6,7 +6,7 @@ type Schemas = components['schemas']
 export interface SetupFacts {
   offices: Pick<Schemas['AgencyOffice'], 'office' | 'open' | 'scope'>[]
   members: Pick<Schemas['AgencyMembership'], 'user' | 'status' | 'offices' | 'balance' | 'credit'>[]
-  prices: Pick<Schemas['AgencyPrice'], 'charged'>[]
+  prices: Pick<Schemas['AgencyPrice'], 'price_id' | 'charged'>[]
   terminals: Pick<Schemas['AgencyTerminal'], 'terminal_id' | 'office' | 'online'>[]
   hasTask: boolean
   hasCallback: boolean
@@ -27,13 +27,15 @@ export function stepsOf(facts: SetupFacts, username: string): Step[] {
   const users = facts.members.filter(({ status, offices }) => status === 'active' && offices.length > 0)
   const granted = new Set(users.flatMap(({ offices }) => offices))
   const terminals = facts.terminals.filter(({ office }) => granted.size === 0 || granted.has(office))
-  const user = users.find((each) => each.user === username) ?? users[0]
-  const isFree = facts.prices.length > 0 && facts.prices.every(({ charged }) => charged === 'free')
+  const user = users.find((each) => each.user !== username) ?? users[0]
+  // Every server starts with rule 1, which makes all tasks free.
+  const hasPrice = facts.prices.some(({ price_id: id, charged }) => id !== '1' || charged !== 'free')
+  const isFree = hasPrice && facts.prices.every(({ charged }) => charged === 'free')
   const [firstTerminal] = terminals
   return [
     { name: 'office', isDone: facts.offices.some(({ open }) => open), to: '/offices?add=1' },
     { name: 'user', isDone: users.length > 0, to: '/users?add=1' },
-    { name: 'price', isDone: facts.prices.length > 0, to: '/prices?add=1' },
+    { name: 'price', isDone: hasPrice, to: '/prices?add=1' },
     {
       name: 'funds',
       isDone: users.some(({ balance, credit }) => isFree || Number(balance) + Number(credit) > 0),
