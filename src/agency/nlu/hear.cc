@@ -7,6 +7,7 @@
 #include "agency/nlu/class_words.h"
 #include "agency/nlu/count_words.h"
 #include "agency/nlu/day_words.h"
+#include "agency/nlu/flight_terms.h"
 #include "agency/nlu/heard.h"
 #include "agency/nlu/letters.h"
 #include "agency/nlu/people_words.h"
@@ -25,19 +26,21 @@ using role = named_place::role;
 // nobody recognises gathers in a run, which may be names of people.
 class listener {
  public:
-  listener(std::string_view said, surroundings const& around)
+  listener(std::string_view said, surroundings const& around, travel_mode mode)
       : around_{around},
+        is_air_{mode == travel_mode::air},
         classes_{around},
         text_{plain_text(said)},
         small_{lower_case(text_)} {}
 
   heard listen() {
     while (at_ < text_.size()) {
-      if (!take_break() && !take_code() && !take_known()) {
+      if (!take_air_word() && !take_break() && !take_code() && !take_known()) {
         take_unknown();
       }
     }
     end_run();
+    out_.text = text_;
     return std::move(out_);
   }
 
@@ -50,6 +53,58 @@ class listener {
   std::string_view rest() const { return std::string_view{text_}.substr(at_); }
   std::string_view small() const { return std::string_view{small_}.substr(at_); }
   bool run_is_latin() const { return !run_.empty() && is_alnum(run_.front()); }
+
+  bool follows_family_name() const {
+    return !run_.empty() && !run_is_latin() && run_.size() == first_length(run_) &&
+           is_family_name(run_);
+  }
+
+  // A flight term, or half of a name such as HUANG/XIAOLI, which may look like any code or word.
+  bool take_air_word() {
+    if (!is_air_ || rest().front() == ' ' || (follows_family_name() && !is_alnum(rest().front()))) {
+      return false;
+    }
+    auto const word = rest().substr(0, latin_length(rest()));
+    auto const is_letters = !word.empty() && std::ranges::all_of(word, is_letter);
+    auto const is_given_name = is_letters && run_.ends_with('/');
+    auto term = is_given_name ? flight_term{}
+                              : read_flight_term({text_, small_, at_, out_.flight_terms,
+                                                  !run_.empty(), around_.today});
+    if (term.length > 0) {
+      end_run();
+      if (term.kind == term_kind::pnr) out_.codes.push_back(term.value);
+      if (term.kind == term_kind::unused || term.kind == term_kind::rail) {
+        out_.unused.emplace_back(rest().substr(0, term.length));
+      }
+      pass(term.length);
+      out_.flight_terms.push_back(std::move(term));
+      return true;
+    }
+    if (!is_given_name && !(is_letters && rest().substr(word.size()).starts_with('/'))) {
+      return false;
+    }
+    if (!is_given_name) {
+      end_run();
+      run_begin_ = at_;
+    }
+    run_ += upper_case(word);
+    pass(word.size());
+    return true;
+  }
+
+  // What stands where the destination must is a place that the table lacks, not a passenger.
+  bool take_unknown_airport(std::string const& run) {
+    auto const& terms = out_.flight_terms;
+    if (terms.size() < 2 || terms.back().kind != term_kind::to ||
+        terms[terms.size() - 2].kind != term_kind::airport ||
+        text_.find_first_not_of(' ', terms.back().end()) != run_begin_) {
+      return false;
+    }
+    out_.unused.push_back(run);
+    out_.flight_terms.push_back(
+        {.kind = term_kind::airport, .length = run.size(), .begin = run_begin_});
+    return true;
+  }
 
   // Blanks and punctuation.
   bool take_break() {
@@ -110,14 +165,18 @@ class listener {
     if (word.size() == 9 && digits == 8 && !is_digit(word.front()))
       return take_document(word, "PP");
     if (word.size() == 11 && digits == 11 && word.front() == '1') return take_contact(word);
-    if (digits == 0 && is_capitals && take_stations(word)) return true;
+    if (digits == 0 && is_air_ &&
+        std::ranges::count(out_.flight_terms, term_kind::airport, &flight_term::kind) > 0) {
+      return false;  // OLIVIA SMITH
+    }
+    if (digits == 0 && is_capitals && !is_air_ && take_stations(word)) return true;
     auto const is_word = digits == 0 && (!is_capitals || read_phrase(small()).length > 0 ||
                                          read_place(around_.schedule, small(), false).length > 0);
     return word.size() == 6 && !is_word && take_locator(upper_case(word), word.size());
   }
 
   bool take_locator(std::string const& code, std::size_t length) {
-    if (!agency::locator::parse(code)) {
+    if (!agency::locator::parse_rail(code)) {
       return false;
     }
     end_run();
@@ -166,12 +225,12 @@ class listener {
   }
 
   bool take_known() {
-    if (!run_.empty() && !run_is_latin() && run_.size() == first_length(run_) &&
-        is_family_name(run_)) {
+    if (follows_family_name()) {
       return false;  // what follows a family name belongs to it
     }
     auto best = offer{};
-    for (auto const& each : {place(), day(), train(), place_class(), count(), time(), phrase()}) {
+    for (auto const& each : {is_air_ ? offer{} : place(), day(), train(),
+                             is_air_ ? offer{} : place_class(), count(), time(), phrase()}) {
       if (each.length > best.length) {
         best = each;
       }
@@ -293,9 +352,13 @@ class listener {
     if (is_word != run_is_latin()) {
       end_run();
     }
-    if (is_word && !is_upper(rest().front())) {
+    if (is_air_ && is_word && std::ranges::any_of(rest().substr(0, length), is_digit)) {
+      end_run();  // no name, and shown unless it only numbers a list
+      if (length > 2) out_.unused.emplace_back(rest().substr(0, length));
+    } else if (is_word && !is_upper(rest().front())) {
       end_run();  // no name
     } else {
+      run_begin_ = run_.empty() ? at_ : run_begin_;
       run_ += is_word && !run_.empty() && !run_.ends_with('/') ? " " : "";
       run_ += rest().substr(0, length);
     }
@@ -304,24 +367,27 @@ class listener {
 
   void end_run() {
     auto const run = std::exchange(run_, {});
-    if (run.empty()) {
+    if (run.empty() || take_unknown_airport(run)) {
       return;
     }
     if (!is_alnum(run.front())) {
       for (auto& each : names_in(run)) {
-        out_.people.push_back({.name = std::move(each)});
+        auto const begin = std::exchange(run_begin_, run_begin_ + each.size());
+        out_.people.push_back({.name = std::move(each), .begin = begin});
       }
     } else if (run.find_first_of(" /") != std::string::npos) {
-      out_.people.push_back({.name = run});
+      out_.people.push_back({.name = run, .begin = run_begin_});
     }
   }
 
   surroundings const& around_;
+  bool is_air_;
   class_words classes_;
   std::string text_;
   std::string small_;  // as long as the text
   std::size_t at_ = 0;
   std::string run_;
+  std::size_t run_begin_ = 0;
   role mark_ = role::unsaid;  // of the next place
   bool follows_place_ = false;
   heard out_;
@@ -329,8 +395,8 @@ class listener {
 
 }  // namespace
 
-heard hear(std::string_view said, surroundings const& around) {
-  return listener{said, around}.listen();
+heard hear(std::string_view said, surroundings const& around, travel_mode mode) {
+  return listener{said, around, mode}.listen();
 }
 
 }  // namespace chepiao::intents

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "agency/nlu/flight_term.h"
 #include "agency/nlu/phrases.h"
 #include "agency/nlu/proposal.h"
 #include "platform/base/service_day.h"
@@ -23,6 +24,7 @@ struct named_person {
   std::string name{};
   std::string id_no{};
   std::string id_type{};  // empty: an identity card
+  std::size_t begin = 0;  // in heard::text
 };
 
 // The things that were named, before anybody thinks about what they are for.
@@ -38,10 +40,15 @@ struct heard {
   std::vector<std::string> codes{};  // PNRs and offices: "KQ7F3M", "BJP001"
   std::string contact{};             // a telephone number
   std::vector<std::string> unused{};
+  // A sentence that is read as one about flights has these instead of places, day, train and class.
+  std::vector<flight_term> flight_terms{};
+  std::string text{};  // that positions refer to
 
   bool wants(sense deed) const { return deeds.test(static_cast<std::size_t>(deed)); }
 };
 
-heard hear(std::string_view said, surroundings const&);
+enum class travel_mode : std::uint8_t { rail, air };
+
+heard hear(std::string_view said, surroundings const&, travel_mode);
 
 }  // namespace chepiao::intents

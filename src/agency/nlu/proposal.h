@@ -25,13 +25,17 @@ struct surroundings {
   timetable const& schedule;
   service_day today{};                                      // where it is said
   std::function<std::string(place_class_id)> class_sign{};  // what hosts call a class: "O"
+  // What the user's offices book. It decides where the words do not.
+  bool books_rail = true;
+  bool books_air = false;
 };
 
 constexpr auto kSaidMax = std::size_t{1'000};  // bytes; what comes after them is not heard
 constexpr auto kProposalsMax = std::size_t{3};
 
 // What Chinese or English words, typed or spoken, ask for; the likeliest first. Nothing: it was not
-// understood. The same words always mean the same; nothing is looked up but the timetable.
+// understood. The same words always mean the same; nothing is looked up but the timetable and the
+// tables of airports and airlines. Proposals for flights have "kind": "air" in their parameters.
 std::vector<proposal> propose(std::string_view said, surroundings const&);
 
 }  // namespace chepiao::intents

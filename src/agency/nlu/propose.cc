@@ -1,3 +1,4 @@
+#include <algorithm>
 #include <optional>
 #include <utility>
 
@@ -5,6 +6,7 @@
 #include <boost/json.hpp>
 
 #include "agency/dispatch/ids.h"
+#include "agency/nlu/flight_proposals.h"
 #include "agency/nlu/heard.h"
 #include "agency/nlu/journey.h"
 #include "agency/nlu/proposal.h"
@@ -160,17 +162,69 @@ std::vector<proposal> about_journey(heard const& h, surroundings const& around) 
   return out;
 }
 
+std::vector<proposal> about_deed(task_type deed, heard const& h) {
+  // "Was it ticketed?" is no order to do so.
+  auto const asks = h.wants(sense::query) && !h.codes.empty() && !agency::is_read(deed);
+  return asks ? std::vector{about_booking(task_type::extract_pnr, h), about_booking(deed, h)}
+              : std::vector{about_booking(deed, h)};
+}
+
+std::vector<proposal> read_as_rail(heard const& h, surroundings const& around) {
+  auto const deed = deed_in(h);
+  return deed ? about_deed(*deed, h) : about_journey(h, around);
+}
+
+std::ptrdiff_t count_terms(heard const& h, term_kind kind) {
+  return std::ranges::count(h.flight_terms, kind, &flight_term::kind);
+}
+
+std::vector<proposal> read_as_air(heard h, service_day today) {
+  auto const is_bare_code = h.flight_terms.size() == 1 && h.codes.empty() && h.people.empty() &&
+                            h.flight_terms.front().kind == term_kind::flight_or_pnr;
+  resolve_codes(h);
+  auto const deed = deed_in(h);
+  // An office, or a stray code in a booking, does not turn a trip into a retrieval.
+  auto const is_trip = deed == task_type::extract_pnr && !h.wants(sense::look_up) &&
+                       count_terms(h, term_kind::airport) > 1 &&
+                       (h.wants(sense::book) || !names_pnr(h));
+  if (deed && !is_trip) {
+    return about_deed(*deed, h);
+  }
+  auto out = flight_proposals(h, today);
+  if (is_bare_code) {
+    h.codes.push_back(h.flight_terms.front().value);
+    out.push_back(about_booking(task_type::extract_pnr, h));
+  }
+  return out;
+}
+
+std::vector<proposal> merged(std::vector<proposal> first, std::vector<proposal> const& second) {
+  for (auto const& each : second) {
+    auto const is_new = std::ranges::none_of(first, [&](proposal const& other) {
+      return other.type == each.type && other.parameters == each.parameters;
+    });
+    if (is_new && first.size() < kProposalsMax) first.push_back(each);
+  }
+  return first;
+}
+
 }  // namespace
 
 std::vector<proposal> propose(std::string_view said, surroundings const& around) {
-  auto const h = hear(said, around);
-  if (auto const deed = deed_in(h)) {
-    // "Was it ticketed?" is no order to do so.
-    auto const asks = h.wants(sense::query) && !h.codes.empty() && !agency::is_read(*deed);
-    return asks ? std::vector{about_booking(task_type::extract_pnr, h), about_booking(*deed, h)}
-                : std::vector{about_booking(*deed, h)};
+  auto const air = hear(said, around, travel_mode::air);
+  auto const words = evidence_in(air);
+  auto const words_decide = words.air != words.rail;
+  if (words_decide ? words.air : around.books_air && !around.books_rail) {
+    return read_as_air(air, around.today);
   }
-  return about_journey(h, around);
+  auto const rail = hear(said, around, travel_mode::rail);
+  auto by_rail = read_as_rail(rail, around);
+  if (words_decide || !around.books_air) {
+    return by_rail;
+  }
+  auto by_air = read_as_air(air, around.today);
+  auto const is_air_likelier = count_terms(air, term_kind::airport) > std::ssize(rail.places);
+  return is_air_likelier ? merged(std::move(by_air), by_rail) : merged(std::move(by_rail), by_air);
 }
 
 }  // namespace chepiao::intents

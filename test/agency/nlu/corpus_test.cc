@@ -11,6 +11,7 @@
 #include "agency/directory/task_names.h"
 #include "agency/nlu/proposal.h"
 #include "test/agency/nlu/demo_railway.h"
+#include "test/support/small_world.h"
 
 namespace chepiao::intents::test {
 namespace {
@@ -22,12 +23,29 @@ std::string text_of(json::array const& people) {
   for (auto const& each : people) {
     auto const& one = each.as_object();
     out += out.empty() ? "" : ",";
-    out += one.at("name").as_string();
+    out += one.contains("name") ? one.at("name").as_string() : "?";
     if (auto const* const number = one.if_contains("idNo")) {
       auto const* const type = one.if_contains("idType");
       out += fmt::format("({}{})", type != nullptr ? std::string{type->as_string()} + " " : "",
                          std::string{number->as_string()});
     }
+    for (auto const* const name : {"type", "birthday"}) {
+      if (auto const* const value = one.if_contains(name); value != nullptr && *value != "ADT") {
+        out += fmt::format(":{}", std::string{value->as_string()});
+      }
+    }
+  }
+  return out;
+}
+
+std::string segments_text(json::array const& segments) {
+  auto out = std::string{};
+  for (auto const& segment : segments) {
+    auto values = std::vector<std::string>{};
+    for (auto const& each : segment.as_object()) {
+      values.emplace_back(each.value().as_string());
+    }
+    out += fmt::format(" [{}]", fmt::join(values, " "));
   }
   return out;
 }
@@ -40,6 +58,14 @@ std::string text_of(proposal const& p) {
   auto out = std::string{offices::name_of(p.type)};
   auto const parameters = json::parse(p.parameters);
   for (auto const& each : parameters.as_object()) {
+    if (each.key() == "kind") {
+      out += fmt::format(" {}", std::string{each.value().as_string()});
+      continue;
+    }
+    if (each.key() == "segments") {
+      out += segments_text(each.value().as_array());
+      continue;
+    }
     out += fmt::format(" {}={}", std::string{each.key()},
                        each.value().is_array() ? text_of(each.value().as_array())
                                                : std::string{each.value().as_string()});
@@ -47,45 +73,98 @@ std::string text_of(proposal const& p) {
   return out + listed("needs", p.missing) + listed("unused", p.unused);
 }
 
-std::string understood(std::string const& said) {
+std::string understood(std::string const& said, surroundings const& around) {
   auto out = std::string{};
-  for (auto const& each : propose(said, demo_railway())) {
+  for (auto const& each : propose(said, around)) {
     out += (out.empty() ? "" : " | ") + text_of(each);
   }
   return out.empty() ? "nothing" : out;
 }
 
-TEST(corpus, is_understood_as_it_says) {
-  constexpr auto kSentencesLeast = 150;
+surroundings with_offices(bool rail, bool air) {
+  auto out = demo_railway();
+  out.books_rail = rail;
+  out.books_air = air;
+  return out;
+}
+
+// An air agency on a server without a timetable.
+surroundings const& air_only() {
+  static auto const schedule = [] {
+    auto world = chepiao::test::small_world{};
+    world.finish();
+    return world.schedule;
+  }();
+  static auto const around = surroundings{
+      .schedule = schedule, .today = demo_railway().today, .books_rail = false, .books_air = true};
+  return around;
+}
+
+// Returns the number of sentences.
+int check_corpus(std::string const& file, surroundings const& around) {
   constexpr auto kMeans = std::string_view{" = "};
-  auto in = std::ifstream{CHEPIAO_SOURCE_DIR "/test/agency/nlu/corpus.txt"};
+  auto in = std::ifstream{CHEPIAO_SOURCE_DIR "/test/agency/nlu/" + file};
   auto sentences = 0;
   for (auto line = std::string{}; std::getline(in, line);) {
     auto const at = line.find(kMeans);
     if (line.starts_with('#') || line.empty()) {
       continue;
     }
-    ASSERT_NE(at, std::string::npos) << line;
-    EXPECT_EQ(understood(line.substr(0, at)), line.substr(at + kMeans.size()))
+    if (at == std::string::npos) {
+      ADD_FAILURE() << line;
+      continue;
+    }
+    EXPECT_EQ(understood(line.substr(0, at), around), line.substr(at + kMeans.size()))
         << line.substr(0, at);
     ++sentences;
   }
-  EXPECT_GE(sentences, kSentencesLeast);
+  return sentences;
+}
+
+TEST(corpus, is_understood_as_it_says) {
+  EXPECT_GE(check_corpus("corpus.txt", demo_railway()), 150);
+}
+
+TEST(corpus, of_flights_is_understood_without_a_timetable) {
+  EXPECT_GE(check_corpus("flight_corpus.txt", air_only()), 100);
+}
+
+TEST(propose, lets_the_offices_decide_where_the_words_do_not) {
+  auto const by_rail = std::string{"query_av from=BJP to=SHH date=2026-12-21"};
+  auto const by_air = std::string{"query_av air [BJS SHA 2026-12-21]"};
+  EXPECT_EQ(understood("明天北京到上海", with_offices(true, false)), by_rail);
+  EXPECT_EQ(understood("明天北京到上海", with_offices(false, true)), by_air);
+  EXPECT_EQ(understood("明天北京到上海", with_offices(true, true)), by_rail + " | " + by_air);
+  EXPECT_TRUE(understood("明天北京到东京", with_offices(true, true)).starts_with("query_av air"));
+  EXPECT_EQ(understood("KQ7F3M出票", with_offices(true, true)), "issue_ticket pnr=KQ7F3M");
+  EXPECT_EQ(understood("查HU7181", with_offices(true, false)), "extract_pnr pnr=HU7181");
+}
+
+TEST(propose, follows_the_words_whatever_the_offices_are) {
+  EXPECT_EQ(understood("查明天北京到上海的航班 CA1501", with_offices(true, false)),
+            "query_av air [BJS SHA 2026-12-21 CA1501]");
+  EXPECT_EQ(understood("明天北京到上海CA1501", with_offices(true, false)),
+            "query_av air [BJS SHA 2026-12-21 CA1501]");
+  EXPECT_EQ(understood("明天G1还有票吗", with_offices(false, true)),
+            "query_av from=VNP to=AOH date=2026-12-21 train=G1");
+  EXPECT_EQ(understood("明天北京到上海的高铁", air_only()), "nothing");
 }
 
 // Whatever bytes come, an answer does, and it is one that can be shown.
 TEST(propose, takes_any_text) {
   auto rng = chepiao::test::seeded_rng{11};
   auto const pieces = std::vector<std::string>{
-      "北京", "到",   "上海", "明天", "G1", "二等座", "张三", "取消", "KQ7F3M",
-      "2张",  "\xE5", "\xFF", " ",    "-",  "/",      "一",   "十",   "次",
-      "12月", "下周", "for ", "to ",  "G",  "９",     "。",   "\n"};
+      "北京",  "到",         "上海", "明天", "G1",  "二等座", "张三", "取消",    "KQ7F3M",
+      "2张",   "\xE5",       "\xFF", " ",    "-",   "/",      "一",   "十",      "次",
+      "12月",  "下周",       "for ", "to ",  "G",   "９",     "。",   "\n",      "飞",
+      "经",    "回",         "往返", "PEK",  "SHA", "CA1501", "国航", "儿童",    "2大",
+      "ZHANG", "2018-05-01", "护照", "编码", "Y",   "舱",     "中转", "25DEC26", ","};
   for (auto i = 0; i < 3'000; ++i) {
     auto said = std::string{};
     for (auto left = rng.below(14); left > 0; --left) {
       said += pieces[rng.below(pieces.size())];
     }
-    auto const all = propose(said, demo_railway());
+    auto const all = propose(said, with_offices(true, true));
     EXPECT_LE(all.size(), kProposalsMax);
     for (auto const& each : all) {
       EXPECT_TRUE(json::parse(each.parameters).is_object()) << said;

@@ -24,10 +24,7 @@ small_world spoken_railway() {
 }
 
 struct words : testing::Test {
-  words() {
-    h.world.reimport(spoken_railway());
-    h.world.advance(std::chrono::seconds{11});  // terminals are heard again
-  }
+  words() { h.world.reimport(spoken_railway()); }
 
   json::array heard(std::string const& text) {
     auto const body = json::serialize(json::object{{"text", text}});

@@ -1,0 +1,18 @@
+#pragma once
+
+#include <string_view>
+
+#include "agency/nlu/word_list.h"
+
+// Names and IATA codes of the main airlines.
+
+namespace chepiao::intents {
+
+// Reads the airline that begins a lower-case text: "国航" and "air china" are CA. Names that are
+// also ordinary words, such as 春秋, count only with `before_number`.
+code_match read_airline_name(std::string_view text, bool before_number);
+
+// Whether an upper-case code is an airline of the table.
+bool is_known_airline(std::string_view code);
+
+}  // namespace chepiao::intents
