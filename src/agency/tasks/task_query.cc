@@ -33,7 +33,7 @@ void add_ranges(where& ranges, std::string_view column, std::vector<Value> const
   for (auto const& value : values) {
     list += list.empty() ? '[' : ',';
     if constexpr (std::is_enum_v<Value>) {
-      list += std::to_string(std::to_underlying(value));
+      list += std::to_string(static_cast<std::int64_t>(value));  // as SQLite stores it
     } else {
       list += fmt::format("\"{}\"", value.text());  // office numbers: letters and digits
     }

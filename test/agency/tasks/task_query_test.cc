@@ -61,7 +61,8 @@ class generator {
     std::ranges::generate(out, make);
     return out;
   }
-  account_id user() { return account_id{1 + below(5)}; }
+  // Account ids are random, so half of them are negative in SQLite.
+  account_id user() { return account_id{(1 + below(5)) * 0x3000'0000'0000'0001}; }
   agency::terminal_id terminal() { return static_cast<agency::terminal_id>(1 + below(4)); }
   agency::office_no office() {
     return agency::office_no::parse(fmt::format("PEK00{}", below(4))).value();
