@@ -38,6 +38,7 @@ description described(terminal_details const& t) {
           {.name = "queue", .value = fmt::to_string(t.terms.queue_max)},
           {.name = "weight", .value = fmt::to_string(t.terms.weight)},
           {.name = "mode", .value = std::string{name_of(t.terms.mode)}},
+          {.name = "simple", .value = words_of(t.terms.is_simple)},
           {.name = "addresses", .value = words_of(t.addresses.texts())}};
 }
 
@@ -49,6 +50,11 @@ terminal const* terminal_book::find(agency::terminal_id id) const {
 terminal const* terminal_book::find(agency::office_no office, std::string const& pid) const {
   auto const at = by_pid.find({office, pid});
   return at == by_pid.end() ? nullptr : find(at->second);
+}
+
+terminal const* terminal_book::find_or_deleted(agency::terminal_id id) const {
+  auto const at = deleted.find(id);
+  return at == deleted.end() ? find(id) : &at->second;
 }
 
 std::vector<terminal const*> terminal_book::of(agency::office_no office) const {

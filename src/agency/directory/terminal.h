@@ -38,6 +38,7 @@ struct terminal {
   std::optional<digest256> invitation{};
   instant invitation_until{};
   instant created_at{};
+  std::optional<instant> deleted_at{};
 };
 
 description described(terminal_details const&);
@@ -49,9 +50,12 @@ struct terminal_book {
   std::map<agency::terminal_id, terminal> terminals;
   std::map<std::pair<agency::office_no, std::string>, agency::terminal_id> by_pid;
   std::map<std::string, agency::terminal_group, std::less<>> groups;  // never renumbered
+  // What history needs of deleted terminals: office, PID, name and kind. They count as disabled.
+  std::map<agency::terminal_id, terminal> deleted;
 
   terminal const* find(agency::terminal_id) const;
   terminal const* find(agency::office_no, std::string const& pid) const;
+  terminal const* find_or_deleted(agency::terminal_id) const;
   std::vector<terminal const*> of(agency::office_no) const;
 
   void put(terminal);  // instead of the one with that id

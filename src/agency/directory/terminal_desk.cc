@@ -118,10 +118,27 @@ result<change> terminal_desk::update(agency::terminal_id id,
   return file_.write([&](sqlite::connection& db, records& next) -> result<change> {
     auto made = TRY(theirs(next, id, by));
     TRY(may_stand(asked, id, next, by));
+    if (next.offices->kind_of(asked.terms.office) !=
+        next.offices->kind_of(made.details.terms.office)) {
+      return refuse(refusal_code::invalid_field, "office");  // a rail program cannot do air tasks
+    }
     auto out = difference(subject_of(id), described(made.details), described(asked));
     made.details = std::move(asked);
     keep(db, file_.seals(), next, std::move(made));
     return out;
+  });
+}
+
+result<change> terminal_desk::remove(agency::terminal_id id, editor const& by) {
+  return file_.write([&](sqlite::connection& db, records& next) -> result<change> {
+    auto const gone = TRY(theirs(next, id, by));
+    erase_terminal(db, id, file_.time().now());
+    edit(next.terminals, [&](terminal_book& book) {
+      book.by_pid.erase({gone.details.terms.office, gone.details.pid});
+      book.terminals.erase(id);
+      book.deleted = load_deleted_terminals(db);
+    });
+    return difference(subject_of(id), described(gone.details), {});
   });
 }
 

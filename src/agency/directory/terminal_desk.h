@@ -30,6 +30,8 @@ class terminal_desk {
   // A pid that another terminal of the office has is an invalid_field. Refusal: not_found (office).
   result<added> add(terminal_details, editor const&);
   result<change> update(agency::terminal_id, terminal_details, editor const&);
+  // Ends its secret and frees its PID. The caller has retired it at the dispatcher.
+  result<change> remove(agency::terminal_id, editor const&);
 
   // Shown to this caller and to nobody ever again.
   struct shown {

@@ -37,18 +37,23 @@ kept_secret secret_at(sqlite::statement const& row, int column) {
           .made_at = value_at<instant>(row, column + 3)};
 }
 
-agency::terminal_terms terms_at(sqlite::statement const& row, int column) {
+agency::office_no terminal_office_at(sqlite::statement const& row, int column) {
   auto const office = agency::office_no::parse(row.text(column));
   if (!office) {
     throw corrupt_bytes{"agency.db has a terminal of no office"};
   }
-  return {.office = *office,
+  return *office;
+}
+
+agency::terminal_terms terms_at(sqlite::statement const& row, int column) {
+  return {.office = terminal_office_at(row, column),
           .group = value_at<agency::terminal_group>(row, column + 1),
           .types = value_at<std::uint8_t>(row, column + 2),
           .slots = value_at<std::uint8_t>(row, column + 3),
           .queue_max = value_at<std::uint8_t>(row, column + 4),
           .weight = value_at<std::uint8_t>(row, column + 5),
-          .mode = value_at<agency::terminal_mode>(row, column + 6)};
+          .mode = value_at<agency::terminal_mode>(row, column + 6),
+          .is_simple = row.integer(column + 7) != 0};
 }
 
 std::optional<digest256> invitation_at(sqlite::statement const& row, int column) {
@@ -81,7 +86,7 @@ terminal_book load_terminals(sqlite::connection& db, cipher const& seals) {
   }
   auto rows = db.prepare(
       "SELECT id, pid, terminals.name, kind, remark, coalesce(terminal_groups.name, ''), addresses,"
-      " office, coalesce(grp, 0), types, slots, queue_max, weight, mode,"
+      " office, coalesce(grp, 0), types, slots, queue_max, weight, mode, is_simple,"
       " secret, old_secret, old_secret_until, secret_made_at,"
       " invitation, invitation_until, created_at"
       " FROM terminals LEFT JOIN terminal_groups ON grp = number");
@@ -95,12 +100,45 @@ terminal_book load_terminals(sqlite::connection& db, cipher const& seals) {
                          .group = value_at<std::string>(rows, 5),
                          .terms = terms_at(rows, 7),
                          .addresses = addresses_in(rows.text(6))},
-             .secret = secret_at(rows, 14),
-             .invitation = invitation_at(rows, 18),
-             .invitation_until = value_at<instant>(rows, 19),
-             .created_at = value_at<instant>(rows, 20)});
+             .secret = secret_at(rows, 15),
+             .invitation = invitation_at(rows, 19),
+             .invitation_until = value_at<instant>(rows, 20),
+             .created_at = value_at<instant>(rows, 21)});
+  }
+  out.deleted = load_deleted_terminals(db);
+  return out;
+}
+
+std::map<agency::terminal_id, terminal> load_deleted_terminals(sqlite::connection& db) {
+  auto out = std::map<agency::terminal_id, terminal>{};
+  auto rows = db.prepare(
+      "SELECT id, pid, name, kind, office, created_at, deleted_at FROM deleted_terminals");
+  while (rows.step()) {
+    auto const id = value_at<agency::terminal_id>(rows, 0);
+    out.emplace(id, terminal{.id = id,
+                             .details = {.pid = value_at<std::string>(rows, 1),
+                                         .name = value_at<std::string>(rows, 2),
+                                         .kind = value_at<std::string>(rows, 3),
+                                         .terms = {.office = terminal_office_at(rows, 4),
+                                                   .mode = agency::terminal_mode::disabled}},
+                             .created_at = value_at<instant>(rows, 5),
+                             .deleted_at = value_at<instant>(rows, 6)});
   }
   return out;
+}
+
+void erase_terminal(sqlite::connection& db, agency::terminal_id id, instant now) {
+  constexpr auto kDeletedMax = 10'000;
+  run_once(db,
+           "INSERT INTO deleted_terminals (id, office, pid, name, kind, created_at, deleted_at)"
+           " SELECT id, office, pid, name, kind, created_at, ? FROM terminals WHERE id = ?",
+           now, id);
+  run_once(db,
+           "DELETE FROM deleted_terminals"
+           " WHERE number <= (SELECT max(number) FROM deleted_terminals) - ?",
+           kDeletedMax);
+  run_once(db, "DELETE FROM terminal_facts WHERE terminal = ?", id);
+  run_once(db, "DELETE FROM terminals WHERE id = ?", id);
 }
 
 void store(sqlite::connection& db, cipher const& seals, terminal const& t) {
@@ -110,8 +148,8 @@ void store(sqlite::connection& db, cipher const& seals, terminal const& t) {
       db,
       "INSERT INTO terminals (id, office, pid, name, kind, remark, grp, types, slots, queue_max,"
       " weight, mode, addresses, secret, old_secret, old_secret_until, secret_made_at,"
-      " invitation, invitation_until, created_at)"
-      " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"
+      " invitation, invitation_until, created_at, is_simple)"
+      " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"
       " ON CONFLICT (id) DO UPDATE SET office = excluded.office, pid = excluded.pid,"
       " name = excluded.name, kind = excluded.kind, remark = excluded.remark,"
       " grp = excluded.grp, types = excluded.types, slots = excluded.slots,"
@@ -119,12 +157,12 @@ void store(sqlite::connection& db, cipher const& seals, terminal const& t) {
       " addresses = excluded.addresses, secret = excluded.secret,"
       " old_secret = excluded.old_secret, old_secret_until = excluded.old_secret_until,"
       " secret_made_at = excluded.secret_made_at, invitation = excluded.invitation,"
-      " invitation_until = excluded.invitation_until",
+      " invitation_until = excluded.invitation_until, is_simple = excluded.is_simple",
       t.id, terms.office.text(), pid, name, kind, seals.seal(remark, terminal_remark(t.id)),
       has_group ? std::optional{terms.group} : std::nullopt, terms.types.to_ulong(), terms.slots,
       terms.queue_max, terms.weight, terms.mode, words_of(addresses.texts()), t.secret.current,
       t.secret.previous, t.secret.previous_until, t.secret.made_at, t.invitation,
-      t.invitation_until, t.created_at);
+      t.invitation_until, t.created_at, terms.is_simple);
 }
 
 agency::terminal_group group_number(sqlite::connection& db, std::string const& name) {

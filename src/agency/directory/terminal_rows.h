@@ -12,6 +12,9 @@ namespace chepiao::offices {
 
 terminal_book load_terminals(sqlite::connection&, cipher const&);
 void store(sqlite::connection&, cipher const&, terminal const&);
+// Moves what history needs to deleted_terminals, which keeps the last 10,000.
+void erase_terminal(sqlite::connection&, agency::terminal_id, instant now);
+std::map<agency::terminal_id, terminal> load_deleted_terminals(sqlite::connection&);
 // Makes it when there is none of that name.
 agency::terminal_group group_number(sqlite::connection&, std::string const& name);
 // Where a terminal's secret is sealed for.
@@ -85,6 +88,20 @@ CREATE TABLE api_configs (
 CREATE TABLE api_config_use (
   config   INTEGER PRIMARY KEY REFERENCES api_configs ON DELETE CASCADE,
   used_at  INTEGER NOT NULL
+) STRICT;
+)sql";
+
+inline constexpr auto kSimpleAndDeletedTerminals = R"sql(
+ALTER TABLE terminals ADD COLUMN is_simple INTEGER NOT NULL DEFAULT 0;
+CREATE TABLE deleted_terminals (
+  number      INTEGER PRIMARY KEY,
+  id          INTEGER NOT NULL UNIQUE,
+  office      TEXT    NOT NULL,
+  pid         TEXT    NOT NULL,
+  name        TEXT    NOT NULL,
+  kind        TEXT    NOT NULL,
+  created_at  INTEGER NOT NULL,
+  deleted_at  INTEGER NOT NULL
 ) STRICT;
 )sql";
 

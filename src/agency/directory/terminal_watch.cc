@@ -100,6 +100,11 @@ result<void> terminal_watch::show(agency::terminal_id id, terminal_screen screen
   return {};
 }
 
+void terminal_watch::forget_screens(agency::terminal_id id) {
+  auto const guard = std::lock_guard{mutex_};
+  screens_.erase(id);
+}
+
 void terminal_watch::used(std::uint64_t config, instant now) {
   auto const guard = std::lock_guard{mutex_};
   uses_[config] = now;
@@ -117,6 +122,12 @@ std::vector<terminal_screen> terminal_watch::screens_of(agency::terminal_id id) 
   auto const at = screens_.find(id);
   return at == screens_.end() ? std::vector<terminal_screen>{}
                               : std::vector<terminal_screen>{at->second.begin(), at->second.end()};
+}
+
+std::optional<instant> terminal_watch::last_screen_at(agency::terminal_id id) const {
+  auto const guard = std::lock_guard{mutex_};
+  auto const at = screens_.find(id);
+  return at == screens_.end() ? std::nullopt : std::optional{at->second.front().at};
 }
 
 std::optional<instant> terminal_watch::last_use_of(std::uint64_t config) const {

@@ -53,6 +53,7 @@ class terminal_watch {
   void heard_from(agency::terminal_id, instant now);
   result<void> report(agency::terminal_id, terminal_facts, instant now);
   result<void> show(agency::terminal_id, terminal_screen);
+  void forget_screens(agency::terminal_id);
   void used(std::uint64_t api_config, instant now);
 
   struct sighting {
@@ -61,6 +62,7 @@ class terminal_watch {
   };
   std::optional<sighting> last_of(agency::terminal_id) const;
   std::vector<terminal_screen> screens_of(agency::terminal_id) const;  // the newest first
+  std::optional<instant> last_screen_at(agency::terminal_id) const;
   std::optional<instant> last_use_of(std::uint64_t api_config) const;
 
   // To be called every minute or so. Refusals: storage_full, overloaded; it is tried again then.

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <utility>
 
+#include "agency/directory/terminal_refusals.h"
 #include "agency/service/cloud.h"
 #include "agency/service/settings_in_force.h"
 #include "agency/service/told_by.h"
@@ -35,7 +36,7 @@ result<offices::change> save_member(api::agency_cloud& service,
 }
 
 result<void> apply_terminal_terms(api::agency_cloud& service, terminal_id id) {
-  auto const terms = service.back.now()->terminals->find(id)->details.terms;
+  auto const terms = service.back.now()->terminals->find_or_deleted(id)->details.terms;
   TRY(api::cloud::told_by<void>([&](auto done) {
     service.tasks.terminals().put({.terminal = id, .terms = terms}, std::move(done));
   }));
@@ -43,6 +44,27 @@ result<void> apply_terminal_terms(api::agency_cloud& service, terminal_id id) {
       std::chrono::floor<seconds>(service.with.time.now()).time_since_epoch().count();
   service.tasks.terminals().set_configuration(id, static_cast<std::uint32_t>(version));
   return {};
+}
+
+result<offices::change> delete_terminal(api::agency_cloud& service,
+                                        terminal_id id,
+                                        offices::editor const& editor) {
+  auto const retired = api::cloud::told_by<void>(
+      [&](auto done) { service.tasks.terminals().retire(id, std::move(done)); });
+  if (!retired) {
+    return retired.error().code == refusal_code::job_running
+               ? refuse(refusal_code::terminal_has_tasks)
+               : std::unexpected{retired.error()};
+  }
+  auto change = service.back.terminals.remove(id, editor);
+  if (change) {
+    service.back.watch.forget_screens(id);
+    service.images.remove_all(id);
+    service.screens.remove_all(id);
+  }
+  // Enables it again if it could not be removed, and undoes an edit that came in between.
+  TRY(apply_terminal_terms(service, id));
+  return change;
 }
 
 }  // namespace chepiao::agency

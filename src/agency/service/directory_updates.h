@@ -31,4 +31,8 @@ result<offices::change> save_member(api::agency_cloud&,
 // its configuration.
 result<void> apply_terminal_terms(api::agency_cloud&, terminal_id);
 
+// Deletes a terminal that the editor administers, with its secret and screens. Refusal:
+// terminal_has_tasks.
+result<offices::change> delete_terminal(api::agency_cloud&, terminal_id, offices::editor const&);
+
 }  // namespace chepiao::agency

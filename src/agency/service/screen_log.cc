@@ -7,9 +7,9 @@
 #include <vector>
 
 #include "agency/directory/limits.h"
-#include "platform/db/values.h"
 #include "platform/base/bytes.h"
 #include "platform/db/transaction.h"
+#include "platform/db/values.h"
 
 namespace chepiao::api::cloud {
 namespace {
@@ -59,6 +59,14 @@ void screen_log::put(agency::terminal_id id, offices::terminal_screen screen) {
   }
 }
 
+void screen_log::remove_all(agency::terminal_id id) {
+  {
+    auto const lock = std::lock_guard{mutex_};
+    fresh_.erase(id);
+  }
+  file_.with([&](auto& db) { run_once(db, "DELETE FROM screens WHERE terminal = ?", id); });
+}
+
 void screen_log::write_down() {
   auto fresh = [&] {
     auto const lock = std::lock_guard{mutex_};
@@ -99,8 +107,8 @@ void screen_log::insert(sqlite::connection& db,
                         agency::terminal_id id,
                         offices::terminal_screen const& screen) {
   auto const number = ++last_;
-  run_once(db, "INSERT INTO screens VALUES (?, ?, ?, ?, ?)", number, id, screen.at,
-                   screen.kind, file_.seal().seal(screen.body, place_of_screen(number)));
+  run_once(db, "INSERT INTO screens VALUES (?, ?, ?, ?, ?)", number, id, screen.at, screen.kind,
+           file_.seal().seal(screen.body, place_of_screen(number)));
 }
 
 }  // namespace chepiao::api::cloud

@@ -18,6 +18,7 @@ class screen_log {
   screen_log(trace_file&, offices::terminal_watch&, instant now);
 
   void add(agency::terminal_id, offices::terminal_screen);  // never waits for the disk
+  void remove_all(agency::terminal_id);  // waits for the disk; throws sqlite::error
   // To be called every second or so. What finds no room is tried again.
   void write_down();
 

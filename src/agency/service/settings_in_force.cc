@@ -33,6 +33,7 @@ result<void> put_in_force(agency_cloud& all, offices::setting changed) {
     case silent_after:
     case verifications:
     case remembered:
+    case simple_timeout:
       return tell_rules(all);
     case signing_window:
       tell_window(all);

@@ -19,13 +19,14 @@ verifier::verifier(verifier_terms terms)
   if (!terms_.log) {
     return;
   }
-  auto const known = nonce_log::read(*terms_.log)
-                         .value_or(nonce_log::history{.remembers_from = terms_.remembers_from});
+  auto const& options = *terms_.log;
+  auto const known = nonce_log::read(options).value_or(
+      nonce_log::history{.remembers_from = terms_.remembers_from});
   terms_.remembers_from = known.remembers_from;
   for (auto const& each : known.nonces) {
     nonces_.restore(each.digest, each.at);
   }
-  log_.emplace(*terms_.log, known);
+  log_.emplace(options, known);
 }
 
 std::optional<fault> verifier::check(claim const& c,

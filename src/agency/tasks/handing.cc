@@ -83,7 +83,11 @@ void handing::decide(poll_board& board, waiting_poll p) {
 void handing::look(poll_board& board, waiting_poll p) {
   auto const terminal = p.asked.terminal;
   auto const before = writer_.state().glance_at(terminal);
-  auto answer = writer_.carry_out(agency::take_tasks{terminal, p.asked.most});
+  auto const take = agency::take_tasks{terminal, p.asked.most};
+  auto answer = writer_.carry_out(take);
+  if (answer && before && before->would_abandon) {  // that only freed a slot
+    answer = writer_.carry_out(take);
+  }
   if (!answer) {
     p.tell(std::unexpected{std::move(answer).error()});
     return;

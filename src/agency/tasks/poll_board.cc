@@ -95,7 +95,7 @@ void poll_board::take_in(waiting_poll p, instant now) {
       auto& at = found->second;
       note_heard(found->first, at, p.asked.at_work);
       auto const may_find = at.has_room && (at.has_work || is_anything_pending_);
-      if (!at.is_online || may_find) {
+      if (!at.is_online || may_find || at.would_abandon) {
         if (at.kept) {  // on a connection that may be dead: nothing is to be given to it any more
           ends_.erase({at.kept->until, at.kept->asked.terminal});
           answer(at, *std::exchange(at.kept, std::nullopt), told);
@@ -180,6 +180,7 @@ void poll_board::refresh(agency::terminal_id id, agency::terminal_glance const& 
   at.is_online = seen.is_online;
   at.has_room = seen.has_free_slot;
   at.has_work = seen.has_work;
+  at.would_abandon = seen.would_abandon;
   auto cancel = writer_.state().to_be_cancelled_at(id);
   auto const is_quiet = seen.mode == agency::terminal_mode::quiet;
   // That a task is gone from the list is no news: the terminal itself reported it.

@@ -48,15 +48,16 @@ class poll_board final : public chore {
 
   std::optional<instant> next_due() const override;
   void look(instant now) override;
-  void stop() override;
+  void stop() override;  // any thread
 
  private:
   struct place {
     bool is_disabled = false;
     bool is_online = false;
-    bool has_room = false;     // takes another task
-    bool has_work = false;     // that waits for it
-    terminal_signals signals;  // without its leases
+    bool has_room = false;       // takes another task
+    bool has_work = false;       // that waits for it
+    bool would_abandon = false;  // see take_tasks
+    terminal_signals signals;    // without its leases
     std::vector<agency::leased_task> leases;
     bool is_news = false;  // signals that it was not told yet
     bool was_heard = false;

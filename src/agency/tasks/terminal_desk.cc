@@ -28,8 +28,10 @@ constexpr auto kTicketedAlready = std::string_view{R"({"code":"already_ticketed"
 constexpr auto kEveryTerminal =
     "SELECT id, office, team, types, slots, queue_max, weight, mode, is_online, since, "
     "done, failed, produced, ticketed, "
-    "(SELECT count(*) FROM tasks WHERE terminal = t.id AND state = 1 AND ended_at IS NULL), "
-    "(SELECT count(*) FROM tasks WHERE terminal = t.id AND state = 2 AND ended_at IS NULL) "
+    "(SELECT count(*) FROM tasks INDEXED BY tasks_at_terminal "
+    "WHERE terminal = t.id AND state = 1 AND ended_at IS NULL), "
+    "(SELECT count(*) FROM tasks INDEXED BY tasks_at_terminal "
+    "WHERE terminal = t.id AND state = 2 AND ended_at IS NULL), is_simple "
     "FROM terminals t";
 
 terminal_row terminal_in(sqlite::statement const& row) {
@@ -39,7 +41,7 @@ terminal_row terminal_in(sqlite::statement const& row) {
   auto& terms = out.terms;
   read_row(row, out.id, office, terms.group, types, terms.slots, terms.queue_max, terms.weight,
            terms.mode, out.is_online, out.since, out.done, out.failed, out.produced, out.ticketed,
-           out.waiting, out.running);
+           out.waiting, out.running, terms.is_simple);
   terms.office = office.value_or(agency::office_no{});
   terms.types = types;
   return out;
@@ -80,9 +82,22 @@ void credit_refund(writer& w, task_report& said) {
   }
 }
 
+// Fills in what a simple terminal leaves out. Its result is stored under its lease, and only
+// ticketing counts tickets, whatever the result of another task lists.
+void complete_simple_report(agency::dispatcher const& state, agency::report_task& said) {
+  auto const task = state.find(said.task);
+  if (!task || task->simple_terminal != said.terminal) {
+    return;
+  }
+  said.lease = said.lease.value_or(task->simple_lease);
+  said.tickets =
+      tells_of_tickets(state, said) ? std::max(said.tickets, std::uint8_t{1}) : std::uint8_t{0};
+}
+
 // On the writer's thread. A task that failed though its terminal found tickets has found those of
 // another one.
 result<agency::report_standing> hear(writer& w, task_report& said) {
+  complete_simple_report(w.state(), said.what);
   auto const has_tickets = tells_of_tickets(w.state(), said.what);
   auto const has_refund =
       said.what.says == agency::report_task::outcome::done &&
@@ -137,6 +152,7 @@ void keep_report(sqlite::connection& db,
   if (!said.error.empty() && !(is_late && all.has(error))) {
     all.put(error, said.error);
   }
+  keep_reported_log(all, said.what.task, lease, said.log);
   run_once(db, "DELETE FROM uploads WHERE task = ? AND lease = ?", said.what.task, lease);
 }
 
@@ -228,6 +244,30 @@ void terminal_desk::put(agency::put_terminal what, told<void> tell) {
   });
 }
 
+void terminal_desk::retire(agency::terminal_id id, told<void> tell) {
+  writer_.ask(std::move(tell), [this, id]() -> result<void> {
+    auto known = writer_.state().find(id);
+    if (!known) {
+      return {};
+    }
+    if (writer_.state().has_unfinished_tasks(id)) {
+      return refuse(refusal_code::job_running);
+    }
+    known->terms.mode = agency::terminal_mode::disabled;
+    TRY(writer_.carry_out(agency::put_terminal{id, known->terms}));
+    return {};
+  });
+}
+
+void terminal_desk::has_open_tasks(agency::office_no office, told<bool> tell) {
+  writer_.ask(std::move(tell),
+              [this, office]() -> result<bool> { return writer_.state().has_open_tasks(office); });
+}
+
+void terminal_desk::end_long_polls() {
+  board_.stop();
+}
+
 void terminal_desk::ask_for_screenshot(agency::terminal_id id) {
   board_.ask_for_screenshot(id);
 }
@@ -246,8 +286,11 @@ std::optional<terminal_row> terminal_desk::find(agency::terminal_id id) const {
 
 std::vector<terminal_row> terminal_desk::list() const {
   return room_.with([&](auto& db) {
-    return rows_of<terminal_row>(db, fmt::format("{} ORDER BY id", kEveryTerminal), kTerminalsMax,
-                                 terminal_in);
+    // Deleted terminals stay here as disabled ones. The oldest of those are left out first.
+    auto const query =
+        fmt::format("SELECT * FROM ({} ORDER BY mode = 2, id DESC LIMIT {}) ORDER BY id",
+                    kEveryTerminal, kTerminalsMax);
+    return rows_of<terminal_row>(db, query, kTerminalsMax, terminal_in);
   });
 }
 

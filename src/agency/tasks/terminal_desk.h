@@ -76,6 +76,13 @@ class terminal_desk {
 
   // New terms, or a new terminal. Never refused.
   void put(agency::put_terminal, told<void>);
+  // Disables a terminal that is about to be deleted. Refusal: job_running (it has unfinished
+  // tasks).
+  void retire(agency::terminal_id, told<void>);
+  // Whether an unfinished task may be given to a terminal of this office.
+  void has_open_tasks(agency::office_no, told<bool>);
+  // Answers every long poll with no task, and lets none wait any more. For a server that stops.
+  void end_long_polls();
   // For the terminal's next answer. Kept in memory only; nothing happens to one that is unknown.
   void ask_for_screenshot(agency::terminal_id);
   void set_configuration(agency::terminal_id, std::uint32_t number);

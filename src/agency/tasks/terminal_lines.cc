@@ -7,21 +7,25 @@ namespace chepiao::bureau {
 
 terminal_lines::terminal_lines(sqlite::connection& db)
     : put_{db.prepare(
-          "INSERT INTO terminals (id, office, team, types, slots, queue_max, weight, mode, since) "
-          "VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9) ON CONFLICT (id) DO UPDATE SET office = ?2, "
-          "team = ?3, types = ?4, slots = ?5, queue_max = ?6, weight = ?7, mode = ?8")},
+          "INSERT INTO terminals (id, office, team, types, slots, queue_max, weight, mode, since, "
+          "is_simple) VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10) ON CONFLICT (id) DO UPDATE "
+          "SET office = ?2, "
+          "team = ?3, types = ?4, slots = ?5, queue_max = ?6, weight = ?7, mode = ?8, is_simple = "
+          "?10")},
       seen_{db.prepare("UPDATE terminals SET is_online = ?, since = ? WHERE id = ?")},
       event_{db.prepare(
           "INSERT INTO terminal_events SELECT ?, id, ?, ?, mode FROM terminals WHERE id = ?")},
       done_{db.prepare(
           "UPDATE terminals SET done = done + ?, failed = failed + ?, produced = produced + ?, "
           "ticketed = ticketed + ? WHERE id = ?")},
-      pnr_{db.prepare("INSERT INTO terminal_pnrs VALUES (?, ?, ?, ?, ?, ?, ?)")} {}
+      pnr_{db.prepare("INSERT INTO terminal_pnrs VALUES (?, ?, ?, ?, ?, ?, ?)")},
+      late_report_{db.prepare("UPDATE attempts SET ended_at = ?, state = ?, reason = NULL "
+                              "WHERE task = ? AND lease = ?")} {}
 
 void terminal_lines::enter(moment& when, agency::terminal_put const& e) {
   auto const& terms = e.terms;
   fill(put_, e.terminal, terms.office, terms.group, terms.types.to_ulong(), terms.slots,
-       terms.queue_max, terms.weight, terms.mode, when.at())
+       terms.queue_max, terms.weight, terms.mode, when.at(), terms.is_simple)
       .run();
   fill(event_, when.next_number(), when.at(), terminal_step::put, e.terminal).run();
 }
@@ -35,6 +39,9 @@ void terminal_lines::enter(moment& when, agency::terminal_seen const& e) {
 void terminal_lines::enter(moment& when, agency::task_ended const& e, task_row const& task) {
   if (e.terminal == agency::terminal_id{}) {
     return;
+  }
+  if (e.late_lease) {  // the attempt had a result after all, which is the one to show
+    fill(late_report_, when.at(), e.state, e.task, *e.late_lease).run();
   }
   auto const is_done = e.state == agency::task_state::done;
   auto const pnr = e.pnr ? e.pnr : task.pnr;

@@ -23,6 +23,7 @@ class terminal_lines {
   sqlite::statement event_;
   sqlite::statement done_;
   sqlite::statement pnr_;
+  sqlite::statement late_report_;
 };
 
 }  // namespace chepiao::bureau

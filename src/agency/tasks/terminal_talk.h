@@ -9,6 +9,7 @@
 #include "agency/dispatch/command.h"
 #include "agency/dispatch/ids.h"
 #include "agency/dispatch/task.h"
+#include "agency/tasks/command_log.h"
 #include "agency/tasks/publication.h"
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
@@ -78,6 +79,7 @@ struct task_report {
   bool stops_at_fares = false;
   agency::fine_units refund{};          // of cancel_passenger, as the terminal reports it
   agency::fine_units refund_at_host{};  // credited for it already, from the sales journal
+  std::vector<log_entry> log{};         // the terminal's commands and screens
 };
 
 struct result_part {

@@ -10,8 +10,12 @@
 #include "agency/directory/amount.h"
 #include "agency/service/cloud.h"
 #include "agency/service/numbers.h"
+#include "platform/text/ascii.h"
 #include "platform/text/hex.h"
 #include "platform/text/json_members.h"
+#include "platform/text/utf8.h"
+#include "server/agency/command_log_json.h"
+#include "server/agency/simple_report.h"
 #include "server/common/json_body.h"
 #include "server/common/query.h"
 
@@ -24,12 +28,20 @@ constexpr auto kReportWordMax = std::size_t{64};
 constexpr auto kLeasesMax = std::size_t{16};
 constexpr auto kPercentMax = 100;
 
-// Some say it in the body, too: then it is the one that signs.
-result<void> is_own(json_fields const& fields, agency::terminal_id id) {
-  if (fields.has("terminal_id") && TRY(fields.text("terminal_id", kReportWordMax)) != text_of(id)) {
+// Some say it in the body, too, as text or as a number: then it is the one that signs.
+result<void> is_own(json::object const& body, agency::terminal_id id) {
+  auto const* const given = body.if_contains("terminal_id");
+  if (given != nullptr && *given != json::value(text_of(id)) &&
+      *given != json::value(std::to_underlying(id))) {
     return refuse(refusal_code::invalid_field, "terminal_id");
   }
   return {};
+}
+
+bool is_simple_terminal(agency_cloud const& all, agency::terminal_id id) {
+  auto const records = all.back.now();
+  auto const* const known = records->terminals->find(id);
+  return known != nullptr && known->details.terms.is_simple;
 }
 
 result<std::optional<std::vector<agency::lease_id>>> read_leases(json_fields const& fields) {
@@ -50,13 +62,24 @@ result<agency::report_task::outcome> outcome_named(std::string_view name) {
   using enum agency::report_task::outcome;
   constexpr auto kNames = std::to_array<std::pair<std::string_view, agency::report_task::outcome>>(
       {{"DONE", done},
+       {"SUCCESS", done},
+       {"SUCCEEDED", done},
+       {"OK", done},
+       {"COMPLETED", done},
        {"已完成", done},
+       {"完成", done},
+       {"成功", done},
        {"FAILED", failed},
+       {"FAIL", failed},
+       {"FAILURE", failed},
+       {"ERROR", failed},
        {"失败", failed},
        {"TRY_LATER", try_later},
        {"NOT_DONE", not_done},
        {"UNKNOWN", cannot_tell}});
-  auto const at = std::ranges::find(kNames, name, [](auto const& each) { return each.first; });
+  auto const word = upper_case(trim(name, kWhitespace));
+  auto const at = std::ranges::find(kNames, std::string_view{word},
+                                    [](auto const& each) { return each.first; });
   return at == kNames.end() ? refuse(refusal_code::invalid_field, "status")
                             : result<agency::report_task::outcome>{at->second};
 }
@@ -126,32 +149,18 @@ result<void> count_commands(json_fields const& fields, offices::terminal_facts& 
   return {};
 }
 
-result<void> note_screen(agency_cloud& all, agency::terminal_id id, json::value const& given) {
-  auto const fields = TRY(json_fields::of(given, "screen"));
-  TRY(fields.only({"kind", "body"}));
-  auto const kind = TRY(fields.text("kind", kReportWordMax));
-  if (kind != "text" && kind != "svg") return refuse(refusal_code::invalid_field, "screen.kind");
-  auto const* const body = given.as_object().if_contains("body");
-  if (body == nullptr || !body->is_string()) {
-    return refuse(refusal_code::invalid_field, "screen.body");
-  }
-  using form = offices::terminal_screen::form;
-  auto const screen = offices::terminal_screen{.at = all.with.time.now(),
-                                               .kind = kind == "svg" ? form::svg : form::text,
-                                               .body = std::string{body->as_string()}};
-  TRY(all.back.watch.show(id, screen));
-  all.screens.add(id, screen);
-  return {};
-}
-
 }  // namespace
 
-result<task_question> read_question(http::request const& request, agency::terminal_id id) {
+result<task_question> read_question(agency_cloud& all,
+                                    agency::terminal_id id,
+                                    http::request const& request) {
   auto memory = json_memory{};
   auto const body = TRY(parse_body(request, memory));
   auto const fields = json_fields{body, ""};
-  TRY(fields.only({"terminal_id", "wait", "max", "leases"}));
-  TRY(is_own(fields, id));
+  if (!is_simple_terminal(all, id)) {  // existing programs send fields of their own
+    TRY(fields.only({"terminal_id", "wait", "max", "leases"}));
+  }
+  TRY(is_own(body, id));
   auto out = task_question{.poll = {.terminal = id}, .wants_list = fields.has("max")};
   if (out.wants_list) {
     out.poll.most = static_cast<std::uint8_t>(TRY(fields.number("max", 1, kLeasesMax)));
@@ -164,13 +173,18 @@ result<task_question> read_question(http::request const& request, agency::termin
   return out;
 }
 
-result<bureau::task_report> read_report(http::request const& request, agency::terminal_id id) {
+result<report_body> read_report(agency_cloud& all,
+                                agency::terminal_id id,
+                                http::request const& request) {
   auto memory = json_memory{};
   auto const body = without_nulls(TRY(parse_body(request, memory)));
   auto const fields = json_fields{body, ""};
-  TRY(fields.only({"terminal_id", "task_id", "leaseId", "status", "result", "upload",
-                   "error_message", "pnr", "tickets", "fare"}));
-  TRY(is_own(fields, id));
+  auto const is_simple = is_simple_terminal(all, id);
+  if (!is_simple) {
+    TRY(fields.only({"terminal_id", "task_id", "leaseId", "status", "result", "upload",
+                     "error_message", "pnr", "tickets", "fare", "log", "screen"}));
+  }
+  TRY(is_own(body, id));
   auto out = bureau::task_report{};
   auto const task = id_in<agency::task_id>(TRY(fields.text("task_id", kReportWordMax)));
   if (!task) return refuse(refusal_code::unknown_job);
@@ -182,7 +196,11 @@ result<bureau::task_report> read_report(http::request const& request, agency::te
   }
   auto const status = TRY(fields.text("status", kReportWordMax));
   out.what.says = TRY(outcome_named(status));
-  TRY(read_deeds(fields, out.what));
+  if (is_simple) {
+    read_simple_details(body, out.what);
+  } else {
+    TRY(read_deeds(fields, out.what));
+  }
   if (fields.has("upload")) {
     out.uploaded = TRY(read_upload(body));
   } else if (auto const* const result = body.if_contains("result")) {
@@ -191,9 +209,16 @@ result<bureau::task_report> read_report(http::request const& request, agency::te
   }
   if (auto const* const error = body.if_contains("error_message")) {
     if (!error->is_string()) return refuse(refusal_code::invalid_field, "error_message");
-    out.error = error->as_string();
+    out.error = is_simple ? utf8_prefix(error->as_string(), bureau::kErrorTextMax)
+                          : std::string_view{error->as_string()};
   }
-  return out;
+  if (auto log = read_reported_log(body); log || !is_simple) {
+    out.log = TRY(std::move(log));
+  }
+  auto const* const screen = body.if_contains("screen");
+  return report_body{
+      .report = std::move(out),
+      .screen = screen != nullptr ? accept_screen(all, id, *screen) : result<screen_upload>{}};
 }
 
 result<bureau::result_part> read_part(http::request const& request, agency::terminal_id id) {
@@ -213,15 +238,15 @@ result<bureau::result_part> read_part(http::request const& request, agency::term
                              .sum = sum};
 }
 
-result<std::optional<std::vector<agency::lease_id>>> note_heartbeat(agency_cloud& all,
-                                                                    agency::terminal_id id,
-                                                                    http::request const& request) {
+result<heartbeat_body> note_heartbeat(agency_cloud& all,
+                                      agency::terminal_id id,
+                                      http::request const& request) {
   auto memory = json_memory{};
   auto const body = TRY(parse_body(request, memory));
   auto const fields = json_fields{body, ""};
   TRY(fields.only({"terminal_id", "leases", "cpu", "memory", "disk", "commands", "screen"}));
-  TRY(is_own(fields, id));
-  auto leases = TRY(read_leases(fields));
+  TRY(is_own(body, id));
+  auto out = heartbeat_body{.leases = TRY(read_leases(fields))};
   auto facts = all.back.watch.last_of(id).value_or(offices::terminal_watch::sighting{}).facts;
   facts.cpu = TRY(read_percent(fields, "cpu", facts.cpu));
   facts.memory = TRY(read_percent(fields, "memory", facts.memory));
@@ -229,9 +254,12 @@ result<std::optional<std::vector<agency::lease_id>>> note_heartbeat(agency_cloud
   TRY(count_commands(fields, facts));
   TRY(all.back.watch.report(id, std::move(facts), all.with.time.now()));
   if (auto const* const screen = body.if_contains("screen")) {
-    TRY(note_screen(all, id, *screen));
+    out.screen = accept_screen(all, id, *screen);
+    if (!out.screen && out.screen.error().code != refusal_code::overloaded) {
+      return std::unexpected{out.screen.error()};
+    }
   }
-  return leases;
+  return out;
 }
 
 result<void> note_program(agency_cloud& all, agency::terminal_id id, http::request const& request) {

@@ -1,10 +1,34 @@
 #include "server/agency/terminal_call.h"
 
 #include "agency/service/numbers.h"
+#include "agency/signing/signature.h"
 #include "platform/text/utf8.h"
 #include "server/agency/signed_request.h"
 
 namespace chepiao::api::cloud {
+namespace {
+
+// A body with a screenshot is too long to be read as signed parameters. Terminals sign the raw
+// request, so the claim needs only its digest.
+result<signing::claim> terminal_claim_of(http::request const& request) {
+  if (request.body.size() <= signing::kBodyMax) {
+    return claim_of(request);
+  }
+  auto const target = signing::target_of(request.path, request.query);
+  auto out = TRY(signing::read_claim({.method = request.method,
+                                      .target = target,
+                                      .headers = request.headers,
+                                      .body = {},
+                                      .peer = request.peer}));
+  out.text = signing::string_to_sign(signing::raw_request{.method = request.method,
+                                                          .target = target,
+                                                          .time = out.time,
+                                                          .nonce = out.request_id,
+                                                          .body = request.body});
+  return out;
+}
+
+}  // namespace
 
 std::shared_ptr<terminal_call> terminal_call::begin(agency_cloud& all,
                                                     http::request const& request,
@@ -18,7 +42,7 @@ std::shared_ptr<terminal_call> terminal_call::begin(agency_cloud& all,
 }
 
 std::optional<wire_no> terminal_call::check(http::request const& request) {
-  auto const said = claim_of(request);
+  auto const said = terminal_claim_of(request);
   if (!said) {
     return wire_no_of(said.error());
   }

@@ -1,15 +1,18 @@
 #include "server/agency/terminal_calls.h"
 
 #include <algorithm>
+#include <string>
 #include <utility>
+#include <vector>
 
+#include <fmt/format.h>
 #include <boost/json.hpp>
 
-#include "agency/directory/amount.h"
 #include "agency/directory/task_names.h"
+#include "agency/service/exact_json.h"
 #include "agency/service/numbers.h"
-#include "agency/service/outcome.h"
 #include "agency/service/settings_in_force.h"
+#include "agency/service/terminal_parameters.h"
 #include "sales/command/refusals.h"
 #include "server/agency/read_types.h"
 #include "server/agency/terminal_body.h"
@@ -39,15 +42,6 @@ json::object json_of(bureau::terminal_signals const& s) {
           {"configuration", s.configuration}};
 }
 
-// With how much is held for tickets: no more may be spent.
-json::value parameters_of(bureau::handed_task const& task) {
-  auto out = result_in(task.parameters);
-  if (task.type == agency::task_type::issue_ticket && out.is_object()) {
-    out.as_object()["maxFare"] = offices::to_text(task.fare_most);
-  }
-  return out;
-}
-
 milliseconds left_of(agency::lease_id lease, bureau::terminal_signals const& s) {
   auto const known = std::ranges::find(s.leases, lease, &bureau::lease_left::lease);
   return known == s.leases.end() ? milliseconds{0} : known->lasts;
@@ -56,7 +50,6 @@ milliseconds left_of(agency::lease_id lease, bureau::terminal_signals const& s) 
 json::object json_of(bureau::handed_task const& task, milliseconds left) {
   return {{"taskId", cloud::text_of(task.lease.task)},
           {"type", offices::name_of(task.type)},
-          {"params", parameters_of(task)},
           {"requestId", task.request_id},
           {"pnr", task.pnr ? json::value(task.pnr->text()) : json::value{}},
           {"leaseId", cloud::text_of(task.lease.lease)},
@@ -65,15 +58,19 @@ json::object json_of(bureau::handed_task const& task, milliseconds left) {
 }
 
 wire_answer answer_of(bureau::poll_answer const& got, bool wants_list) {
-  auto tasks = json::array{};
+  // As text, so that the numbers in a task's `extra` arrive as they were written.
+  auto tasks = std::vector<std::string>{};
+  tasks.reserve(got.tasks.size());
   for (auto const& each : got.tasks) {
-    tasks.push_back(json_of(each, left_of(each.lease.lease, got.signals)));
+    tasks.push_back(
+        with_member(json::serialize(json_of(each, left_of(each.lease.lease, got.signals))),
+                    "params", terminal_parameters(each.parameters, each.type, each.fare_most)));
   }
   auto out = wire_answer{};
   if (wants_list) {
-    out.data = json::object{{"tasks", tasks}};
+    out.data_text = fmt::format(R"({{"tasks":[{}]}})", fmt::join(tasks, ","));
   } else if (!tasks.empty()) {
-    out.data = tasks.front();
+    out.data_text = tasks.front();
   }
   out.beside = {{"nextPollMs", got.next_poll.count()}, {"signals", json_of(got.signals)}};
   return out;
@@ -91,14 +88,32 @@ std::string_view word_for(agency::report_standing standing) {
   return "late";
 }
 
-void answer_report(terminal_call& call, result<agency::report_standing> const& standing) {
-  standing ? call.answer({.data = json::object{{"standing", word_for(*standing)}}})
-           : call.refuse(standing.error());
+void answer_report(terminal_call& call,
+                   result<agency::report_standing> const& standing,
+                   result<void> const& screen) {
+  if (!standing) {
+    return call.refuse(standing.error());
+  }
+  auto data = json::object{{"standing", word_for(*standing)}};
+  if (!screen) {
+    data["screenError"] = wire_no_of(screen.error()).msg;
+  }
+  call.answer({.data = std::move(data)});
+}
+
+void answer_heartbeat(terminal_call& call,
+                      bureau::terminal_signals const& signals,
+                      result<void> const& screen) {
+  auto out = wire_answer{.beside = {{"signals", json_of(signals)}}};
+  if (!screen) {
+    out.data = json::object{{"screenError", wire_no_of(screen.error()).msg}};
+  }
+  call.answer(std::move(out));
 }
 
 json::object terms_text(agency_cloud const& all, agency::terminal_id id) {
   auto const records = all.back.now();
-  auto const& details = records->terminals->find(id)->details;
+  auto const& details = records->terminals->find_or_deleted(id)->details;
   return {{"terminalId", cloud::text_of(id)},
           {"officeNo", details.terms.office.text()},
           {"pid", details.pid},
@@ -107,7 +122,10 @@ json::object terms_text(agency_cloud const& all, agency::terminal_id id) {
           {"slots", details.terms.slots},
           {"types", names_of(details.terms.types)},
           {"mode", offices::name_of(details.terms.mode)},
-          {"leaseSeconds", records->settings->value(offices::setting::lease)}};
+          {"simple", details.terms.is_simple},
+          {"leaseSeconds",
+           records->settings->value(details.terms.is_simple ? offices::setting::simple_timeout
+                                                            : offices::setting::lease)}};
 }
 
 result<json::object> enrolled(agency_cloud& all, http::request const& request) {
@@ -124,7 +142,7 @@ result<json::object> enrolled(agency_cloud& all, http::request const& request) {
                        .status = 200,
                        .outcome = made.what.text()});
   auto const records = all.back.now();
-  auto const& details = records->terminals->find(made.id)->details;
+  auto const& details = records->terminals->find_or_deleted(made.id)->details;
   return json::object{{"terminalId", cloud::text_of(made.id)},
                       {"secret", made.secret},
                       {"officeNo", details.terms.office.text()},
@@ -165,7 +183,7 @@ void give_task::operator()(http::request const& request, reply_to reply) const {
   if (!call) {
     return;
   }
-  auto asked = read_question(request, call->id());
+  auto asked = read_question(all, call->id(), request);
   if (!asked) {
     return call->refuse(asked.error());
   }
@@ -181,21 +199,23 @@ void take_report::operator()(http::request const& request, reply_to reply) const
   if (!call) {
     return;
   }
-  auto said = read_report(request, call->id());
-  if (!said) {
-    return call->refuse(said.error());
+  auto body = read_report(all, call->id(), request);
+  if (!body) {
+    return call->refuse(body.error());
   }
-  said->stops_at_fares = true;
-  terminal_call::later(call, [&all = all, call, said = *std::move(said)] {
-    all.tasks.terminals().report(
-        said, [&all, call, said](result<agency::report_standing> const& r) {
-          if (r || r.error().code != refusal_code::payment_pending) {
-            return answer_report(*call, r);
-          }
-          terminal_call::later(call, [&all, call, said] {
-            all.fares.report(said, [call](auto const& checked) { answer_report(*call, checked); });
-          });
-        });
+  body->report.stops_at_fares = true;
+  terminal_call::later(call, [&all = all, call, body = *std::move(body)] {
+    auto const screen = store_screen(all, call->id(), body.screen);
+    all.tasks.terminals().report(body.report, [&all, call, said = body.report,
+                                               screen](result<agency::report_standing> const& r) {
+      if (r || r.error().code != refusal_code::payment_pending) {
+        return answer_report(*call, r, screen);
+      }
+      terminal_call::later(call, [&all, call, said, screen] {
+        all.fares.report(
+            said, [call, screen](auto const& checked) { answer_report(*call, checked, screen); });
+      });
+    });
   });
 }
 
@@ -218,13 +238,24 @@ void take_heartbeat::operator()(http::request const& request, reply_to reply) co
   if (!call) {
     return;
   }
-  auto leases = note_heartbeat(all, call->id(), request);
-  if (!leases) {
-    return call->refuse(leases.error());
+  auto body = note_heartbeat(all, call->id(), request);
+  if (!body) {
+    return call->refuse(body.error());
   }
+  // The leases are extended first: they must not wait for the disk.
   all.tasks.terminals().heartbeat(
-      call->id(), *std::move(leases), [call](result<bureau::terminal_signals> const& got) {
-        got ? call->answer({.beside = {{"signals", json_of(*got)}}}) : call->refuse(got.error());
+      call->id(), std::move(body->leases),
+      [&all = all, call,
+       screen = std::move(body->screen)](result<bureau::terminal_signals> const& got) {
+        if (!got) {
+          call->refuse(got.error());
+        } else if (screen && *screen == nullptr) {
+          answer_heartbeat(*call, *got, {});
+        } else {
+          terminal_call::later(call, [&all, call, screen, signals = *got] {
+            answer_heartbeat(*call, signals, store_screen(all, call->id(), screen));
+          });
+        }
       });
 }
 

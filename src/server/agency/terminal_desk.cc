@@ -11,6 +11,7 @@
 #include "server/agency/endpoints.h"
 #include "server/agency/read_types.h"
 #include "server/agency/task_text.h"
+#include "server/agency/terminal_json.h"
 #include "server/common/json_body.h"
 
 // Terminals, as those who administer their office see them.
@@ -25,47 +26,9 @@ constexpr auto kSlotsMax = 16;
 constexpr auto kTerminalWordMax = std::size_t{64};
 constexpr auto kPnrsShown = std::size_t{50};
 
-result<offices::terminal> terminal_in(asking const& a) {
-  auto const records = a.all.back.now();
-  auto const id = id_in<agency::terminal_id>(a.capture());
-  auto const where = id ? records->where_is(*id) : std::nullopt;
-  return where && a.over.covers(*where) ? result<offices::terminal>{*records->terminals->find(*id)}
-                                        : refuse(refusal_code::not_found);
-}
-
 json::object line_of(asking const& a, offices::terminal const& t) {
-  auto const& d = t.details;
-  auto const seen = a.all.back.watch.last_of(t.id);
-  auto const work = a.all.tasks.terminals().find(t.id).value_or(bureau::terminal_row{});
-  auto const facts = seen ? seen->facts : offices::terminal_facts{};
-  return {{"terminal_id", text_of(t.id)},
-          {"office", d.terms.office.text()},
-          {"pid", d.pid},
-          {"name", d.name},
-          {"kind", d.kind},
-          {"remark", d.remark},
-          {"group", d.group},
-          {"types", names_of(d.terms.types)},
-          {"slots", d.terms.slots},
-          {"queue", d.terms.queue_max},
-          {"weight", d.terms.weight},
-          {"mode", offices::name_of(d.terms.mode)},
-          {"addresses", json::value_from(d.addresses.texts())},
-          {"enrolled", !t.secret.current.empty()},
-          {"online", work.is_online},
-          {"waiting", work.waiting},
-          {"running", work.running},
-          {"done", work.done},
-          {"failed", work.failed},
-          {"produced", work.produced},
-          {"ticketed", work.ticketed},
-          {"seen_at", time_text(a.all, seen ? std::optional{seen->seen_at} : std::nullopt)},
-          {"version", facts.version},
-          {"system", facts.system},
-          {"cpu", facts.cpu},
-          {"memory", facts.memory},
-          {"disk", facts.disk},
-          {"commands", facts.commands}};
+  return terminal_json(a.all, t,
+                       a.all.tasks.terminals().find(t.id).value_or(bureau::terminal_row{}));
 }
 
 // The newest rows of one of a terminal's lists.
@@ -75,29 +38,13 @@ struct newest_rows {
 };
 
 newest_rows pnrs_of(asking const& a, agency::terminal_id id, bureau::pnr_use use) {
-  auto out = json::array{};
   auto const found = a.all.tasks.terminals().pnrs(id, use, {.limit = kPnrsShown});
-  for (auto const& each : found.rows) {
-    out.push_back(json::object{{"pnr", each.pnr.text()},
-                               {"task_id", text_of(each.task)},
-                               {"tickets", each.tickets},
-                               {"at", time_text(a.all, each.at)}});
-  }
-  return {std::move(out), found.next != 0};
+  return {pnrs_json(a.all, found), found.next != 0};
 }
 
 newest_rows history_of(asking const& a, agency::terminal_id id) {
-  auto out = json::array{};
   auto const found = a.all.tasks.terminals().history(id, {});
-  for (auto const& each : found.rows) {
-    using enum bureau::terminal_step;
-    out.push_back(json::object{{"at", time_text(a.all, each.at)},
-                               {"what", each.what == online    ? "online"
-                                        : each.what == offline ? "offline"
-                                                               : "changed"},
-                               {"mode", offices::name_of(each.mode)}});
-  }
-  return {std::move(out), found.next != 0};
+  return {status_changes_json(a.all, found), found.next != 0};
 }
 
 newest_rows tasks_of(asking const& a, agency::terminal_id id, std::vector<agency::task_state> in) {
@@ -118,11 +65,17 @@ result<std::uint8_t> small(json_fields const& fields,
                           : otherwise;
 }
 
-result<std::string> text_or(json_fields const& fields,
+// An empty text clears the field.
+result<std::string> text_or(json::object const& body,
                             std::string_view name,
                             std::string otherwise) {
-  return fields.has(name) ? std::string{TRY(fields.text(name, kTextBytesMax))}
-                          : std::move(otherwise);
+  auto const* const given = body.if_contains(name);
+  if (given == nullptr) {
+    return otherwise;
+  }
+  return *given == json::value("")
+             ? std::string{}
+             : std::string{TRY(json_fields(body, "").text(name, kTextBytesMax))};
 }
 
 // What is not said stays as it is.
@@ -131,17 +84,17 @@ result<offices::terminal_details> read(http::request const& request, offices::te
   auto const body = TRY(parse_body(request, memory));
   auto const fields = json_fields{body, ""};
   TRY(fields.only({"office", "pid", "name", "kind", "remark", "group", "types", "slots", "queue",
-                   "weight", "mode", "addresses"}));
+                   "weight", "mode", "addresses", "simple"}));
   if (fields.has("office")) {
     auto const office = agency::office_no::parse(TRY(fields.text("office", kTerminalWordMax)));
     if (!office) return refuse(refusal_code::invalid_field, "office");
     d.terms.office = *office;
   }
-  d.pid = TRY(text_or(fields, "pid", d.pid));
-  d.name = TRY(text_or(fields, "name", d.name));
-  d.kind = TRY(text_or(fields, "kind", d.kind));
-  d.remark = TRY(text_or(fields, "remark", d.remark));
-  d.group = TRY(text_or(fields, "group", d.group));
+  d.pid = TRY(text_or(body, "pid", d.pid));
+  d.name = TRY(text_or(body, "name", d.name));
+  d.kind = TRY(text_or(body, "kind", d.kind));
+  d.remark = TRY(text_or(body, "remark", d.remark));
+  d.group = TRY(text_or(body, "group", d.group));
   d.terms.slots = TRY(small(fields, "slots", d.terms.slots, kSlotsMax));
   d.terms.queue_max = TRY(small(fields, "queue", d.terms.queue_max, kHundred));
   d.terms.weight = TRY(small(fields, "weight", d.terms.weight, kHundred));
@@ -153,6 +106,9 @@ result<offices::terminal_details> read(http::request const& request, offices::te
     if (!mode) return refuse(refusal_code::invalid_field, "mode");
     d.terms.mode = *mode;
   }
+  if (fields.has("simple")) {
+    d.terms.is_simple = TRY(fields.flag("simple"));
+  }
   if (fields.has("addresses")) {
     d.addresses = TRY(read_addresses(fields, "addresses"));
   }
@@ -161,18 +117,11 @@ result<offices::terminal_details> read(http::request const& request, offices::te
 
 }  // namespace
 
-result<told> list_terminals(asking const& a) {
-  auto out = json::array{};
-  auto const records = a.all.back.now();
-  for (auto const* const each : records->terminals_within(a.over)) {
-    out.push_back(line_of(a, *each));
-  }
-  return told{.body = json::object{{"terminals", out}}};
-}
-
 result<told> get_terminal(asking const& a) {
   using enum agency::task_state;
-  auto const found = TRY(terminal_in(a));
+  auto const deleted = a.request.query_value("deleted") == "true" ? deleted_terminals::shown
+                                                                  : deleted_terminals::hidden;
+  auto const found = TRY(terminal_in(a, deleted));
   auto out = line_of(a, found);
   auto more_in = json::array{};
   auto const add = [&](std::string_view name, newest_rows list) {
@@ -182,6 +131,7 @@ result<told> get_terminal(asking const& a) {
     }
   };
   add("queue_now", tasks_of(a, found.id, {assigned, running}));
+  add("in_review", tasks_of(a, found.id, {uncertain, manual}));
   add("tasks", tasks_of(a, found.id, {agency::task_state::done, agency::task_state::failed}));
   add("produced_pnrs", pnrs_of(a, found.id, bureau::pnr_use::produced));
   add("ticketed_pnrs", pnrs_of(a, found.id, bureau::pnr_use::ticketed));
@@ -195,7 +145,7 @@ result<told> add_terminal(asking const& a) {
   auto const made = TRY(a.all.back.terminals.add(std::move(asked), a.by()));
   TRY(agency::apply_terminal_terms(a.all, made.id));
   auto const records = a.all.back.now();
-  return told{.body = line_of(a, *records->terminals->find(made.id)),
+  return told{.body = line_of(a, *records->terminals->find_or_deleted(made.id)),
               .status = 201,
               .changed = made.what.text()};
 }
@@ -206,7 +156,8 @@ result<told> change_terminal(asking const& a) {
   auto const what = TRY(a.all.back.terminals.update(found.id, std::move(next), a.by()));
   TRY(agency::apply_terminal_terms(a.all, found.id));
   auto const records = a.all.back.now();
-  return told{.body = line_of(a, *records->terminals->find(found.id)), .changed = what.text()};
+  return told{.body = line_of(a, *records->terminals->find_or_deleted(found.id)),
+              .changed = what.text()};
 }
 
 result<told> invite_terminal(asking const& a) {
@@ -240,7 +191,17 @@ result<told> get_screens(asking const& a) {
     out.push_back(json::object{
         {"at", time_text(a.all, each.at)}, {"kind", is_svg ? "svg" : "text"}, {"body", each.body}});
   }
-  return told{.body = json::object{{"screens", out}}};
+  auto images = json::array{};
+  for (auto const& each : a.all.images.list(found.id)) {
+    images.push_back(
+        json::object{{"image_id", std::to_string(each.number)},
+                     {"at", time_text(a.all, each.at())},
+                     {"kind", each.header.format == agency::image_format::png ? "png" : "jpeg"},
+                     {"width", each.header.width},
+                     {"height", each.header.height},
+                     {"bytes", each.bytes}});
+  }
+  return told{.body = json::object{{"screens", out}, {"images", images}}};
 }
 
 result<told> ask_for_screen(asking const& a) {

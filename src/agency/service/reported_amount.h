@@ -1,0 +1,16 @@
+#pragma once
+
+#include <optional>
+#include <string_view>
+
+#include <boost/json/value.hpp>
+
+#include "agency/dispatch/ids.h"
+
+namespace chepiao::agency {
+
+// An amount in CNY from a terminal's result, written as a decimal string or as a JSON number.
+// Nothing if the member is missing, negative or anything else.
+std::optional<fine_units> reported_amount(boost::json::value const& result, std::string_view name);
+
+}  // namespace chepiao::agency
