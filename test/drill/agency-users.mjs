@@ -1,5 +1,6 @@
 // Administrators create, find, approve, disable and delete agency users, each within their own part.
 import { randomUUID } from 'node:crypto'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Caller } from './agency-caller.mjs'
 import { Agency, agencySettings, stationCodes } from './agency-office.mjs'
@@ -27,7 +28,11 @@ async function creating(check, { call, signIn, tokens }) {
   check('and no other', (await call('POST', 'tasks', { ...task, type: 'cancel_pnr' }, tokens.li)).body.field === 'type')
   check('and has no staff permission', (await call('GET', 'permissions', undefined, tokens.li)).body.permissions.length === 0)
   const { effective } = (await call('GET', 'permissions', undefined, tokens.north)).body
-  check('a part\'s administrator effectively has only scoped permissions', effective.includes('addMember') && !effective.includes('putRole'))
+  const { paths } = JSON.parse(readFileSync(new URL('../../openapi/chepiao.json', import.meta.url), 'utf8'))
+  const operations = Object.entries(paths).filter(([path]) => path.startsWith('/api/v1/admin/agency/')).flatMap(([, item]) => Object.values(item))
+  const missing = operations.map(({ operationId }) => operationId).filter((id) => id && !effective.includes(id))
+  check('a part\'s administrator may call every agency staff route', operations.length > 0 && missing.length === 0, missing.join())
+  check('and none of the whole operator', !effective.includes('putRole') && !effective.includes('listCustomers'))
 
   const refusals = { scope: { scope: '/south' }, offices: { offices: ['AAA003'] }, username: { username: 'LI.NA' }, password: { password: 'short' }, email: { email: 'nobody' } }
   for (const [field, body] of Object.entries(refusals)) {

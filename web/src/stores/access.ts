@@ -30,7 +30,7 @@ export const useAccessStore = defineStore('access', () => {
     if (username === undefined || username !== session.username) return
     if (!answer) return void (current.value ??= { username, permissions: [], worksHere: false })
     const isStaff = answer.grants.some(({ role, until }) => role !== 'customer' && (!until || Date.parse(until) > serverNow()))
-    current.value = { username, permissions: answer.permissions, worksHere: isStaff }
+    current.value = { username, permissions: answer.effective ?? answer.permissions, worksHere: isStaff }
     if (isStaff) localStorage.setItem(storageKey, JSON.stringify(current.value))
     else forget()
   }

@@ -10,7 +10,8 @@ import FormField from '../../ui/FormField.vue'
 import { accessApi, type Role } from './api'
 import { roleTitle } from './names'
 
-const { roles } = defineProps<{ roles: readonly Role[] }>()
+// `initial` fills the form.
+const { roles, initial } = defineProps<{ roles: readonly Role[]; initial?: { username?: string; role?: string; scope?: string } }>()
 const emit = defineEmits<{ done: []; close: [] }>()
 
 const { t } = useI18n()
@@ -18,7 +19,7 @@ const zone = useSettingsStore().settings?.zone
 const options = computed(() => roles.map((role) => ({ value: role.name, text: roleTitle(role) })))
 const firstChoice = roles.find(({ name }) => name === 'clerk') ?? roles[0]
 
-const form = useForm({ username: '', role: firstChoice?.name ?? '', scope: '/', until: '' }, {
+const form = useForm({ username: '', role: firstChoice?.name ?? '', scope: '/', until: '', ...initial }, {
   validate: ({ username }) => ({ username: !username.trim() && t('c.ui.required') }),
   async submit({ username, role, scope, until }) {
     await accessApi.grant({ username: username.trim(), role, scope: scope.trim() || '/', ...(until && { until: instantIn(zone, until) }) })

@@ -1,10 +1,8 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { ApiError } from '@/api/problem'
 import { useAccessStore } from '@/stores/access'
 import UiButton from '@/ui/UiButton.vue'
-import { confirmAction } from '../../composables/confirm'
 import { toast } from '../../composables/toast'
 import { useFormat } from '../../composables/useFormat'
 import { useResource } from '../../composables/useResource'
@@ -16,6 +14,7 @@ import AccessTabs from './AccessTabs.vue'
 import { accessApi, type Grant } from './api'
 import GrantDialog from './GrantDialog.vue'
 import { roleTitle } from './names'
+import { revokeGrant } from './revokeGrant'
 
 const { t } = useI18n()
 const format = useFormat()
@@ -47,17 +46,8 @@ function granted() {
   void changed()
 }
 
-// The API only says "not allowed" for the last administrator.
-function explained(error: unknown): never {
-  if (!(error instanceof ApiError) || error.problem.field !== 'last_administrator') throw error
-  const text = t('c.access.staff.lastAdministrator')
-  throw new ApiError({ ...error.problem, text: { zh: text, en: text } })
-}
-
 async function revoke(grant: Grant) {
-  const action = t('c.access.staff.revoke')
-  const text = t('c.access.staff.revokeText', { name: grant.username, role: roleOf(grant) })
-  if (await confirmAction({ heading: action, text, action, danger: true, run: () => accessApi.revoke(grant.grant_id).catch(explained) })) await changed()
+  if (await revokeGrant(grant, roleOf(grant))) await changed()
 }
 </script>
 

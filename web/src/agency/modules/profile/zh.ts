@@ -1,0 +1,27 @@
+export default {
+  title: '个人中心',
+  access: '我的权限',
+  noOffice: '暂无，请联系管理员授权',
+  display: '显示设置',
+  displayText: '保存在当前浏览器中。',
+  language: '界面语言',
+  recoverHint: '没有绑定邮箱或收不到邮件？请联系管理员为您重置密码。',
+  backToSignIn: '返回登录',
+  apply: {
+    title: '申请代理账号',
+    as: '您将以 {name} 的身份申请。',
+    scope: '所属分部（选填）',
+    scopeHint: '由管理员提供，如 /north。不清楚可留空。',
+    send: '提交申请',
+    haveAccount: '已有账号？去登录',
+    open: '进入控制台',
+    join: '为自己开通',
+  },
+  notices: {
+    none: '该账号还不是代理用户，暂时不能提交任务。',
+    superAdmin: '您是超级管理员。如需亲自提交任务，请先为自己开通代理账号。',
+    waiting: '您的申请正在等待管理员审核，通过后即可提交任务。',
+    disabled: '您的代理账号已停用，不能提交任务，API 密钥和定时任务也已停止。请联系管理员。',
+    active: '您的代理账号已开通。',
+  },
+}

@@ -1,0 +1,35 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { api } from '@/api/endpoints'
+import { useAsyncAction } from '@/composables/useAsyncAction'
+import { useLoad } from '@/composables/useLoad'
+import UiButton from '@/ui/UiButton.vue'
+import UiProblem from '@/ui/UiProblem.vue'
+import UiTextField from '@/ui/UiTextField.vue'
+
+const phone = ref('')
+const { problem: unread, load } = useLoad(async () => {
+  phone.value = (await api.phone()).phone ?? ''
+})
+void load()
+
+const saved = ref(false)
+const { run: setPhone, pending, problem } = useAsyncAction(async () => {
+  saved.value = false
+  phone.value = (await (phone.value.trim() ? api.setPhone(phone.value.trim()) : api.erasePhone())).phone ?? ''
+  saved.value = true
+})
+</script>
+
+<template>
+  <section class="card p-5">
+    <form class="space-y-4" @submit.prevent="setPhone()">
+      <UiTextField v-model="phone" :label="$t('privacy.phone')" :hint="$t('privacy.phoneHint')" autocomplete="tel" />
+      <UiProblem :problem="problem ?? unread" />
+      <div class="flex items-center gap-4">
+        <UiButton type="submit" :pending="pending">{{ $t('privacy.save') }}</UiButton>
+        <span role="status">{{ saved ? $t('privacy.saved') : '' }}</span>
+      </div>
+    </form>
+  </section>
+</template>
