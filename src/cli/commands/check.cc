@@ -97,11 +97,11 @@ class setup_check {
 
   void check_settings() {
     auto const catalog = load_catalogue(files_, arguments_.data);
-    if (!catalog) {
+    if (!catalog && !arguments_.agency_only) {
       throw std::runtime_error{
           fmt::format("{} has no timetable. Import one, or set --data.", arguments_.data.string())};
     }
-    money_ = catalog->schedule->money;
+    money_ = catalog ? catalog->schedule->money : money_;
     parse_listen_address(arguments_.listen);
     static_cast<void>(trusted_proxies{arguments_.proxies});
     if (!arguments_.trusted.empty() && ::access(arguments_.trusted.c_str(), R_OK) != 0) {
@@ -111,6 +111,9 @@ class setup_check {
     without_sign_on.sign_on.reset();
     auto const config = config_of(arguments_.data, without_sign_on);
     print("ok", fmt::format("\"{}\" in {}", config.facts.operator_name, money_.text()));
+    if (arguments_.agency_only) {
+      return;  // it writes no invoices
+    }
     for (auto const& problem : seller_problems(invoice_terms_of(config.catalog->content))) {
       warn(fmt::format("invoices.toml: {}. XML invoices fail EN 16931.", problem));
     }

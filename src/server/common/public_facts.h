@@ -19,6 +19,7 @@ struct public_facts {
   std::vector<demo_account> demo_accounts;  // shown to everybody: only those of a demo
   std::string provider_zh = {};             // who else one can sign in with; empty: nobody
   std::string provider_en = {};
+  bool agency_only = false;  // the server dispatches agencies' tasks and needs no timetable
 };
 
 }  // namespace chepiao::api

@@ -116,6 +116,7 @@ outcome get_settings::operator()(http::request const&) const {
   append_flag(out, "sample_data", facts.sample_data);
   append_flag(out, "fares_assumed", prices.assumed);
   append_flag(out, "demo", facts.demo);
+  append_flag(out, "agency_only", facts.agency_only);
   append_demo_accounts(out, facts);
   append_provider(out, facts);
   out += '}';

@@ -39,9 +39,11 @@ std::vector<ip_network> callback_networks(serve_arguments const& a) {
 
 }  // namespace
 
-// Where real money is taken, sandbox payments must not buy tickets, except in a demo.
+// Where real money is taken, sandbox payments must not buy tickets, except in a demo. A server
+// for agencies only has no shop to try out.
 bool has_sandbox(serve_arguments const& a) {
-  return a.sandbox != "off" && (!a.payments || a.run == serve_arguments::mode::demo);
+  return a.sandbox != "off" &&
+         ((!a.payments && !a.agency_only) || a.run == serve_arguments::mode::demo);
 }
 
 server_config config_of(std::filesystem::path const& folder, serve_arguments const& a) {
@@ -68,6 +70,7 @@ server_config config_of(std::filesystem::path const& folder, serve_arguments con
       .sample_data = is_demo,
       .demo = is_demo,
       .demo_accounts = is_demo ? demo_accounts::list() : std::vector<api::demo_account>{}};
+  config.facts.agency_only = a.agency_only;
   config.demo = is_demo ? demo_policy::create : demo_policy::disarm;
   if (a.sign_on) {
     config.sign_on = oidc::settings::load(*a.sign_on);

@@ -12,6 +12,7 @@ import { useWorkingDraft } from '../catalog/workingDraft'
 import { currencyOptions } from './currencies'
 import { saveOperator, type DraftStep } from './setupDraft'
 import StepCard from './StepCard.vue'
+import { zoneOptions } from './zones'
 
 const emit = defineEmits<{ done: [next: DraftStep] }>()
 
@@ -37,7 +38,7 @@ const saved = useResource(async (signal) => {
 })
 
 const currencies = computed(() => [{ value: '', text: t('c.setup.operator.choose') }, ...currencyOptions()])
-const zones = computed(() => [...new Set([...Intl.supportedValuesOf('timeZone'), 'UTC', form.values.zone])].sort().map((value) => ({ value, text: value.replaceAll('_', ' ') })))
+const zones = computed(() => zoneOptions(form.values.zone))
 </script>
 
 <template>

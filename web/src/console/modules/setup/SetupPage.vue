@@ -1,8 +1,7 @@
 <script setup lang="ts">
 // The first run. Each step is derived from what the server has, so a reload resumes it.
 import { computed, ref, watch } from 'vue'
-import { useRoute, useRouter } from 'vue-router'
-import { useSessionStorage } from '@vueuse/core'
+import { useRouter } from 'vue-router'
 import { api } from '@/api/endpoints'
 import { useAccessStore } from '@/stores/access'
 import { useSessionStore } from '@/stores/session'
@@ -13,31 +12,19 @@ import AsyncContent from '../../ui/AsyncContent.vue'
 import AdministratorStep from './AdministratorStep.vue'
 import { getSetup } from './api'
 import DoneStep from './DoneStep.vue'
+import NeedsLinkStep from './NeedsLinkStep.vue'
 import OperatorStep from './OperatorStep.vue'
 import ReviewStep from './ReviewStep.vue'
 import { resumeSetup, type DraftStep } from './setupDraft'
-import StepCard from './StepCard.vue'
+import { useSetupToken } from './setupToken'
 import StepList, { type Step } from './StepList.vue'
 import TimetableStep from './TimetableStep.vue'
 
-const route = useRoute()
 const router = useRouter()
 const session = useSessionStore()
 const access = useAccessStore()
 const store = useSettingsStore()
-
-// The token leaves the address bar and the history at once, and outlives a reload of this tab only.
-const token = useSessionStorage<string | null>('chepiao.setup-token', null, { flush: 'sync' })
-watch(
-  () => route.hash,
-  (hash) => {
-    const given = new URLSearchParams(hash.slice(1)).get('token')
-    if (!given) return
-    token.value = given
-    void router.replace({ hash: '' })
-  },
-  { immediate: true },
-)
+const token = useSetupToken()
 
 async function firstOpenStep(signal: AbortSignal): Promise<Step | 'forbidden' | undefined> {
   if ((await getSetup(signal)).needs_administrator) return 'administrator'
@@ -65,9 +52,7 @@ watch(() => state.data, () => (chosen.value = undefined))
       </UiNotice>
       <template v-else-if="step">
         <StepList :current="step" class="mb-5" />
-        <StepCard v-if="step === 'administrator' && !token" :heading="$t('c.setup.needsLink.heading')" :text="$t('c.setup.needsLink.text')">
-          <p>{{ $t('c.setup.needsLink.service') }} <code class="font-mono">journalctl -u chepiao | grep setup</code></p>
-        </StepCard>
+        <NeedsLinkStep v-if="step === 'administrator' && !token" />
         <AdministratorStep v-else-if="step === 'administrator' && token" :token="token" :done="state.reload" />
         <OperatorStep v-else-if="step === 'operator'" @done="chosen = $event" />
         <TimetableStep v-else-if="step === 'timetable'" @back="chosen = 'operator'" @done="chosen = 'review'" />
