@@ -5,8 +5,20 @@
 
 namespace chepiao::offices {
 
+std::string_view name_of(office_kind kind) {
+  return kind == office_kind::air ? "air" : "rail";
+}
+
+std::optional<office_kind> office_kind_named(std::string_view name) {
+  for (auto const kind : {office_kind::rail, office_kind::air}) {
+    if (name == name_of(kind)) return kind;
+  }
+  return std::nullopt;
+}
+
 description described(office const& o) {
   return {{.name = "name", .value = o.name},
+          {.name = "kind", .value = std::string{name_of(o.kind)}},
           {.name = "scope", .value = o.where.text()},
           {.name = "station", .value = o.station},
           {.name = "buyer", .value = words_of(o.buyer)},
@@ -23,6 +35,11 @@ description described(office_grant const& g) {
 office const* office_book::find(agency::office_no number) const {
   auto const at = offices.find(number);
   return at == offices.end() ? nullptr : &at->second;
+}
+
+office_kind office_book::kind_of(agency::office_no number) const {
+  auto const* const known = find(number);
+  return known != nullptr ? known->kind : office_kind::rail;
 }
 
 office_grant const* office_book::find(account_id user, agency::office_no number) const {

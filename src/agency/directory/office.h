@@ -1,8 +1,10 @@
 #pragma once
 
+#include <cstdint>
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <unordered_map>
 #include <vector>
 
@@ -14,15 +16,22 @@
 
 namespace chepiao::offices {
 
+// What an office books. Rail offices work at this server's host; the terminals of air offices talk
+// to a reservation system of their own. The numbers are stored.
+enum class office_kind : std::uint8_t { rail, air };
+std::string_view name_of(office_kind);
+std::optional<office_kind> office_kind_named(std::string_view);
+
 // An agency's office at the host. It owns the bookings that are made in its name.
 struct office {
   agency::office_no number{};
   std::string name{};
   scope where{};          // the part of the operator that it belongs to: "/acme/beijing"
-  std::string station{};  // three capital letters: where it sells from
+  std::string station{};  // three capital letters: where it sells from; optional for air
   account_id buyer{};     // as whom its terminals buy; 0: nobody yet, and they cannot
   std::string contact{};  // people and their numbers: sealed in the file
   bool is_open = true;    // nobody works for one that is closed
+  office_kind kind = office_kind::rail;
   friend bool operator==(office const&, office const&) = default;
 };
 
@@ -47,6 +56,7 @@ struct office_book {
   std::unordered_map<account_id, std::map<agency::office_no, office_grant>> grants;
 
   office const* find(agency::office_no) const;
+  office_kind kind_of(agency::office_no) const;  // rail for an unknown office
   office_grant const* find(account_id user, agency::office_no) const;
   // Those that are open and that the user may work for at that time, in order.
   std::vector<agency::office_no> offices_of(account_id user, instant now) const;

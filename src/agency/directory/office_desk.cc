@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "agency/directory/limits.h"
+#include "agency/directory/office_reasons.h"
 #include "agency/directory/office_rows.h"
 #include "agency/directory/text_rule.h"
 #include "identity/accounts/refusals.h"
@@ -22,7 +23,8 @@ result<void> check(office const& asked) {
   TRY(check_text(asked.contact, 0, kContactMax, "contact"));
   auto const is_station =
       asked.station.size() == kStationLetters && std::ranges::all_of(asked.station, is_upper);
-  return is_station ? result<void>{} : refuse(refusal_code::invalid_field, "station");
+  auto const needs_none = asked.kind == office_kind::air && asked.station.empty();
+  return is_station || needs_none ? result<void>{} : refuse(refusal_code::invalid_field, "station");
 }
 
 result<void> may_put(office const& asked, records const& now, editor const& by) {
@@ -35,6 +37,10 @@ result<void> may_put(office const& asked, records const& now, editor const& by) 
   }
   if (old == nullptr && now.offices->offices.size() >= kOfficesMax) {
     return refuse(refusal_code::invalid_field, "number");
+  }
+  // A terminal's program talks to one kind of reservation system.
+  if (old != nullptr && old->kind != asked.kind && !now.terminals->of(asked.number).empty()) {
+    return refuse_field(field_reason::office_has_terminals, "kind");
   }
   // Whoever is named pays for what others book: only they themselves or the operator can say so.
   auto const is_same_buyer = asked.buyer == (old != nullptr ? old->buyer : account_id{});

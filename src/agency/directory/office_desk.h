@@ -16,7 +16,8 @@ class office_desk {
 
   // Opens it, or changes the one with that number. Its buyer is the editor, for nobody buys with
   // another one's money; who administers the whole operator may name any account, having looked
-  // that it exists. Refusals: not_allowed (number: it belongs elsewhere; scope; buyer).
+  // that it exists. Refusals: not_allowed (number: it belongs elsewhere; scope; buyer),
+  // invalid_field (kind: it has terminals).
   result<change> put(office, editor const&);
 
   // To a member, or changes what they have. The editor administers both. Refusals: not_found (no

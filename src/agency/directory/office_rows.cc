@@ -47,7 +47,7 @@ scope part_in(std::string_view text) {
 office_book load_offices(sqlite::connection& db, cipher const& seals) {
   auto out = office_book{};
   auto rows =
-      db.prepare("SELECT number, name, scope, station, buyer, contact, is_open FROM offices");
+      db.prepare("SELECT number, name, scope, station, buyer, contact, is_open, kind FROM offices");
   while (rows.step()) {
     auto const number = office_in(rows.text(0));
     out.offices.emplace(number, office{.number = number,
@@ -56,7 +56,8 @@ office_book load_offices(sqlite::connection& db, cipher const& seals) {
                                        .station = value_at<std::string>(rows, 3),
                                        .buyer = value_at<account_id>(rows, 4),
                                        .contact = seals.open(rows.blob(5), contact_of(number)),
-                                       .is_open = rows.integer(6) != 0});
+                                       .is_open = rows.integer(6) != 0,
+                                       .kind = value_at<office_kind>(rows, 7)});
   }
   auto grants =
       db.prepare("SELECT account, office, until, is_suspended, remark FROM office_grants");
@@ -75,12 +76,12 @@ office_book load_offices(sqlite::connection& db, cipher const& seals) {
 
 void store(sqlite::connection& db, cipher const& seals, office const& o) {
   run_once(db,
-           "INSERT INTO offices (number, name, scope, station, buyer, contact, is_open)"
-           " VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO UPDATE SET name = excluded.name,"
+           "INSERT INTO offices (number, name, scope, station, buyer, contact, is_open, kind)"
+           " VALUES (?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO UPDATE SET name = excluded.name,"
            " scope = excluded.scope, station = excluded.station, buyer = excluded.buyer,"
-           " contact = excluded.contact, is_open = excluded.is_open",
+           " contact = excluded.contact, is_open = excluded.is_open, kind = excluded.kind",
            o.number.text(), o.name, o.where.text(), o.station, o.buyer,
-           seals.seal(o.contact, contact_of(o.number)), o.is_open);
+           seals.seal(o.contact, contact_of(o.number)), o.is_open, o.kind);
 }
 
 void store(sqlite::connection& db, cipher const& seals, office_grant const& g) {

@@ -51,4 +51,7 @@ CREATE TABLE members (
 ) STRICT;
 )sql";
 
+inline constexpr auto kOfficeKinds =
+    "ALTER TABLE offices ADD COLUMN kind INTEGER NOT NULL DEFAULT 0 CHECK (kind IN (0, 1));";
+
 }  // namespace chepiao::offices

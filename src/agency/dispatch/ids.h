@@ -25,12 +25,14 @@ struct office_no {
   static std::optional<office_no> parse(std::string_view);
 };
 
-// A booking's name at the host (PNR): a letter, then five letters or digits, "KQ7F3M".
+// A booking's name at a host (PNR): five or six capital letters or digits, "KQ7F3M".
 struct locator {
-  std::array<char, 6> code{};
+  std::array<char, 6> code{};  // one of five characters ends with a zero byte
   friend auto operator<=>(locator const&, locator const&) = default;
-  std::string_view text() const { return {code.data(), code.size()}; }
+  std::string_view text() const { return {code.data(), code.size() - (code.back() == 0 ? 1 : 0)}; }
   static std::optional<locator> parse(std::string_view);
+  // Only the form that this server's host gives out: a letter, then five letters or digits.
+  static std::optional<locator> parse_rail(std::string_view);
 };
 
 // What a task costs can be less than a cent: hundredths of a minor unit, 0.0001 CNY.

@@ -185,7 +185,7 @@ answer retrieve(turn const& t, std::string_view argument) {
   }
   if (t.work().is_changed()) return no(why_not::finish_first);
   // What can be a PNR is none of a name: programs ask for what strangers call a PNR.
-  if (agency::locator::parse(argument)) {
+  if (agency::locator::parse_rail(argument)) {
     auto found = read_booking(t, argument);
     if (!found) return std::unexpected{std::move(found).error()};
     t.work() = *std::move(found);

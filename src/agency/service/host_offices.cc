@@ -27,10 +27,10 @@ bool may_do_all(access_control const& access, offices::member const& who) {
   });
 }
 
-// One that is closed, or as which nobody buys, is none to work for.
+// One that is closed, or as which nobody buys, is none to work for. Nor is an air office.
 std::optional<host::office> described(offices::records const& now, agency::office_no number) {
   auto const buyer = now.buyer_of(number);
-  if (!buyer) {
+  if (!buyer || now.offices->kind_of(number) == offices::office_kind::air) {
     return std::nullopt;
   }
   auto const* const known = now.offices->find(number);

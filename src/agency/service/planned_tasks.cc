@@ -11,7 +11,7 @@ namespace chepiao::api::cloud {
 
 result<bureau::publication> planned_tasks::draw_up(bureau::schedule const& what, instant) {
   try {
-    auto const order = TRY(read_order(boost::json::parse(what.order).as_object()));
+    auto const order = TRY(read_order(boost::json::parse(what.order).as_object(), what.order));
     auto out = TRY(cloud::draw_up(all_, what.user, order));
     out.tells_when_done = true;
     return out;

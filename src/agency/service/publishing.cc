@@ -1,30 +1,26 @@
 #include "agency/service/publishing.h"
 
 #include <algorithm>
-#include <array>
-#include <chrono>
 #include <utility>
 
 #include <boost/json.hpp>
 
+#include "agency/directory/allocation.h"
 #include "agency/directory/amount.h"
+#include "agency/service/air_fields.h"
+#include "agency/service/callback_address.h"
 #include "agency/service/cloud.h"
+#include "agency/service/monthly_volume.h"
+#include "agency/service/office_choice.h"
+#include "agency/service/task_permission.h"
 #include "catalog/fare/refusals.h"
 #include "identity/accounts/customer_directory.h"
+#include "platform/text/json_members.h"
 
 namespace chepiao::api::cloud {
 namespace {
 
 using agency::task_type;
-
-// Permissions are named as the operations of the contract are.
-permission permission_for(task_type type) {
-  constexpr auto kOperations = std::to_array<std::string_view>(
-      {"queryAv", "bookPnr", "extractPnr", "cancelPassenger", "cancelPnr", "issueTicket",
-       "extractTicketNo", "authorizePnr"});
-  static_assert(kOperations.size() == agency::kTaskTypes);
-  return permission_of(kOperations.at(static_cast<std::size_t>(type)));
-}
 
 result<offices::member> member_who_may(agency_cloud& all,
                                        offices::records const& now,
@@ -40,35 +36,20 @@ result<offices::member> member_who_may(agency_cloud& all,
              : refuse(refusal_code::not_allowed, "type");
 }
 
-// Only of their own offices: what others booked, and for how much, is not told by a price either.
-std::optional<bureau::task_row> booking_of(agency_cloud& all,
-                                           agency::locator pnr,
-                                           std::vector<agency::office_no> const& theirs) {
-  constexpr auto kSameName = std::size_t{10};  // terminals may err
-  auto found = all.tasks.tasks().list(
-      {.states = {agency::task_state::done}, .types = {task_type::book_pnr}, .pnr = pnr},
-      {.limit = kSameName});
-  auto const own = std::ranges::find_if(found.rows, [&](bureau::task_row const& each) {
-    return each.office && std::ranges::find(theirs, *each.office) != theirs.end();
-  });
-  return own == found.rows.end() ? std::nullopt : std::optional{std::move(*own)};
-}
-
 // The office that made a booking can work on it. Of one that others made, the host says whether
 // they may.
-result<std::vector<agency::office_no>> offices_for(task_order const& order,
-                                                   std::vector<agency::office_no> theirs,
-                                                   std::optional<bureau::task_row> const& booking) {
-  if (order.office) {
-    return std::ranges::find(theirs, *order.office) != theirs.end()
-               ? result<std::vector<agency::office_no>>{{*order.office}}
+result<std::vector<agency::office_no>> offices_for(office_choice const& choice) {
+  auto const& theirs = choice.offices;
+  if (auto const named = choice.parameters.office) {
+    return std::ranges::find(theirs, *named) != theirs.end()
+               ? result<std::vector<agency::office_no>>{{*named}}
                : refuse(refusal_code::not_allowed, "office");
   }
-  if (booking) {
-    return std::vector{*booking->office};
+  if (choice.booking && choice.booking->office) {
+    return std::vector{*choice.booking->office};
   }
   return theirs.empty() ? refuse(refusal_code::not_allowed, "office")
-                        : result<std::vector<agency::office_no>>{std::move(theirs)};
+                        : result<std::vector<agency::office_no>>{theirs};
 }
 
 // One that has no terminal in their offices is none to them.
@@ -102,17 +83,6 @@ result<agency::task_target> target_of(offices::records const& now,
   return out;
 }
 
-// Tasks of the user that ended since the first of the month.
-std::uint64_t volume_of(agency_cloud& all, account_id user, instant now) {
-  auto const offset = all.with.catalog.current()->schedule().operator_offset(now);
-  auto const today =
-      std::chrono::year_month_day{std::chrono::floor<std::chrono::days>(now + offset)};
-  auto const first = std::chrono::sys_days{today.year() / today.month() / 1} - offset;
-  auto const sums = all.tasks.statistics().sum(
-      {.from = first, .until = now + std::chrono::hours{1}, .users = {user}});
-  return sums.empty() ? 0 : sums.front().tasks;
-}
-
 result<offices::price> price_of(agency_cloud& all,
                                 offices::records const& now,
                                 offices::price_book::question asked) {
@@ -120,81 +90,72 @@ result<offices::price> price_of(agency_cloud& all,
   auto price = now.price_of(asked);
   asked.volume = kMost;
   if (price != now.price_of(asked)) {  // it depends on how many there were
-    asked.volume = volume_of(all, asked.user, asked.at);
+    asked.volume = agency::monthly_volume(all, asked.user, asked.at);
     price = now.price_of(asked);
   }
   if (!price) return refuse(refusal_code::no_fare, "type");
   return *price;
 }
 
-// As the one who booked it was told.
-std::optional<agency::fine_units> fare_told(agency_cloud& all, bureau::task_row const& booking) {
-  auto failed = boost::system::error_code{};
-  auto const told = boost::json::parse(all.tasks.tasks().result_part(booking.id, 0), failed);
-  auto const* const fields = failed ? nullptr : told.if_object();
-  auto const* const fare = fields == nullptr ? nullptr : fields->if_contains("fare");
-  return fare != nullptr && fare->is_string() ? offices::amount_in(fare->as_string())
-                                              : std::nullopt;
+// As the one who booked it was told. Air terminals may report it as a number.
+std::optional<agency::fine_units> fare_told(agency_cloud& all,
+                                            bureau::task_row const& booking,
+                                            offices::office_kind kind) {
+  auto const told = parse_object(all.tasks.tasks().result_part(booking.id, 0));
+  if (!told) return std::nullopt;
+  if (kind == offices::office_kind::rail) return offices::amount_in(string_at(*told, "fare"));
+  auto const fare = offices::amount_in(air_fields{*told, ""}.text("fare"));
+  return fare && *fare > agency::fine_units{} ? fare : std::nullopt;
 }
 
+// A flight of unknown fare is ticketed without a hold: its agent settles with the airline.
 result<agency::fine_units> fare_most_of(agency_cloud& all,
                                         task_order const& order,
-                                        std::optional<bureau::task_row> const& booking) {
+                                        office_choice const& choice) {
   if (order.type != task_type::issue_ticket) {
     return agency::fine_units{};
   }
-  auto const most = order.fare_most ? order.fare_most
-                    : booking       ? fare_told(all, *booking)
-                                    : std::nullopt;
-  return most ? result<agency::fine_units>{*most} : refuse(refusal_code::invalid_field, "maxFare");
-}
-
-// Other names are resolved only when the callback is sent: a lookup can take seconds, and one that
-// fails now may succeed by then.
-result<void> check_callback_url(outbound::egress_rules const& rules, std::string const& url) {
-  if (url.empty()) {
-    return {};
+  auto most = order.fare_most ? order.fare_most : choice.parameters.fare_most;
+  if (!most && choice.booking) {
+    most = fare_told(all, *choice.booking, choice.kind);
   }
-  auto const to = outbound::destination_in(url);
-  if (!to || (to->scheme != "http" && to->scheme != "https")) {
-    return refuse(refusal_code::invalid_field, "callbackUrl");
+  if (!most && choice.kind == offices::office_kind::rail) {
+    return refuse(refusal_code::invalid_field, "maxFare");
   }
-  auto const is_local = to->host == "localhost" || to->host.ends_with(".localhost");
-  auto const address = ip_address_in(is_local ? std::string{"127.0.0.1"} : to->host);
-  if (!allows(rules, *to) || (address && !allows(rules, *address))) {
-    return refuse(refusal_code::address_not_allowed, "callbackUrl");
-  }
-  return {};
+  return most.value_or(agency::fine_units{});
 }
 
 }  // namespace
 
 bool may_have_done(access_control const& access, offices::member const& who, task_type type) {
-  return who.may_publish(type) && access.may(who.account, permission_for(type), who.where);
+  return who.may_publish(type) &&
+         (who.is_granted || access.may(who.account, agency::task_permission(type), who.where));
 }
 
 result<bureau::publication> draw_up(agency_cloud& all, account_id user, task_order const& order) {
   auto const records = all.back.now();
   auto const now = all.with.time.now();
+  auto const choice = TRY(choose_offices(all, *records, user, order));
   auto const who = TRY(member_who_may(all, *records, user, order.type));
-  auto theirs = records->offices_of(user, now);
-  auto const booking = order.pnr ? booking_of(all, *order.pnr, theirs) : std::nullopt;
-  theirs = TRY(offices_for(order, std::move(theirs), booking));
+  auto theirs = TRY(offices_for(choice));
   auto const office = theirs.size() == 1 ? std::optional{theirs.front()} : std::nullopt;
   auto const price =
       TRY(price_of(all, *records, {.user = user, .type = order.type, .office = office, .at = now}));
-  auto const fare_most = TRY(fare_most_of(all, order, booking));
+  auto const fare_most = TRY(fare_most_of(all, order, choice));
   auto target = TRY(target_of(*records, order, std::move(theirs)));
+  auto const strategy = offices::strategy_for(*records, who.where, target.offices);
   auto const& settings = *records->settings;
-  auto out = bureau::publication{.parameters = order.parameters, .choices = choices_of(order)};
+  auto out = bureau::publication{.parameters = choice.parameters.text,
+                                 .identifying_parameters = order.any_parameters().text,
+                                 .choices = choices_of(order)};
   out.wish = {.user = user,
               .type = order.type,
               .target = std::move(target),
               .for_each = order.for_each,
-              .choose_by = settings.strategy_at(who.where),
+              .choose_by = strategy,
               .priority = order.priority,
               .share = who.share,
-              .pnr = order.pnr,
+              .pnr = choice.parameters.pnr,
               .fee = price.fee,
               .is_charged_always = price.charged == offices::charging::always,
               .fare_most = fare_most,
@@ -209,11 +170,12 @@ void publish(agency_cloud& all,
              task_order const& order,
              publishing_terms how,
              bureau::told<bureau::published_task> tell) {
-  auto const callable = check_callback_url(all.with.callback_rules, how.callback_url);
+  auto const callable =
+      agency::check_callback_address(all.with.callback_rules, how.callback_url, "callbackUrl");
   auto made = callable ? draw_up(all, user, order) : std::unexpected{callable.error()};
   if (!made && all.tasks.tasks().find(user, how.request_id)) {  // it was allowed the first time
     made = bureau::publication{.wish = {.user = user, .type = order.type},
-                               .parameters = order.parameters,
+                               .parameters = order.any_parameters().text,
                                .choices = choices_of(order)};
   }
   if (!made) {

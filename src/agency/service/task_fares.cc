@@ -8,6 +8,7 @@
 #include <boost/json.hpp>
 
 #include "agency/directory/amount.h"
+#include "agency/service/air_fields.h"
 #include "agency/service/cloud.h"
 #include "agency/service/outcome.h"
 #include "agency/service/told_by.h"
@@ -55,11 +56,17 @@ result<void> credit_payout(agency_cloud& all, payout_view const& payout) {
   });
 }
 
-agency::fine_units refund_in_result(std::string_view text) {
+// Flights are never paid at this server's host, so the sales engine has no say in them.
+bool is_flight(agency_cloud const& all, bureau::task_row const& task) {
+  return task.office && all.back.now()->offices->kind_of(*task.office) == offices::office_kind::air;
+}
+
+agency::fine_units refund_in_result(std::string_view text, bool takes_numbers) {
   auto const result = result_in(text);
-  auto const amount = result.is_object()
-                          ? offices::amount_in(string_at(result.get_object(), "refund"))
-                          : std::nullopt;
+  auto const* const fields = result.if_object();
+  auto const amount = fields == nullptr ? std::nullopt
+                      : takes_numbers   ? offices::amount_in(air_fields{*fields, ""}.text("refund"))
+                                        : offices::amount_in(string_at(*fields, "refund"));
   return std::max(amount.value_or(agency::fine_units{}), agency::fine_units{});
 }
 
@@ -150,7 +157,7 @@ result<void> task_fares::correct_ticketing(bureau::task_row const& task,
 
 result<void> task_fares::correct_refund(bureau::task_row const& task, bureau::task_report& said) {
   TRY(credit_refunds());
-  said.refund = refund_in_result(said.result);
+  said.refund = refund_in_result(said.result, false);
   auto const ticketed = all_.tasks.tasks().list({.states = {agency::task_state::done},
                                                  .types = {agency::task_type::issue_ticket},
                                                  .office = task.office,
@@ -171,7 +178,11 @@ void task_fares::report(bureau::task_report said, bureau::told<agency::report_st
   auto const task = all_.tasks.tasks().find(said.what.task);
   auto held = std::unique_lock<std::mutex>{};
   auto corrected = result<void>{};
-  if (task && task->pnr && task->type == agency::task_type::issue_ticket) {
+  if (task && is_flight(all_, *task)) {
+    if (task->type == agency::task_type::cancel_passenger) {
+      said.refund = refund_in_result(said.result, true);
+    }
+  } else if (task && task->pnr && task->type == agency::task_type::issue_ticket) {
     held = lock(*task->pnr);
     corrected = correct_ticketing(*task, said);
   } else if (task && task->pnr && task->type == agency::task_type::cancel_passenger) {
@@ -190,7 +201,8 @@ void task_fares::report(bureau::task_report said, bureau::told<agency::report_st
 result<void> task_fares::settle(agency::settle_task word, std::string reason) {
   auto const task = all_.tasks.tasks().find(word.task);
   auto held = std::unique_lock<std::mutex>{};
-  if (task && task->pnr && task->type == agency::task_type::issue_ticket) {
+  if (task && task->pnr && task->type == agency::task_type::issue_ticket &&
+      !is_flight(all_, *task)) {
     held = lock(*task->pnr);
     auto const is_done = word.says == agency::settle_task::verdict::was_done;
     if (auto const paid = TRY(paid_by(*task))) {

@@ -1,227 +1,113 @@
 #include "agency/service/task_order.h"
 
 #include <algorithm>
-#include <array>
 #include <initializer_list>
 #include <set>
-#include <span>
 #include <utility>
 
 #include <boost/json.hpp>
 
-#include "agency/directory/amount.h"
 #include "agency/directory/task_names.h"
+#include "agency/service/air_fields.h"
+#include "agency/service/air_parameters.h"
+#include "agency/service/exact_json.h"
 #include "agency/service/numbers.h"
-#include "identity/accounts/form.h"
-#include "identity/accounts/personal_text.h"
-#include "platform/base/service_day.h"
-#include "platform/text/half_width.h"
+#include "agency/service/rail_parameters.h"
+#include "agency/service/terminal_choice.h"
+#include "platform/text/ascii.h"
 #include "platform/text/json_fields.h"
-#include "platform/text/typed_text.h"
-#include "platform/text/utf8.h"
 
 namespace chepiao::api::cloud {
 namespace {
 
-constexpr auto kTextMax = std::size_t{200};
-constexpr auto kNameMax = std::size_t{256};
-constexpr auto kPassengersMax = std::size_t{9};
-constexpr auto kTerminalsMax = std::size_t{1'000};
+using offices::office_kind;
+
+constexpr auto kTypeNameMax = std::size_t{200};
+constexpr auto kGroupNameMax = std::size_t{256};
 constexpr auto kPriorityMax = 5;
 
-enum class shape : std::uint8_t { text, station, day, pnr, office, passengers, amount, contact };
-
-struct parameter {
-  std::string_view name;
-  shape is = shape::text;
-  bool is_needed = true;
-};
-
-constexpr auto kFrom = parameter{"from", shape::station};
-constexpr auto kTo = parameter{"to", shape::station};
-constexpr auto kDate = parameter{"date", shape::day};
-constexpr auto kPnr = parameter{"pnr", shape::pnr};
-constexpr auto kPassengers = parameter{"passengers", shape::passengers};
-// Which of the user's offices does it.
-constexpr auto kOffice = parameter{"office", shape::office, false};
-
-constexpr auto kQuery = std::array{kFrom,
-                                   kTo,
-                                   kDate,
-                                   parameter{"train", shape::text, false},
-                                   parameter{"class", shape::text, false},
-                                   kOffice};
-constexpr auto kBook = std::array{kFrom,
-                                  kTo,
-                                  kDate,
-                                  parameter{"train"},
-                                  parameter{"class"},
-                                  kPassengers,
-                                  parameter{"contact", shape::contact, false},
-                                  kOffice};
-constexpr auto kOfBooking = std::array{kPnr, kOffice};
-constexpr auto kOfPassengers = std::array{kPnr, kPassengers, kOffice};
-constexpr auto kTicket = std::array{kPnr, parameter{"maxFare", shape::amount, false}, kOffice};
-constexpr auto kAuthorize = std::array{kPnr, parameter{"office", shape::office}};
-
-std::span<parameter const> parameters_of(agency::task_type type) {
-  switch (type) {
-    case agency::task_type::query_av:
-      return kQuery;
-    case agency::task_type::book_pnr:
-      return kBook;
-    case agency::task_type::cancel_passenger:
-      return kOfPassengers;
-    case agency::task_type::issue_ticket:
-      return kTicket;
-    case agency::task_type::authorize_pnr:
-      return kAuthorize;
-    case agency::task_type::extract_pnr:
-    case agency::task_type::cancel_pnr:
-    case agency::task_type::extract_ticket_no:
-      break;
+result<std::optional<office_kind>> kind_in(air_fields const& fields) {
+  if (fields.has("kind")) {
+    auto const kind = offices::office_kind_named(lower_case(fields.text("kind")));
+    if (!kind) return refuse(refusal_code::invalid_field, fields.strict().path_of("kind"));
+    return kind;
   }
-  return kOfBooking;
+  auto const has_any = [&](std::initializer_list<std::string_view> names) {
+    return std::ranges::any_of(names, [&](std::string_view name) { return fields.has(name); });
+  };
+  if (has_any({"train"})) return office_kind::rail;
+  if (has_any({"segments", "flight", "airline", "cabin"})) return office_kind::air;
+  if (has_any({"class"})) return office_kind::rail;
+  return std::nullopt;
 }
 
-bool is_station(std::string_view text) {
-  return text.size() == 3 && std::ranges::all_of(text, [](char c) { return c >= 'A' && c <= 'Z'; });
-}
-
-bool fits(shape wanted, std::string_view text) {
-  switch (wanted) {
-    case shape::station:
-      return is_station(text);
-    case shape::day:
-      return parse_service_day(text).has_value();
-    case shape::pnr:
-      return agency::locator::parse(text).has_value();
-    case shape::office:
-      return agency::office_no::parse(text).has_value();
-    case shape::amount: {
-      auto const amount = offices::amount_in(text);
-      return amount && *amount > agency::fine_units{};
-    }
-    case shape::text:
-    case shape::passengers:
-    case shape::contact:
-      break;
-  }
-  return true;
-}
-
-result<boost::json::value> read_passenger(boost::json::value const& given, std::string path) {
-  auto const fields = TRY(json_fields::of(given, std::move(path)));
-  TRY(fields.only({"name", "idNo", "idType"}));
-  auto const name = TRY(personal_text(fields, "name"));
-  auto out = boost::json::object{{"name", TRY(normal_name(name, fields.path_of("name")))}};
-  for (auto const* optional : {"idNo", "idType"}) {
-    if (fields.has(optional)) {
-      // The host ignores case. Changing it here would change the digest of a repeated request.
-      auto const typed = TRY(personal_text(fields, optional));
-      out[optional] = TRY(normal_line(compact_number(typed), fields.path_of(optional)));
+result<task_order> read_parameters(agency::task_type type,
+                                   boost::json::object const& given,
+                                   std::string_view extra,
+                                   std::string const& prefix) {
+  auto const kind = TRY(kind_in({given, prefix}));
+  auto out = task_order{.type = type, .kind = kind, .prefix = prefix};
+  if (kind == office_kind::rail) {
+    out.rail = TRY(read_rail_parameters(type, given, prefix));
+    out.air = refuse(refusal_code::not_allowed, "office");
+  } else if (kind == office_kind::air) {
+    out.rail = refuse(refusal_code::not_allowed, "office");
+    out.air = TRY(read_air_parameters(type, given, extra, prefix));
+  } else {
+    out.rail = read_rail_parameters(type, given, prefix);
+    out.air = read_air_parameters(type, given, extra, prefix);
+    if (!out.rail && !out.air) {
+      // Air rules are the more lenient, so what they refuse is wrong for any office. A booking
+      // that names no flight is taken for a train's.
+      return std::unexpected{(type == agency::task_type::book_pnr ? out.rail : out.air).error()};
     }
   }
   return out;
 }
 
-result<boost::json::value> read_passengers(json_fields const& fields) {
-  auto const* const list = TRY(fields.list("passengers", 1, kPassengersMax));
-  auto out = boost::json::array{};
-  for (auto i = std::size_t{0}; i < list->size(); ++i) {
-    out.push_back(TRY(read_passenger((*list)[i], path_in(fields.path_of("passengers"), i))));
+result<void> read_choices(boost::json::object const& body, task_order& into) {
+  auto const fields = json_fields{body, ""};
+  if (fields.has("priority")) {
+    into.priority = static_cast<std::uint8_t>(TRY(fields.number("priority", 1, kPriorityMax)));
   }
-  return out;
-}
-
-result<void> only_known(std::span<parameter const> known,
-                        boost::json::object const& given,
-                        json_fields const& fields) {
-  for (auto const& each : given) {
-    auto const name = std::string_view{each.key()};
-    if (std::ranges::find(known, name, &parameter::name) == known.end()) {
-      return refuse(refusal_code::invalid_field, fields.path_of(utf8_prefix(name, 64)));
-    }
+  into.terminals = TRY(read_terminal_choice(body));
+  into.for_each = fields.has("for_each") && TRY(fields.flag("for_each"));
+  if (fields.has("group")) {
+    into.group = TRY(fields.text("group", kGroupNameMax));
   }
   return {};
 }
 
-void note(task_order& order, parameter const& which, std::string_view text) {
-  if (which.is == shape::pnr) {
-    order.pnr = agency::locator::parse(text);
-  } else if (which.is == shape::office && !which.is_needed) {
-    order.office = agency::office_no::parse(text);
-  } else if (which.is == shape::amount) {
-    order.fare_most = offices::amount_in(text);
-  }
+// Text that is not JSON stays text, for the reader of the field to refuse or accept.
+boost::json::value json_or_text(std::string_view text) {
+  auto failed = boost::system::error_code{};
+  auto parsed = boost::json::parse(text, failed);
+  return failed ? boost::json::value(text) : parsed;
 }
 
-result<std::vector<agency::terminal_id>> read_terminals(json_fields const& fields) {
-  auto out = std::vector<agency::terminal_id>{};
-  if (!fields.has("terminals")) {
-    return out;
-  }
-  for (auto const& each : *TRY(fields.list("terminals", 1, kTerminalsMax))) {
-    auto const* const text = each.if_string();
-    auto const id = text == nullptr ? std::nullopt : id_in<agency::terminal_id>(*text);
-    if (!id) return refuse(refusal_code::invalid_field, "terminals");
-    out.push_back(*id);
-  }
-  return out;
+// As forms and programs write it: true, True or 1.
+boost::json::value flag_or_text(std::string_view text) {
+  auto const word = lower_case(text);
+  return json_or_text(word == "1" ? "true" : word == "0" ? "false" : word);
 }
 
 }  // namespace
 
-result<task_order> read_parameters(agency::task_type type,
-                                   boost::json::object const& given,
-                                   std::string const& prefix) {
-  auto const fields = json_fields{given, prefix};
-  auto const known = parameters_of(type);
-  TRY(only_known(known, given, fields));
-  auto out = task_order{.type = type};
-  auto written = boost::json::object{};
-  for (auto const& each : known) {
-    if (!each.is_needed && !fields.has(each.name)) {
-      continue;
-    }
-    if (each.is == shape::passengers) {
-      written[each.name] = TRY(read_passengers(fields));
-      continue;
-    }
-    if (each.is == shape::contact) {
-      auto const typed = TRY(personal_text(fields, each.name));
-      written[each.name] = TRY(normal_line(half_width(typed), fields.path_of(each.name)));
-      continue;
-    }
-    auto const text = TRY(fields.text(each.name, kTextMax));
-    if (!fits(each.is, text)) {
-      return refuse(refusal_code::invalid_field, fields.path_of(each.name));
-    }
-    written[each.name] = text;
-    note(out, each, text);
-  }
-  out.parameters = boost::json::serialize(written);
-  return out;
-}
-
-result<task_order> read_order(boost::json::object const& body) {
+result<task_order> read_order(boost::json::object const& body, std::string_view text) {
   auto const fields = json_fields{body, ""};
-  TRY(fields.only({"type", "params", "priority", "terminals", "for_each", "group"}));
-  auto const type = offices::task_type_named(TRY(fields.text("type", kTextMax)));
+  TRY(fields.only({"type", "params", "priority", "terminals", "terminal_ids", "terminal_id",
+                   "for_each", "group"}));
+  auto const type = offices::task_type_named(TRY(fields.text("type", kTypeNameMax)));
   if (!type) return refuse(refusal_code::invalid_field, "type");
   auto const* const params = body.if_contains("params");
   if (params == nullptr || !params->is_object()) {
     return refuse(refusal_code::invalid_field, "params");
   }
-  auto out = TRY(read_parameters(*type, params->as_object(), "params"));
-  if (fields.has("priority")) {
-    out.priority = static_cast<std::uint8_t>(TRY(fields.number("priority", 1, kPriorityMax)));
-  }
-  out.terminals = TRY(read_terminals(fields));
-  out.for_each = fields.has("for_each") && TRY(fields.flag("for_each"));
-  if (fields.has("group")) {
-    out.group = TRY(fields.text("group", kNameMax));
-  }
+  auto const extra = params->get_object().contains("extra")
+                         ? member_text(member_text(text, "params"), "extra")
+                         : std::string{};
+  auto out = TRY(read_parameters(*type, params->get_object(), extra, "params"));
+  TRY(read_choices(body, out));
   return out;
 }
 
@@ -241,24 +127,24 @@ std::string choices_of(task_order const& order) {
 }
 
 result<task_order> read_signed_order(agency::task_type type, signing::parameters const& given) {
-  auto typed = boost::json::object{};
-  auto priority = std::uint64_t{task_order{}.priority};
+  auto parameters = boost::json::object{};
+  auto choices = boost::json::object{};
   for (auto const& [name, value] : signing::business_parameters(given)) {
-    if (name == "priority") {
-      priority = number_in(value).value_or(0);
-      if (priority < 1 || priority > kPriorityMax) {
-        return refuse(refusal_code::invalid_field, name);
-      }
-    } else if (name == "passengers") {
-      auto failed = boost::system::error_code{};
-      typed[name] = boost::json::parse(value, failed);
-      if (failed) return refuse(refusal_code::invalid_field, name);
+    if (name == "priority" ||
+        std::ranges::find(kTerminalChoiceNames, name) != kTerminalChoiceNames.end()) {
+      choices[name] = json_or_text(value);
+    } else if (name == "for_each") {
+      choices[name] = flag_or_text(value);
+    } else if (name == "group") {
+      choices[name] = value;
+    } else if (name == "passengers" || name == "segments") {
+      parameters[name] = json_or_text(value);
     } else {
-      typed[name] = value;
+      parameters[name] = value;
     }
   }
-  auto out = TRY(read_parameters(type, typed, ""));
-  out.priority = static_cast<std::uint8_t>(priority);
+  auto out = TRY(read_parameters(type, parameters, signing::value_of(given, "extra"), ""));
+  TRY(read_choices(choices, out));
   return out;
 }
 

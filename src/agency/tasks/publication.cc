@@ -67,7 +67,8 @@ digest128 request_digest(account_id user, std::string_view request_id) {
 
 result<digest128> fingerprint_of(digest256 const& secret, publication const& p) {
   auto text = std::string{};
-  TRY(append_sorted_text(text, p.parameters));
+  TRY(append_sorted_text(
+      text, p.identifying_parameters.empty() ? p.parameters : p.identifying_parameters));
   if (!p.choices.empty()) {
     TRY(append_sorted_text(text, p.choices));
   }

@@ -24,6 +24,9 @@ struct publication {
   task_source source{};
   std::string request_id{};  // the user's own name of it: asked again, it is the same task
   std::string parameters{};  // a JSON object; names people, so it is kept sealed
+  // The parameters as they identify a repeated request, where the stored form depends on the
+  // office that was chosen. Empty: `parameters`.
+  std::string identifying_parameters{};
   // How it is to be done (priority, terminals ...), where that is not as usual: a JSON object, or
   // empty. With other choices it is another request.
   std::string choices{};

@@ -6,7 +6,9 @@
 #include <boost/json.hpp>
 
 #include "agency/service/cloud.h"
+#include "agency/service/exact_json.h"
 #include "agency/service/numbers.h"
+#include "agency/service/office_choice.h"
 #include "agency/service/outcome.h"
 #include "agency/service/task_order.h"
 #include "agency/service/told_by.h"
@@ -60,8 +62,10 @@ result<bureau::schedule> read_schedule(asking const& a, std::uint64_t id) {
   out.is_on = !fields.has("on") || TRY(fields.flag("on"));
   auto const* const task = body.if_contains("task");
   if (task == nullptr || !task->is_object()) return refuse(refusal_code::invalid_field, "task");
-  TRY(read_order(task->as_object()));  // so that nobody learns at night that it is wrong
-  out.order = json::serialize(*task);
+  out.order = member_text(a.request.body, "task");
+  // So that nobody learns at night that it is wrong.
+  auto const order = TRY(read_order(task->as_object(), out.order));
+  TRY(choose_offices(a.all, *a.all.back.now(), a.who, order));
   return out;
 }
 

@@ -5,6 +5,7 @@
 
 #include <boost/json.hpp>
 
+#include "agency/service/exact_json.h"
 #include "catalog/fare/refusals.h"
 #include "identity/accounts/refusals.h"
 #include "sales/command/refusals.h"
@@ -57,7 +58,11 @@ http::response written(wire_answer const& what, instant now, bool is_always_200)
   }
   body["serverTime"] = std::chrono::floor<seconds>(now).time_since_epoch().count();
   auto const status = what.code == 0 || is_always_200 ? kOk : what.code / kBehindStatus;
-  return private_json(status, boost::json::serialize(body));
+  if (what.data_text.empty()) {
+    return private_json(status, boost::json::serialize(body));
+  }
+  body.erase("data");
+  return private_json(status, with_member(boost::json::serialize(body), "data", what.data_text));
 }
 
 }  // namespace chepiao::api::cloud

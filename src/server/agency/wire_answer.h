@@ -25,6 +25,7 @@ struct wire_answer {
   std::string request_id = {};
   boost::json::value data = nullptr;
   boost::json::object beside = {};  // more members, beside `data`
+  std::string data_text = {};       // JSON that is sent as it is, in place of `data`
 };
 http::response written(wire_answer const&, instant now, bool is_always_200 = false);
 

@@ -51,6 +51,20 @@ void tell_accepted(call_ptr const& call,
   call->answer(std::move(out), text_of(accepted.task));
 }
 
+// A task for each of several terminals has no result of its own: its parts have them.
+boost::json::object status_with_parts(agency_cloud& all, bureau::task_row const& task) {
+  auto out = wire_text_of(all, task);
+  if (task.parts == 0) {
+    return out;
+  }
+  // Parts are numbered directly after their whole.
+  auto& parts = out["parts"].emplace_array();
+  for (auto i = std::uint64_t{1}; i <= task.parts; ++i) {
+    parts.emplace_back(text_of(agency::task_id{std::to_underlying(task.id) + i}));
+  }
+  return out;
+}
+
 // One that came before is told with how it ended, if it has. It is accepted, whatever becomes of
 // the look at it: "ask later" might be taken for "ask anew".
 void look_and_tell(agency_cloud& all, call_ptr const& call, agency::accepted_task const& accepted) {
@@ -58,7 +72,7 @@ void look_and_tell(agency_cloud& all, call_ptr const& call, agency::accepted_tas
     auto standing = boost::json::value{};
     try {
       if (auto const task = all.tasks.tasks().find(accepted.task)) {
-        standing = wire_text_of(all, *task);
+        standing = status_with_parts(all, *task);
       }
     } catch (std::exception const&) {  // a database that cannot be read now
     }
@@ -77,7 +91,7 @@ void accept(agency_cloud& all, agency::task_type type, call_ptr const& call) {
   publish(all, call->user(), *order,
           {.source = bureau::task_source::api,
            .request_id = call->request_id(),
-           .callback_url = std::string{signing::value_of(call->given(), "callbackUrl")},
+           .callback_url = call->callback_url(),
            .credential = call->callback_credential()},
           [&all, call](result<bureau::published_task> const& accepted) {
             if (!accepted) {
@@ -101,7 +115,7 @@ void tell(agency_cloud& all, call_ptr const& call) {
   if (!offset.empty() && !start) {
     return call->refuse({refusal_code::invalid_field, "offset"});
   }
-  call->answer({.data = start ? result_part_of(all, *id, *start) : wire_text_of(all, *task)},
+  call->answer({.data = start ? result_part_of(all, *id, *start) : status_with_parts(all, *task)},
                text_of(*id));
 }
 

@@ -32,10 +32,13 @@ bureau::terminal_row work_of(work_of_terminals const& all, agency::terminal_id i
   return at == all.end() ? bureau::terminal_row{} : at->second;
 }
 
-json::object told_of(offices::terminal const& t, bureau::terminal_row const& work) {
+json::object told_of(offices::terminal const& t,
+                     offices::office_kind kind,
+                     bureau::terminal_row const& work) {
   auto const& d = t.details;
   return {{"terminal_id", text_of(t.id)},
           {"office", d.terms.office.text()},
+          {"office_kind", offices::name_of(kind)},
           {"pid", d.pid},
           {"name", d.name},
           {"group", d.group},
@@ -56,7 +59,7 @@ result<told> list_own_terminals(asking const& a) {
   for (auto const office : records->offices_of(a.who, a.all.with.time.now())) {
     for (auto const* const each : records->terminals->of(office)) {
       if (each->details.terms.mode != agency::terminal_mode::disabled) {
-        out.push_back(told_of(*each, work_of(work, each->id)));
+        out.push_back(told_of(*each, records->offices->kind_of(office), work_of(work, each->id)));
       }
     }
   }
@@ -76,6 +79,7 @@ result<told> list_own_offices(asking const& a) {
     out.push_back(
         json::object{{"office", number.text()},
                      {"name", known.name},
+                     {"kind", offices::name_of(known.kind)},
                      {"station", known.station},
                      {"until", time_text(a.all, grant != nullptr ? grant->until : std::nullopt)},
                      {"terminals", terminals.size()},

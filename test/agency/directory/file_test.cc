@@ -76,6 +76,33 @@ TEST(the_file, belongs_to_one_key) {
 }
 
 // Of a release that did not count what terminals type.
+// Takes back the steps that came after version 2, which is that of release 003bb6a.
+void make_second_version(sqlite::connection& db) {
+  db.execute(
+      "DROP TABLE member_flags; DROP TABLE former_members; ALTER TABLE offices DROP COLUMN kind;"
+      "DROP TABLE api_config_callbacks; ALTER TABLE terminals DROP COLUMN is_simple;"
+      "DROP TABLE deleted_terminals; PRAGMA user_version = 2");
+}
+
+TEST(the_file, of_the_second_version_has_rail_offices) {
+  auto all = agencies{};
+  auto const before = all->now()->offices->offices;
+  all->file
+      .write([](sqlite::connection& db, records&) -> result<void> {
+        make_second_version(db);
+        return {};
+      })
+      .value();
+  all.open_again();
+  EXPECT_EQ(all->now()->offices->offices, before);
+  auto beijing = before.at(kBeijing);
+  EXPECT_EQ(beijing.kind, office_kind::rail);
+  beijing.kind = office_kind::air;
+  all->offices.put(beijing, chief()).value();
+  all.open_again();
+  EXPECT_EQ(all->now()->offices->kind_of(kBeijing), office_kind::air);
+}
+
 TEST(the_file, of_the_first_version_is_brought_up_to_date) {
   auto all = agencies{};
   auto const id =
@@ -87,6 +114,7 @@ TEST(the_file, of_the_first_version_is_brought_up_to_date) {
   all->watch.write_down().value();
   all->file
       .write([](sqlite::connection& db, records&) -> result<void> {
+        make_second_version(db);
         db.execute("ALTER TABLE terminal_facts DROP COLUMN commands");
         db.execute("ALTER TABLE terminal_facts DROP COLUMN commands_told");
         db.execute("PRAGMA user_version = 1");

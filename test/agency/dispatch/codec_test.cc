@@ -129,6 +129,11 @@ TEST(agency_ids, are_read_strictly) {
     EXPECT_FALSE(office_no::parse(wrong)) << wrong;
   }
   for (auto const* const wrong : {"", "KQ7F3", "7KQF3M", "KQ7f3M", "KQ7F3M "}) {
+    EXPECT_FALSE(locator::parse_rail(wrong)) << wrong;
+  }
+  EXPECT_EQ(locator::parse("KQ7F3")->text(), "KQ7F3");
+  EXPECT_EQ(locator::parse("7KQF3M")->text(), "7KQF3M");
+  for (auto const* const wrong : {"", "KQ7F", "KQ7F3MM", "KQ7f3M", "KQ7F3 "}) {
     EXPECT_FALSE(locator::parse(wrong)) << wrong;
   }
 }

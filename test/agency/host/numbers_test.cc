@@ -35,7 +35,7 @@ TEST(numbers, make_codes_that_lead_back) {
   for (auto number = std::int64_t{1}; number < 2'000; ++number) {
     auto const code = names.pnr_code(number);
     EXPECT_EQ(code.size(), 6U);
-    EXPECT_TRUE(agency::locator::parse(code)) << code;
+    EXPECT_TRUE(agency::locator::parse_rail(code)) << code;
     EXPECT_EQ(code.find_first_of("IO01"), std::string::npos);
     EXPECT_EQ(names.pnr_in(code), number);
   }

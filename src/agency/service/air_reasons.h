@@ -1,0 +1,38 @@
+#pragma once
+
+#include "identity/accounts/field_reasons.h"
+
+// Reasons for refusing a parameter of an air task. Each is sent as `invalid_field` with its own
+// text.
+
+namespace chepiao::field_reason {
+
+inline constexpr auto airport_shape = invalid(
+    "应为机场或城市的三字代码，如 PEK", "Use a three-letter airport or city code, such as PEK");
+inline constexpr auto same_airport =
+    invalid("到达地不能与出发地相同", "The destination must differ from the origin");
+inline constexpr auto date_shape =
+    invalid("应为有效的日期，如 2026-11-25", "Use a valid date, such as 2026-11-25");
+inline constexpr auto airline_shape =
+    invalid("应为航空公司的两字代码，如 CA", "Use a two-character airline code, such as CA");
+inline constexpr auto airline_differs =
+    invalid("航空公司与航班号不符", "The airline does not match the flight number");
+inline constexpr auto flight_shape =
+    invalid("应为带航空公司代码的航班号，如 CA1501",
+            "Use a flight number with its airline code, such as CA1501");
+inline constexpr auto beside_segments = invalid("已有 segments，请把此项写在各航段中",
+                                                "With segments, give this field in each segment");
+inline constexpr auto air_pnr_shape =
+    invalid("PNR 编码应为 5 或 6 位字母或数字", "A PNR has 5 or 6 letters or digits");
+inline constexpr auto air_passenger_type =
+    invalid("旅客类型应为 ADT、CHD 或 INF", "The passenger type must be ADT, CHD or INF");
+inline constexpr auto ticket_number_shape =
+    invalid("票号应为 13 位数字，如 999-1234567890",
+            "A ticket number has 13 digits, such as 999-1234567890");
+inline constexpr auto extra_shape = invalid("应为 JSON 对象，最多 5 层、32 KiB",
+                                            "Use a JSON object of at most 5 levels and 32 KiB");
+inline constexpr auto kind_unclear =
+    invalid("您既有铁路也有航空 Office，请指明 rail 或 air",
+            "You have rail and air offices. Say which does this task: rail or air");
+
+}  // namespace chepiao::field_reason

@@ -1,0 +1,186 @@
+#include "agency/service/rail_parameters.h"
+
+#include <algorithm>
+#include <array>
+#include <span>
+#include <utility>
+
+#include <boost/json.hpp>
+
+#include "agency/directory/amount.h"
+#include "identity/accounts/form.h"
+#include "identity/accounts/personal_text.h"
+#include "platform/base/service_day.h"
+#include "platform/text/half_width.h"
+#include "platform/text/json_fields.h"
+#include "platform/text/typed_text.h"
+#include "platform/text/utf8.h"
+
+namespace chepiao::api::cloud {
+namespace {
+
+constexpr auto kTextMax = std::size_t{200};
+constexpr auto kPassengersMax = std::size_t{9};
+
+enum class shape : std::uint8_t { text, station, day, pnr, office, passengers, amount, contact };
+
+struct parameter {
+  std::string_view name;
+  shape is = shape::text;
+  bool is_needed = true;
+};
+
+constexpr auto kFrom = parameter{"from", shape::station};
+constexpr auto kTo = parameter{"to", shape::station};
+constexpr auto kDate = parameter{"date", shape::day};
+constexpr auto kPnr = parameter{"pnr", shape::pnr};
+constexpr auto kPassengers = parameter{"passengers", shape::passengers};
+// Which of the user's offices does it.
+constexpr auto kOffice = parameter{"office", shape::office, false};
+
+constexpr auto kQuery = std::array{kFrom,
+                                   kTo,
+                                   kDate,
+                                   parameter{"train", shape::text, false},
+                                   parameter{"class", shape::text, false},
+                                   kOffice};
+constexpr auto kBook = std::array{kFrom,
+                                  kTo,
+                                  kDate,
+                                  parameter{"train"},
+                                  parameter{"class"},
+                                  kPassengers,
+                                  parameter{"contact", shape::contact, false},
+                                  kOffice};
+constexpr auto kOfBooking = std::array{kPnr, kOffice};
+constexpr auto kOfPassengers = std::array{kPnr, kPassengers, kOffice};
+constexpr auto kTicket = std::array{kPnr, parameter{"maxFare", shape::amount, false}, kOffice};
+constexpr auto kAuthorize = std::array{kPnr, parameter{"office", shape::office}};
+
+std::span<parameter const> parameters_of(agency::task_type type) {
+  switch (type) {
+    case agency::task_type::query_av:
+      return kQuery;
+    case agency::task_type::book_pnr:
+      return kBook;
+    case agency::task_type::cancel_passenger:
+      return kOfPassengers;
+    case agency::task_type::issue_ticket:
+      return kTicket;
+    case agency::task_type::authorize_pnr:
+      return kAuthorize;
+    case agency::task_type::extract_pnr:
+    case agency::task_type::cancel_pnr:
+    case agency::task_type::extract_ticket_no:
+      break;
+  }
+  return kOfBooking;
+}
+
+bool is_station(std::string_view text) {
+  return text.size() == 3 && std::ranges::all_of(text, [](char c) { return c >= 'A' && c <= 'Z'; });
+}
+
+bool fits(shape wanted, std::string_view text) {
+  switch (wanted) {
+    case shape::station:
+      return is_station(text);
+    case shape::day:
+      return parse_service_day(text).has_value();
+    case shape::pnr:
+      return agency::locator::parse_rail(text).has_value();
+    case shape::office:
+      return agency::office_no::parse(text).has_value();
+    case shape::amount: {
+      auto const amount = offices::amount_in(text);
+      return amount && *amount > agency::fine_units{};
+    }
+    case shape::text:
+    case shape::passengers:
+    case shape::contact:
+      break;
+  }
+  return true;
+}
+
+result<boost::json::value> read_passenger(boost::json::value const& given, std::string path) {
+  auto const fields = TRY(json_fields::of(given, std::move(path)));
+  TRY(fields.only({"name", "idNo", "idType"}));
+  auto const name = TRY(personal_text(fields, "name"));
+  auto out = boost::json::object{{"name", TRY(normal_name(name, fields.path_of("name")))}};
+  for (auto const* optional : {"idNo", "idType"}) {
+    if (fields.has(optional)) {
+      // The host ignores case. Changing it here would change the digest of a repeated request.
+      auto const typed = TRY(personal_text(fields, optional));
+      out[optional] = TRY(normal_line(compact_number(typed), fields.path_of(optional)));
+    }
+  }
+  return out;
+}
+
+result<boost::json::value> read_passengers(json_fields const& fields) {
+  auto const* const list = TRY(fields.list("passengers", 1, kPassengersMax));
+  auto out = boost::json::array{};
+  for (auto i = std::size_t{0}; i < list->size(); ++i) {
+    out.push_back(TRY(read_passenger((*list)[i], path_in(fields.path_of("passengers"), i))));
+  }
+  return out;
+}
+
+result<void> only_known(std::span<parameter const> known,
+                        boost::json::object const& given,
+                        json_fields const& fields) {
+  for (auto const& each : given) {
+    auto const name = std::string_view{each.key()};
+    if (name != "kind" && std::ranges::find(known, name, &parameter::name) == known.end()) {
+      return refuse(refusal_code::invalid_field, fields.path_of(utf8_prefix(name, 64)));
+    }
+  }
+  return {};
+}
+
+void note(task_parameters& order, parameter const& which, std::string_view text) {
+  if (which.is == shape::pnr) {
+    order.pnr = agency::locator::parse_rail(text);
+  } else if (which.is == shape::office && !which.is_needed) {
+    order.office = agency::office_no::parse(text);
+  } else if (which.is == shape::amount) {
+    order.fare_most = offices::amount_in(text);
+  }
+}
+
+}  // namespace
+
+result<task_parameters> read_rail_parameters(agency::task_type type,
+                                             boost::json::object const& given,
+                                             std::string const& prefix) {
+  auto const fields = json_fields{given, prefix};
+  auto const known = parameters_of(type);
+  TRY(only_known(known, given, fields));
+  auto out = task_parameters{};
+  auto written = boost::json::object{};
+  for (auto const& each : known) {
+    if (!each.is_needed && !fields.has(each.name)) {
+      continue;
+    }
+    if (each.is == shape::passengers) {
+      written[each.name] = TRY(read_passengers(fields));
+      continue;
+    }
+    if (each.is == shape::contact) {
+      auto const typed = TRY(personal_text(fields, each.name));
+      written[each.name] = TRY(normal_line(half_width(typed), fields.path_of(each.name)));
+      continue;
+    }
+    auto const text = TRY(fields.text(each.name, kTextMax));
+    if (!fits(each.is, text)) {
+      return refuse(refusal_code::invalid_field, fields.path_of(each.name));
+    }
+    written[each.name] = text;
+    note(out, each, text);
+  }
+  out.text = boost::json::serialize(written);
+  return out;
+}
+
+}  // namespace chepiao::api::cloud
