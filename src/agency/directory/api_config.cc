@@ -44,7 +44,8 @@ description described(api_config_details const& c) {
           {.name = "may_omit_time", .value = words_of(c.may_omit_time)},
           {.name = "addresses", .value = words_of(c.addresses.texts())},
           {.name = "always_200", .value = words_of(c.is_always_200)},
-          {.name = "enabled", .value = words_of(c.is_enabled)}};
+          {.name = "enabled", .value = words_of(c.is_enabled)},
+          {.name = "callback_url", .value = c.callback_url, .is_private = true}};
 }
 
 api_config const* config_book::find(std::uint64_t number) const {

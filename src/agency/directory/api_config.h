@@ -27,6 +27,7 @@ struct api_config_details {
   signing::address_list addresses{};                        // from where it may ask
   bool is_always_200 = false;  // for old clients that read an answer only then
   bool is_enabled = true;
+  std::string callback_url{};  // for tasks that name none; empty: no default
   friend bool operator==(api_config_details const&, api_config_details const&) = default;
 };
 

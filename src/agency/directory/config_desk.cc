@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "agency/directory/key_callback_rows.h"
 #include "agency/directory/limits.h"
 #include "agency/directory/next_number.h"
 #include "agency/directory/terminal_rows.h"
@@ -31,16 +32,6 @@ bool may_see(records const& now, account_id user, editor const& by) {
   return where && (by.who == user || by.over.covers(*where));
 }
 
-// Whoever knows a key can do what its owner may, also in offices of others.
-bool may_know_secrets(records const& now, account_id user, editor const& by) {
-  auto const granted = now.offices->grants.find(user);
-  return by.who == user || granted == now.offices->grants.end() ||
-         std::ranges::all_of(granted->second, [&](auto const& each) {
-           auto const where = now.where_is(each.first);
-           return !where || by.over.covers(*where);
-         });
-}
-
 result<api_config> their_config(records const& now, std::uint64_t number, editor const& by) {
   auto const* const known = now.configs->find(number);
   return known != nullptr && may_see(now, known->user, by) ? result<api_config>{*known}
@@ -56,8 +47,9 @@ change new_secret_of(std::uint64_t number, std::string field) {
           .fields = {{.name = std::move(field), .before = {}, .after = std::string{kHidden}}}};
 }
 
-void keep(sqlite::connection& db, records& next, api_config made) {
+void keep(sqlite::connection& db, cipher const& keys, records& next, api_config made) {
   store(db, made);
+  store_default_callback(db, keys, made);
   edit(next.configs, [&](config_book& book) { book.put(std::move(made)); });
 }
 
@@ -69,6 +61,15 @@ signing::tier weakest_of(api_config_details const& details, setting_book const& 
 }
 
 }  // namespace
+
+bool may_know_secrets(records const& now, account_id user, editor const& by) {
+  auto const granted = now.offices->grants.find(user);
+  return by.who == user || granted == now.offices->grants.end() ||
+         std::ranges::all_of(granted->second, [&](auto const& each) {
+           auto const where = now.where_is(each.first);
+           return !where || by.over.covers(*where);
+         });
+}
 
 result<config_desk::added> config_desk::add(account_id user,
                                             api_config_details asked,
@@ -88,7 +89,7 @@ result<config_desk::added> config_desk::add(account_id user,
                      .secret = new_secret("sk_", file_.random()),
                      .callback_secret = new_callback_secret(file_.random()),
                      .what = difference(config_subject(number), {}, described(asked))};
-    keep(db, next,
+    keep(db, file_.seals(), next,
          {.number = number,
           .user = user,
           .details = std::move(asked),
@@ -108,9 +109,15 @@ result<change> config_desk::update(std::uint64_t number,
   TRY(check(asked));
   return file_.write([&](sqlite::connection& db, records& next) -> result<change> {
     auto made = TRY(their_config(next, number, by));
+    // The default callback receives the results of the owner's tasks in every office.
+    auto const is_redirected =
+        !asked.callback_url.empty() && asked.callback_url != made.details.callback_url;
+    if (is_redirected && !may_know_secrets(next, made.user, by)) {
+      return refuse(refusal_code::not_allowed, "callback_url");
+    }
     auto out = difference(config_subject(number), described(made.details), described(asked));
     made.details = std::move(asked);
-    keep(db, next, std::move(made));
+    keep(db, file_.seals(), next, std::move(made));
     return out;
   });
 }
@@ -135,7 +142,7 @@ result<config_desk::shown> config_desk::renew_secret(std::uint64_t number,
     auto const now = file_.time().now();
     made.signing = replaced(std::move(made.signing), out.text, file_.seals(),
                             signing_secret_of(number), now, end_of(before, now, *next.settings));
-    keep(db, next, std::move(made));
+    keep(db, file_.seals(), next, std::move(made));
     return out;
   });
 }
@@ -150,7 +157,7 @@ result<config_desk::shown> config_desk::renew_callback_secret(std::uint64_t numb
     auto const now = file_.time().now();
     made.callbacks = replaced(std::move(made.callbacks), out.text, file_.seals(),
                               callback_secret_of(number), now, end_of(before, now, *next.settings));
-    keep(db, next, std::move(made));
+    keep(db, file_.seals(), next, std::move(made));
     return out;
   });
 }

@@ -15,6 +15,9 @@
 
 namespace chepiao::offices {
 
+// Whoever knows a key can do what its owner may, also in offices of others.
+bool may_know_secrets(records const&, account_id user, editor const&);
+
 // API keys of users. Their own are theirs to change; so are those of whom somebody administers. Any
 // thread; what a call answers is durable. Refusals beside those named: invalid_field (of what is
 // given), not_found (no such configuration, or none of theirs to see), storage_full, overloaded.

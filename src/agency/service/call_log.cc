@@ -1,16 +1,20 @@
 #include "agency/service/call_log.h"
 
 #include <algorithm>
-#include <functional>
 #include <iterator>
 #include <set>
 #include <span>
 #include <utility>
 
+#include <fmt/format.h>
+
 #include "agency/signing/fault.h"
-#include "platform/db/values.h"
+#include "agency/tasks/publication.h"
+#include "agency/tasks/where.h"
 #include "platform/base/bytes.h"
 #include "platform/db/transaction.h"
+#include "platform/db/values.h"
+#include "platform/text/hex.h"
 
 namespace chepiao::api::cloud {
 namespace {
@@ -20,6 +24,8 @@ constexpr auto kInAll = std::size_t{200'000};
 constexpr auto kFreshMax = std::size_t{20'000};  // when there is no room on the disk
 constexpr auto kKept = std::chrono::days{180};
 constexpr auto kDropOldEvery = std::size_t{1'000};  // calls
+constexpr auto kEveryCall =
+    "SELECT number, config, user, at, code, true_code, fault, took, sealed FROM calls";
 
 cell place_of(std::uint64_t number) {
   return {.column = "calls", .row = number};
@@ -51,24 +57,27 @@ std::string_view fault_named(std::string_view name) {
   return at == table.end() ? std::string_view{} : at->name;
 }
 
-std::vector<std::uint64_t> numbers_of(sqlite::connection& db,
-                                      std::vector<std::uint64_t> const& configs,
-                                      std::uint64_t before,
-                                      std::size_t most) {
-  auto out = std::vector<std::uint64_t>{};
-  auto query = db.prepare(
-      "SELECT number FROM calls WHERE config = ? AND (? = 0 OR number < ?) "
-      "ORDER BY number DESC LIMIT ?");
-  for (auto const config : configs) {
-    fill(query, config, before, before, most);
-    while (query.step()) {
-      out.push_back(value_at<std::uint64_t>(query, 0));
-    }
-    query.reset();
-  }
-  std::ranges::sort(out, std::greater{});
-  out.resize(std::min(out.size(), most));
-  return out;
+std::string_view operation_name(std::string_view operation) {
+  return operation.substr(operation.rfind('/') + 1);
+}
+
+// A request id is the caller's own text, so it is stored encrypted and found by its digest.
+std::string request_tag(std::string_view request_id) {
+  return to_hex(bureau::request_digest(account_id{}, request_id));
+}
+
+bureau::where conditions_of(call_filter const& wanted, std::uint64_t before) {
+  auto only = bureau::where{};
+  only.any_of("config", wanted.keys);
+  only.any_of("user", wanted.users);
+  if (!wanted.operation.empty()) only.add("operation = ?", wanted.operation);
+  if (!wanted.request_id.empty()) only.add("request = ?", request_tag(wanted.request_id));
+  if (wanted.is_refused) only.add("(code <> 0) = ?", *wanted.is_refused);
+  // The plus keeps the planner off the index of times, whose rows it would have to sort.
+  if (wanted.from) only.add("+at >= ?", *wanted.from);
+  if (wanted.until) only.add("+at < ?", *wanted.until);
+  if (before > 0) only.add("number < ?", before);
+  return only;
 }
 
 logged_call call_in(sqlite::statement const& row, cipher const& seal) {
@@ -76,18 +85,36 @@ logged_call call_in(sqlite::statement const& row, cipher const& seal) {
   auto took = std::int64_t{0};
   auto fault = std::string{};
   auto sealed = std::vector<std::byte>{};
-  read_row(row, out.number, out.config, out.user, out.at, out.code, out.true_code, fault,
-                   took, sealed);
+  read_row(row, out.number, out.config, out.user, out.at, out.code, out.true_code, fault, took,
+           sealed);
   out.fault = fault_named(fault);
   out.took = milliseconds{took};
   read_words(seal.open(sealed, place_of(out.number)), out);
   return out;
 }
 
+// Calls that an older release logged lack the columns that are searched.
+void index_older_calls(sqlite::connection& db, cipher const& seal) {
+  auto all = transaction{db};
+  auto next = db.prepare(fmt::format("{} WHERE request = '' LIMIT 1", kEveryCall));
+  auto update = db.prepare("UPDATE calls SET operation = ?, request = ? WHERE number = ?");
+  while (next.step()) {
+    auto call = logged_call{.number = value_at<std::uint64_t>(next, 0)};
+    try {
+      call = call_in(next, seal);
+    } catch (corrupt_bytes const&) {  // NOLINT(bugprone-empty-catch): it must not stop the start
+    }
+    next.reset();
+    fill(update, operation_name(call.operation), request_tag(call.request_id), call.number).run();
+  }
+  all.commit();
+}
+
 }  // namespace
 
 call_log::call_log(trace_file& file) : file_{file} {
-  last_ = file_.with([](auto& db) {
+  last_ = file_.with([this](auto& db) {
+    index_older_calls(db, file_.seal());
     auto query = db.prepare("SELECT coalesce(max(number), 0) FROM calls");
     query.step();
     return value_at<std::uint64_t>(query, 0);
@@ -129,7 +156,7 @@ void call_log::write_down(sqlite::connection& db) {
 
 void call_log::write(sqlite::connection& db, std::deque<logged_call> const& fresh) {
   auto all = transaction{db};
-  auto insertion = db.prepare("INSERT INTO calls VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)");
+  auto insertion = db.prepare("INSERT INTO calls VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)");
   auto keys = std::set<std::uint64_t>{};
   for (auto const& each : fresh) {
     insert(insertion, each);
@@ -149,33 +176,31 @@ void call_log::write(sqlite::connection& db, std::deque<logged_call> const& fres
 
 void call_log::insert(sqlite::statement& insertion, logged_call const& one) {
   auto const sealed = file_.seal().seal(words_of(one), place_of(one.number));
-  fill(insertion, one.number, one.config, one.user, one.at, one.code, one.true_code,
-               one.fault, one.took.count(), sealed)
+  fill(insertion, one.number, one.config, one.user, one.at, one.code, one.true_code, one.fault,
+       one.took.count(), sealed, operation_name(one.operation), request_tag(one.request_id))
       .run();
 }
 
 void call_log::drop_old(sqlite::connection& db, instant now) {
   run_once(db, "DELETE FROM calls WHERE at < ?", now - kKept);
   run_once(db,
-                   "DELETE FROM calls WHERE number <= "
-                   "(SELECT number FROM calls ORDER BY number DESC LIMIT 1 OFFSET ?)",
-                   kInAll);
+           "DELETE FROM calls WHERE number <= "
+           "(SELECT number FROM calls ORDER BY number DESC LIMIT 1 OFFSET ?)",
+           kInAll);
 }
 
-std::vector<logged_call> call_log::of(std::vector<std::uint64_t> const& configs,
-                                      std::uint64_t before,
-                                      std::size_t most) {
+std::vector<logged_call> call_log::find(call_filter const& wanted,
+                                        std::uint64_t before,
+                                        std::size_t most) {
+  auto const only = conditions_of(wanted, before);
   return file_.with([&](auto& db) {
     write_down(db);
+    auto query =
+        db.prepare(fmt::format("{}{} ORDER BY number DESC LIMIT ?", kEveryCall, only.text()));
+    bind_value(query, only.bind(query), most);
     auto out = std::vector<logged_call>{};
-    auto query = db.prepare(
-        "SELECT number, config, user, at, code, true_code, fault, took, sealed FROM calls "
-        "WHERE number = ?");
-    for (auto const number : numbers_of(db, configs, before, most)) {
-      if (fill(query, number).step()) {
-        out.push_back(call_in(query, file_.seal()));
-      }
-      query.reset();
+    while (query.step()) {
+      out.push_back(call_in(query, file_.seal()));
     }
     return out;
   });

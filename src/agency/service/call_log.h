@@ -5,6 +5,7 @@
 #include <deque>
 #include <map>
 #include <mutex>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -33,6 +34,17 @@ struct logged_call {
   milliseconds took{0};
 };
 
+// Conditions on calls. One that is empty matches all.
+struct call_filter {
+  std::vector<std::uint64_t> keys{};
+  std::vector<account_id> users{};
+  std::string operation{};  // the end of the path: "book_pnr"
+  std::string request_id{};
+  std::optional<bool> is_refused{};
+  std::optional<instant> from{};
+  std::optional<instant> until{};
+};
+
 // The newest calls, for half a year: 5,000 of each key, 200,000 in all. They wait in memory until
 // write_down(), so a crash may take the last ones. Any thread.
 class call_log {
@@ -43,9 +55,7 @@ class call_log {
 
   // Newest first, those with a lower number than `before` (0: all). Throws sqlite::error,
   // corrupt_bytes.
-  std::vector<logged_call> of(std::vector<std::uint64_t> const& configs,
-                              std::uint64_t before,
-                              std::size_t most);
+  std::vector<logged_call> find(call_filter const&, std::uint64_t before, std::size_t most);
   // How many calls were not believed, by why, since the start.
   std::map<std::string_view, std::uint64_t> faults() const;
   void forget(account_id);  // throws sqlite::error

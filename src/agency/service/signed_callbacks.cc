@@ -57,16 +57,40 @@ callback_credential callback_credential::of(std::uint64_t number) {
 }
 
 result<outbound::call> signed_callbacks::sign(bureau::callback_note const& note, instant now) {
-  auto const asked = callback_credential::of(note.credential);
+  return sign_body({.id = note.id, .url = note.url, .body = callback_text(note)},
+                   callback_credential::of(note.credential), now);
+}
+
+result<outbound::call> signed_callbacks::sign_test(std::uint64_t key,
+                                                   std::string_view url,
+                                                   std::string_view id,
+                                                   instant now) const {
+  // No task has the number 0, so a receiver that ignores `test` cannot mistake it for a real one.
+  auto const body = boost::json::object{{"test", true},
+                                        {"requestId", id},
+                                        {"taskId", cloud::text_of(agency::task_id{})},
+                                        {"type", "test"},
+                                        {"status", status_of(agency::task_state::done)},
+                                        {"statusCode", code_of(agency::task_state::done)},
+                                        {"code", 0},
+                                        {"msg", "测试回调"},
+                                        {"result", nullptr},
+                                        {"finishedAt", to_rfc3339_utc(now)}};
+  return sign_body({.id = id, .url = url, .body = boost::json::serialize(body)}, {.config = key},
+                   now);
+}
+
+result<outbound::call> signed_callbacks::sign_body(signing::callback const& what,
+                                                   callback_credential const& asked,
+                                                   instant now) const {
   auto const secrets = back_.configs.callbacks_of(asked.config);
   auto const records = back_.now();
   auto const* const config = records->configs->find(asked.config);
   if (!secrets || config == nullptr) {
     return refuse(refusal_code::not_found);
   }
-  auto const body = callback_text(note);
   auto made =
-      TRY(signing::sign_callback({.id = note.id, .url = note.url, .body = body},
+      TRY(signing::sign_callback(what,
                                  {.by = std::max(asked.by.value_or(secrets->by), secrets->by),
                                   .style = secrets->style,
                                   .key = config->key_prefix,
@@ -75,7 +99,7 @@ result<outbound::call> signed_callbacks::sign(bureau::callback_note const& note,
                                  now));
   constexpr auto kPatience = seconds{15};
   return outbound::call{.method = "POST",
-                        .url = note.url,
+                        .url = std::string{what.url},
                         .headers = std::move(made.headers),
                         .body = std::move(made.body),
                         .timeout = kPatience};

@@ -2,8 +2,10 @@
 
 #include <cstdint>
 #include <optional>
+#include <string_view>
 
 #include "agency/directory/back_office.h"
+#include "agency/signing/callback.h"
 #include "agency/signing/signature.h"
 #include "agency/tasks/callback_desk.h"
 
@@ -24,8 +26,17 @@ class signed_callbacks final : public bureau::callback_signer {
   explicit signed_callbacks(offices::back_office const& back) : back_{back} {}
   // Refusals: not_found (the API key is gone), those of signing::sign_callback.
   result<outbound::call> sign(bureau::callback_note const&, instant now) override;
+  // A callback that is marked as a test and signed like the key's real ones. Same refusals.
+  result<outbound::call> sign_test(std::uint64_t key,
+                                   std::string_view url,
+                                   std::string_view id,
+                                   instant now) const;
 
  private:
+  result<outbound::call> sign_body(signing::callback const&,
+                                   callback_credential const&,
+                                   instant now) const;
+
   offices::back_office const& back_;
 };
 

@@ -13,12 +13,35 @@ namespace chepiao::bureau {
 namespace {
 
 constexpr auto kEveryCallback =
-    "SELECT task, user, url, state, attempts, created_at, iif(state = 0, next_at, NULL) FROM "
-    "callbacks";
+    "SELECT task, user, url, state, attempts, created_at, iif(state = 0, next_at, NULL), "
+    "(SELECT status FROM callback_attempts a WHERE a.task = callbacks.task AND number = attempts) "
+    "FROM callbacks";
+
+// Each filter has an index that ends in the task. For several users SQLite seeks each one's rows
+// and leaves them at the first that is too old for the page, so no filter scans the table.
+std::string_view index_clause(callback_filter const& wanted) {
+  if (wanted.users.empty()) {
+    return wanted.state ? " INDEXED BY callbacks_in_state" : "";
+  }
+  return wanted.state ? " INDEXED BY callbacks_of_in_state" : " INDEXED BY callbacks_of";
+}
+
+void add_users(where& only, std::vector<account_id> const& users) {
+  if (users.empty()) {
+    return;
+  }
+  auto list = std::string{};
+  for (auto const each : users) {
+    list += list.empty() ? '[' : ',';
+    list += std::to_string(static_cast<std::int64_t>(each));
+  }
+  only.add("user IN (SELECT value FROM json_each(?))", list + ']');
+}
 
 callback_row callback_in(sqlite::statement const& row) {
   auto out = callback_row{};
-  read_row(row, out.task, out.user, out.url, out.state, out.attempts, out.created_at, out.next_at);
+  read_row(row, out.task, out.user, out.url, out.state, out.attempts, out.created_at, out.next_at,
+           out.last_status);
   return out;
 }
 
@@ -41,10 +64,11 @@ callback_desk::callback_desk(writer& w, callback_sender& sender, reading_room& r
 
 page<callback_row> callback_desk::list(callback_filter const& wanted, page_place at) const {
   auto only = where{};
-  only.any_of("user", wanted.users);
+  add_users(only, wanted.users);
   only.equal("state", wanted.state);
+  auto const select = fmt::format("{}{}", kEveryCallback, index_clause(wanted));
   return room_.with([&](auto& db) {
-    return page_of<callback_row>(db, kEveryCallback, only, "task", at, callback_in,
+    return page_of<callback_row>(db, select, only, "task", at, callback_in,
                                  [](auto const& row) { return row.task; });
   });
 }
@@ -66,17 +90,20 @@ std::vector<callback_attempt_row> callback_desk::attempts(agency::task_id task) 
   });
 }
 
-std::vector<endpoint_row> callback_desk::endpoints(account_id user) const {
-  auto const read = [](sqlite::statement const& row) {
-    auto out = endpoint_row{};
-    read_row(row, out.user, out.url, out.failing_since, out.disabled_at);
-    return out;
-  };
+std::vector<endpoint_row> callback_desk::endpoints(std::vector<account_id> const& users) const {
+  auto only = where{};
+  add_users(only, users);
   return room_.with([&](auto& db) {
-    return rows_of<endpoint_row>(
-        db,
-        "SELECT user, url, failing_since, disabled_at FROM endpoints WHERE user = ? ORDER BY url",
-        kListRowsMax, read, user);
+    auto query = db.prepare(fmt::format(
+        "SELECT user, url, failing_since, disabled_at FROM endpoints{} ORDER BY user, url",
+        only.text()));
+    only.bind(query);
+    auto out = std::vector<endpoint_row>{};
+    while (out.size() < kListRowsMax && query.step()) {
+      auto& row = out.emplace_back();
+      read_row(query, row.user, row.url, row.failing_since, row.disabled_at);
+    }
+    return out;
   });
 }
 
@@ -104,7 +131,7 @@ void callback_desk::replay(account_id user, instant from, instant until, told<st
     writer_.when_durable([this, user](auto) { sender_.find(user); });
     return [this, user, from, until, now = writer_.now()] {
       run_once(writer_.db(),
-               "UPDATE callbacks SET state = 0, round = 0, next_at = ? "
+               "UPDATE callbacks INDEXED BY callbacks_missed SET state = 0, round = 0, next_at = ? "
                "WHERE user = ? AND state <> 1 AND created_at >= ? AND created_at < ?",
                now, user, from, until);
       return static_cast<std::uint64_t>(writer_.db().changes());

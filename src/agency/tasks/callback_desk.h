@@ -54,6 +54,7 @@ struct callback_row {
   std::uint32_t attempts = 0;  // all of them
   instant created_at{};
   std::optional<instant> next_at{};
+  std::optional<int> last_status{};  // of the newest attempt; 0: no answer
 };
 
 struct callback_attempt_row {
@@ -88,7 +89,8 @@ class callback_desk {
   page<callback_row> list(callback_filter const&, page_place) const;
   std::optional<callback_row> find(agency::task_id) const;
   std::vector<callback_attempt_row> attempts(agency::task_id) const;  // oldest first, at most 1000
-  std::vector<endpoint_row> endpoints(account_id) const;              // at most 1000
+  // Of these users, or of everybody if there are none. At most 1000.
+  std::vector<endpoint_row> endpoints(std::vector<account_id> const&) const;
 
   // Sends it again, whatever became of it. Refusals: unknown_message, not_allowed (its endpoint is
   // disabled).

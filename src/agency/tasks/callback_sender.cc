@@ -91,7 +91,8 @@ void callback_sender::find(account_id user) {
     return;
   }
   auto query = writer_.db().prepare(
-      "SELECT task, next_at FROM callbacks WHERE state = 0 AND user = ? ORDER BY next_at LIMIT ?");
+      "SELECT task, next_at FROM callbacks INDEXED BY callbacks_due "
+      "WHERE state = 0 AND user = ? ORDER BY next_at LIMIT ?");
   fill(query, user, busy.size() + 1);
   while (query.step()) {
     if (!busy.contains(value_at<agency::task_id>(query, 0))) {
@@ -105,7 +106,8 @@ void callback_sender::find(account_id user) {
 }
 
 void callback_sender::find_all() {
-  auto query = writer_.db().prepare("SELECT DISTINCT user FROM callbacks WHERE state = 0");
+  auto query = writer_.db().prepare(
+      "SELECT DISTINCT user FROM callbacks INDEXED BY callbacks_due WHERE state = 0");
   while (query.step()) {
     note(value_at<account_id>(query, 0), instant{});
   }
@@ -139,6 +141,7 @@ void callback_sender::send_of(account_id user, instant now) {
     auto const& busy = under_way_[user];
     auto query = writer_.db().prepare(
         "SELECT task, user, url, credential, round, attempts FROM callbacks "
+        "INDEXED BY callbacks_due "
         "WHERE state = 0 AND user = ? AND next_at <= ? ORDER BY next_at LIMIT ?");
     fill(query, user, now, kOfOneUserMax + busy.size());
     while (query.step() && busy.size() + letters.size() < kOfOneUserMax) {
@@ -269,8 +272,8 @@ bool callback_sender::is_disabled(letter const& what) {
 // Nothing of the user's was being tried before it: an older failure says nothing of the time since.
 bool callback_sender::is_first_of_all(letter const& what) {
   auto query = writer_.db().prepare(
-      "SELECT 1 FROM callbacks WHERE state = 0 AND user = ? AND task <> ? ORDER BY next_at LIMIT "
-      "1");
+      "SELECT 1 FROM callbacks INDEXED BY callbacks_due "
+      "WHERE state = 0 AND user = ? AND task <> ? ORDER BY next_at LIMIT 1");
   return what.round == 0 && !fill(query, what.user, what.task).step();
 }
 

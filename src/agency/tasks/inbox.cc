@@ -1,11 +1,19 @@
 #include "agency/tasks/inbox.h"
 
+#include "agency/tasks/notice_preferences.h"
+#include "platform/db/transaction.h"
 #include "platform/db/values.h"
 
 namespace chepiao::bureau {
 
 inbox::inbox(sqlite::connection& db)
-    : replace_{db.prepare(
+    : preference_{db.prepare(
+          "SELECT on_page, by_email FROM notice_preferences WHERE user = ? AND kind = ?")},
+      queue_email_{db.prepare(
+          "INSERT INTO notice_emails (user, kind, task, terminal, subject, at, pending) "
+          "VALUES (?1, ?2, ?3, ?4, ?5, ?6, 1) ON CONFLICT DO UPDATE SET task = ?3, terminal = ?4, "
+          "subject = ?5, at = ?6, pending = pending + 1")},
+      replace_{db.prepare(
           "DELETE FROM notices WHERE user = ? AND is_read = 0 AND kind = ? AND task = ? "
           "AND terminal = ? AND (subject = ? OR kind = 3)")},  // the amount left may differ
       add_{db.prepare("INSERT INTO notices (user, kind, task, terminal, subject, at) VALUES (?, ?, "
@@ -17,6 +25,19 @@ inbox::inbox(sqlite::connection& db)
 }
 
 void inbox::add(account_id user, notice const& what) {
+  auto wanted = notice_channels{};
+  {
+    auto const cleared = reset_after{preference_};
+    if (fill(preference_, user, what.kind).step()) {
+      read_row(preference_, wanted.on_page, wanted.by_email);
+    }
+  }
+  if (wanted.by_email) {
+    fill(queue_email_, user, what.kind, what.task, what.terminal, what.subject, what.at).run();
+  }
+  if (!wanted.on_page) {
+    return;
+  }
   fill(replace_, user, what.kind, what.task, what.terminal, what.subject).run();
   fill(add_, user, what.kind, what.task, what.terminal, what.subject, what.at).run();
   fill(trim_, user, kNoticesKept).run();

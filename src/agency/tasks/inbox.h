@@ -8,13 +8,15 @@ namespace chepiao::bureau {
 constexpr auto kNoticesKept = 500;  // of each user
 
 // Puts notices into users' inboxes, on the writer's connection. One that says the same as an unread
-// one takes its place.
+// one takes its place. Honours the user's preferences, and queues the email if they want one.
 class inbox {
  public:
   explicit inbox(sqlite::connection&);
   void add(account_id, notice const&);
 
  private:
+  sqlite::statement preference_;
+  sqlite::statement queue_email_;
   sqlite::statement replace_;
   sqlite::statement add_;
   sqlite::statement trim_;

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "agency/tasks/inbox.h"
+#include "agency/tasks/inbox_feed.h"
 #include "agency/tasks/reading_room.h"
 #include "agency/tasks/where.h"
 #include "agency/tasks/writer.h"
@@ -33,7 +34,8 @@ bool may_watch(sqlite::connection& db, agency::terminal_id terminal, account_id 
 
 }  // namespace
 
-notice_desk::notice_desk(writer& w, reading_room& room) : writer_{w}, room_{room} {}
+notice_desk::notice_desk(writer& w, reading_room& room, inbox_feed& feed)
+    : writer_{w}, room_{room}, feed_{feed} {}
 
 page<notice> notice_desk::list(account_id user, bool only_unread, page_place at) const {
   auto const read = [](sqlite::statement const& row) {
@@ -57,12 +59,25 @@ std::uint64_t notice_desk::unread(account_id user) const {
 }
 
 void notice_desk::mark_read(account_id user, std::uint64_t up_to, told<std::uint64_t> tell) {
+  mark_range_read(user, 0, up_to, std::move(tell));
+}
+
+void notice_desk::mark_one_read(account_id user, std::uint64_t id, told<std::uint64_t> tell) {
+  mark_range_read(user, id, id, std::move(tell));
+}
+
+void notice_desk::mark_range_read(account_id user,
+                                  std::uint64_t first,
+                                  std::uint64_t last,
+                                  told<std::uint64_t> tell) {
   using marking = writer::writing<std::uint64_t>;
-  writer_.ask_to_write(std::move(tell), [this, user, up_to]() -> result<marking> {
-    return [this, user, up_to] {
-      run_once(writer_.db(),
-               "UPDATE notices SET is_read = 1 WHERE user = ? AND id <= ? AND is_read = 0", user,
-               up_to);
+  writer_.ask_to_write(std::move(tell), [this, user, first, last]() -> result<marking> {
+    return [this, user, first, last] {
+      run_once(
+          writer_.db(),
+          "UPDATE notices SET is_read = 1 WHERE user = ? AND id BETWEEN ? AND ? AND is_read = 0",
+          user, first, last);
+      feed_.note_change(user);
       return count_unread(writer_.db(), user);
     };
   });

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -12,6 +13,7 @@
 
 namespace chepiao::bureau {
 
+class inbox_feed;
 class reading_room;
 class writer;
 
@@ -25,7 +27,9 @@ enum class notice_kind : std::uint8_t {
   schedule_refused,
   task_manual,    // only a person can tell: also for who can decide
   office_ending,  // the user may not work for it much longer
+  announcement,   // the subject is its id
 };
+constexpr auto kNoticeKinds = static_cast<std::size_t>(notice_kind::announcement) + 1;
 
 struct notice {
   std::uint64_t id = 0;
@@ -47,12 +51,13 @@ struct reminder {
 // Users' inboxes: each keeps its newest 500. Any thread; what returns a value reads the disk.
 class notice_desk {
  public:
-  notice_desk(writer&, reading_room&);
+  notice_desk(writer&, reading_room&, inbox_feed&);
 
   page<notice> list(account_id, bool only_unread, page_place) const;
   std::uint64_t unread(account_id) const;
   // All up to this one; told is how many are left unread.
   void mark_read(account_id, std::uint64_t up_to, told<std::uint64_t>);
+  void mark_one_read(account_id, std::uint64_t id, told<std::uint64_t>);
   // Those that are not in the inboxes yet, read or not.
   void remind(std::vector<reminder>, told<void>);
   // Who hears when a terminal goes offline; at most 20 of one terminal (too_many_waiting).
@@ -60,8 +65,11 @@ class notice_desk {
   void unwatch(agency::terminal_id, account_id, told<void>);
 
  private:
+  void mark_range_read(account_id, std::uint64_t first, std::uint64_t last, told<std::uint64_t>);
+
   writer& writer_;
   reading_room& room_;
+  inbox_feed& feed_;
 };
 
 }  // namespace chepiao::bureau

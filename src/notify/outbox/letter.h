@@ -38,8 +38,9 @@ enum class letter_kind : std::uint8_t {
   platform_changed,   // arrival_platform
   connection_missed,  // offer; late_train with its departs, arrives and delay
   report,             // report, period, schedule; has an attachment
+  agency_notice,      // title, details, link; may have more: how many similar ones it stands for
 };
-constexpr auto kLastLetterKind = letter_kind::report;
+constexpr auto kLastLetterKind = letter_kind::agency_notice;
 
 // Whether it tells of a change to a train on which the tickets stay.
 constexpr bool is_train_change(letter_kind kind) {

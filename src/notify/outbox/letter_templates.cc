@@ -185,6 +185,16 @@ letter_template in_chinese(letter_kind kind) {
 附件是 {period} 的{report}。
 
 本邮件由定时发送任务“{schedule}”发出。如需退订，请联系设置该任务的同事。)"};
+    case letter_kind::agency_notice:
+      return {"{title}", R"(您好！
+
+{details}
+
+?自上一封邮件以来，另有 {more} 条同类通知。
+
+[在代理控制台中查看]({link})
+
+如需退订，请在代理控制台的“通知”页面修改接收设置。)"};
   }
   std::unreachable();
 }
@@ -369,6 +379,16 @@ We are sorry: at the times now expected, you will miss this train of order {orde
 The attached file is the report "{report}" for {period}.
 
 It was sent by the schedule "{schedule}". To stop these emails, ask the colleague who set it up.)"};
+    case letter_kind::agency_notice:
+      return {"{title}", R"(Hello,
+
+{details}
+
+?Other notifications of this kind since the last email: {more}.
+
+[Open the agency console]({link})
+
+To stop these emails, change your preferences on the console's Notifications page.)"};
   }
   std::unreachable();
 }

@@ -69,6 +69,8 @@ std::string_view word_for(letter_kind kind) {
       return "connection_missed";
     case letter_kind::report:
       return "report";
+    case letter_kind::agency_notice:
+      return "agency_notice";
   }
   std::unreachable();
 }

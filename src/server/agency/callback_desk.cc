@@ -26,7 +26,9 @@ constexpr auto kCallbackStates =
 
 json::object told_of(asking const& a, bureau::callback_row const& row) {
   return {{"task_id", text_of(row.task)},
+          {"user", username_of(*a.all.back.now(), row.user)},
           {"url", row.url},
+          {"last_status", row.last_status ? json::value(*row.last_status) : json::value{}},
           {"state", kCallbackStates.at(std::to_underlying(row.state))},
           {"attempts", row.attempts},
           {"created_at", time_text(a.all, row.created_at)},
@@ -102,8 +104,10 @@ result<told> replay_callbacks(asking const& a) {
 
 result<told> list_endpoints(asking const& a) {
   auto out = json::array{};
-  for (auto const& each : a.all.tasks.callbacks().endpoints(a.who)) {
-    out.push_back(json::object{{"url", each.url},
+  auto const records = a.all.back.now();
+  for (auto const& each : a.all.tasks.callbacks().endpoints(TRY(circle_of(a)).users)) {
+    out.push_back(json::object{{"user", username_of(*records, each.user)},
+                               {"url", each.url},
                                {"failing_since", time_text(a.all, each.failing_since)},
                                {"disabled_at", time_text(a.all, each.disabled_at)}});
   }
@@ -112,14 +116,15 @@ result<told> list_endpoints(asking const& a) {
 }
 
 result<told> enable_endpoint(asking const& a) {
+  auto const user = a.request.captures.empty() ? a.who : TRY(member_named(a, a.capture()));
   auto memory = json_memory{};
   auto const body = TRY(parse_body(a.request, memory));
   auto const fields = json_fields{body, ""};
   TRY(fields.only({"url"}));
   auto const url = std::string{TRY(fields.text("url", bureau::kCallbackUrlMax))};
   TRY(told_by<void>(
-      [&](auto tell) { a.all.tasks.callbacks().enable(a.who, url, std::move(tell)); }));
-  return told{};
+      [&](auto tell) { a.all.tasks.callbacks().enable(user, url, std::move(tell)); }));
+  return told{.changed = "callback endpoint: enabled"};
 }
 
 }  // namespace chepiao::api::cloud

@@ -4,16 +4,17 @@
 
 #include <boost/json.hpp>
 
+#include "agency/service/callback_address.h"
 #include "agency/service/cloud.h"
-#include "agency/service/numbers.h"
 #include "agency/signing/debugger.h"
 #include "platform/text/ascii.h"
 #include "server/agency/endpoints.h"
+#include "server/agency/key_access.h"
 #include "server/agency/read_types.h"
 #include "server/agency/task_text.h"
 #include "server/common/json_body.h"
 
-// API keys of users' programs, what they asked, and why they were refused.
+// API keys of users' programs, and why their requests were refused.
 
 namespace chepiao::api::cloud {
 namespace {
@@ -29,13 +30,7 @@ result<account_id> owner_of(asking const& a) {
 }
 
 result<std::uint64_t> key_in(asking const& a) {
-  auto const number = number_in(a.capture());
-  auto const now = a.all.back.now();
-  auto const* const known = number ? now->configs->find(*number) : nullptr;
-  if (known == nullptr) return refuse(refusal_code::not_found);
-  auto const where = now->where_is(known->user).value_or(scope{});
-  return known->user == a.who || a.over.covers(where) ? result<std::uint64_t>{*number}
-                                                      : refuse(refusal_code::not_found);
+  return TRY(visible_key(a, a.capture())).number;
 }
 
 json::array warnings_about(asking const& a, offices::api_config_details const& key) {
@@ -55,6 +50,9 @@ json::array warnings_about(asking const& a, offices::api_config_details const& k
 
 json::object json_of(asking const& a, offices::api_config const& c) {
   auto const& d = c.details;
+  auto const records = a.all.back.now();
+  auto const rate = records->settings->value(offices::setting::requests_per_minute,
+                                             records->where_is(c.user).value_or(scope{}));
   return {{"key_id", std::to_string(c.number)},
           {"name", d.name},
           {"prefix", c.key_prefix},
@@ -64,6 +62,8 @@ json::object json_of(asking const& a, offices::api_config const& c) {
           {"addresses", json::value_from(d.addresses.texts())},
           {"always_200", d.is_always_200},
           {"enabled", d.is_enabled},
+          {"callback_url", d.callback_url.empty() ? json::value{} : json::value(d.callback_url)},
+          {"requests_per_minute", rate},
           {"warnings", warnings_about(a, d)},
           {"created_at", time_text(a.all, c.created_at)},
           {"used_at", time_text(a.all, a.all.back.watch.last_use_of(c.number))}};
@@ -76,13 +76,12 @@ json::object json_of(asking const& a, std::uint64_t number) {
 }
 
 // What is not said stays as it is.
-result<offices::api_config_details> read_key(http::request const& request,
-                                             offices::api_config_details d) {
+result<offices::api_config_details> read_key(asking const& a, offices::api_config_details d) {
   auto memory = json_memory{};
-  auto const body = TRY(parse_body(request, memory));
+  auto const body = TRY(parse_body(a.request, memory));
   auto const fields = json_fields{body, ""};
-  TRY(fields.only(
-      {"name", "tier", "style", "may_omit_time", "addresses", "always_200", "enabled"}));
+  TRY(fields.only({"name", "tier", "style", "may_omit_time", "addresses", "always_200", "enabled",
+                   "callback_url"}));
   d.name = fields.has("name") ? std::string{TRY(fields.text("name", kKeyWordMax))} : d.name;
   if (fields.has("tier")) {
     auto const tier = offices::tier_named(TRY(fields.text("tier", kKeyWordMax)));
@@ -99,21 +98,14 @@ result<offices::api_config_details> read_key(http::request const& request,
   d.addresses = fields.has("addresses") ? TRY(read_addresses(fields, "addresses")) : d.addresses;
   d.is_always_200 = fields.has("always_200") ? TRY(fields.flag("always_200")) : d.is_always_200;
   d.is_enabled = fields.has("enabled") ? TRY(fields.flag("enabled")) : d.is_enabled;
+  if (fields.has("callback_url")) {
+    auto url = TRY(read_url(body, "callback_url", "callback_url"));
+    if (url != d.callback_url) {  // the rules may have changed since it was saved
+      TRY(agency::check_callback_address(a.all.with.callback_rules, url, "callback_url"));
+    }
+    d.callback_url = std::move(url);
+  }
   return d;
-}
-
-json::object json_of(asking const& a, logged_call const& c) {
-  return {{"at", time_text(a.all, c.at)},
-          {"key_id", std::to_string(c.config)},
-          {"operation", c.operation},
-          {"request_id", c.request_id},
-          {"peer", c.peer},
-          {"parameters", c.parameters},
-          {"code", c.code},
-          {"true_code", c.true_code},
-          {"fault", c.fault.empty() ? json::value{} : json::value(c.fault)},
-          {"task_id", c.task.empty() ? json::value{} : json::value(c.task)},
-          {"milliseconds", c.took.count()}};
 }
 
 // A request as it was sent, which its owner pastes to learn why it is refused.
@@ -182,7 +174,7 @@ result<told> list_keys(asking const& a) {
 
 result<told> add_key(asking const& a) {
   auto const owner = TRY(owner_of(a));
-  auto asked = TRY(read_key(a.request, {}));
+  auto asked = TRY(read_key(a, {}));
   auto const made = TRY(a.all.back.configs.add(owner, std::move(asked), a.by()));
   auto out = json_of(a, made.number);
   out["api_key"] = made.api_key;
@@ -196,7 +188,7 @@ result<told> change_key(asking const& a) {
   auto const before = a.all.back.now();
   auto const* const known = before->configs->find(number);
   if (known == nullptr) return refuse(refusal_code::not_found);
-  auto next = TRY(read_key(a.request, known->details));
+  auto next = TRY(read_key(a, known->details));
   auto const made = TRY(a.all.back.configs.update(number, std::move(next), a.by()));
   return told{.body = json_of(a, number), .changed = made.text()};
 }
@@ -225,29 +217,6 @@ result<told> renew_secret(asking const& a) {
   return told{.body = json::object{{which, made.text}}, .changed = made.what.text()};
 }
 
-result<told> list_calls(asking const& a) {
-  auto const whose = TRY(circle_of(a));
-  auto const place = TRY(place_in(a.request));
-  auto const now = a.all.back.now();
-  auto numbers = std::vector<std::uint64_t>{};
-  for (auto const& [number, config] : now->configs->configs) {
-    auto const is_theirs = std::ranges::find(whose.users, config.user) != whose.users.end();
-    if (whose.users.empty() || is_theirs) {
-      numbers.push_back(number);
-    }
-  }
-  if (a.over.is_everywhere() && whose.users.empty()) {
-    numbers.push_back(0);  // calls with a key that nobody has
-  }
-  auto const found = a.all.calls.of(numbers, place.before, place.limit);
-  auto rows = json::array{};
-  for (auto const& each : found) {
-    rows.push_back(json_of(a, each));
-  }
-  return told{.body = paged("calls", std::move(rows),
-                            found.size() == place.limit ? found.back().number : 0)};
-}
-
 // Only of one's own key: the text that is signed names people.
 result<told> check_signature(asking const& a) {
   auto const sent = TRY(read_pasted(a.request));
@@ -262,17 +231,22 @@ result<told> check_signature(asking const& a) {
     owner->addresses = {};  // it is not the program that asks here; the log of calls tells
   }
   auto const window = a.all.back.now()->settings->value(offices::setting::signing_window);
-  auto const found =
-      signing::explain(claim, owner, sent.text, seconds{window}, a.all.with.time.now());
-  return told{.body = json::object{
-                  {"fault", fault_text(found.why)},
-                  {"text", found.text},
-                  {"differs_at", found.differs_at ? json::value(*found.differs_at) : json::value{}},
-                  {"likely", found.likely == nullptr
-                                 ? json::value{}
-                                 : json::value(json::object{{"name", found.likely->name},
-                                                            {"text_zh", found.likely->text_zh},
-                                                            {"text_en", found.likely->text_en}})}}};
+  auto const now = a.all.with.time.now();
+  auto const found = signing::explain(claim, owner, sent.text, seconds{window}, now);
+  // A request is often too old by the time it is pasted, which would hide a wrong signature.
+  auto const when_sent = signing::explain(claim, owner, sent.text, seconds{window},
+                                          signing::time_in(claim.time).value_or(now));
+  return told{
+      .body = json::object{
+          {"fault", fault_text(found.why)},
+          {"fault_when_sent", fault_text(when_sent.why)},
+          {"text", found.text},
+          {"differs_at", found.differs_at ? json::value(*found.differs_at) : json::value{}},
+          {"likely", when_sent.likely == nullptr
+                         ? json::value{}
+                         : json::value(json::object{{"name", when_sent.likely->name},
+                                                    {"text_zh", when_sent.likely->text_zh},
+                                                    {"text_en", when_sent.likely->text_en}})}}};
 }
 
 }  // namespace chepiao::api::cloud

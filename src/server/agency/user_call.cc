@@ -23,7 +23,9 @@ std::string at_most(std::string_view text, std::size_t bytes) {
 // Without who travels and how to reach them.
 std::string masked(signing::parameters const& given) {
   constexpr auto kHarmless = std::to_array<std::string_view>(
-      {"from", "to", "date", "train", "class", "pnr", "office", "priority", "maxFare", "task_id"});
+      {"from",     "to",          "date",         "train",     "class",    "pnr",    "office",
+       "priority", "maxFare",     "task_id",      "kind",      "airline",  "flight", "cabin",
+       "segments", "terminal_id", "terminal_ids", "terminals", "for_each", "group"});
   auto out = std::string{};
   for (auto const& [name, value] : signing::business_parameters(given)) {
     auto const is_shown = std::ranges::find(kHarmless, name) != kHarmless.end();
@@ -113,6 +115,15 @@ std::optional<wire_no> user_call::check(http::request const& request, signing::c
   said_.given = *std::move(unpacked);
   note_.parameters = masked(said_.given);
   return std::nullopt;
+}
+
+std::string user_call::callback_url() const {
+  if (auto const given = signing::value_of(said_.given, "callbackUrl"); !given.empty()) {
+    return std::string{given};
+  }
+  auto const records = all_.back.now();
+  auto const* const key = records->configs->find(note_.config);
+  return key != nullptr ? key->details.callback_url : std::string{};
 }
 
 void user_call::answer(wire_answer what, std::string task) {

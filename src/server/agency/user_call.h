@@ -32,6 +32,8 @@ class user_call {
   std::uint64_t callback_credential() const {
     return cloud::callback_credential{.config = note_.config, .by = said_.by}.number();
   }
+  // The request's callbackUrl, or else the key's default. Empty: no callback.
+  std::string callback_url() const;
   std::string const& request_id() const { return said_.request_id; }
   signing::parameters const& given() const { return said_.given; }
 

@@ -91,11 +91,11 @@ TEST_F(traces, keep_the_newest_calls_of_each_key) {
   for (auto i = 0; i < 6'000; ++i) {
     log.add(call_of(2));
   }
-  EXPECT_EQ(log.of({1}, 0, 10'000).size(), 1U);
-  auto const own = log.of({2}, 0, 10'000);
+  EXPECT_EQ(log.find({.keys = {1}}, 0, 10'000).size(), 1U);
+  auto const own = log.find({.keys = {2}}, 0, 10'000);
   ASSERT_EQ(own.size(), 5'000U);
   EXPECT_EQ(own.front().number, 6'001U);
-  EXPECT_EQ(log.of({1, 2}, own.back().number, 10'000).size(), 1U);
+  EXPECT_EQ(log.find({.keys = {1, 2}}, own.back().number, 10'000).size(), 1U);
 }
 
 TEST_F(traces, forget_calls_after_half_a_year) {
@@ -109,7 +109,7 @@ TEST_F(traces, forget_calls_after_half_a_year) {
   for (auto i = 0; i < 1'000; ++i) {
     log.add(recent);
   }
-  EXPECT_TRUE(log.of({1}, 0, 10).empty());
+  EXPECT_TRUE(log.find({.keys = {1}}, 0, 10).empty());
 }
 
 TEST_F(traces, forget_who_is_gone) {
@@ -117,7 +117,7 @@ TEST_F(traces, forget_who_is_gone) {
   log.add(call_of(1, 7));
   log.add(call_of(1, 8));
   log.forget(account_id{7});
-  EXPECT_EQ(log.of({1}, 0, 10).size(), 1U);
+  EXPECT_EQ(log.find({.keys = {1}}, 0, 10).size(), 1U);
 }
 
 TEST_F(traces, outlive_the_program_and_name_nobody) {
@@ -137,7 +137,7 @@ TEST_F(traces, outlive_the_program_and_name_nobody) {
   file_.emplace(folder_.path(), seal_);
   auto log = call_log{*file_};
   log.add(call_of(1));
-  auto const found = log.of({1}, 0, 10);
+  auto const found = log.find({.keys = {1}}, 0, 10);
   ASSERT_EQ(found.size(), 2U);
   EXPECT_EQ(found[0].number, 2U);
   EXPECT_EQ(found[1].operation, call.operation);
@@ -147,11 +147,29 @@ TEST_F(traces, outlive_the_program_and_name_nobody) {
   EXPECT_EQ(found[1].took, call.took);
 }
 
+TEST_F(traces, find_calls_that_an_older_release_logged_by_operation_and_request_id) {
+  auto call = call_of(1);
+  call.operation = "POST /api/book_pnr";
+  call.request_id = "order-0001";
+  {
+    auto log = call_log{*file_};
+    log.add(call);
+    log.add(call_of(1));
+    log.write_down();
+  }
+  file_->with([](auto& db) { db.execute("UPDATE calls SET operation = '', request = ''"); });
+  auto log = call_log{*file_};
+  EXPECT_EQ(log.find({}, 0, 10).size(), 2U);
+  EXPECT_EQ(log.find({.operation = "book_pnr"}, 0, 10).size(), 1U);
+  EXPECT_EQ(log.find({.request_id = "order-0001"}, 0, 10).size(), 1U);
+  EXPECT_TRUE(log.find({.request_id = "order-0002"}, 0, 10).empty());
+}
+
 TEST_F(traces, are_begun_anew_when_their_file_is_damaged) {
   file_.reset();
   std::filesystem::resize_file(folder_.path() / "traces.db", 10);
   file_.emplace(folder_.path(), seal_);
-  EXPECT_TRUE(call_log{*file_}.of({1}, 0, 10).empty());
+  EXPECT_TRUE(call_log{*file_}.find({.keys = {1}}, 0, 10).empty());
 }
 
 TEST_F(traces, keep_the_last_screens_of_each_terminal_sealed) {

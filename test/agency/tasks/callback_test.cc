@@ -117,11 +117,11 @@ TEST_F(callback_of_a_task, to_an_endpoint_that_fails_for_days_is_stopped) {
   home_.outside.answer_with(std::unexpected{outbound::no_answer::unreachable});
   for (auto day = 0; day < 5; ++day) {
     end_one(fmt::format("r-{}", day));
-    EXPECT_FALSE(home_->callbacks().endpoints(kAlice).at(0).disabled_at) << day;
+    EXPECT_FALSE(home_->callbacks().endpoints({kAlice}).at(0).disabled_at) << day;
     home_.wait(std::chrono::days{1});
   }
   end_one("r-last");
-  EXPECT_TRUE(home_->callbacks().endpoints(kAlice).at(0).disabled_at);
+  EXPECT_TRUE(home_->callbacks().endpoints({kAlice}).at(0).disabled_at);
 }
 
 TEST_F(callback_of_a_task, to_an_endpoint_that_failed_long_ago_is_tried_again) {
@@ -133,7 +133,7 @@ TEST_F(callback_of_a_task, to_an_endpoint_that_failed_long_ago_is_tried_again) {
   }
   home_.wait(std::chrono::days{20});
   auto const task = end_one("r-2");
-  EXPECT_FALSE(home_->callbacks().endpoints(kAlice).at(0).disabled_at);
+  EXPECT_FALSE(home_->callbacks().endpoints({kAlice}).at(0).disabled_at);
   answer(200);
   home_.wait(seconds{5});
   EXPECT_EQ(state_of(task), callback_state::delivered);

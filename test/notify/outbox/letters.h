@@ -36,6 +36,8 @@ inline letter some_letter(letter_kind kind, language in = language::en) {
                     {"report", "Sales"},
                     {"period", "2026-12-16"},
                     {"schedule", "Morning sales"},
+                    {"title", "Task T17 failed"},
+                    {"details", "Open it to see why."},
                     {"until", "2026-12-17 21:10"}}};
 }
 

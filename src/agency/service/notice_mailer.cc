@@ -1,0 +1,91 @@
+#include "agency/service/notice_mailer.h"
+
+#include <chrono>
+#include <cstddef>
+#include <exception>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "agency/service/cloud.h"
+#include "agency/service/notice_text.h"
+#include "agency/service/told_by.h"
+#include "agency/tasks/notice_preferences.h"
+#include "identity/accounts/account_desk.h"
+#include "notify/outbox/letter.h"
+
+namespace chepiao::agency {
+namespace {
+
+constexpr auto kEmailsPerRun = std::size_t{100};
+constexpr auto kEmailInterval = std::chrono::minutes{5};  // for one user and kind
+constexpr auto kEmailStaleAfter = std::chrono::days{1};
+
+// Nothing if there is nobody to write to, or nothing to say any more.
+std::optional<outbound::letter> email_for(api::agency_cloud& all,
+                                          bureau::pending_email const& due,
+                                          instant now) {
+  auto const profile = all.with.people.accounts().profile_of(due.user);
+  if (!profile || !profile->is_email_confirmed || now - due.newest.at > kEmailStaleAfter) {
+    return std::nullopt;
+  }
+  auto const words = describe_notice(all, due.newest);
+  if (!words) {
+    return std::nullopt;
+  }
+  auto const is_chinese = profile->speaks == outbound::language::zh;
+  auto out = outbound::letter{.to = profile->email,
+                              .in = profile->speaks,
+                              .kind = outbound::letter_kind::agency_notice,
+                              .facts = {{"title", is_chinese ? words->title_zh : words->title_en},
+                                        {"details", is_chinese ? words->text_zh : words->text_en},
+                                        {"link", all.with.site + "/agency/notifications"}}};
+  if (due.notices > 1) {
+    out.facts.emplace("more", std::to_string(due.notices - 1));
+  }
+  return out;
+}
+
+// False: the outbox cannot take it now. An address that it rejects will never work.
+bool hand_to_outbox(outbound::letter_box& outbox, outbound::letter email) {
+  auto const posted =
+      api::cloud::told_by<void>([&](auto done) { outbox.post(std::move(email), std::move(done)); });
+  return posted || posted.error().code == refusal_code::invalid_field;
+}
+
+// Whether more may be due.
+bool send_email_batch(api::agency_cloud& all) {
+  auto const now = all.with.time.now();
+  auto& queue = all.tasks.preferences();
+  auto sent = std::vector<bureau::pending_email>{};
+  for (auto& due : queue.due_emails(now, kEmailsPerRun)) {
+    auto email = email_for(all, due, now);
+    if (email && !hand_to_outbox(*all.with.mail, *std::move(email))) {
+      break;
+    }
+    sent.push_back(std::move(due));
+  }
+  if (sent.empty()) {
+    return false;
+  }
+  auto const was_full = sent.size() == kEmailsPerRun;
+  auto const marked = api::cloud::told_by<void>(
+      [&](auto done) { queue.mark_sent(std::move(sent), now + kEmailInterval, std::move(done)); });
+  return was_full && marked;
+}
+
+}  // namespace
+
+milliseconds send_notice_emails(api::agency_cloud& all) {
+  try {
+    // With a full disk nothing could be marked as sent, and the same emails would go out again.
+    if (!all.tasks.figures().storage_full && send_email_batch(all)) {
+      return milliseconds{0};
+    }
+  } catch (std::exception const&) {  // NOLINT(bugprone-empty-catch): the emails stay queued
+  }
+  return seconds{1};
+}
+
+}  // namespace chepiao::agency

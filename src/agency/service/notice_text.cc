@@ -1,0 +1,111 @@
+#include "agency/service/notice_text.h"
+
+#include <array>
+#include <charconv>
+#include <cstdint>
+#include <string_view>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "agency/directory/amount.h"
+#include "agency/service/cloud.h"
+#include "agency/service/numbers.h"
+#include "agency/tasks/announcement_store.h"
+
+namespace chepiao::agency {
+namespace {
+
+struct notice_template {
+  std::string_view title_zh;
+  std::string_view text_zh;
+  std::string_view title_en;
+  std::string_view text_en;
+};
+
+// In the order of notice_kind. {0} is what the notice is about.
+constexpr auto kNoticeTemplates = std::to_array<notice_template>({
+    {"任务 {0} 已完成", "定时任务已执行完毕，可以查看结果。", "Task {0} is done",
+     "The scheduled task has finished, and its result is ready."},
+    {"任务 {0} 失败", "任务执行失败或已超时，请打开任务查看原因。", "Task {0} failed",
+     "The task failed or timed out. Open it to see why."},
+    {"任务 {0} 结果待核实", "终端未回报结果，系统正在核实。请勿重复提交。",
+     "Task {0} is being verified",
+     "The terminal reported no result. Do not submit the task again."},
+    {"余额不足", "可用余额仅剩 {0} 元，请及时充值。", "Low balance",
+     "Your available balance is CNY {0}. Top up to keep submitting tasks."},
+    {"回调地址已停用", "{0} 持续无法接收回调。修复后请在回调中心重新启用。",
+     "Callback address disabled",
+     "{0} does not accept callbacks. Fix it, then enable it on the Callbacks page."},
+    {"终端 {0} 已离线", "请检查该终端的电脑、网络和终端程序。", "Terminal {0} is offline",
+     "Check its computer, its network and its program."},
+    {"定时任务未能发布", "任务被拒绝（{0}），请检查定时任务的设置、权限和余额。",
+     "A scheduled task was refused",
+     "Refused ({0}). Check the schedule, your permissions and your balance."},
+    {"任务 {0} 需要人工处理", "无法确认任务是否已执行，需由管理员到订座系统核实后处理。",
+     "Task {0} needs manual review",
+     "It may or may not have run. An administrator must check the reservation system and settle "
+     "it."},
+    {"Office {0} 的授权即将到期", "授权将在三天内到期，如需继续使用，请联系管理员延期。",
+     "Your access to office {0} ends soon",
+     "It ends within three days. Ask your administrator to extend it."},
+});
+static_assert(kNoticeTemplates.size() == std::to_underlying(bureau::notice_kind::announcement));
+
+// "12.50", or "12.5025" if the fraction of a fen counts.
+std::string balance_text(std::string_view fine_units_text) {
+  auto units = std::int64_t{0};
+  std::from_chars(fine_units_text.data(), fine_units_text.data() + fine_units_text.size(), units);
+  auto out = offices::to_text(fine_units{units});
+  if (out.ends_with("00")) {
+    out.resize(out.size() - 2);
+  }
+  return out;
+}
+
+std::string terminal_label(api::agency_cloud& all, terminal_id id) {
+  auto const records = all.back.now();
+  auto const* const known = records->terminals->find(id);
+  return known != nullptr
+             ? fmt::format("{} / {}", known->details.terms.office.text(), known->details.pid)
+             : api::cloud::text_of(id);
+}
+
+std::string topic_of(api::agency_cloud& all, bureau::notice const& what) {
+  using enum bureau::notice_kind;
+  switch (what.kind) {
+    case low_balance:
+      return balance_text(what.subject);
+    case terminal_offline:
+      return terminal_label(all, what.terminal);
+    case office_ending:
+      return what.subject.substr(0, what.subject.find(' '));
+    case endpoint_disabled:
+    case schedule_refused:
+      return what.subject;
+    default:
+      return api::cloud::text_of(what.task);
+  }
+}
+
+}  // namespace
+
+std::optional<notice_text> describe_notice(api::agency_cloud& all, bureau::notice const& what) {
+  if (what.kind == bureau::notice_kind::announcement) {
+    auto const id = api::cloud::number_in(what.subject);
+    auto const found = id ? all.tasks.announcements().find(*id) : std::nullopt;
+    if (!found) {
+      return std::nullopt;
+    }
+    return notice_text{found->title, found->text, found->title, found->text};
+  }
+  auto const& words = kNoticeTemplates.at(std::to_underlying(what.kind));
+  auto const topic = topic_of(all, what);
+  auto const with_topic = [&](std::string_view text) {
+    return fmt::format(fmt::runtime(text), topic);
+  };
+  return notice_text{with_topic(words.title_zh), with_topic(words.text_zh),
+                     with_topic(words.title_en), with_topic(words.text_en)};
+}
+
+}  // namespace chepiao::agency

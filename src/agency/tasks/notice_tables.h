@@ -1,0 +1,49 @@
+#pragma once
+
+#include "agency/tasks/notice_desk.h"
+
+namespace chepiao::bureau {
+
+static_assert(static_cast<int>(notice_kind::announcement) == 9);
+
+// Migration step of bureau.db: announcements, notification preferences, the queue of notification
+// emails, and the indexes of the callback list.
+inline constexpr auto kNotificationTables = R"sql(
+CREATE TABLE announcements (
+  id          INTEGER PRIMARY KEY AUTOINCREMENT,
+  user        INTEGER NOT NULL,
+  scopes      TEXT    NOT NULL,
+  recipients  INTEGER NOT NULL,
+  at          INTEGER NOT NULL,
+  title       BLOB    NOT NULL,
+  text        BLOB    NOT NULL
+) STRICT;
+CREATE INDEX announcements_of ON announcements (user, id);
+CREATE INDEX notices_of_announcement ON notices (subject) WHERE kind = 9;
+CREATE TRIGGER announcement_deleted AFTER DELETE ON announcements BEGIN
+  DELETE FROM notices WHERE kind = 9 AND subject = CAST(old.id AS TEXT);
+END;
+CREATE TABLE notice_preferences (
+  user      INTEGER NOT NULL,
+  kind      INTEGER NOT NULL,
+  on_page   INTEGER NOT NULL,
+  by_email  INTEGER NOT NULL,
+  PRIMARY KEY (user, kind)
+) STRICT, WITHOUT ROWID;
+CREATE TABLE notice_emails (
+  user      INTEGER NOT NULL,
+  kind      INTEGER NOT NULL,
+  task      INTEGER NOT NULL,
+  terminal  INTEGER NOT NULL,
+  subject   TEXT    NOT NULL,
+  at        INTEGER NOT NULL,
+  pending   INTEGER NOT NULL,
+  next_at   INTEGER NOT NULL DEFAULT 0,
+  PRIMARY KEY (user, kind)
+) STRICT, WITHOUT ROWID;
+CREATE INDEX notice_emails_due ON notice_emails (next_at) WHERE pending > 0;
+CREATE INDEX callbacks_in_state ON callbacks (state, task);
+CREATE INDEX callbacks_of_in_state ON callbacks (user, state, task);
+)sql";
+
+}  // namespace chepiao::bureau
