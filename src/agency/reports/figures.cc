@@ -62,7 +62,8 @@ bool has(bureau::figures_wish const& wanted, dimension d) {
 
 std::vector<sheets::column> columns_of(bureau::figures_wish const& wanted, wording const& w) {
   auto out = std::vector<sheets::column>{};
-  if (has(wanted, dimension::hour) || has(wanted, dimension::day)) {
+  if (has(wanted, dimension::hour) || has(wanted, dimension::day) || has(wanted, dimension::week) ||
+      has(wanted, dimension::month)) {
     out.push_back({.name = w.in("开始", "Begins"), .is = kind::time});
   }
   for (auto const& [which, name] : std::to_array<std::pair<dimension, std::string>>({
@@ -135,12 +136,19 @@ result<sheets::table> figures(bureau::statistics_desk const& desk,
                               wording const& w) {
   auto by_outcome = wanted;  // how many were done is told in any case
   by_outcome.by.set(static_cast<std::size_t>(dimension::outcome));
-  auto const rows = desk.sum(by_outcome);
+  auto rows = desk.sum(by_outcome);
   if (rows.size() >= bureau::kStatisticsRowsMax) {
     return refuse(refusal_code::invalid_field, "by");
   }
+  auto const offset = wanted.zone ? wanted.zone->offset_at(wanted.from) : w.utc_offset;
+  for (auto& each : rows) {
+    // A table has one offset, but a zone's may change, and a day must still begin at midnight.
+    if (each.begins && wanted.zone && !has(wanted, dimension::hour)) {
+      *each.begins += wanted.zone->offset_at(*each.begins) - offset;
+    }
+  }
   return sheets::table{.title = w.in("任务统计", "Task statistics"),
-                       .period = period_text(wanted.from, wanted.until, w.utc_offset),
+                       .period = period_text(wanted.from, wanted.until, offset),
                        .columns = columns_of(wanted, w),
                        .next =
                            [lines = lines_of(rows, has(wanted, dimension::outcome)),
@@ -151,7 +159,7 @@ result<sheets::table> figures(bureau::statistics_desk const& desk,
                              out = cells_of(lines[at++], w);
                              return true;
                            },
-                       .utc_offset = w.utc_offset,
+                       .utc_offset = offset,
                        .speaks = w.speaks};
 }
 

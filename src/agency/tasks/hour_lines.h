@@ -7,7 +7,7 @@
 
 namespace chepiao::bureau {
 
-// Sums of the tasks that ended, by the hour.
+// Sums of the tasks that ended; task_sums.h describes how they are stored.
 class hour_lines {
  public:
   explicit hour_lines(sqlite::connection&);
@@ -15,7 +15,11 @@ class hour_lines {
   void enter(moment const&, agency::task_ended const&, task_row const& task);
 
  private:
+  void pack_when_many();
+
+  sqlite::connection& db_;
   sqlite::statement add_;
+  sqlite::statement count_for_user_;
 };
 
 }  // namespace chepiao::bureau

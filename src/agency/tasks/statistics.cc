@@ -1,66 +1,214 @@
 #include "agency/tasks/statistics.h"
 
-#include <array>
-#include <string>
-#include <string_view>
-
-#include <fmt/format.h>
+#include <algorithm>
+#include <chrono>
+#include <optional>
+#include <unordered_map>
+#include <unordered_set>
+#include <utility>
 
 #include "agency/tasks/list_limits.h"
 #include "agency/tasks/reading_room.h"
-#include "agency/tasks/where.h"
+#include "agency/tasks/task_sums.h"
 #include "platform/db/values.h"
 
 namespace chepiao::bureau {
 namespace {
 
-constexpr auto kHour = 3'600'000;
-
-std::int64_t hour_of(instant at) {
-  return std::chrono::floor<std::chrono::hours>(at).time_since_epoch().count();
+bool is_by(figures_wish const& wanted, dimension d) {
+  return wanted.by[static_cast<std::size_t>(d)];
 }
 
-// A day begins at midnight of the operator; in half hours there is no such thing.
-std::string begin_of_day(seconds utc_offset) {
-  auto const shift = std::chrono::floor<std::chrono::hours>(utc_offset).count();
-  return fmt::format("((hour + {0}) / 24 * 24 - {0}) * {1}", shift, kHour);
+bool is_by_time(figures_wish const& wanted) {
+  using enum dimension;
+  return is_by(wanted, hour) || is_by(wanted, day) || is_by(wanted, week) || is_by(wanted, month);
 }
 
-struct grouping {
-  std::string columns;  // NULL where not asked for
-  std::string group;
+std::int64_t quarter_of(instant at) {
+  return std::chrono::floor<quarter_hours>(at).time_since_epoch().count();
+}
+
+local_calendar fixed_calendar(seconds offset) {
+  return {.offset_at = [offset](instant) { return offset; },
+          .day_start =
+              [offset](service_day day) { return instant{std::chrono::days{day.days}} - offset; }};
+}
+
+instant hour_start(local_calendar const& zone, instant at) {
+  auto const offset = zone.offset_at(at);
+  return std::chrono::floor<std::chrono::hours>(at + offset) - offset;
+}
+
+instant period_start(figures_wish const& wanted, local_calendar const& zone, instant at) {
+  namespace chrono = std::chrono;
+  if (is_by(wanted, dimension::hour)) {
+    return hour_start(zone, at);
+  }
+  auto first = chrono::sys_days{chrono::floor<chrono::days>(at + zone.offset_at(at))};
+  if (!is_by(wanted, dimension::day)) {
+    auto const date = chrono::year_month_day{first};
+    first = is_by(wanted, dimension::week) ? first - (chrono::weekday{first} - chrono::Monday)
+                                           : chrono::sys_days{date.year() / date.month() / 1};
+  }
+  return zone.day_start(service_day{static_cast<std::int32_t>(first.time_since_epoch().count())});
+}
+
+// The conditions of a request, but for its time.
+class sum_filter {
+ public:
+  explicit sum_filter(figures_wish const& wanted)
+      : wanted_{wanted},
+        users_{wanted.users.begin(), wanted.users.end()},
+        office_{wanted.office ? office_key(*wanted.office) : 0} {
+    for (auto const each : wanted.or_offices) {
+      or_offices_.insert(office_key(each));
+    }
+  }
+
+  bool accepts(sum_key const& key) const {
+    auto const& terminals = wanted_.terminals;
+    return (!wanted_.type || key.type == *wanted_.type) &&
+           (!wanted_.outcome || key.outcome == *wanted_.outcome) &&
+           (office_ == 0 || key.office == office_) &&
+           (terminals.empty() || std::ranges::find(terminals, key.terminal) != terminals.end()) &&
+           ((users_.empty() && or_offices_.empty()) || users_.contains(key.user) ||
+            or_offices_.contains(key.office));
+  }
+
+ private:
+  figures_wish const& wanted_;
+  std::unordered_set<account_id> users_;
+  std::unordered_set<std::uint64_t> or_offices_;
+  std::uint64_t office_;
 };
 
-grouping group_by(std::bitset<kDimensions> by, seconds utc_offset) {
-  auto const has = [&](dimension d) { return by.test(static_cast<std::size_t>(d)); };
-  auto const begins = has(dimension::hour)  ? fmt::format("hour * {}", kHour)
-                      : has(dimension::day) ? begin_of_day(utc_offset)
-                                            : std::string{"NULL"};
-  auto out = grouping{.columns = begins, .group = "1"};
-  auto place = 1;
-  for (auto const& [which, column] : std::array<std::pair<dimension, std::string_view>, 6>{{
-           {dimension::user, "user"},
-           {dimension::terminal, "terminal"},
-           {dimension::office, "office"},
-           {dimension::type, "type"},
-           {dimension::source, "source"},
-           {dimension::outcome, "outcome"},
-       }}) {
-    out.columns += fmt::format(", {}", has(which) ? column : "NULL");
-    out.group += fmt::format(", {}", ++place);
+struct sum_key_hash {
+  std::size_t operator()(sum_key const& key) const {
+    constexpr auto kMix = std::uint64_t{0x9E3779B97F4A7C15};
+    auto hash = static_cast<std::uint64_t>(key.quarter);
+    auto const mix = [&](auto... part) {
+      ((hash = hash * kMix + static_cast<std::uint64_t>(part)), ...);
+    };
+    mix(key.user, key.terminal, key.office, key.type, key.source, key.outcome);
+    return hash;
   }
-  return out;
-}
+};
 
-figures_row figures_in(sqlite::statement const& row) {
-  auto out = figures_row{};
-  auto waited = std::int64_t{0};
-  auto worked = std::int64_t{0};
-  read_row(row, out.begins, out.user, out.terminal, out.office, out.type, out.source, out.outcome,
-           out.tasks, out.attempts, out.tickets, out.fee, out.fare, out.begun, waited, worked);
-  out.waited = milliseconds{waited};
-  out.worked = milliseconds{worked};
-  return out;
+// Adds sums up by the requested dimensions. Keeps only the groups that can still be among the first
+// kStatisticsRowsMax.
+class sum_groups {
+ public:
+  sum_groups(figures_wish const& wanted, local_calendar const& zone)
+      : wanted_{wanted}, zone_{zone} {}
+
+  void add(task_sum const& sum) {
+    auto const key = group_of(sum.key);
+    if (last_kept_ && *last_kept_ < key) {
+      return;
+    }
+    auto& into = groups_[key];
+    into.tasks += sum.values.tasks;
+    into.attempts += sum.values.attempts;
+    into.tickets += sum.values.tickets;
+    into.fee += sum.values.fee;
+    into.fare += sum.values.fare;
+    into.begun += sum.values.begun;
+    into.waited += sum.values.waited;
+    into.worked += sum.values.worked;
+    if (groups_.size() >= 2 * kStatisticsRowsMax) {
+      auto const last = first_keys().back();
+      std::erase_if(groups_, [&](auto const& each) { return last < each.first; });
+      last_kept_ = last;
+    }
+  }
+
+  std::vector<figures_row> rows() const {
+    auto out = std::vector<figures_row>{};
+    for (auto const& key : first_keys()) {
+      out.push_back(row_of(key, groups_.at(key)));
+    }
+    return out;
+  }
+
+ private:
+  template <typename Value>
+  Value or_zero(dimension d, Value value) const {
+    return is_by(wanted_, d) ? value : Value{};
+  }
+  template <typename Value>
+  std::optional<Value> or_none(dimension d, Value value) const {
+    return is_by(wanted_, d) ? std::optional{std::move(value)} : std::nullopt;
+  }
+
+  sum_key group_of(sum_key const& key) {
+    if (key.quarter != quarter_ && is_by_time(wanted_)) {
+      period_ = quarter_of(period_start(wanted_, zone_, instant{quarter_hours{key.quarter}}));
+    }
+    quarter_ = key.quarter;
+    return {.quarter = period_,
+            .user = or_zero(dimension::user, key.user),
+            .terminal = or_zero(dimension::terminal, key.terminal),
+            .office = or_zero(dimension::office, key.office),
+            .type = or_zero(dimension::type, key.type),
+            .source = or_zero(dimension::source, key.source),
+            .outcome = or_zero(dimension::outcome, key.outcome)};
+  }
+
+  std::vector<sum_key> first_keys() const {
+    auto keys = std::vector<sum_key>{};
+    keys.reserve(groups_.size());
+    for (auto const& each : groups_) {
+      keys.push_back(each.first);
+    }
+    std::ranges::sort(keys);
+    keys.resize(std::min(keys.size(), kStatisticsRowsMax));
+    return keys;
+  }
+
+  figures_row row_of(sum_key const& key, sum_values const& sum) const {
+    auto office = key.office == 0 ? std::string{} : std::string{office_of_key(key.office).text()};
+    return {.begins = is_by_time(wanted_) ? std::optional{instant{quarter_hours{key.quarter}}}
+                                          : std::nullopt,
+            .user = or_none(dimension::user, key.user),
+            .terminal = or_none(dimension::terminal, key.terminal),
+            .office = or_none(dimension::office, std::move(office)),
+            .type = or_none(dimension::type, key.type),
+            .source = or_none(dimension::source, key.source),
+            .outcome = or_none(dimension::outcome, key.outcome),
+            .tasks = sum.tasks,
+            .attempts = sum.attempts,
+            .tickets = sum.tickets,
+            .fee = agency::fine_units{static_cast<std::int64_t>(sum.fee)},
+            .fare = agency::fine_units{static_cast<std::int64_t>(sum.fare)},
+            .begun = sum.begun,
+            .waited = milliseconds{static_cast<std::int64_t>(sum.waited)},
+            .worked = milliseconds{static_cast<std::int64_t>(sum.worked)}};
+  }
+
+  figures_wish const& wanted_;
+  local_calendar const& zone_;
+  std::int64_t quarter_ = -1;  // of the previous sum, and the start of its period
+  std::int64_t period_ = 0;
+  std::unordered_map<sum_key, sum_values, sum_key_hash> groups_;
+  std::optional<sum_key> last_kept_;
+};
+
+template <typename Visit>
+void visit_sums(sqlite::connection& db, std::int64_t first, std::int64_t end, Visit visit) {
+  // An unfinished query keeps one snapshot for the two below, so that packing cannot fall between.
+  auto snapshot = db.prepare("SELECT 1 FROM marks");
+  snapshot.step();
+  auto packed =
+      db.prepare("SELECT quarter, sums FROM packed_sums WHERE quarter >= ? AND quarter < ?");
+  auto sums = std::vector<task_sum>{};
+  for (fill(packed, first, end); packed.step();) {
+    unpack_sums(packed.blob(1), packed.integer(0), sums);
+    std::ranges::for_each(sums, visit);
+  }
+  auto recent = db.prepare("SELECT * FROM recent_sums WHERE quarter >= ? AND quarter < ?");
+  for (fill(recent, first, end); recent.step();) {
+    visit(recent_sum_in(recent));
+  }
 }
 
 }  // namespace
@@ -69,24 +217,29 @@ statistics_desk::statistics_desk(reading_room& room, seconds utc_offset)
     : room_{room}, utc_offset_{utc_offset} {}
 
 std::vector<figures_row> statistics_desk::sum(figures_wish const& wanted) const {
-  auto only = where{};
-  only.add("hour >= ?", hour_of(wanted.from));
-  only.add("hour < ?", hour_of(wanted.until + std::chrono::hours{1} - milliseconds{1}));
-  only.either("user", wanted.users, "office", wanted.or_offices);
-  only.any_of("terminal", wanted.terminals);
-  only.equal("office", wanted.office);
-  auto const by = group_by(wanted.by, utc_offset_);
+  auto const zone = wanted.zone.value_or(fixed_calendar(utc_offset_));
+  auto const first = quarter_of(hour_start(zone, wanted.from));
+  auto const end =
+      quarter_of(hour_start(zone, wanted.until + std::chrono::hours{1} - milliseconds{1}));
+  auto const filter = sum_filter{wanted};
   return room_.with([&](auto& db) {
-    auto query = db.prepare(
-        fmt::format("SELECT {}, sum(tasks), sum(attempts), sum(tickets), sum(fee), sum(fare), "
-                    "sum(begun), sum(waited), sum(worked) FROM hours{} GROUP BY {} ORDER BY {}",
-                    by.columns, only.text(), by.group, by.group));
-    only.bind(query);
-    auto out = std::vector<figures_row>{};
-    while (out.size() < kStatisticsRowsMax && query.step()) {
-      out.push_back(figures_in(query));
-    }
-    return out;
+    auto groups = sum_groups{wanted, zone};
+    visit_sums(db, first, end, [&](task_sum const& each) {
+      if (filter.accepts(each.key)) {
+        groups.add(each);
+      }
+    });
+    return groups.rows();
+  });
+}
+
+std::uint64_t statistics_desk::ended_since(account_id user, instant from) const {
+  auto const hour = std::chrono::floor<std::chrono::hours>(from).time_since_epoch().count();
+  return room_.with([&](auto& db) {
+    auto query =
+        db.prepare("SELECT coalesce(sum(tasks), 0) FROM user_hours WHERE user = ? AND hour >= ?");
+    fill(query, user, hour).step();
+    return value_at<std::uint64_t>(query, 0);
   });
 }
 

@@ -2,6 +2,7 @@
 
 #include <bitset>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -11,14 +12,32 @@
 #include "agency/tasks/publication.h"
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
+#include "platform/base/service_day.h"
 
 namespace chepiao::bureau {
 
 class reading_room;
 
 // By what tasks that are over can be told apart.
-enum class dimension : std::uint8_t { hour, day, user, terminal, office, type, source, outcome };
-constexpr auto kDimensions = 8;
+enum class dimension : std::uint8_t {
+  hour,
+  day,
+  user,
+  terminal,
+  office,
+  type,
+  source,
+  outcome,
+  week,
+  month
+};
+constexpr auto kDimensions = 10;
+
+// The time zone that hours, days, weeks and months are counted in.
+struct local_calendar {
+  std::function<seconds(instant)> offset_at;
+  std::function<instant(service_day)> day_start;
+};
 
 struct figures_wish {
   instant from{};  // whole hours in which tasks ended
@@ -28,11 +47,14 @@ struct figures_wish {
   std::vector<agency::office_no> or_offices{};  // or it was done in one of these
   std::vector<agency::terminal_id> terminals{};
   std::optional<agency::office_no> office{};
+  std::optional<agency::task_type> type{};
+  std::optional<agency::task_state> outcome{};
+  std::optional<local_calendar> zone{};  // none: the offset that accounts are closed by
 };
 
 // Only the dimensions that were asked for are set.
 struct figures_row {
-  std::optional<instant> begins{};  // of the hour or day
+  std::optional<instant> begins{};  // of the shortest period asked for; weeks begin on Monday
   std::optional<account_id> user{};
   std::optional<agency::terminal_id> terminal{};  // 0: of none
   std::optional<std::string> office{};            // empty: of none
@@ -50,12 +72,14 @@ struct figures_row {
   milliseconds worked{0};   // from there to the end
 };
 
-// Sums over tasks that are over, kept by the hour. Any thread; reads the disk.
+// Sums over tasks that are over, kept by the quarter of an hour. Any thread; reads the disk.
 class statistics_desk {
  public:
   statistics_desk(reading_room&, seconds utc_offset);
   // In order of the dimensions, at most 10,000 rows.
   std::vector<figures_row> sum(figures_wish const&) const;
+  // The number of the user's tasks that ended in that hour or later. Much cheaper than sum().
+  std::uint64_t ended_since(account_id, instant) const;
 
  private:
   reading_room& room_;

@@ -11,38 +11,23 @@
 #include "agency/service/cloud.h"
 #include "agency/service/numbers.h"
 #include "agency/service/task_words.h"
-#include "agency/service/told_by.h"
 #include "agency/tasks/list_limits.h"
+#include "catalog/timetable/zone_time.h"
 #include "server/agency/endpoints.h"
 #include "server/agency/task_text.h"
 #include "server/agency/wanted_rows.h"
-#include "server/common/json_body.h"
 
-// Notices for users, and sums over their tasks.
+// Sums over users' tasks.
 
 namespace chepiao::api::cloud {
 namespace {
 
 namespace json = boost::json;
 
-// In the order of their enums.
-constexpr auto kNotices = std::to_array<std::string_view>(
-    {"task_done", "task_failed", "task_uncertain", "low_balance", "endpoint_disabled",
-     "terminal_offline", "schedule_refused", "task_manual", "office_ending"});
+// In the order of the enum.
 constexpr auto kDimensionNames = std::to_array<std::string_view>(
-    {"hour", "day", "user", "terminal", "office", "type", "source", "outcome"});
+    {"hour", "day", "user", "terminal", "office", "type", "source", "outcome", "week", "month"});
 static_assert(kDimensionNames.size() == bureau::kDimensions);
-
-json::object told_of(asking const& a, bureau::notice const& n) {
-  return {{"notice_id", std::to_string(n.id)},
-          {"kind", kNotices.at(std::to_underlying(n.kind))},
-          {"task_id", n.task == agency::task_id{} ? json::value{} : json::value(text_of(n.task))},
-          {"terminal_id",
-           n.terminal == agency::terminal_id{} ? json::value{} : json::value(text_of(n.terminal))},
-          {"subject", n.subject},
-          {"at", time_text(a.all, n.at)},
-          {"read", n.is_read}};
-}
 
 // "day,type"
 result<std::bitset<bureau::kDimensions>> dimensions_in(std::string_view text) {
@@ -57,7 +42,17 @@ result<std::bitset<bureau::kDimensions>> dimensions_in(std::string_view text) {
   return out;
 }
 
-json::object told_of(asking const& a, bureau::figures_row const& r) {
+result<bureau::local_calendar> calendar_named(std::string_view name) {
+  auto const* const zone = find_zone(std::string{name});
+  if (zone == nullptr) return refuse(refusal_code::invalid_field, "zone");
+  return bureau::local_calendar{
+      .offset_at = [zone](instant at) { return utc_offset_at(*zone, at); },
+      .day_start = [zone](service_day day) { return calendar_day_start(*zone, day); }};
+}
+
+json::object told_of(asking const& a,
+                     bureau::figures_wish const& wanted,
+                     bureau::figures_row const& r) {
   auto out = json::object{{"tasks", r.tasks},
                           {"attempts", r.attempts},
                           {"tickets", r.tickets},
@@ -66,7 +61,11 @@ json::object told_of(asking const& a, bureau::figures_row const& r) {
                           {"begun", r.begun},
                           {"waited_ms", r.waited.count()},
                           {"worked_ms", r.worked.count()}};
-  if (r.begins) out["begins"] = time_text(a.all, r.begins);
+  if (r.begins) {
+    out["begins"] = wanted.zone
+                        ? json::value(to_rfc3339(*r.begins, wanted.zone->offset_at(*r.begins)))
+                        : time_text(a.all, r.begins);
+  }
   if (r.user) out["user"] = a.all.with.people.username_of(*r.user).value_or("");
   if (r.terminal) out["terminal_id"] = text_of(*r.terminal);
   if (r.office) out["office"] = *r.office;
@@ -77,32 +76,6 @@ json::object told_of(asking const& a, bureau::figures_row const& r) {
 }
 
 }  // namespace
-
-result<told> list_notices(asking const& a) {
-  auto const only_unread = a.request.query_value("unread") == "true";
-  auto const place = TRY(place_in(a.request));
-  auto const found = a.all.tasks.notices().list(a.who, only_unread, place);
-  auto rows = json::array{};
-  for (auto const& each : found.rows) {
-    rows.push_back(told_of(a, each));
-  }
-  auto out = paged("notices", std::move(rows), found.next);
-  out.as_object()["unread"] = a.all.tasks.notices().unread(a.who);
-  return told{.body = std::move(out)};
-}
-
-result<told> read_notices(asking const& a) {
-  constexpr auto kNumberBytesMax = std::size_t{32};
-  auto memory = json_memory{};
-  auto const body = TRY(parse_body(a.request, memory));
-  auto const fields = json_fields{body, ""};
-  TRY(fields.only({"up_to"}));
-  auto const last = number_in(TRY(fields.text("up_to", kNumberBytesMax)));
-  if (!last) return refuse(refusal_code::invalid_field, "up_to");
-  auto const left = TRY(told_by<std::uint64_t>(
-      [&](auto tell) { a.all.tasks.notices().mark_read(a.who, *last, std::move(tell)); }));
-  return told{.body = json::object{{"unread", left}}};
-}
 
 result<bureau::figures_wish> figures_wanted(asking const& a) {
   auto const whose = TRY(circle_of(a));
@@ -120,6 +93,17 @@ result<bureau::figures_wish> figures_wanted(asking const& a) {
     out.office = agency::office_no::parse(*office);
     if (!out.office) return refuse(refusal_code::invalid_field, "office");
   }
+  if (auto const type = a.request.query_value("type")) {
+    out.type = offices::task_type_named(*type);
+    if (!out.type) return refuse(refusal_code::invalid_field, "type");
+  }
+  if (auto const outcome = a.request.query_value("outcome")) {
+    out.outcome = state_named(*outcome);
+    if (!out.outcome) return refuse(refusal_code::invalid_field, "outcome");
+  }
+  if (auto const zone = a.request.query_value("zone")) {
+    out.zone = TRY(calendar_named(*zone));
+  }
   return out;
 }
 
@@ -127,7 +111,7 @@ result<told> get_statistics(asking const& a) {
   auto const wanted = TRY(figures_wanted(a));
   auto out = json::array{};
   for (auto const& each : a.all.tasks.statistics().sum(wanted)) {
-    out.push_back(told_of(a, each));
+    out.push_back(told_of(a, wanted, each));
   }
   return told{.body =
                   json::object{{"rows", out}, {"more", out.size() >= bureau::kStatisticsRowsMax}}};

@@ -319,7 +319,8 @@ std::vector<std::string> lines_of(std::filesystem::path const& folder) {
   auto out = std::vector<std::string>{};
   for (std::string const table :
        {"tasks", "timeline", "attempts", "entries", "funds_changes", "balances", "days",
-        "terminals", "terminal_events", "terminal_pnrs", "hours", "notices", "callbacks"}) {
+        "terminals", "terminal_events", "terminal_pnrs", "recent_sums", "packed_sums", "user_hours",
+        "notices", "callbacks"}) {
     auto query = db.prepare("SELECT * FROM " + table);
     while (query.step()) {
       auto line = table;

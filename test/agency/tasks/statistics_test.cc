@@ -1,5 +1,8 @@
 #include <gtest/gtest.h>
 
+#include "agency/tasks/list_limits.h"
+#include "agency/tasks/task_sums.h"
+#include "platform/db/values.h"
 #include "test/agency/tasks/house.h"
 
 namespace chepiao::bureau::test {
@@ -70,6 +73,97 @@ TEST(statistics, count_what_ended_by_any_dimension) {
   EXPECT_EQ(tasks_of(wanted), 4U);
   wanted.office = elsewhere;
   EXPECT_EQ(tasks_of(wanted), 0U);
+}
+
+void finish_task_at(house& home, char const* time) {
+  home.time.set(*parse_rfc3339(time));
+  home.settle();
+  home.take(1);
+  home.publish(home.wish(kAlice, time));
+  EXPECT_TRUE(home.report(1, home.take_one(1).lease, outcome::done));
+}
+
+std::string periods_of(house& home, figures_wish wanted, dimension period) {
+  wanted.by = by({period});
+  auto out = std::string{};
+  for (auto const& row : home->statistics().sum(wanted)) {
+    out += fmt::format("{}={} ", to_rfc3339_utc(*row.begins).substr(0, 16), row.tasks);
+  }
+  return out;
+}
+
+TEST(statistics, count_calendar_weeks_and_months_in_the_requested_zone) {
+  auto home = house{};
+  home.add_terminal(1);
+  home.recharge(kAlice, 10'000);
+  // 28 February 2027 is a Sunday. It ends at 16:00 UTC in Beijing, and at 18:15 in Kathmandu.
+  finish_task_at(home, "2027-02-28T15:59:00.000Z");
+  finish_task_at(home, "2027-02-28T18:14:00.000Z");
+  finish_task_at(home, "2027-02-28T18:15:00.000Z");
+  finish_task_at(home, "2027-03-08T00:00:00.000Z");
+  auto wanted = figures_wish{.until = home.time.now() + std::chrono::hours{1}};
+  EXPECT_EQ(periods_of(home, wanted, dimension::week),
+            "2027-02-21T16:00=1 2027-02-28T16:00=2 2027-03-07T16:00=1 ");
+  EXPECT_EQ(periods_of(home, wanted, dimension::month), "2027-01-31T16:00=1 2027-02-28T16:00=3 ");
+
+  constexpr auto kNepal = seconds{5 * 3600 + 45 * 60};
+  wanted.zone = {
+      .offset_at = [=](instant) { return kNepal; },
+      .day_start = [=](service_day d) { return instant{std::chrono::days{d.days}} - kNepal; }};
+  EXPECT_EQ(periods_of(home, wanted, dimension::month), "2027-01-31T18:15=2 2027-02-28T18:15=2 ");
+  wanted.from = *parse_rfc3339("2027-03-01T00:00:00+05:45");
+  EXPECT_EQ(periods_of(home, wanted, dimension::month), "2027-02-28T18:15=2 ");
+  wanted.type = agency::task_type::book_pnr;
+  EXPECT_EQ(periods_of(home, wanted, dimension::month), "");
+  EXPECT_EQ(home->statistics().ended_since(kAlice, *parse_rfc3339("2027-02-28T16:00:00Z")), 3U);
+}
+
+TEST(statistics, keep_every_task_when_sums_are_packed) {
+  constexpr auto kUsers = std::uint64_t{2'500};
+  auto home = house{};
+  auto accepted = std::vector<std::future<result<agency::accepted_task>>>{};
+  for (auto user = std::uint64_t{1}; user <= kUsers; ++user) {
+    auto wish = home.wish(account_id{~user}, "r");
+    wish.wish.fee = {};
+    accepted.push_back(asked<agency::accepted_task>(
+        [&](auto done) { home->tasks().publish(std::move(wish), std::move(done)); }));
+  }
+  for (auto& each : accepted) {
+    ASSERT_TRUE(in_time(std::move(each)));
+  }
+  home.wait(std::chrono::hours{2});
+  auto wanted = figures_wish{.until = home.time.now() + std::chrono::hours{1},
+                             .by = by({dimension::user, dimension::outcome})};
+  auto const rows = home->statistics().sum(wanted);
+  ASSERT_EQ(rows.size(), kUsers);
+  EXPECT_EQ(rows.back().user, account_id{~std::uint64_t{1}});
+  EXPECT_TRUE(std::ranges::all_of(rows, [](figures_row const& row) {
+    return row.tasks == 1 && row.outcome == agency::task_state::expired;
+  }));
+  EXPECT_NE(sqlite::connection{home.folder.path() / "bureau.db"}.query_text(
+                "SELECT count(*) FROM packed_sums"),
+            "0");
+}
+
+TEST(statistics, give_the_first_rows_whole_when_there_are_too_many) {
+  auto home = house{};
+  auto const office = office_key(*agency::office_no::parse("PEK099"));
+  auto blob = std::vector<std::byte>{};
+  for (auto user = 3 * kStatisticsRowsMax; user > 0; --user) {
+    pack_sum(blob, {.key = {.user = account_id{user}, .office = office},
+                    .values = {.tasks = 1, .fare = std::uint64_t{1} << 40U}});
+  }
+  {
+    auto db = sqlite::connection{home.folder.path() / "bureau.db"};
+    run_once(db, "INSERT INTO packed_sums VALUES (1, ?1), (2, ?1)", blob);
+  }
+  auto const rows = home->statistics().sum(
+      {.until = home.time.now(), .by = by({dimension::user, dimension::office})});
+  ASSERT_EQ(rows.size(), kStatisticsRowsMax);
+  EXPECT_EQ(rows.back().user, account_id{kStatisticsRowsMax});
+  EXPECT_TRUE(std::ranges::all_of(rows, [](figures_row const& row) {
+    return row.tasks == 2 && row.office == "PEK099" && count(row.fare) == std::int64_t{1} << 41U;
+  }));
 }
 
 TEST(terminal, lists_what_it_produced_and_ticketed) {
