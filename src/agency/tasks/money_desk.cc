@@ -14,17 +14,20 @@ namespace {
 
 constexpr auto kRemarkMax = std::size_t{500};
 constexpr auto kEntriesOfTaskMax = 100;
-constexpr auto kEveryEntry = "SELECT id, at, user, from_fund, to_fund, amount, task FROM entries";
+constexpr auto kLowBalancesMax = std::size_t{50'000};  // as many as there can be members
+constexpr auto kEveryEntry =
+    "SELECT id, at, user, from_fund, to_fund, amount, task, type, terminal FROM entries";
 
 entry_row entry_in(sqlite::statement const& row) {
   auto out = entry_row{};
-  read_row(row, out.id, out.at, out.user, out.from, out.to, out.amount, out.task);
+  read_row(row, out.id, out.at, out.user, out.from, out.to, out.amount, out.task, out.type,
+           out.terminal);
   return out;
 }
 
-// The engine forgets requests after a day, the books never do. Nothing: it is a new one; else
-// whether it was this very change.
-std::optional<bool> has_happened(sqlite::connection& db, agency::change_funds const& what) {
+}  // namespace
+
+std::optional<bool> is_recorded(sqlite::connection& db, agency::change_funds const& what) {
   auto query = db.prepare(
       "SELECT user = ? AND why = ? AND amount = ? AND task IS ? FROM funds_changes "
       "WHERE request = ?");
@@ -32,7 +35,17 @@ std::optional<bool> has_happened(sqlite::connection& db, agency::change_funds co
   return query.step() ? std::optional{value_at<bool>(query, 0)} : std::nullopt;
 }
 
-}  // namespace
+result<void> change_funds_once(writer& w, agency::change_funds const& what, std::string remark) {
+  if (auto const is_same = is_recorded(w.db(), what)) {
+    return *is_same ? result<void>{} : refuse(refusal_code::idempotency_key_reused);
+  }
+  TRY(w.carry_out(what));
+  w.write([&w, what, remark = std::move(remark)] {
+    run_once(w.db(), "INSERT OR REPLACE INTO funds_remarks VALUES (?, ?, ?)", what.user,
+             what.request, remark);
+  });
+  return {};
+}
 
 money_desk::money_desk(writer& w, reading_room& room) : writer_{w}, room_{room} {}
 
@@ -50,15 +63,7 @@ void money_desk::change(agency::change_funds what,
   }
   what.request = request_digest(what.staff, request_id);
   writer_.ask(std::move(tell), [this, what, remark = std::move(remark)]() mutable -> result<void> {
-    if (auto const is_same = has_happened(writer_.db(), what)) {
-      return *is_same ? result<void>{} : refuse(refusal_code::idempotency_key_reused);
-    }
-    TRY(writer_.carry_out(what));
-    writer_.write([this, what, remark = std::move(remark)] {
-      run_once(writer_.db(), "INSERT OR REPLACE INTO funds_remarks VALUES (?, ?, ?)", what.user,
-               what.request, remark);
-    });
-    return {};
+    return change_funds_once(writer_, what, std::move(remark));
   });
 }
 
@@ -89,10 +94,30 @@ agency::funds money_desk::balance(account_id user) const {
   });
 }
 
-page<entry_row> money_desk::entries(account_id user, page_place at, time_span when) const {
+std::vector<low_balance_row> money_desk::low_balances() const {
+  auto const read = [](sqlite::statement const& row) {
+    auto out = low_balance_row{};
+    read_row(row, out.user, out.cash, out.mark);
+    return out;
+  };
+  return room_.with([&](auto& db) {
+    return rows_of<low_balance_row>(
+        db,
+        "SELECT user, coalesce(cash, 0) AS free, amount FROM low_marks LEFT JOIN balances "
+        "USING (user) WHERE free < amount ORDER BY free, user",
+        kLowBalancesMax, read);
+  });
+}
+
+page<entry_row> money_desk::entries(account_id user,
+                                    page_place at,
+                                    time_span when,
+                                    entry_filter of) const {
   auto only = where{};
   only.add("user = ?", user);
   only.within("entries", "at", when.from, when.until);
+  only.equal("terminal", of.terminal);
+  only.equal(of.terminal ? "+type" : "type", of.type);  // the terminal's index is more selective
   return room_.with([&](auto& db) {
     return page_of<entry_row>(db, kEveryEntry, only, "id", at, entry_in,
                               [](auto const& row) { return row.id; });
@@ -114,13 +139,8 @@ page<funds_row> money_desk::changes(funds_filter const& wanted, page_place at) c
   };
   auto only = where{};
   only.any_of("c.user", wanted.users);
-  only.equal("why", wanted.why);
-  if (wanted.from) {
-    only.add("at >= ?", *wanted.from);
-  }
-  if (wanted.until) {
-    only.add("at < ?", *wanted.until);
-  }
+  only.equal(wanted.users.size() == 1 ? "+why" : "why", wanted.why);
+  only.within("funds_changes", "at", wanted.from, wanted.until);
   return room_.with([&](auto& db) {
     return page_of<funds_row>(
         db,

@@ -13,6 +13,10 @@
 #include "agency/tasks/told.h"
 #include "platform/base/ids.h"
 
+namespace chepiao::sqlite {
+class connection;
+}
+
 namespace chepiao::bureau {
 
 class reading_room;
@@ -27,6 +31,8 @@ struct entry_row {
   agency::fund to{};
   agency::fine_units amount{};
   std::optional<agency::task_id> task{};
+  std::optional<agency::task_type> type{};        // of the task
+  std::optional<agency::terminal_id> terminal{};  // where the task ended; none for its hold
 };
 
 // A recharge, a deduction, a refund or a correction, as staff entered it.
@@ -47,6 +53,11 @@ struct time_span {
   std::optional<instant> until{};
 };
 
+struct entry_filter {
+  std::optional<agency::task_type> type{};
+  std::optional<agency::terminal_id> terminal{};
+};
+
 struct funds_filter {
   std::vector<account_id> users{};  // none: all
   std::optional<agency::change_funds::reason> why{};
@@ -63,6 +74,12 @@ struct day_row {
   agency::fine_units closing{};
 };
 
+struct low_balance_row {
+  account_id user{};
+  agency::fine_units cash{};
+  agency::fine_units mark{};
+};
+
 // Users' prepaid money. Any thread; what returns a value reads the disk.
 class money_desk {
  public:
@@ -77,7 +94,8 @@ class money_desk {
   void warn_below(std::vector<low_mark>, told<void>);
 
   agency::funds balance(account_id) const;
-  page<entry_row> entries(account_id, page_place, time_span = {}) const;
+  std::vector<low_balance_row> low_balances() const;  // below their warning mark, lowest first
+  page<entry_row> entries(account_id, page_place, time_span = {}, entry_filter = {}) const;
   std::vector<entry_row> entries_of(agency::task_id) const;
   page<funds_row> changes(funds_filter const&, page_place) const;
   // Days on which something changed, oldest first, at most 1000; of user 0: all users together.
@@ -87,5 +105,11 @@ class money_desk {
   writer& writer_;
   reading_room& room_;
 };
+
+// The engine forgets requests after a day, the books never do. Nothing: it is a new one; else
+// whether it was this very change.
+std::optional<bool> is_recorded(sqlite::connection&, agency::change_funds const&);
+// What money_desk::change does on the writer's thread, with the request already set.
+result<void> change_funds_once(writer&, agency::change_funds const&, std::string remark);
 
 }  // namespace chepiao::bureau

@@ -25,7 +25,8 @@ money_lines::money_lines(sqlite::connection& db, seconds utc_offset)
                       "ON CONFLICT (user) DO UPDATE SET cash = ?2, held = ?3")},
       credit_{db.prepare("INSERT INTO balances (user, credit) VALUES (?1, ?2) "
                          "ON CONFLICT (user) DO UPDATE SET credit = ?2")},
-      entry_{db.prepare("INSERT INTO entries VALUES (?, ?, ?, ?, ?, ?, ?)")},
+      entry_{db.prepare("INSERT INTO entries SELECT ?1, ?2, ?3, ?4, ?5, ?6, ?7, type, "
+                        "nullif(terminal, 0) FROM (SELECT 1) LEFT JOIN tasks ON tasks.id = ?7")},
       day_{db.prepare("INSERT INTO days VALUES (?1, ?2, ?3, ?4, ?5) ON CONFLICT (user, day) "
                       "DO UPDATE SET credits = credits + ?4, debits = debits + ?5")},
       funds_{db.prepare("INSERT INTO funds_changes VALUES (?, ?, ?, ?, ?, ?, ?, ?)")} {}

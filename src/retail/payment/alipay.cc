@@ -122,18 +122,17 @@ void alipay::ask(std::string_view method, std::string const& content, told<reply
   }
   auto name = std::string{method} + "_response";
   std::ranges::replace(name, '.', '_');
-  caller_.send(
-      {.method = "POST",
-       .url = signed_url(method, content, std::move(extra)),
-       .headers = {{"Content-Type", "application/x-www-form-urlencoded;charset=utf-8"}},
-       .body = "biz_content=" + escaped(content)},
-      [this, name = std::move(name),
-       tell = std::move(tell)](std::expected<outbound::answer, outbound::no_answer> got) mutable {
-        if (!got) {
-          return tell(silence(got.error()));
-        }
-        tell(verified(*got, name));
-      });
+  caller_.send({.method = "POST",
+                .url = signed_url(method, content, std::move(extra)),
+                .headers = {{"Content-Type", "application/x-www-form-urlencoded;charset=utf-8"}},
+                .body = "biz_content=" + escaped(content)},
+               [this, name = std::move(name), tell = std::move(tell)](
+                   std::expected<outbound::answer, outbound::no_answer> got) mutable {
+                 if (!got) {
+                   return tell(silence(got.error()));
+                 }
+                 tell(verified(*got, name));
+               });
 }
 
 std::expected<alipay::reply, trouble> alipay::verified(outbound::answer const& answer,
@@ -176,12 +175,12 @@ void alipay::create(charge const& c, buyer const& who, told<way_to_pay> tell) {
   if (who.on == buyer::device::phone) {
     // https://opendocs.alipay.com/open/02ivbs: the phone opens the signed request itself.
     what["product_code"] = "QUICK_WAP_WAY";
-    what["quit_url"] = front_.order_page(c.order);
+    what["quit_url"] = front_.return_page(c);
     auto const content = json::serialize(what);
     return tell(way_to_pay{way_to_pay::form::page,
                            signed_url("alipay.trade.wap.pay", content,
                                       {{"notify_url", front_.notices(brand::alipay)},
-                                       {"return_url", front_.order_page(c.order)}}) +
+                                       {"return_url", front_.return_page(c)}}) +
                                "&biz_content=" + escaped(content)});
   }
   ask("alipay.trade.precreate", json::serialize(what),

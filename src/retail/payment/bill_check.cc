@@ -57,6 +57,17 @@ std::vector<bill_line> lines_of(std::vector<provider_move> const& moves) {
   return out;
 }
 
+std::vector<bill_line> our_lines(bill_check const& with,
+                                 payment::brand by,
+                                 instant from,
+                                 instant until) {
+  auto out = lines_of(with.books.moved_by(api::method_of(by), from, until));
+  if (with.top_ups != nullptr) {
+    std::ranges::move(with.top_ups->credited(by, from, until), std::back_inserter(out));
+  }
+  return out;
+}
+
 struct verdict {
   bool is_good = false;
   std::string text;
@@ -77,14 +88,13 @@ verdict told(std::size_t lines, std::vector<difference> const& all) {
 // or on one of the days before.
 verdict compare(bill_check const& with, payment::brand by, service_day day) {
   auto& from = *with.providers[std::to_underlying(by)];
-  auto const method = api::method_of(by);
   auto const start = start_of(by, day);
   auto theirs = fetch(from, day);
   if (!theirs) {
     return {.is_good = false, .text = "no bill: " + theirs.error().said};
   }
   auto const lines = theirs->size();
-  auto out = differences(lines_of(with.books.moved_by(method, start, with.time.now())), *theirs);
+  auto out = differences(our_lines(with, by, start, with.time.now()), *theirs);
   std::erase_if(out, [](difference const& d) { return d.is == difference::kind::only_here; });
   for (auto back = 1; back <= kEarlierBills; ++back) {
     auto earlier = fetch(from, day + -back);
@@ -93,7 +103,7 @@ verdict compare(bill_check const& with, payment::brand by, service_day day) {
     }
     std::ranges::move(*earlier, std::back_inserter(*theirs));
   }
-  auto const ours = lines_of(with.books.moved_by(method, start, start_of(by, day + 1)));
+  auto const ours = our_lines(with, by, start, start_of(by, day + 1));
   for (auto& each : differences(ours, std::move(*theirs))) {
     if (each.is == difference::kind::only_here) {
       out.push_back(std::move(each));

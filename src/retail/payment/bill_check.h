@@ -4,6 +4,7 @@
 
 #include "platform/base/clock.h"
 #include "retail/payment/cashier.h"
+#include "retail/payment/top_up_book.h"
 #include "sales/read_model/order_store.h"
 
 namespace chepiao::app {
@@ -13,6 +14,7 @@ struct bill_check {
   payment::providers const& providers;
   order_store& books;
   clock const& time;
+  payment::top_up_book* top_ups = nullptr;
 
   // Yesterday's bill of each provider against our books: "alipay 2026-12-17: 812 lines, all agree".
   // Disputes, external refunds and failed refunds follow. Waits for the providers. Throws

@@ -58,6 +58,20 @@ std::vector<payment_method> payment_counter::methods(currency money) const {
   return out;
 }
 
+void payment_counter::take_top_ups(payment::top_up_book& book, sandbox play) {
+  top_ups_ = &book;
+  top_up_sandbox_ = play;
+}
+
+std::vector<payment_method> payment_counter::top_up_methods(currency money) const {
+  auto out = methods(money);
+  std::erase_if(out, [&](payment_method each) {
+    auto const is_free = each == payment_method::sandbox && top_up_sandbox_ == sandbox::open;
+    return top_ups_ == nullptr || (!brand_of(each) && !is_free);
+  });
+  return out;
+}
+
 payment::provider* payment_counter::find(payment::brand by) const {
   return providers_ == nullptr ? nullptr : (*providers_)[std::to_underlying(by)].get();
 }

@@ -5,6 +5,7 @@
 
 #include "retail/payment/cashier.h"
 #include "retail/payment/provider.h"
+#include "retail/payment/top_up_book.h"
 #include "sales/event/event.h"
 
 namespace chepiao::api {
@@ -36,10 +37,17 @@ class payment_counter {
   void hurry(payment_id, std::uint32_t payout = 0) const;
   std::vector<payment::worry> worries() const;
 
+  // The book outlives the counter. `play` says whether a top-up may be made without money.
+  void take_top_ups(payment::top_up_book&, sandbox play);
+  payment::top_up_book* top_ups() const { return top_ups_; }  // null: there are none
+  std::vector<payment_method> top_up_methods(currency) const;
+
  private:
   payment::providers const* providers_ = nullptr;
   payment::cashier* cashier_ = nullptr;
   sandbox play_ = sandbox::open;
+  payment::top_up_book* top_ups_ = nullptr;
+  sandbox top_up_sandbox_ = sandbox::shut;
 };
 
 }  // namespace chepiao::api

@@ -20,6 +20,7 @@ payment_office::payment_office(std::filesystem::path const& settings,
                                std::filesystem::path const& trusted_certificates,
                                service_failures& failures,
                                pipeline& sales,
+                               payment::top_up_book* top_ups,
                                io& files,
                                clock const& time,
                                rng& chance)
@@ -28,7 +29,8 @@ payment_office::payment_office(std::filesystem::path const& settings,
       way_out_{{.rules = {.anywhere = true}, .trusted = trusted_certificates}, names_},
       providers_{payment::monitored(
           payment::load_providers(settings, files, way_out_, time, chance), failures)},
-      till_{sales},
+      orders_{sales},
+      till_{orders_, top_ups},
       cashier_{till_, providers_, time},
       worker_{"cashier", {.sleep_max = kPauseMax}} {
   cashier_.on_news([this] { worker_.ring(); });

@@ -10,6 +10,7 @@
 #include "platform/runtime/bell_thread.h"
 #include "platform/runtime/service_failures.h"
 #include "retail/payment/cashier.h"
+#include "retail/payment/combined_till.h"
 #include "retail/payment/payment_counter.h"
 #include "retail/payment/pipeline_till.h"
 
@@ -24,6 +25,7 @@ class payment_office {
                  std::filesystem::path const& trusted_certificates,
                  service_failures&,
                  pipeline&,
+                 payment::top_up_book*,
                  io&,
                  clock const&,
                  rng&);
@@ -42,7 +44,8 @@ class payment_office {
   outbound::system_resolver names_;
   outbound::dialer way_out_;
   payment::providers providers_;
-  api::pipeline_till till_;
+  api::pipeline_till orders_;
+  payment::combined_till till_;
   payment::cashier cashier_;
   bell_thread worker_;
 };

@@ -34,7 +34,8 @@ struct charge {
   minor_units amount{};
   currency money;
   instant begun_at{};
-  instant until{};  // the order waits for it; 1970: no longer
+  instant until{};         // the order waits for it; 1970: no longer
+  bool is_top_up = false;  // of an agency user's balance; it has no order
 };
 // No provider takes money for a payment that is older. Whoever wants to pay later begins another.
 inline constexpr auto kTimeToPay = seconds{30 * 60};

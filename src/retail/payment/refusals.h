@@ -10,9 +10,15 @@ inline constexpr auto kPayment = std::to_array<refusal_row>({
      "This notice is not signed as it should be, or not for us"},
     {"payment_provider_failed", 502, "支付服务暂不可用，请稍后重试",
      "The payment provider does not answer as it should"},
+    {"invalid_top_up_amount", 422, "充值金额须在 10 元至 50,000 元之间，最多两位小数",
+     "A top-up must be between 10 and 50,000 yuan, with at most two decimals"},
+    {"too_many_top_ups", 409, "未支付的充值过多，请在 15 分钟后重试",
+     "Too many top-ups are unpaid. Try again in 15 minutes"},
 });
 
 inline constexpr auto notice_invalid = refusal_id{kPayment, "notice_invalid"};
 inline constexpr auto payment_provider_failed = refusal_id{kPayment, "payment_provider_failed"};
+inline constexpr auto invalid_top_up_amount = refusal_id{kPayment, "invalid_top_up_amount"};
+inline constexpr auto too_many_top_ups = refusal_id{kPayment, "too_many_top_ups"};
 
 }  // namespace chepiao::refusal_code

@@ -15,9 +15,14 @@ struct shop_front {
   std::string notices(brand by) const {
     return address + "/api/v1/payment-notices/" + std::string{name_of(by)};
   }
-  std::string order_page(order_id order) const { return address + "/orders/" + to_text(order); }
+  std::string return_page(charge const& c) const {
+    return c.is_top_up ? address + "/agency/billing?top_up=" + to_text(c.id)
+                       : address + "/orders/" + to_text(c.order);
+  }
   // Says nothing of the journey or of who travels. The same each time.
-  std::string subject(charge const& c) const { return name + " " + to_text(c.order).substr(0, 8); }
+  std::string subject(charge const& c) const {
+    return name + " " + (c.is_top_up ? to_text(c.id) : to_text(c.order)).substr(0, 8);
+  }
 };
 
 // When the provider stops taking money for it.

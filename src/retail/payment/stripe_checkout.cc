@@ -52,8 +52,8 @@ stripe::fields stripe::session_fields(charge const& c, std::int64_t amount) cons
           {"line_items[0][price_data][unit_amount]", std::to_string(amount)},
           {"line_items[0][price_data][product_data][name]", front_.subject(c)},
           {"expires_at", std::to_string(stripe_time(c.begun_at + kSessionLives))},
-          {"success_url", front_.order_page(c.order)},
-          {"cancel_url", front_.order_page(c.order)}};
+          {"success_url", front_.return_page(c)},
+          {"cancel_url", front_.return_page(c)}};
 }
 
 // Stripe replays a failure for 24 hours, so a payment has a sequence of keys, and its session is

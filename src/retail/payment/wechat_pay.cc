@@ -90,7 +90,7 @@ void wechat_pay::create(charge const& c, buyer const& who, told<way_to_pay> tell
   }
   api_.request("POST", on_phone ? "/v3/pay/transactions/h5" : "/v3/pay/transactions/native",
                json::serialize(what),
-               [on_phone, back = front_.order_page(c.order),
+               [on_phone, back = front_.return_page(c),
                 tell = std::move(tell)](std::expected<wechat_response, trouble> got) mutable {
                  if (!got) return tell(std::unexpected{std::move(got).error()});
                  auto where = std::string{string_at(got->body, on_phone ? "h5_url" : "code_url")};

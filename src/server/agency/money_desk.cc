@@ -6,6 +6,7 @@
 #include <boost/json.hpp>
 
 #include "agency/directory/amount.h"
+#include "agency/directory/task_names.h"
 #include "agency/service/cloud.h"
 #include "agency/service/numbers.h"
 #include "agency/service/told_by.h"
@@ -56,13 +57,17 @@ json::object told_of(asking const& a, bureau::funds_row const& row) {
           {"remark", row.remark}};
 }
 
-json::object told_of(asking const& a, bureau::entry_row const& row) {
-  return {{"id", std::to_string(row.id)},
-          {"at", time_text(a.all, row.at)},
-          {"from", kFundNames.at(std::to_underlying(row.from))},
-          {"to", kFundNames.at(std::to_underlying(row.to))},
-          {"amount", offices::to_text(row.amount)},
-          {"task_id", task_text(row.task)}};
+result<bureau::entry_filter> entries_wanted(http::request const& request) {
+  auto out = bureau::entry_filter{};
+  if (auto const type = request.query_value("type")) {
+    out.type = offices::task_type_named(*type);
+    if (!out.type) return refuse(refusal_code::invalid_field, "type");
+  }
+  if (auto const terminal = request.query_value("terminal")) {
+    out.terminal = id_in<agency::terminal_id>(*terminal);
+    if (!out.terminal) return refuse(refusal_code::invalid_field, "terminal");
+  }
+  return out;
 }
 
 // Their own, or of the member whom the path names.
@@ -90,6 +95,17 @@ result<agency::change_funds> read(asking const& a, account_id user, std::string&
 }
 
 }  // namespace
+
+json::object entry_json(asking const& a, bureau::entry_row const& row) {
+  return {{"id", std::to_string(row.id)},
+          {"at", time_text(a.all, row.at)},
+          {"from", kFundNames.at(std::to_underlying(row.from))},
+          {"to", kFundNames.at(std::to_underlying(row.to))},
+          {"amount", offices::to_text(row.amount)},
+          {"task_id", task_text(row.task)},
+          {"type", row.type ? json::value(offices::name_of(*row.type)) : json::value{}},
+          {"terminal_id", row.terminal ? json::value(text_of(*row.terminal)) : json::value{}}};
+}
 
 // Not to oneself.
 result<told> change_funds(asking const& a) {
@@ -133,10 +149,14 @@ result<told> list_funds(asking const& a) {
 
 result<told> list_entries(asking const& a) {
   auto const user = TRY(payer_of(a));
-  auto const found = a.all.tasks.money().entries(user, TRY(place_in(a.request)));
+  auto const from = TRY(time_in_query(a.request, "from"));
+  auto const until = TRY(time_in_query(a.request, "until"));
+  auto const wanted = TRY(entries_wanted(a.request));
+  auto const place = TRY(place_in(a.request));
+  auto const found = a.all.tasks.money().entries(user, place, {from, until}, wanted);
   auto rows = json::array{};
   for (auto const& each : found.rows) {
-    rows.push_back(told_of(a, each));
+    rows.push_back(entry_json(a, each));
   }
   return told{.body = paged("entries", std::move(rows), found.next)};
 }

@@ -1,5 +1,7 @@
 #pragma once
 
+#include <boost/json/object.hpp>
+
 #include "agency/tasks/money_desk.h"
 #include "agency/tasks/statistics.h"
 #include "agency/tasks/task_row.h"
@@ -17,6 +19,7 @@ result<bureau::task_filter> tasks_wanted(asking const&);
 
 // money_desk.cc
 result<bureau::funds_filter> funds_wanted(asking const&);
+boost::json::object entry_json(asking const&, bureau::entry_row const&);
 
 // figures_desk.cc
 result<bureau::figures_wish> figures_wanted(asking const&);

@@ -11,6 +11,7 @@ namespace chepiao::api {
 namespace {
 
 constexpr auto kCodeSide = 240;
+constexpr auto kDeviceNameMax = std::size_t{64};
 
 std::string_view text_of(payment_outcome outcome) {
   switch (outcome) {
@@ -26,7 +27,10 @@ std::string_view text_of(payment_outcome outcome) {
   std::unreachable();
 }
 
-void append_way(std::string& out, payment::way_to_pay const& way) {
+}  // namespace
+
+std::string way_text(payment::way_to_pay const& way) {
+  auto out = std::string{};
   auto const is_page = way.is == payment::way_to_pay::form::page;
   out += is_page ? R"({"kind":"page","text":)" : R"({"kind":"qr","text":)";
   append_quoted(out, way.text);
@@ -37,9 +41,16 @@ void append_way(std::string& out, payment::way_to_pay const& way) {
     append_quoted(out, qr_svg(way.text, kCodeSide));
   }
   out += '}';
+  return out;
 }
 
-}  // namespace
+result<payment::buyer::device> read_payer_device(json_fields const& fields) {
+  if (!fields.has("device")) return payment::buyer::device::computer;
+  auto const text = TRY(fields.text("device", kDeviceNameMax));
+  if (text == "phone") return payment::buyer::device::phone;
+  if (text == "computer") return payment::buyer::device::computer;
+  return refuse(refusal_code::invalid_field, "device");
+}
 
 std::string payment_text(timetable const& schedule,
                          payment_view const& p,
@@ -62,7 +73,7 @@ std::string payment_text(timetable const& schedule,
   }
   out += ",\"way\":";
   if (way) {
-    append_way(out, *way);
+    out += way_text(*way);
   } else {
     out += "null";
   }

@@ -29,14 +29,6 @@ struct payment_wish {
   payment::buyer who;
 };
 
-result<payment::buyer::device> read_device(json_fields const& fields) {
-  if (!fields.has("device")) return payment::buyer::device::computer;
-  auto const text = TRY(fields.text("device", kPaymentWordMax));
-  if (text == "phone") return payment::buyer::device::phone;
-  if (text == "computer") return payment::buyer::device::computer;
-  return refuse(refusal_code::invalid_field, "device");
-}
-
 result<payment_method> read_method(json_fields const& fields,
                                    payment_counter const& counter,
                                    currency money) {
@@ -70,7 +62,7 @@ result<payment_wish> read(pay_order_endpoint const& with, http::request const& r
                       .about = about,
                       .payment = payment,
                       .by = by,
-                      .who = {.on = TRY(read_device(fields)), .address = request.peer}};
+                      .who = {.on = TRY(read_payer_device(fields)), .address = request.peer}};
 }
 
 refusal_id too_late_to_pay(order_status is) {

@@ -83,12 +83,14 @@ void take_notice::operator()(http::request const& request, reply_to reply) const
         });
   }
   auto& seen = (*said)->seen;
+  auto done =
+      payment::or_credit_top_up(counter.top_ups(), (*said)->payment, seen, std::move(answer));
   take(sales,
        take_payment{.payment = (*said)->payment,
                     .amount = seen.amount,
                     .money = seen.money,
                     .reference = std::move(seen.reference)},
-       kTakeTries, std::move(answer));
+       kTakeTries, std::move(done));
 }
 
 void get_balance::operator()(http::request const& request, reply_to reply) const {

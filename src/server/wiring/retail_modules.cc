@@ -120,10 +120,15 @@ void payments_module::start() {
   auto const play = env_.config.sandbox ? sandbox::open : sandbox::shut;
   counter = api::payment_counter{play};
   if (auto const& settings = env_.config.payment_providers) {
-    providers_ =
-        std::make_unique<payment_office>(*settings, env_.config.trusted_certificates, failures_,
-                                         sales_, env_.files, env_.time, env_.random);
+    providers_ = std::make_unique<payment_office>(*settings, env_.config.trusted_certificates,
+                                                  failures_, sales_, top_ups_.get(), env_.files,
+                                                  env_.time, env_.random);
     counter = {providers_->providers(), providers_->cashier(), play};
+  }
+  if (top_ups_) {
+    // The sandbox is on by default without providers, but a balance buys real work at terminals.
+    auto const is_demo = env_.config.demo == demo_policy::create;
+    counter.take_top_ups(*top_ups_, is_demo ? play : sandbox::shut);
   }
 }
 
@@ -137,7 +142,9 @@ std::function<std::string()> payments_module::bill_checker(order_store& orders) 
   if (!providers_) {
     return {};
   }
-  return [this, &orders] { return bill_check{providers_->providers(), orders, env_.time}.run(); };
+  return [this, &orders] {
+    return bill_check{providers_->providers(), orders, env_.time, top_ups_.get()}.run();
+  };
 }
 
 void waiting_rooms_module::start() {

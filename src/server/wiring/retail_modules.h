@@ -6,6 +6,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 
 #include "platform/runtime/bell_thread.h"
 #include "platform/runtime/service_failures.h"
@@ -66,6 +67,8 @@ class payments_module final : public server_module {
  public:
   payments_module(module_environment const& env, pipeline& sales, service_failures& failures)
       : env_{env}, sales_{sales}, failures_{failures} {}
+  // Before start(). Without it, or with null, there are no top-ups.
+  void use_top_ups(std::unique_ptr<payment::top_up_book> book) { top_ups_ = std::move(book); }
   void start() override;
   void stop() override;
 
@@ -78,6 +81,7 @@ class payments_module final : public server_module {
   module_environment const& env_;
   pipeline& sales_;
   service_failures& failures_;
+  std::unique_ptr<payment::top_up_book> top_ups_;
   std::unique_ptr<payment_office> providers_;
 };
 

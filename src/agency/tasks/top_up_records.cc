@@ -1,0 +1,150 @@
+#include "agency/tasks/top_up_records.h"
+
+#include <limits>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "agency/tasks/money_desk.h"
+#include "agency/tasks/publication.h"
+#include "agency/tasks/reading_room.h"
+#include "agency/tasks/where.h"
+#include "agency/tasks/writer.h"
+#include "platform/db/values.h"
+#include "sales/command/refusals.h"
+
+namespace chepiao::bureau {
+namespace {
+
+constexpr auto kTopUpReferenceMax = std::size_t{64};
+constexpr auto kClosedTopUpsKept = std::chrono::days{90};  // providers stop notifying after three
+constexpr auto kEveryTopUp =
+    "SELECT user, method, amount, state, created_at, paid_at, reference, id FROM top_ups";
+
+top_up top_up_in(sqlite::statement const& row) {
+  auto out = top_up{};
+  auto id = std::string{};
+  read_row(row, out.user, out.method, out.amount, out.state, out.created_at, out.paid_at,
+           out.reference, id);
+  out.id = parse_payment_id(id).value_or(payment_id{});
+  return out;
+}
+
+std::optional<top_up> find_top_up(sqlite::connection& db, payment_id id) {
+  auto const text = to_text(id);
+  auto query = db.prepare(fmt::format("{} WHERE id = ?", kEveryTopUp));
+  return fill(query, text).step() ? std::optional{top_up_in(query)} : std::nullopt;
+}
+
+bool has_room_for_top_up(sqlite::connection& db, account_id user, instant now) {
+  auto query = db.prepare(
+      "SELECT count(*) FILTER (WHERE created_at > ?2), count(*), "
+      "(SELECT count(*) FROM top_ups WHERE state = 0) FROM top_ups WHERE state = 0 AND user = ?1");
+  fill(query, user, now - kTopUpPayableFor).step();
+  return value_at<std::size_t>(query, 0) < kPayableTopUpsMax &&
+         value_at<std::size_t>(query, 1) < kOpenTopUpsOfUserMax &&
+         value_at<std::size_t>(query, 2) < kOpenTopUpsMax;
+}
+
+std::optional<top_up> store_top_up(sqlite::connection& db, top_up const& wanted) {
+  if (auto known = find_top_up(db, wanted.id)) {
+    return known;
+  }
+  if (!has_room_for_top_up(db, wanted.user, wanted.created_at)) {
+    return std::nullopt;
+  }
+  run_once(db, "DELETE FROM top_ups WHERE state = 2 AND created_at < ?",
+           wanted.created_at - kClosedTopUpsKept);
+  run_once(db, "INSERT INTO top_ups (id, user, method, amount, created_at) VALUES (?, ?, ?, ?, ?)",
+           to_text(wanted.id), wanted.user, wanted.method, wanted.amount, wanted.created_at);
+  return wanted;
+}
+
+agency::change_funds recharge_of(top_up const& paid) {
+  return {.user = paid.user,
+          .why = agency::change_funds::reason::recharge,
+          .amount = fine_units_of(paid.amount),
+          .request = request_digest(account_id{}, fmt::format("top-up {}", to_text(paid.id)))};
+}
+
+// After the journal, so that a top-up is never stored as paid without its credit.
+void mark_paid(writer& w, payment_id id, std::string reference) {
+  w.write_after([&w, id, reference = std::move(reference), now = w.now()] {
+    run_once(w.db(),
+             "UPDATE top_ups SET state = 1, paid_at = ?, reference = ? WHERE id = ? AND state <> 1",
+             now, reference, to_text(id));
+  });
+}
+
+}  // namespace
+
+// The limits are checked while writing, where the top-ups of the same batch are visible.
+void top_up_records::begin(top_up wanted, told<std::optional<top_up>> done) {
+  using stored = writer::writing<std::optional<top_up>>;
+  writer_.ask_to_write(std::move(done), [this, wanted = std::move(wanted)]() mutable {
+    wanted.created_at = writer_.now();
+    return result<stored>{
+        [this, wanted = std::move(wanted)] { return store_top_up(writer_.db(), wanted); }};
+  });
+}
+
+void top_up_records::credit(payment_id id,
+                            minor_units paid,
+                            std::string reference,
+                            told<void> done) {
+  writer_.ask(std::move(done),
+              [this, id, paid, reference = std::move(reference)]() -> result<void> {
+                auto const known = find_top_up(writer_.db(), id);
+                if (!known) return refuse(refusal_code::unknown_payment);
+                if (paid != known->amount || reference.size() > kTopUpReferenceMax ||
+                    (!known->reference.empty() && known->reference != reference)) {
+                  return refuse(refusal_code::payment_mismatch);
+                }
+                TRY(change_funds_once(writer_, recharge_of(*known),
+                                      fmt::format("{} {}", known->method, to_text(id))));
+                mark_paid(writer_, id, reference);
+                return {};
+              });
+}
+
+void top_up_records::close(payment_id id, told<void> done) {
+  writer_.ask(std::move(done), [this, id]() -> result<void> {
+    auto const known = find_top_up(writer_.db(), id);
+    if (!known) return refuse(refusal_code::unknown_payment);
+    if (is_recorded(writer_.db(), recharge_of(*known)).has_value()) {
+      mark_paid(writer_, id, {});  // a crash came between the credit and its mark
+    } else {
+      writer_.write([this, id] {
+        run_once(writer_.db(), "UPDATE top_ups SET state = 2 WHERE id = ? AND state = 0",
+                 to_text(id));
+      });
+    }
+    return {};
+  });
+}
+
+std::optional<top_up> top_up_records::find(payment_id id) const {
+  return room_.with([&](auto& db) { return find_top_up(db, id); });
+}
+
+std::vector<top_up> top_up_records::open(std::optional<account_id> user) const {
+  return room_.with([&](auto& db) {
+    return rows_of<top_up>(
+        db,
+        fmt::format("{} WHERE state = 0 AND (?1 IS NULL OR user = ?1) ORDER BY created_at DESC",
+                    kEveryTopUp),
+        kOpenTopUpsMax, top_up_in, user);
+  });
+}
+
+std::vector<top_up> top_up_records::paid(std::string_view method,
+                                         instant from,
+                                         instant until) const {
+  return room_.with([&](auto& db) {
+    return rows_of<top_up>(
+        db, fmt::format("{} WHERE method = ? AND paid_at >= ? AND paid_at < ?", kEveryTopUp),
+        std::numeric_limits<std::size_t>::max(), top_up_in, method, from, until);
+  });
+}
+
+}  // namespace chepiao::bureau

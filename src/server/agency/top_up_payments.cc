@@ -1,0 +1,71 @@
+#include "server/agency/top_up_payments.h"
+
+#include <utility>
+#include <vector>
+
+#include "agency/service/cloud.h"
+#include "agency/tasks/top_up_records.h"
+#include "sales/command/refusals.h"
+
+namespace chepiao::api {
+namespace {
+
+class stored_top_ups final : public payment::top_up_book {
+ public:
+  explicit stored_top_ups(bureau::top_up_records& records) : records_{records} {}
+
+  std::vector<payment::open_payment> open() override {
+    auto out = std::vector<payment::open_payment>{};
+    for (auto const& each : records_.open()) {
+      if (auto const by = payment::brand_named(each.method)) {
+        out.push_back({.what = charge_of(each), .by = *by});
+      }
+    }
+    return out;
+  }
+
+  std::vector<payment::bill_line> credited(payment::brand by,
+                                           instant from,
+                                           instant until) override {
+    auto out = std::vector<payment::bill_line>{};
+    for (auto& each : records_.paid(name_of(by), from, until)) {
+      out.push_back({.payment = each.id,
+                     .amount = each.amount,
+                     .money = kTopUpCurrency,
+                     .reference = std::move(each.reference)});
+    }
+    return out;
+  }
+
+  void credit(payment_id id, payment::money_seen const& seen, payment::till::done done) override {
+    if (seen.money != kTopUpCurrency) {
+      return done(refuse(refusal_code::payment_mismatch));
+    }
+    records_.credit(id, seen.amount, seen.reference, std::move(done));
+  }
+
+  void close(payment_id id, payment::till::done done) override {
+    records_.close(id, std::move(done));
+  }
+
+ private:
+  bureau::top_up_records& records_;
+};
+
+}  // namespace
+
+std::unique_ptr<payment::top_up_book> top_up_payments(agency_cloud* service) {
+  return service != nullptr ? std::make_unique<stored_top_ups>(service->tasks.top_ups()) : nullptr;
+}
+
+payment::charge charge_of(bureau::top_up const& t) {
+  return {.id = t.id,
+          .order = {},
+          .amount = t.amount,
+          .money = kTopUpCurrency,
+          .begun_at = t.created_at,
+          .until = t.created_at + bureau::kTopUpPayableFor,
+          .is_top_up = true};
+}
+
+}  // namespace chepiao::api
