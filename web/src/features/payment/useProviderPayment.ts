@@ -5,7 +5,7 @@ import { useIdempotencyKey } from '@/composables/useIdempotencyKey'
 import { openPayment } from './openPayment'
 
 // A phone cannot scan its own screen: there the buyer goes to the provider's page or application.
-const device = () => (matchMedia('(pointer: coarse) and (max-width: 48rem)').matches ? 'phone' : 'computer')
+export const device = () => (matchMedia('(pointer: coarse) and (max-width: 48rem)').matches ? 'phone' : 'computer')
 
 // WeChat's built-in browser refuses WeChat Pay's H5 cashier and blocks Alipay's. QR codes on a computer still work.
 export const needsOtherBrowser = (method: PaymentMethod) =>

@@ -1,0 +1,7 @@
+import { Tags } from 'lucide-vue-next'
+import type { ConsoleModule } from '@/console/module'
+
+export default {
+  routes: [{ path: '/prices', component: () => import('./PricesPage.vue'), meta: { title: 'a.prices.title', needs: 'listPrices' } }],
+  nav: [{ group: 'finance', path: '/prices', icon: Tags, order: 20 }],
+} satisfies ConsoleModule

@@ -1,0 +1,7 @@
+import { ChartColumn } from 'lucide-vue-next'
+import type { ConsoleModule } from '@/console/module'
+
+export default {
+  routes: [{ path: '/reports', component: () => import('./ReportsPage.vue'), meta: { title: 'a.reports.title' } }],
+  nav: [{ group: 'finance', path: '/reports', icon: ChartColumn, order: 30 }],
+} satisfies ConsoleModule
