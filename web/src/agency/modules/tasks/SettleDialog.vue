@@ -1,0 +1,105 @@
+<script setup lang="ts">
+// Decides a task whose outcome no terminal could tell. A wrong verdict books or charges twice, so
+// nothing is preselected and the user confirms that they have looked.
+import { computed } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { toast } from '@/console/composables/toast'
+import { useForm } from '@/console/composables/useForm'
+import CheckField from '@/console/ui/CheckField.vue'
+import FormDialog from '@/console/ui/FormDialog.vue'
+import FormField from '@/console/ui/FormField.vue'
+import { useAccessStore } from '@/stores/access'
+import { useSessionStore } from '@/stores/session'
+import UiNotice from '@/ui/UiNotice.vue'
+import { isWrite } from '../../shared/tasks'
+import { yuan } from '../../shared/yuan'
+import { retryTask, settleTask, type TaskDetail } from './api'
+import { typedCode } from './filters'
+
+type Verdict = 'done' | 'not_done' | 'again'
+
+const { task } = defineProps<{ task: TaskDetail }>()
+const emit = defineEmits<{ close: [] }>()
+
+const { t } = useI18n()
+const access = useAccessStore()
+const isOwn = task.user === useSessionStore().username
+const isTicketing = task.type === 'issue_ticket'
+const billsFare = isTicketing && Number(task.fare_most) > 0
+const verdicts = (['done', 'not_done', 'again'] as const).filter((each) => (each === 'again' ? access.may('retryTask') : !isOwn && access.may('settleTask')))
+const amountOf = (text: string): string => typedCode(text).replace(/^¥|元$|,(?=\d{3}\b)/g, '').replace('。', '.')
+
+const form = useForm({ verdict: '' as Verdict | '', pnr: '', fare: '', tickets: '1', reason: '', checked: false }, {
+  validate({ verdict, pnr, fare, tickets, reason }) {
+    const isDone = verdict === 'done'
+    const isFare = /^\d+(\.\d{1,4})?$/.test(amountOf(fare)) && Number(amountOf(fare)) <= Number(task.fare_most)
+    return {
+      pnr: isDone && task.type === 'book_pnr' && !/^[A-Z0-9]{5,6}$/.test(typedCode(pnr)) && t('a.tasks.invalid.pnr'),
+      fare: isDone && billsFare && !isFare && t('a.tasks.settle.invalidFare', { most: yuan(task.fare_most) }),
+      tickets: isDone && isTicketing && !/^[1-9]\d?$/.test(typedCode(tickets)) && t('a.tasks.settle.invalidTickets'),
+      reason: !reason.trim() && t('c.ui.required'),
+    }
+  },
+  async submit({ verdict, pnr, fare, tickets, reason: typed }) {
+    const reason = typed.trim()
+    if (verdict === 'again') await retryTask(task.task_id, reason)
+    else if (verdict === 'not_done') await settleTask(task.task_id, { verdict, reason })
+    else if (verdict === 'done') {
+      await settleTask(task.task_id, {
+        verdict,
+        reason,
+        ...(task.type === 'book_pnr' && { pnr: typedCode(pnr) }),
+        ...(isTicketing && { fare: billsFare ? amountOf(fare) : '0', tickets: Number(typedCode(tickets)) }),
+      })
+    }
+    toast(t('a.tasks.settle.saved'))
+    emit('close')
+  },
+})
+const mustCheck = isWrite(task.type)
+const summary = computed(() => [t(`a.ui.types.${task.type}`), task.pnr, task.office, task.terminal_name, task.user].filter(Boolean).join(' · '))
+</script>
+
+<template>
+  <FormDialog
+    :heading="t('a.tasks.settle.heading', { id: task.task_id })"
+    :action="t(form.values.verdict ? `a.tasks.settle.confirm.${form.values.verdict}` : 'c.ui.confirm')"
+    :danger="form.values.verdict === 'again' && mustCheck"
+    :disabled="!form.values.verdict || (mustCheck && !form.values.checked)"
+    :pending="form.pending"
+    :problem="form.problem"
+    @submit="form.submit()"
+    @close="emit('close')"
+  >
+    <p class="font-medium">{{ summary }}</p>
+    <UiNotice v-if="isOwn">{{ t('a.tasks.settle.own') }}</UiNotice>
+    <fieldset class="space-y-2">
+      <legend class="mb-2">{{ t('a.tasks.settle.question') }}</legend>
+      <label v-for="verdict in verdicts" :key="verdict" class="flex cursor-pointer gap-3 rounded-lg border border-line px-3 py-2 has-checked:border-rail">
+        <input v-model="form.values.verdict" type="radio" name="verdict" :value="verdict" class="mt-1 size-4 shrink-0" />
+        <span>
+          <span class="font-medium">{{ t(`a.tasks.settle.verdicts.${verdict}`) }}</span>
+          <span class="block text-sm text-muted">{{ t(`a.tasks.settle.effects.${verdict}`, { fee: yuan(task.fee) }) }}</span>
+        </span>
+      </label>
+      <p v-if="form.errors.verdict" role="alert" class="text-danger">{{ t('a.tasks.settle.alreadyPaid') }}</p>
+    </fieldset>
+    <template v-if="form.values.verdict === 'done'">
+      <FormField v-if="task.type === 'book_pnr'" v-model="form.values.pnr" :label="t('a.tasks.fields.pnr')" :error="form.errors.pnr" autocomplete="off" />
+      <div v-if="isTicketing" class="grid grid-cols-2 gap-3">
+        <FormField v-model="form.values.tickets" :label="t('a.tasks.ticketCount')" :error="form.errors.tickets" inputmode="numeric" />
+        <FormField
+          v-if="billsFare"
+          v-model="form.values.fare"
+          :label="t('a.tasks.settle.fare')"
+          :hint="t('a.tasks.settle.fareHint', { most: yuan(task.fare_most) })"
+          :error="form.errors.fare"
+          inputmode="decimal"
+          autocomplete="off"
+        />
+      </div>
+    </template>
+    <FormField v-model="form.values.reason" :label="t('a.tasks.reason')" :hint="t('a.tasks.reasonHint')" :error="form.errors.reason" maxlength="160" />
+    <CheckField v-if="mustCheck" v-model="form.values.checked" :label="t('a.tasks.settle.checked')" />
+  </FormDialog>
+</template>
