@@ -57,6 +57,35 @@ screen_images::screen_images(io& files,
     }
   }
   delete_files(dropped);
+  reencrypt_all();
+}
+
+// Oldest first, so the newest picture tells whether there is anything to do. A damaged one counts
+// as not done, and is deleted.
+void screen_images::reencrypt_all() {
+  auto all = images{};
+  for (auto const& [terminal, own] : index_) {
+    all.insert(all.end(), own.begin(), own.end());
+  }
+  std::ranges::sort(all, {}, &screen_image::number);
+  // Nothing if the file has the newest key; no bytes if it is damaged.
+  auto const renewed = [this](std::string const& name) -> std::optional<std::vector<std::byte>> {
+    auto const stored = files_.read(folder_ / name, 2 * kImageBytesMax);
+    try {
+      return stored ? cipher_.renewed(*stored, {.column = name}) : std::nullopt;
+    } catch (corrupt_bytes const&) {
+      return std::vector<std::byte>{};
+    }
+  };
+  if (all.empty() || !renewed(file_name_of(all.back()))) {
+    return;
+  }
+  for (auto const& image : all) {
+    auto const name = file_name_of(image);
+    if (auto const next = renewed(name)) {
+      next->empty() ? files_.remove(folder_ / name) : files_.write_atomic(folder_ / name, *next);
+    }
+  }
 }
 
 std::shared_ptr<void> screen_images::reserve(std::size_t bytes) {

@@ -48,7 +48,7 @@ struct screen_image_limits {
 // thread.
 class screen_images {
  public:
-  // Throws std::system_error.
+  // Re-encrypts the pictures after a key rotation. Throws std::system_error.
   screen_images(io&, std::filesystem::path folder, cipher const&, screen_image_limits = {});
 
   // A share of the memory budget, held until it is destroyed. Null if the budget is used up.
@@ -65,6 +65,7 @@ class screen_images {
  private:
   using images = std::vector<screen_image>;
 
+  void reencrypt_all();
   void index(screen_image const&, images& dropped);
   void drop_oldest(terminal_id, images& dropped);
   void delete_files(images const&);

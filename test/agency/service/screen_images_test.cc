@@ -95,6 +95,18 @@ TEST_F(stored_screenshots, go_after_a_month_and_with_their_terminal) {
   EXPECT_EQ(files_.list(folder_.path()).size(), 1U);
 }
 
+TEST_F(stored_screenshots, no_longer_need_the_old_key_after_a_rotation) {
+  auto store = open();
+  add(store, 1, "first");
+  add(store, 1, "second");
+  auto next = secret_key{};
+  next.fill(std::byte{1});
+  cipher_.exchange({next, secret_key{}});
+  open();
+  cipher_.exchange({next});
+  EXPECT_EQ(files_of(open(), 1), (std::vector<std::string>{"second", "first"}));
+}
+
 TEST_F(stored_screenshots, wait_in_a_bounded_amount_of_memory) {
   auto store = open({.pending_bytes = 10});
   auto first = store.reserve(6);
