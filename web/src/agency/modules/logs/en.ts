@@ -1,0 +1,42 @@
+import type zh from './zh'
+
+export default {
+  title: 'Logs',
+  time: 'Time',
+  address: 'IP address',
+  outcome: 'Outcome',
+  ok: 'OK',
+  refused: 'Refused',
+  calls: {
+    title: 'API calls',
+    description: 'Signed requests, with the exact reason for each refusal. Passenger details are masked. The newest 5,000 calls per key are kept.',
+    empty: 'No API calls yet',
+    emptyText: 'Calls appear here once a program uses an API key.',
+    oneKey: 'Showing the calls of one key.',
+    key: 'API key',
+    endpoint: 'Endpoint',
+    parameters: 'Parameters',
+    code: 'Response code',
+    reason: 'Reason',
+    duration: 'Duration',
+  },
+  operations: {
+    title: 'Operations',
+    description: 'Who changed keys, users, offices, terminals, prices, funds and settings.',
+    emptyText: 'Changes such as a new API key appear here.',
+    action: 'Action',
+    enrolment: 'Enrol a terminal',
+  },
+  terminals: {
+    title: 'Terminals',
+    description: 'When terminals came online, went offline or were reconfigured.',
+    emptyText: 'Entries appear once a terminal is added to one of your offices.',
+    name: 'Name',
+    change: 'Event',
+    online: 'Online',
+    offline: 'Offline',
+    changed: 'Configured',
+    mode: 'Mode',
+    modes: { active: 'Working', quiet: 'Paused', disabled: 'Disabled' },
+  },
+} satisfies typeof zh

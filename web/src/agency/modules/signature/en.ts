@@ -1,0 +1,27 @@
+import type zh from './zh'
+
+export default {
+  title: 'Signature debugger',
+  description: 'Find out why a request gets code 40101. The request is only checked: it creates no task and is not stored.',
+  request: 'Request',
+  requestHint: 'Raw HTTP, a curl command, a URL, or the JSON or form parameters.',
+  unreadable: 'Paste a request that starts with POST, GET or curl, or its parameters.',
+  theirs: 'Your string to sign',
+  theirsHint: 'Optional. Leave out the secret and its “&key=”.',
+  badField: 'Check “{name}” in the request.',
+  check: 'Check signature',
+  result: 'Result',
+  empty: 'Nothing checked yet',
+  emptyText: 'Paste a request to see the string that the server signs, and where yours differs.',
+  valid: 'The signature is correct',
+  notChecked: 'The source address and the reuse of a requestId are not checked here. The call log shows those.',
+  refused: 'Refused: {reason} ({code})',
+  likely: 'Cause: {cause}.',
+  ownKeysOnly: 'You can check only requests made with your own keys.',
+  checkSecret: 'The strings match, so check the secret and how you compute the digest.',
+  old: 'The timestamp is too far from the server’s time to be accepted now. If the request is new, check your clock.',
+  ours: 'The server signs',
+  yours: 'You signed',
+  same: 'Your string is the same.',
+  endsHere: '(ends here)',
+} satisfies typeof zh
