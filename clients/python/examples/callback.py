@@ -16,7 +16,7 @@ class Receiver(BaseHTTPRequestHandler):
             self.send_error(401)
             return
         # Store the result before you respond, and ignore a callback.id that you have stored before.
-        print(callback.id, callback.request_id, callback.status.state, flush=True)
+        print(f"{callback.id} {callback.request_id} {callback.status.state}", flush=True)
         self.send_response(204)
         self.end_headers()
 

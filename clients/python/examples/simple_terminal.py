@@ -25,7 +25,7 @@ def call(path: str, fields: dict) -> dict:
         headers = {"X-CP-Key": TERMINAL, "X-CP-Timestamp": now, "X-CP-Nonce": nonce}
         headers |= {"X-CP-Signature": f"v1={signature}", "Content-Type": "application/json"}
         try:
-            with urllib.request.urlopen(urllib.request.Request(SERVER + path, body, headers), timeout=35) as response:
+            with urllib.request.urlopen(urllib.request.Request(SERVER + path, body, headers), timeout=15) as response:
                 return json.load(response)["data"]
         except (OSError, http.client.HTTPException) as error:
             status = getattr(error, "code", None)
@@ -48,7 +48,7 @@ while True:
     if UNSENT.exists():  # Report before polling: a poll gives up the task in hand.
         call("/api/report_result", json.loads(UNSENT.read_text()))
         UNSENT.unlink()
-    if task := call("/api/get_task", {"wait": 25}):
+    if task := call("/api/get_task", {"wait": 3}):
         try:
             report = {"status": "DONE", "result": reservations.perform(task["taskId"], task["type"], task["params"])}
         except reservations.Rejected as error:  # Only if you are sure that nothing was changed.

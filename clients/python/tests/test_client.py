@@ -107,6 +107,10 @@ class Clients(ServerTest):
         self.assertEqual(self.client.wait("T17").result, [1])
         self.assertEqual(len(set(self.nonces())), 23)
 
+    def test_a_task_for_each_terminal_names_its_parts(self):
+        self.defaults[STATUS] = status("DONE", parts=["T18", "T19"])
+        self.assertEqual(self.client.wait("T17").parts, ("T18", "T19"))
+
     def test_waiting_tells_failure_from_uncertainty(self):
         for state, kind in [
             ("FAILED", chepiao.TaskFailed),

@@ -225,3 +225,26 @@ class Terminals(ServerTest):
     def test_ctrl_c_lets_the_task_finish(self):
         self.report_of("cancel_pnr", lambda task: signal.raise_signal(signal.SIGINT))
         self.assertEqual((self.statuses(), len(self.sent(POLL))), (["DONE"], 1))
+
+    def test_ctrl_c_ends_the_waiting_poll_and_does_the_task_that_this_brings(self):
+        def interrupt(_request):
+            signal.raise_signal(signal.SIGINT)
+            return HANG_UP
+
+        self.replies[POLL] = [interrupt]
+        self.report_of("cancel_pnr", lambda task: None)
+        self.assertEqual((self.statuses(), [each.get("wait") for each in self.sent(POLL)]), (["DONE"], [25, None]))
+
+    def test_a_simple_terminal_keeps_its_polls_short(self):
+        self.defaults[REGISTER]["data"]["simple"] = True
+        self.run_terminal()
+        self.assertEqual(self.sent(POLL)[0]["wait"], 5)
+
+    def test_a_code_may_begin_with_a_dash(self):
+        self.replies[ENROL] = [ok({"terminalId": "17", "secret": "ts_1"})]
+        self.terminal = Terminal.from_command_line(
+            ["--code", "-x_1", "--server", self.url, "--folder", str(self.folder)]
+        )
+        logging.getLogger().handlers.clear()
+        self.terminal.run()
+        self.assertEqual(self.sent(ENROL), [{"code": "-x_1"}])

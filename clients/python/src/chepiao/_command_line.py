@@ -5,6 +5,7 @@ from __future__ import annotations
 import argparse
 import logging
 import os
+import sys
 from collections.abc import Sequence
 from typing import Any
 
@@ -23,7 +24,12 @@ def terminal_arguments(argv: Sequence[str] | None) -> dict[str, Any]:
     parser.add_argument("--plain", action="store_true", help="allow http:// to another machine")
     parser.add_argument("--trusted-certificates", metavar="FILE", help="trust a private certificate")
     parser.add_argument("--verbose", action="store_true", help="log the text of exceptions, which may name passengers")
-    given = vars(parser.parse_args(argv))
+    words = list(sys.argv[1:] if argv is None else argv)
+    # One code in 64 begins with "-", which argparse would take for a flag.
+    if "--code" in words[:-1]:
+        at = words.index("--code")
+        words[at : at + 2] = [f"--code={words[at + 1]}"]
+    given = vars(parser.parse_args(words))
     logging.basicConfig(level=logging.INFO, format="%(asctime)s %(levelname)s %(message)s")
     if given.pop("verbose"):
         logging.getLogger("chepiao").setLevel(logging.DEBUG)

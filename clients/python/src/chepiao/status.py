@@ -18,6 +18,8 @@ class TaskStatus:
     office: str | None = None
     pnr: str | None = None
     price: str | None = None
+    parts: tuple[str, ...] = ()
+    """With `for_each`, the ids of the tasks that have the results."""
     # These two may name passengers.
     message: str = field(default="", repr=False)
     result: Any = field(default=None, repr=False)
@@ -44,6 +46,7 @@ class TaskStatus:
             office=data.get("officeNo"),
             pnr=data.get("pnr"),
             price=data.get("price"),
+            parts=tuple(data.get("parts", ())),
             message=data.get("msg", ""),
             result=data.get("result"),
         )

@@ -30,6 +30,8 @@ from .task import READS, WRITES, Operation, Task
 log = logging.getLogger("chepiao")
 
 _WAIT_MAX = 25
+# A write that is sent to the poll of a simple terminal that has just lost power goes to manual review.
+_SIMPLE_WAIT_MAX = 5
 _NOT_STARTED = _outcome.outcome("TRY_LATER", "终端未开始执行 / The terminal did not start the task")
 _INTERRUPTED = _outcome.outcome("UNKNOWN", "终端在执行中退出 / The terminal stopped during the task")
 
@@ -129,11 +131,10 @@ class Terminal:
     ) -> None:
         # Before any poll: a poll tells the server that a simple terminal has given up its task.
         self._reports.deliver()
-        self._register(operations)
+        is_simple = self._register(operations).get("simple")
+        wait = min(self._wait, _SIMPLE_WAIT_MAX) if is_simple else self._wait
         while not self._link.stopping.is_set():
-            envelope = self._link.call(
-                "/api/get_task", encode({"wait": self._wait, "leases": []}), timeout=self._wait + 10
-            )
+            envelope = self._poll(wait)
             if envelope["data"]:
                 self._is_working = True
                 self._work(envelope["data"], operations, verify, screenshot)
@@ -146,15 +147,24 @@ class Terminal:
                 waited = self._link.clock.uptime() - self._link.sent_at
                 self._link.clock.wait(self._link.stopping, max(0, envelope["nextPollMs"] / 1000 - waited))
 
-    def _register(self, operations: Mapping[str, Operation]) -> None:
+    def _poll(self, wait: int) -> dict[str, Any]:
+        try:
+            return self._link.call("/api/get_task", encode({"wait": wait, "leases": []}), timeout=wait + 10)
+        except Stopped:
+            # The server would still hand a task to the interrupted poll. Another poll ends it.
+            self.stop()
+            return self._link.call("/api/get_task", encode({"leases": []}), timeout=5)
+
+    def _register(self, operations: Mapping[str, Operation]) -> dict[str, Any]:
         system = f"{platform.system()} {platform.release()}"[:40] + f", Python {platform.python_version()}"
         body = encode({"version": f"chepiao-python {VERSION}", "system": system})
-        terms = self._link.call("/api/v1/agent/register", body)["data"]
+        terms: dict[str, Any] = self._link.call("/api/v1/agent/register", body)["data"]
         if missing := [name for name in terms["types"] if name not in operations]:
             log.warning(
                 "no function for %s: such tasks fail unless you untick them on the terminal's page", ", ".join(missing)
             )
         log.info("terminal %s is ready (office %s, PID %s)", terms["terminalId"], terms["officeNo"], terms["pid"])
+        return terms
 
     def _work(
         self,
