@@ -3,13 +3,16 @@
 # The web application is built by the same Ninja run as the C++, so the two overlap.
 file(GLOB_RECURSE web_inputs CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/web/src/*" "${PROJECT_SOURCE_DIR}/web/public/*")
 file(GLOB web_settings CONFIGURE_DEPENDS LIST_DIRECTORIES false "${PROJECT_SOURCE_DIR}/web/*")
+# The agency console shows these samples.
+file(GLOB web_samples CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/clients/python/examples/*.py")
+list(APPEND web_samples "${PROJECT_SOURCE_DIR}/docs/agencies/api-and-signing.md")
 set(web_stamp "${PROJECT_BINARY_DIR}/web.stamp")
 add_custom_command(
   OUTPUT "${web_stamp}"
   COMMAND bash tools/npm-install.sh web
   COMMAND npm --prefix web run --silent build -- --logLevel warn --outDir "${PROJECT_BINARY_DIR}/web" --emptyOutDir
   COMMAND "${CMAKE_COMMAND}" -E touch "${web_stamp}"
-  DEPENDS ${web_inputs} ${web_settings}
+  DEPENDS ${web_inputs} ${web_settings} ${web_samples}
   WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}"
   COMMENT "Building the web application"
   VERBATIM)
