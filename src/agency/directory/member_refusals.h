@@ -6,8 +6,8 @@
 namespace chepiao::refusal_code {
 
 inline constexpr auto kMember = std::to_array<refusal_row>({
-    {"member_has_funds", 409, "该用户的余额不为零，请先退款或补缴",
-     "This user's balance is not zero; pay it out or settle the debt first"},
+    {"member_has_funds", 409, "该用户的余额不为零，或有未完成的在线充值，请先结清",
+     "This user's balance is not zero, or an online top-up is still open; settle it first"},
     {"member_has_tasks", 409, "该用户还有未结束的任务，请等待完成或先取消",
      "This user has unfinished tasks; wait for them or cancel them first"},
     {"account_not_managed", 403, "该账号不是由管理员创建的，请用户自行找回密码，或由超级管理员办理",

@@ -8,6 +8,7 @@
 #include "agency/service/cloud.h"
 #include "agency/service/member_accounts.h"
 #include "agency/service/told_by.h"
+#include "agency/tasks/top_up_records.h"
 #include "identity/accounts/access_control.h"
 #include "identity/accounts/customer_refusals.h"
 
@@ -19,8 +20,10 @@ result<void> check_settled(api::agency_cloud& service, account_id user) {
   if (std::ranges::any_of(open, [](auto const& count) { return count.second > 0; })) {
     return refuse(refusal_code::member_has_tasks);
   }
+  // Read first: a top-up that is paid between the two reads then shows in the balance.
+  auto const has_open_top_up = !service.tasks.top_ups().open(user).empty();
   auto const funds = service.tasks.money().balance(user);
-  if (funds.cash != fine_units{} || funds.held != fine_units{}) {
+  if (funds.cash != fine_units{} || funds.held != fine_units{} || has_open_top_up) {
     return refuse(refusal_code::member_has_funds);
   }
   return {};
