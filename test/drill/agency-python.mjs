@@ -41,7 +41,7 @@ async function returnFlights(check, scene, terminals) {
 // The state in which a killed terminal leaves a write, and how often the write is done.
 function expectedAfterKill({ terminal, type, step }) {
   const isReported = step.endsWith('report')
-  const recovers = !terminal.simple && (type !== 'authorize_pnr' || step === 'after the poll')
+  const recovers = !terminal.simple && type !== 'authorize_pnr'
   return isReported || recovers ? 'DONE 1' : `MANUAL ${step === 'after the write' ? 1 : 0}`
 }
 

@@ -150,6 +150,18 @@ class Terminals(ServerTest):
         self.run_terminal(book_pnr=raising(Crash()))
         self.assertEqual((self.requests[0].path, self.statuses()), (REPORT, ["UNKNOWN"]))
 
+    def test_a_write_is_saved_as_not_started_only_once_it_is_given_up(self):
+        saved = []
+
+        def stop_and_hang_up(_request):
+            saved.append(json.loads((self.folder / "report.json").read_bytes())["status"])
+            self.terminal.stop()
+            return HANG_UP
+
+        self.defaults[HEARTBEAT] = stop_and_hang_up
+        self.report_of("book_pnr", raising(Crash()))
+        self.assertEqual((saved, self.statuses()), (["UNKNOWN"], ["TRY_LATER"]))
+
     def test_an_unsent_report_survives_a_restart(self):
         def book(_task):
             self.terminal.stop()

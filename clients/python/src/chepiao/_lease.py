@@ -9,7 +9,7 @@ from contextlib import contextmanager
 from typing import Any
 
 from ._connection import encode
-from ._link import Link
+from ._link import Link, Stopped
 from ._screen import Screenshot, send_screen
 from .errors import ChepiaoError
 from .task import Task
@@ -35,7 +35,10 @@ class Lease:
     def confirm(self) -> bool:
         """Whether the task is still wanted, and this terminal's for long enough to begin a write."""
         for _ in range(_CONFIRMATIONS_MAX):
-            signals = self._note(self._link.call(_HEARTBEAT, self._body))
+            try:
+                signals = self._note(self._link.call(_HEARTBEAT, self._body))
+            except Stopped:
+                return False
             if self._task.is_cancelled:
                 return False
             elapsed = self._link.clock.uptime() - self._link.sent_at

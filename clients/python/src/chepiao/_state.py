@@ -20,7 +20,7 @@ if sys.platform == "win32":
         msvcrt.locking(descriptor, msvcrt.LK_NBLCK, 1)
 
     def _flush_folder(_folder: Path) -> None:
-        """Windows cannot open a folder. NTFS journals the rename itself."""
+        """Windows cannot open a folder. A power cut may bring back the previous report, which is safe to send."""
 
 else:
     import fcntl

@@ -173,17 +173,17 @@ class Terminal:
         verify: Mapping[str, Operation],
         screenshot: Screenshot | None,
     ) -> None:
-        """Leaves the task's report on disk. At every step, the saved report is the true one if the process dies."""
+        """Leaves the task's report on disk. At every step, the saved report is safe to send if the process dies."""
         task = Task(given["taskId"], given["type"], given["params"], given["requestId"])
         lease_id = given["leaseId"]
         lease = Lease(self._link, task, lease_id, screenshot)
         is_check = given["mode"] == "verify"
         log.info("task %s: %s%s", task.id, "verifying " if is_check else "", task.type)
-        self._reports.save(task.id, lease_id, _NOT_STARTED)
-        if task.is_write and not is_check:
-            if not lease.confirm():
-                return
-            self._reports.save(task.id, lease_id, _INTERRUPTED)
+        # Never "not started" first: if a power cut undid its replacement, a write would be repeated.
+        self._reports.save(task.id, lease_id, _INTERRUPTED)
+        if task.is_write and not is_check and not lease.confirm():
+            self._reports.save(task.id, lease_id, _NOT_STARTED)
+            return
         with lease.renewed():
             if is_check:
                 fields = _outcome.verify(verify.get(task.type), task)
