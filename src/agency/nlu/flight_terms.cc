@@ -49,7 +49,8 @@ constexpr auto kFixedTerms = std::to_array<fixed_term>({
     {term_kind::unused, "", true, "直飞|红眼|含行李|nonstop|non-stop"},
     {term_kind::unused, "", false, "特价|可退改|可退|refundable"},
     {term_kind::rail, "", false,
-     "高铁|动车|城际|火车|列车|车次|车票|一等座|二等座|商务座|硬座|软座|硬卧|软卧|卧铺|无座|站票|"
+     "高铁|动车|城际|火车|火车票|列车|车次|车票|一等座|二等座|商务座|硬座|软座|硬卧|软卧|卧铺|无座|"
+     "站票|"
      "train|trains|railway|second class|sleeper"},
 });
 

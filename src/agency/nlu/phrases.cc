@@ -1,9 +1,8 @@
 #include "agency/nlu/phrases.h"
 
-#include <algorithm>
 #include <array>
 
-#include "agency/nlu/letters.h"
+#include "agency/nlu/word_list.h"
 
 namespace chepiao::intents {
 namespace {
@@ -67,12 +66,8 @@ constexpr auto kPhrases = std::to_array<phrases>({
 phrase_read read_phrase(std::string_view text) {
   auto out = phrase_read{};
   for (auto const& each : kPhrases) {
-    for (auto rest = each.all; !rest.empty();) {
-      auto const phrase = rest.substr(0, rest.find('|'));
-      rest.remove_prefix(std::min(phrase.size() + 1, rest.size()));
-      if (phrase.size() > out.length && begins_with_word(text, phrase)) {
-        out = {each.is, phrase.size()};
-      }
+    if (auto const length = longest_word(text, each.all); length > out.length) {
+      out = {each.is, length};
     }
   }
   return out;

@@ -12,10 +12,12 @@ namespace chepiao::intents {
 // does.
 constexpr std::size_t longest_word(std::string_view text, std::string_view words) {
   auto out = std::size_t{0};
-  while (!words.empty()) {
-    auto const word = words.substr(0, words.find('|'));
-    words.remove_prefix(std::min(word.size() + 1, words.size()));
-    if (word.size() > out && begins_with_word(text, word)) {
+  if (text.empty()) return out;
+  // Most lists lack the first character, so looking for it is much faster than trying each word.
+  auto const first = text.substr(0, first_length(text));
+  for (auto at = words.find(first); at != std::string_view::npos; at = words.find(first, at + 1)) {
+    auto const word = words.substr(at, words.find('|', at) - at);
+    if ((at == 0 || words[at - 1] == '|') && word.size() > out && begins_with_word(text, word)) {
       out = word.size();
     }
   }

@@ -145,6 +145,8 @@ TEST(propose, follows_the_words_whatever_the_offices_are) {
             "query_av air [BJS SHA 2026-12-21 CA1501]");
   EXPECT_EQ(understood("明天北京到上海CA1501", with_offices(true, false)),
             "query_av air [BJS SHA 2026-12-21 CA1501]");
+  EXPECT_EQ(understood("查明天北京到上海的火车票", with_offices(false, true)),
+            "query_av from=BJP to=SHH date=2026-12-21");
   EXPECT_EQ(understood("明天G1还有票吗", with_offices(false, true)),
             "query_av from=VNP to=AOH date=2026-12-21 train=G1");
   EXPECT_EQ(understood("明天北京到上海的高铁", air_only()), "nothing");
