@@ -1,0 +1,86 @@
+<script setup lang="ts">
+// The fields of a task: its operation, its parameters and who does it. The slot adds options.
+import { computed, ref, watch } from 'vue'
+import { useI18n } from 'vue-i18n'
+import FormField from '@/console/ui/FormField.vue'
+import UiChip from '@/ui/UiChip.vue'
+import UiSelect from '@/ui/UiSelect.vue'
+import type { Kind } from './api'
+import { hasPassengers, hasTrip, segmentFrom, type Draft } from './draft'
+import type { DraftErrors } from './draftErrors'
+import PassengerFields from './PassengerFields.vue'
+import SegmentFields from './SegmentFields.vue'
+import TerminalChoice from './TerminalChoice.vue'
+import type { Workplace } from './useWorkplace'
+
+const { workplace, errors } = defineProps<{ workplace: Workplace; errors: DraftErrors }>()
+const draft = defineModel<Draft>({ required: true })
+const { t } = useI18n()
+
+const kinds = computed(() => [...new Set([...workplace.offices.map(({ kind }) => kind), draft.value.kind])])
+const isBooking = computed(() => draft.value.type === 'book_pnr')
+const priorities = computed(() => ['1', '2', '3', '4', '5'].map((value) => ({ value, text: t(`a.entry.priorities.${value}`) })))
+
+const showsMore = ref(false)
+watch(
+  () => [draft.value, errors['extra']],
+  () => (showsMore.value ||= draft.value.extra !== '' || draft.value.priority !== '3'),
+  { immediate: true },
+)
+
+// Station codes and airport codes look alike and mean different places.
+function switchKind(kind: Kind): void {
+  if (kind !== draft.value.kind) Object.assign(draft.value, { kind, office: '', group: '', segments: [segmentFrom({ date: draft.value.segments[0]?.date })] })
+}
+</script>
+
+<template>
+  <div data-task-form class="@container space-y-4">
+    <div v-if="kinds.length > 1" role="group" :aria-label="t('a.entry.form.kind')" class="flex gap-2">
+      <UiChip v-for="kind in kinds" :key="kind" :pressed="draft.kind === kind" class="pointer-fine:min-h-9" @click="switchKind(kind)">{{ t(`a.ui.kinds.${kind}`) }}</UiChip>
+    </div>
+    <div role="group" :aria-label="t('a.ui.operation')" class="grid grid-cols-2 gap-2 @xl:grid-cols-4">
+      <UiChip v-for="type in workplace.operations" :key="type" :pressed="draft.type === type" class="justify-center rounded-lg! px-1! pointer-fine:min-h-9" @click="draft.type = type">
+        {{ t(`a.ui.types.${type}`) }}
+      </UiChip>
+    </div>
+
+    <SegmentFields v-if="hasTrip(draft.type)" v-model="draft.segments" :kind="draft.kind" :is-booking="isBooking" :errors="errors" />
+    <div v-else class="grid items-start gap-3 @md:grid-cols-3">
+      <FormField v-model="draft.pnr" :label="t('a.entry.form.pnr')" :error="errors['pnr']" maxlength="12" autocomplete="off" autocapitalize="characters" spellcheck="false" />
+      <FormField v-if="draft.type === 'authorize_pnr'" v-model="draft.grantee" :label="t('a.entry.form.grantee')" :error="errors['grantee']" maxlength="12" autocapitalize="characters" />
+      <FormField
+        v-if="draft.type === 'issue_ticket'"
+        v-model="draft.maxFare"
+        class="@md:col-span-2"
+        :label="t('a.entry.form.maxFare')"
+        :hint="t(`a.entry.form.maxFareHint.${draft.kind}`)"
+        :error="errors['maxFare']"
+        inputmode="decimal"
+      />
+    </div>
+    <PassengerFields v-if="hasPassengers(draft.type)" v-model="draft.passengers" :kind="draft.kind" :is-booking="isBooking" :errors="errors" />
+    <div v-if="isBooking" class="grid @md:grid-cols-3">
+      <FormField v-model="draft.contact" type="tel" :label="t('a.entry.form.contact')" :error="errors['contact']" maxlength="60" autocomplete="off" />
+    </div>
+
+    <TerminalChoice v-model="draft" :offices="workplace.offices" :errors="errors" class="border-t border-line pt-4" />
+    <slot />
+    <details :open="showsMore" @toggle="showsMore = ($event.target as HTMLDetailsElement).open">
+      <summary class="w-fit cursor-pointer py-1 text-muted">{{ t('a.entry.form.more') }}</summary>
+      <div class="mt-2 grid items-start gap-3 @md:grid-cols-3">
+        <UiSelect v-model="draft.priority" :label="t('a.entry.form.priority')" :options="priorities" />
+        <FormField
+          v-if="draft.kind === 'air'"
+          v-model="draft.extra"
+          multiline
+          class="@md:col-span-2 [&_textarea]:font-mono"
+          :label="t('a.entry.form.extra')"
+          :hint="t('a.entry.form.extraHint')"
+          :error="errors['extra']"
+          spellcheck="false"
+        />
+      </div>
+    </details>
+  </div>
+</template>
