@@ -153,6 +153,13 @@ async function logs(check, { as }, key) {
 
   const events = [[as.north, staffApi], [as.south, staffApi], [as.li, 'agency'], [as.wu, 'agency']].map(async ([who, root]) => (await rows(who, `${root}/terminal-events?office=AAA002&what=changed`)).length)
   check('the terminal log is scoped', `${await Promise.all(events)}` === '1,0,1,0')
+
+  const { grants } = (await as.head('GET', 'admin/grants')).body
+  await as.head('DELETE', `admin/grants/${grants.find(({ username }) => username === 'south-admin').grant_id}`)
+  await as.head('PUT', 'admin/grants', { username: 'south-admin', role: 'administrator', scope: '/north' })
+  await as.south('PUT', `${staffApi}/keys/${key.key_id}`, { name: 'renamed' })
+  const moved = await rows(as.north, `${staffApi}/operations?user=south-admin`)
+  check('an administrator who moves brings no history along', moved.length === 1 && moved[0].outcome.includes('renamed'), JSON.stringify(moved))
 }
 
 async function addPeople(agency, call) {

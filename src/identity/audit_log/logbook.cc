@@ -38,6 +38,8 @@ CREATE TABLE entries (
 ) STRICT;
 )sql";
 
+constexpr auto kActorIndex = "CREATE INDEX entries_of ON entries (who);";
+
 constexpr auto kColumns = "number, at, who, peer, what, asked, status, outcome, seal";
 
 std::vector<std::byte> file_of(digest256 const& key, book_end const& end) {
@@ -121,7 +123,8 @@ struct logbook::impl {
   impl(std::filesystem::path const& folder, digest256 const& k)
       : key{k},
         end_file{folder / kEnd},
-        db{open_database(folder / kDatabase, durability::every_commit, {{1, kTables}})},
+        db{open_database(
+            folder / kDatabase, durability::every_commit, {{1, kTables}, {2, kActorIndex}})},
         insert{db.prepare(
             fmt::format("INSERT INTO entries ({}) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)", kColumns))},
         select{db.prepare(fmt::format(

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 #include <ranges>
-#include <set>
 #include <string>
 #include <utility>
 #include <variant>
@@ -21,6 +20,7 @@
 #include "platform/http_server/router.h"
 #include "platform/text/text.h"
 #include "server/agency/routes.h"
+#include "server/agency/staff_scopes.h"
 #include "server/agency/task_text.h"
 
 namespace chepiao::api::cloud {
@@ -66,52 +66,42 @@ json::object api_call_json(asking const& a, offices::records const& records, log
           {"milliseconds", c.took.count()}};
 }
 
-// Whose audit entries the caller sees. What somebody did as staff may be about any part in which
-// they have a role, so it is shown only if all those parts are the caller's.
-class operation_scope {
- public:
-  explicit operation_scope(asking const& a) : a_{a}, records_{a.all.back.now()} {
-    auto const book = a.all.with.people.access().book();
-    for (auto const& each : book->grants()) {
-      if (a.over.covers(each.where)) {
-        own_staff_.insert(each.holder);
-      } else if (each.role != "customer") {
-        other_staff_.insert(each.holder);
-      }
-    }
-  }
+bool administers_member(asking const& a, offices::records const& records, account_id who) {
+  auto const where = records.where_is(who);
+  return where && a.over.covers(*where);
+}
 
-  bool shows_staff_actions_of(account_id who) const {
-    return who == a_.who || a_.over.is_everywhere() ||
-           (own_staff_.contains(who) && !other_staff_.contains(who));
+// A staff action is recorded with the scopes that its author had at the time, in `asked`. One that
+// an older release recorded has none, and only its author and a super admin see it.
+bool shows_entry(asking const& a, offices::records const& records, logbook_entry const& entry) {
+  auto const is_by_staff = entry.what.contains(" /api/v1/admin/agency/");
+  if (!is_by_staff && !entry.what.contains(" /api/v1/agency/") &&
+      !entry.what.contains(" /api/v1/agent/")) {
+    return false;
   }
-  bool shows_own_actions_of(account_id who) const {
-    auto const where = records_->where_is(who);
-    return who == a_.who || a_.over.is_everywhere() || (where && a_.over.covers(*where));
+  if (entry.who == a.who || a.over.is_everywhere()) {
+    return true;
   }
-  bool shows(logbook_entry const& entry) const {
-    if (entry.what.contains(" /api/v1/admin/agency/")) {
-      return shows_staff_actions_of(entry.who);
-    }
-    return (entry.what.contains(" /api/v1/agency/") || entry.what.contains(" /api/v1/agent/")) &&
-           shows_own_actions_of(entry.who);
-  }
+  return is_by_staff ? covers_scopes(a.over, entry.asked)
+                     : administers_member(a, records, entry.who);
+}
 
- private:
-  asking const& a_;
-  std::shared_ptr<offices::records const> records_;
-  std::set<account_id> own_staff_;
-  std::set<account_id> other_staff_;
-};
-
-// The account in `user`, which may be an administrator who is no member.
-result<std::optional<account_id>> actor_in_query(asking const& a, operation_scope const& visible) {
+// The only account whose entries are wanted. `user` may name an administrator who is no member.
+result<std::optional<account_id>> actor_in_query(asking const& a, offices::records const& records) {
+  if (!is_for_staff(a)) {
+    return a.who;
+  }
   auto const name = a.request.query_value("user");
-  if (!name || !is_for_staff(a)) {
+  if (!name) {
     return std::nullopt;
   }
   auto const who = a.all.with.people.account_named(trimmed(*name));
-  if (!who || (!visible.shows_own_actions_of(*who) && !visible.shows_staff_actions_of(*who))) {
+  if (!who) return refuse(refusal_code::unknown_account);
+  auto const book = a.all.with.people.access().book();
+  auto const is_own_staff = std::ranges::any_of(book->grants(), [&](grant const& each) {
+    return each.holder == *who && a.over.covers(each.where);
+  });
+  if (!is_own_staff && !a.over.is_everywhere() && !administers_member(a, records, *who)) {
     return refuse(refusal_code::unknown_account);
   }
   return who;
@@ -239,26 +229,24 @@ result<told> list_api_calls(asking const& a) {
 }
 
 result<told> list_operations(asking const& a) {
-  auto const visible = operation_scope{a};
-  auto const actor = TRY(actor_in_query(a, visible));
+  auto const records = a.all.back.now();
   auto const place = TRY(place_in(a.request));
-  auto wanted = audit_query{.path_part = "/agen",  // agency and agent
-                            .before = place.before,
-                            .limit = place.limit + 1,
-                            .accepts = [&](logbook_entry const& each) {
-                              return (!actor || each.who == *actor) && visible.shows(each);
-                            }};
+  auto wanted = audit_query{
+      .path_part = "/agen",  // agency and agent
+      .before = place.before,
+      .limit = place.limit,
+      .accepts = [&](logbook_entry const& each) { return shows_entry(a, *records, each); }};
+  wanted.who = TRY(actor_in_query(a, *records));
   wanted.is_refused = TRY(refused_in_query(a));
   wanted.from = TRY(time_in_query(a.request, "from"));
   wanted.until = TRY(time_in_query(a.request, "until"));
   auto const found = search_audit_log(a.all.with.data_folder, wanted);
   auto const titles = operation_titles{a.all};
   auto rows = json::array{};
-  for (auto const& each : found | std::views::take(place.limit)) {
+  for (auto const& each : found.entries) {
     rows.push_back(operation_json(a, titles, each));
   }
-  auto const next = found.size() > place.limit ? found[place.limit - 1].number : 0;
-  return told{.body = paged("operations", std::move(rows), next)};
+  return told{.body = paged("operations", std::move(rows), found.next)};
 }
 
 result<told> list_terminal_events(asking const& a) {

@@ -1,7 +1,6 @@
 #include "server/agency/announcements.h"
 
 #include <algorithm>
-#include <ranges>
 #include <set>
 #include <string>
 #include <utility>
@@ -16,6 +15,7 @@
 #include "agency/service/told_by.h"
 #include "agency/tasks/announcement_store.h"
 #include "identity/accounts/access_control.h"
+#include "server/agency/staff_scopes.h"
 #include "server/agency/task_text.h"
 #include "server/common/json_body.h"
 
@@ -28,20 +28,6 @@ namespace json = boost::json;
 constexpr auto kAnnouncementTitleMax = std::size_t{100};
 constexpr auto kAnnouncementTextMax = std::size_t{2'000};
 constexpr auto kPastedBlanks = " \t\r\n";
-
-std::vector<std::string> scope_names(std::string_view scopes) {
-  auto out = std::vector<std::string>{};
-  for (auto const each : std::views::split(scopes, ' ')) {
-    out.emplace_back(each.begin(), each.end());
-  }
-  return out;
-}
-
-bool covers_audience(offices::reach const& over, std::string_view scopes) {
-  return std::ranges::all_of(scope_names(scopes), [&](std::string const& each) {
-    return over.covers(scope::parse(each).value_or(scope{}));
-  });
-}
 
 json::object announcement_json(asking const& a, bureau::announcement const& one) {
   return {{"announcement_id", std::to_string(one.id)},
@@ -76,15 +62,7 @@ result<std::vector<scope>> read_audience(asking const& a, json_fields const& fie
     if (!a.over.covers(*named)) return refuse(refusal_code::not_allowed, "scope");
     return std::vector{*named};
   }
-  auto out = std::vector<scope>{};
-  auto const book = a.all.with.people.access().book();
-  for (auto const& each : book->grants()) {
-    if (each.holder == a.who && a.over.covers(each.where) &&
-        !offices::reach{out}.covers(each.where)) {
-      std::erase_if(out, [&](scope const& other) { return each.where.contains(other); });
-      out.push_back(each.where);
-    }
-  }
+  auto out = scopes_with(a.all, a.who, "publishAgencyAnnouncement");
   if (out.empty()) return refuse(refusal_code::not_allowed, "scope");
   return out;
 }
@@ -112,7 +90,7 @@ std::vector<account_id> recipients_within(asking const& a, offices::reach const&
 result<bureau::announcement> visible_announcement(asking const& a,
                                                   std::optional<std::uint64_t> id) {
   auto found = id ? a.all.tasks.announcements().find(*id) : std::nullopt;
-  if (!found || !covers_audience(a.over, found->scopes)) return refuse(refusal_code::not_found);
+  if (!found || !covers_scopes(a.over, found->scopes)) return refuse(refusal_code::not_found);
   return *std::move(found);
 }
 
@@ -120,7 +98,7 @@ result<bureau::announcement> visible_announcement(asking const& a,
 
 result<told> list_announcements(asking const& a) {
   auto const found = a.all.tasks.announcements().list(
-      [&](std::string_view scopes) { return covers_audience(a.over, scopes); },
+      [&](std::string_view scopes) { return covers_scopes(a.over, scopes); },
       TRY(place_in(a.request)));
   auto rows = json::array{};
   for (auto const& each : found.rows) {
@@ -139,10 +117,7 @@ result<told> publish_announcement(asking const& a) {
   TRY(offices::check_text(draft.title, 1, kAnnouncementTitleMax, "title"));
   draft.text = TRY(read_announcement_text(fields));
   auto const audience = TRY(read_audience(a, fields));
-  for (auto const& each : audience) {
-    draft.scopes += draft.scopes.empty() ? "" : " ";
-    draft.scopes += each.text();
-  }
+  draft.scopes = scopes_text(audience);
   auto recipients = recipients_within(a, offices::reach{audience});
   auto const id = TRY(told_by<std::uint64_t>([&](auto done) {
     a.all.tasks.announcements().publish(std::move(draft), std::move(recipients), std::move(done));

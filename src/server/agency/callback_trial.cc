@@ -15,6 +15,7 @@
 #include "agency/service/cloud.h"
 #include "identity/accounts/access_control.h"
 #include "server/agency/key_access.h"
+#include "server/agency/staff_scopes.h"
 #include "server/common/answers.h"
 #include "server/common/caller.h"
 #include "server/common/json_body.h"
@@ -160,7 +161,9 @@ result<prepared_test> begin_test(agency_cloud& all,
                          .who = who,
                          .peer = request.peer,
                          .what = request.method + " " + request.path,
-                         .asked = {},
+                         .asked = cloud::is_for_staff(a) ? cloud::scopes_text(cloud::scopes_with(
+                                                               all, who, kStaffTestPermission))
+                                                         : "",
                          .status = test ? 200 : refused_as->http_status,
                          .outcome = test ? test->report.id : std::string{refused_as->wire_code}});
     return test;

@@ -1,0 +1,38 @@
+#include "identity/audit_log/audit_search.h"
+
+#include <gtest/gtest.h>
+
+#include "identity/audit_log/logbook.h"
+#include "test/support/temporary_folder.h"
+
+namespace chepiao::test {
+namespace {
+
+TEST(audit_search, examines_a_limited_number_of_entries_and_says_where_to_go_on) {
+  auto const folder = temporary_folder{};
+  auto log = logbook{folder.path(), digest256{}};
+  for (auto i = 0; i < 5; ++i) {
+    auto entry = logbook_entry{};
+    entry.who = account_id{i == 0 ? 1U : 2U};
+    entry.what = i == 0 ? "POST /wanted" : "POST /other";
+    entry.status = 200;
+    log.write(entry);
+  }
+  auto query = audit_query{
+      .path_part = "/wanted", .examined_max = 3, .accepts = [](auto const&) { return true; }};
+  auto const first = search_audit_log(folder.path(), query);
+  EXPECT_TRUE(first.entries.empty());
+  ASSERT_EQ(first.next, 3U);
+
+  query.before = first.next;
+  auto const second = search_audit_log(folder.path(), query);
+  EXPECT_EQ(second.entries.size(), 1U);
+  EXPECT_EQ(second.next, 0U);
+
+  query.before = 0;
+  query.who = account_id{1};
+  EXPECT_EQ(search_audit_log(folder.path(), query).entries.size(), 1U);
+}
+
+}  // namespace
+}  // namespace chepiao::test
