@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include "agency/tasks/books_migration.h"
+#include "agency/tasks/notice_tables.h"
 #include "platform/db/open_database.h"
 #include "platform/db/transaction.h"
 #include "platform/db/values.h"
@@ -9,8 +11,8 @@
 namespace chepiao::bureau {
 namespace {
 
-// Of the tables derived from the journal. They are not migrated: another version is rebuilt.
-constexpr auto kBooksVersion = 1;
+// Of the tables derived from the journal. Version 1 is migrated; an unknown one is rebuilt.
+constexpr auto kBooksVersion = 2;
 
 // Amounts are fine units, times milliseconds since 1970, text of people sealed.
 constexpr auto kKeptTables = R"sql(
@@ -121,6 +123,23 @@ CREATE TABLE schedules (
 ) STRICT;
 CREATE INDEX schedules_of ON schedules (user, id);
 CREATE INDEX schedules_due ON schedules (next_at) WHERE next_at IS NOT NULL;
+)sql";
+
+// Amounts are fen. States: 0 open, 1 paid, 2 closed.
+constexpr auto kTopUpTables = R"sql(
+CREATE TABLE top_ups (
+  id          TEXT    PRIMARY KEY,
+  user        INTEGER NOT NULL,
+  method      TEXT    NOT NULL,
+  amount      INTEGER NOT NULL,
+  state       INTEGER NOT NULL DEFAULT 0,
+  created_at  INTEGER NOT NULL,
+  paid_at     INTEGER,
+  reference   TEXT    NOT NULL DEFAULT ''
+) STRICT, WITHOUT ROWID;
+CREATE INDEX top_ups_open ON top_ups (user, created_at) WHERE state = 0;
+CREATE INDEX top_ups_closed ON top_ups (created_at) WHERE state = 2;
+CREATE INDEX top_ups_paid ON top_ups (paid_at) WHERE paid_at IS NOT NULL;
 )sql";
 
 constexpr auto kBooks = R"sql(
@@ -296,25 +315,31 @@ DROP TABLE IF EXISTS terminals;
 DROP TABLE IF EXISTS terminal_events;
 DROP TABLE IF EXISTS terminal_pnrs;
 DROP TABLE IF EXISTS hours;
+DROP TABLE IF EXISTS recent_sums;
+DROP TABLE IF EXISTS packed_sums;
+DROP TABLE IF EXISTS user_hours;
 DELETE FROM marks WHERE name = 'books';
 )sql";
 
-bool has_books(sqlite::connection& db) {
-  return db.query_text("SELECT value FROM marks WHERE name = 'version'") ==
-         std::to_string(kBooksVersion);
+bool has_books(sqlite::connection& db, int version) {
+  return db.query_text("SELECT value FROM marks WHERE name = 'version'") == std::to_string(version);
 }
 
 }  // namespace
 
 sqlite::connection open_bureau(std::filesystem::path const& file, bool rebuilds_books) {
-  auto db = open_database(file, durability::every_commit, {{1, kKeptTables}});
+  auto db = open_database(file, durability::every_commit,
+                          {{1, kKeptTables}, {2, kNotificationTables}, {3, kTopUpTables}});
   db.execute("PRAGMA secure_delete = ON");
   db.execute("PRAGMA cache_size = -32768");
   db.query_text("PRAGMA wal_autocheckpoint = 4096");
-  if (rebuilds_books || !has_books(db)) {
+  if (rebuilds_books || !has_books(db, kBooksVersion)) {
     auto creation = transaction{db};
-    db.execute(kDropBooks);
-    db.execute(kBooks);
+    if (rebuilds_books || !has_books(db, 1)) {
+      db.execute(kDropBooks);
+      db.execute(kBooks);
+    }
+    db.execute(kBooksToVersion2);
     db.execute(fmt::format("INSERT OR REPLACE INTO marks (name, value) VALUES ('version', {})",
                            kBooksVersion));
     creation.commit();
