@@ -49,9 +49,9 @@ async function simpleWork(check, { agency, pc, submit, task }) {
   const busy = await agency.told('GET', pc.path)
   check('a simple terminal gets a task without registering, and is shown as busy', taken?.taskId === booked && busy.status === 'busy' && busy.simple, shown([taken, busy.status]))
   const result = { pnr: 'hx3k9', fare: 1234.5 }
-  const standings = [await pc.report(booked, 'success', { result, operator: 'li' }), await pc.report(booked, '已完成', { result })].map(({ data }) => data?.standing)
+  const standings = [await pc.report(booked, 'success', { result: JSON.stringify(result), operator: 'li' }), await pc.report(booked, '已完成', { result })].map(({ data }) => data?.standing)
   const done = await task(booked)
-  check('its report finishes the task, once', standings.join() === 'counted,repeated' && done.state === 'DONE' && done.pnr === 'HX3K9' && done.result?.fare === 1234.5, shown([standings, done]))
+  check('its report, even encoded twice, finishes the task once', standings.join() === 'counted,repeated' && done.state === 'DONE' && done.pnr === 'HX3K9' && done.result?.fare === 1234.5, shown([standings, done]))
 
   const issued = await submit('issue_ticket', { pnr: 'HX3K9' })
   await pc.poll()

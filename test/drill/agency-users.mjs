@@ -95,8 +95,10 @@ async function limits(check, { call, tokens, client }) {
   check('an applicant is counted', (await call('GET', `${members}?q=none`, undefined, tokens.north)).body.waiting === 1)
   await call('POST', `${members}/maria/approval`, { offices: ['AAA002'] }, tokens.north)
   check('approval allows tasks', (await call('POST', 'task-quotes', task, maria)).status === 200)
+  await call('PUT', 'admin/grants', { username: 'maria', role: 'administrator', scope: '/north' }, tokens.north)
   check('her own account is never reset by the part', (await attempts(call, 'maria', tokens.north)) === 'account_not_managed,200,204')
   check('and outlives the membership', (await call('GET', 'me', undefined, maria)).status === 200 && (await call('GET', 'agency/me', undefined, maria)).status === 404)
+  check('without her role in the part', (await call('GET', members, undefined, maria)).status === 403)
   check('a super administrator may reset it', (await call('POST', `${members}/publisher/password-reset`, undefined, tokens.head)).status === 201)
 }
 

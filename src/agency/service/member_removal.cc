@@ -29,6 +29,12 @@ result<void> check_settled(api::agency_cloud& service, account_id user) {
   return {};
 }
 
+// An account that outlives its membership keeps its roles for the whole operator, but none in a
+// part.
+bool ends_with_membership(grant const& role, offices::member const& member) {
+  return role.holder == member.account && (member.is_managed || role.where != scope{});
+}
+
 }  // namespace
 
 result<void> check_removal(api::agency_cloud& service,
@@ -37,7 +43,7 @@ result<void> check_removal(api::agency_cloud& service,
   TRY(check_within_reach(service, member, editor));
   auto const book = service.with.people.access().book();
   for (auto const& each : book->grants()) {
-    if (member.is_managed && each.holder == member.account &&
+    if (ends_with_membership(each, member) &&
         !check(take_role{each.number}, {}, *book, editor.who, service.with.time.now())) {
       return refuse(refusal_code::more_privileged_account);
     }
@@ -55,7 +61,7 @@ result<void> prepare_removal(api::agency_cloud& service,
   auto& access = service.with.people.access();
   auto const book = access.book();
   for (auto const& each : book->grants()) {
-    if (member.is_managed && each.holder == member.account) {
+    if (ends_with_membership(each, member)) {
       TRY(api::cloud::told_by<std::uint64_t>(
           [&](auto done) { access.change(take_role{each.number}, editor.who, std::move(done)); }));
     }

@@ -116,6 +116,9 @@ result<agency::fine_units> fare_most_of(agency_cloud& all,
     return agency::fine_units{};
   }
   auto most = order.fare_most ? order.fare_most : choice.parameters.fare_most;
+  if (choice.kind == offices::office_kind::air && most == agency::fine_units{}) {
+    most.reset();  // or the payer could switch off the billing of a known fare
+  }
   if (!most && choice.booking) {
     most = fare_told(all, *choice.booking, choice.kind);
   }

@@ -146,6 +146,9 @@ void book_fold::on(agency::cancel_asked const& e) {
 }
 
 void book_fold::on(agency::task_ended const& e) {
+  if (e.late_lease) {  // it may have been assigned to another office since
+    tasks_.return_to(e.task, e.terminal);
+  }
   auto const task = tasks_.find(e.task);
   tasks_.enter(now_, e);
   move_money(agency::transfers_of(e, task.held), task.row.user, e.task);

@@ -1,6 +1,7 @@
 #include "agency/tasks/command_log.h"
 
 #include <algorithm>
+#include <array>
 #include <span>
 #include <string_view>
 #include <tuple>
@@ -16,12 +17,25 @@
 namespace chepiao::bureau {
 namespace {
 
+// The length of the blanks and prompt marks before a command.
+std::size_t prompt_length(std::string_view line) {
+  constexpr auto kMarks = std::to_array<std::string_view>({" ", "\t", "\u3000", ">", "▶", "►"});
+  auto length = std::size_t{0};
+  auto const is_next = [&](std::string_view mark) { return line.substr(length).starts_with(mark); };
+  for (auto const* mark = std::ranges::find_if(kMarks, is_next); mark != kMarks.end();
+       mark = std::ranges::find_if(kMarks, is_next)) {
+    length += mark->size();
+  }
+  return length;
+}
+
 // SI:12345/secret/41 signs in and AN:old/new changes the password. Amadeus has AN for availability,
-// without the colon.
+// without the colon. A screen may also show a name, such as SINGH/RAJ.
 std::string masked_command(std::string_view command) {
-  auto const start = std::min(command.find_first_not_of(" >"), command.size());
+  auto const start = prompt_length(command);
   auto const verb = upper_case(command.substr(start, 3));
-  auto const has_password = (verb.starts_with("SI") || verb == "AN:") && command.contains('/');
+  auto const is_sign_in = verb.starts_with("SI") && (verb.back() < 'A' || verb.back() > 'Z');
+  auto const has_password = (is_sign_in || verb == "AN:") && command.contains('/');
   return has_password ? std::string{command.substr(0, start + 2)} + ":***" : std::string{command};
 }
 
@@ -40,7 +54,7 @@ std::string without_passwords(std::string_view commands) {
 std::string encoded(log_entry const& entry) {
   auto out = boost::json::object{
       {"command", shortened(without_passwords(repaired_utf8(entry.command)), kLogCommandBytesMax)},
-      {"screen", shortened(repaired_utf8(entry.screen), kLogScreenBytesMax)}};
+      {"screen", shortened(without_passwords(repaired_utf8(entry.screen)), kLogScreenBytesMax)}};
   if (entry.at) {
     out["at"] = entry.at->time_since_epoch().count();
   }

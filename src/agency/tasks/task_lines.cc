@@ -40,6 +40,8 @@ task_lines::task_lines(sqlite::connection& db)
       assign_{
           db.prepare("UPDATE tasks SET state = ?1, terminal = ?2, assigned_at = ?3, since = ?3, "
                      "office = (SELECT office FROM terminals WHERE id = ?2) WHERE id = ?4")},
+      return_{db.prepare("UPDATE tasks SET terminal = ?1, "
+                         "office = (SELECT office FROM terminals WHERE id = ?1) WHERE id = ?2")},
       release_{db.prepare("UPDATE tasks SET state = ?, since = ? WHERE id = ?")},
       take_{db.prepare(
           "UPDATE tasks SET state = ?1, terminal = ?2, lease = ?3, attempts = attempts + 1, "
@@ -59,6 +61,10 @@ task_lines::known_task task_lines::find(agency::task_id task) {
   auto const cleared = reset_after{find_};
   CHECK(fill(find_, task).step());
   return {.row = task_in(find_), .held = value_at<agency::fine_units>(find_, 25)};
+}
+
+void task_lines::return_to(agency::task_id task, agency::terminal_id terminal) {
+  fill(return_, terminal, task).run();
 }
 
 void task_lines::write(moment& when, agency::task_id task, task_event_row const& row) {

@@ -26,6 +26,8 @@ class task_lines {
   };
   // CHECKs that there is one: it was accepted.
   known_task find(agency::task_id);
+  // Puts the task back at this terminal and its office.
+  void return_to(agency::task_id, agency::terminal_id);
 
   void enter(moment&, agency::task_accepted const&, agency::fine_units held);
   void enter(moment&, agency::task_assigned const&);
@@ -43,6 +45,7 @@ class task_lines {
   sqlite::statement filing_;
   sqlite::statement accept_;
   sqlite::statement assign_;
+  sqlite::statement return_;
   sqlite::statement release_;
   sqlite::statement take_;
   sqlite::statement rank_;

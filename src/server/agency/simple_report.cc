@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <optional>
+#include <utility>
 
 #include <boost/json.hpp>
 
@@ -34,11 +35,15 @@ void read_details_from(boost::json::value const& from, agency::report_task& into
 
 }  // namespace
 
+void decode_text_result(boost::json::object& body) {
+  if (auto inner = parse_object(string_at(body, "result"))) {
+    body["result"] = *std::move(inner);
+  }
+}
+
 void read_simple_details(boost::json::object const& body, agency::report_task& into) {
   if (auto const* const result = body.if_contains("result")) {
-    // Some programs encode their result twice.
-    auto const inner = result->is_string() ? parse_object(result->get_string()) : std::nullopt;
-    inner ? read_details_from(*inner, into) : read_details_from(*result, into);
+    read_details_from(*result, into);
   }
   auto outer = boost::json::object{};
   for (auto const* const name : {"pnr", "tickets", "fare"}) {

@@ -6,6 +6,9 @@
 
 namespace chepiao::api::cloud {
 
+// Some programs encode their result twice. Replaces such a text by the object in it.
+void decode_text_result(boost::json::object& body);
+
 // Reads the PNR, ticket count and fare of a simple terminal's report, from the body or else from
 // its `result`. What cannot be read is left out: the work is done, so its report must not be
 // refused.

@@ -177,10 +177,12 @@ result<report_body> read_report(agency_cloud& all,
                                 agency::terminal_id id,
                                 http::request const& request) {
   auto memory = json_memory{};
-  auto const body = without_nulls(TRY(parse_body(request, memory)));
+  auto body = without_nulls(TRY(parse_body(request, memory)));
   auto const fields = json_fields{body, ""};
   auto const is_simple = is_simple_terminal(all, id);
-  if (!is_simple) {
+  if (is_simple) {
+    decode_text_result(body);
+  } else {
     TRY(fields.only({"terminal_id", "task_id", "leaseId", "status", "result", "upload",
                      "error_message", "pnr", "tickets", "fare", "log", "screen"}));
   }

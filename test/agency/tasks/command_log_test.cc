@@ -51,6 +51,14 @@ TEST_F(task_command_log, masks_passwords) {
             "si:***^SI:BJP001|AV:BJPSHH/25NOV\n>AN:***\rAN25NOVPEKSHA/ACA");
 }
 
+TEST_F(task_command_log, masks_passwords_behind_prompts_and_on_screens) {
+  auto const held = start("a");
+  type({.command = "▶ SI 12345/secret/41", .screen = "►\tSI:12345/secret/41\nSINGH/RAJ MR"});
+  auto const entry = log_of(held).at(0).entries.at(0);
+  EXPECT_EQ(entry.command, "▶ SI:***");
+  EXPECT_EQ(entry.screen, "►\tSI:***\nSINGH/RAJ MR");
+}
+
 TEST_F(task_command_log, is_bounded) {
   auto const held = start("a");
   auto screen = std::string{};
