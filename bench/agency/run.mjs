@@ -1,0 +1,108 @@
+// The agency console's lists and dashboard with 500 terminals and TASKS tasks, as each role; then the
+// time from a terminal's report to the result on an open page.
+// Usage: ./dev bench agency [--tasks N] [--keep DIR]    (a kept folder is filled only once)
+import assert from 'node:assert/strict'
+import { once } from 'node:events'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { createServer } from 'node:http'
+import { join } from 'node:path'
+import { parseArgs } from 'node:util'
+import { Client } from '../../test/drill/client.mjs'
+import { newFolder, removeFolder, Server } from '../../test/drill/server.mjs'
+import { launch } from '../../web/e2e/browser.mjs'
+import { openPerson } from '../../web/e2e/console/harness.mjs'
+import { call, fill, password, pnrOf, setUp, signedCall } from './fleet.mjs'
+import { requestsOf, roles } from './requests.mjs'
+
+const { values: options } = parseArgs({ options: { tasks: { type: 'string', default: '1000000' }, keep: { type: 'string' } } })
+const samples = 20
+const [listLimitMs, pageLimitMs] = [300, 1000]
+const p95 = (values) => [...values].sort((a, b) => a - b)[Math.ceil(values.length * 0.95) - 1]
+
+// A task of the first user that the first terminal has taken. Returns its id and the call that reports it.
+async function startTask(client, { users: [user], terminals: [terminal] }) {
+  await signedCall(client, terminal, '/api/get_task', {})
+  await signedCall(client, user, '/api/extract_pnr', { pnr: pnrOf(1), terminal_id: terminal.key })
+  const { taskId, leaseId } = await signedCall(client, terminal, '/api/get_task', { wait: 10 })
+  return { taskId, report: (result) => signedCall(client, terminal, '/api/report_result', { task_id: taskId, leaseId, status: 'DONE', result }) }
+}
+
+// Each round of requests follows a newly finished task, so that no answer can be an old one.
+async function measureLists(client, part) {
+  const times = new Map()
+  for (const [column, role] of roles.entries()) {
+    const token = await client.signIn(role.username, password)
+    for (let sample = 0; sample < samples; ++sample) {
+      const { taskId, report } = await startTask(client, part)
+      await report({})
+      for (const [name, path] of Object.entries(requestsOf(role, { terminal: part.terminals[0].key, task: taskId }))) {
+        if (!times.has(name)) times.set(name, roles.map(() => []))
+        const began = performance.now()
+        await call(client, token, 'GET', `/api/v1${path}`)
+        times.get(name)[column].push(performance.now() - began)
+      }
+    }
+  }
+  console.log(`\n${'p95 in ms'.padEnd(36)}${roles.map(({ title }) => title.padStart(13)).join('')}`)
+  let isMet = true
+  for (const [name, columns] of times) {
+    const row = columns.map(p95)
+    const isMissed = row.some((ms) => ms > listLimitMs)
+    isMet &&= !isMissed
+    console.log(`${name.padEnd(36)}${row.map((ms) => (ms?.toFixed(1) ?? '').padStart(13)).join('')}${isMissed ? '  missed' : ''}`)
+  }
+  return isMet
+}
+
+async function measurePage(client, part) {
+  const browser = await launch()
+  try {
+    const setting = { application: 'agency', browser, url: `http://127.0.0.1:${client.port}`, name: 'bench', language: 'en', device: 'desktop' }
+    const { page, goto, loaded } = await openPerson(setting, { username: roles.at(-1).username, password })
+    const times = []
+    for (let sample = 0; sample < samples; ++sample) {
+      const { taskId, report } = await startTask(client, part)
+      await goto(`/tasks/${taskId}`)
+      await loaded()
+      const remark = `result of ${taskId}`
+      const began = performance.now()
+      await Promise.all([report({ remark }), page.waitForFunction((text) => document.body.innerText.includes(text), remark)])
+      times.push(performance.now() - began)
+    }
+    const worst = Math.max(...times)
+    console.log(`\nfrom a report to the open page: p95 ${p95(times).toFixed(0)} ms, at most ${worst.toFixed(0)} ms${worst > pageLimitMs ? '  missed' : ''}`)
+    return worst <= pageLimitMs
+  } finally {
+    await browser.close()
+  }
+}
+
+const folder = options.keep ?? newFolder('bench-agency')
+const partsFile = join(folder, 'parts.json')
+const receiver = createServer((request, response) => request.resume().on('end', () => response.end()))
+await once(receiver.listen(0, '127.0.0.1'), 'listening')
+const { port } = receiver.address()
+const server = new Server(join(folder, 'data'), '--agency-only', '--callback-network', '127.0.0.1/32', '--callback-port', String(port), '--log-level', 'warn')
+await server.start()
+const client = new Client(server.port)
+try {
+  if (!existsSync(partsFile)) {
+    const parts = await setUp(server)
+    const began = performance.now()
+    await fill(server, parts, Number(options.tasks), `http://127.0.0.1:${port}/callback`)
+    console.log(`filled in ${((performance.now() - began) / 1000).toFixed(0)} s`)
+    writeFileSync(partsFile, JSON.stringify(parts))
+  }
+  const token = await client.signIn(roles[0].username, password)
+  const { terminals } = await call(client, token, 'GET', '/api/v1/admin/agency/terminals')
+  const finished = terminals.reduce((sum, { done, failed }) => sum + done + failed, 0)
+  console.log(`${terminals.length} terminals, ${finished} finished tasks`)
+  assert(finished >= Number(options.tasks))
+  const [part] = JSON.parse(readFileSync(partsFile, 'utf8'))
+  process.exitCode = [await measureLists(client, part), await measurePage(client, part)].every(Boolean) ? 0 : 1
+} finally {
+  client.close()
+  receiver.close().closeAllConnections()
+  await server.stop()
+  if (!options.keep) removeFolder(folder)
+}
