@@ -168,7 +168,9 @@ chepiao_library(agency/tasks
   PUBLIC agency/dispatch platform/db platform/http_client platform/runtime
   PRIVATE platform/crypto platform/journal platform/text sales/command
   EXTERNAL Boost::json SQLite::SQLite3)
-chepiao_library(agency/reports PUBLIC agency/tasks platform/render PRIVATE agency/directory)
+chepiao_library(agency/reports
+  PUBLIC agency/tasks platform/render
+  PRIVATE agency/directory platform/text)
 chepiao_library(agency/service
   PUBLIC agency/directory agency/host agency/tasks identity/abuse identity/audit_log
     sales/read_model
@@ -179,7 +181,7 @@ chepiao_library(server/common
   PUBLIC catalog/routing identity/accounts platform/http_server retail/documents retail/payment
     retail/waiting_room sales/availability sales/orders
   PRIVATE identity/abuse platform/render retail/reports retail/counter retail/order_notes
-    retail/catalog_drafts retail/watch
+    retail/catalog_drafts retail/watch agency/directory
   EXTERNAL Boost::json)
 chepiao_library(server/middleware PUBLIC identity/abuse identity/audit_log server/common)
 chepiao_library(server/v1
@@ -221,7 +223,7 @@ chepiao_library(server/settings
   EXTERNAL Boost::json spdlog::spdlog)
 chepiao_library(server/agency
   PUBLIC server/middleware
-  PRIVATE agency/nlu agency/reports agency/service
+  PRIVATE agency/nlu agency/reports agency/service server/v1
   EXTERNAL Boost::json)
 chepiao_library(server/compat12306
   PUBLIC server/middleware
@@ -250,8 +252,12 @@ chepiao_library(cli/watch
   PUBLIC notify/push platform/http_server retail/watch_rules
   PRIVATE server/common
   EXTERNAL Boost::json Boost::url tomlplusplus::tomlplusplus)
+chepiao_library(cli/demo
+  PUBLIC cli/agent platform/http_server server/wiring
+  PRIVATE platform/crypto platform/text
+  EXTERNAL Boost::json spdlog::spdlog)
 chepiao_library(cli/commands
-  PRIVATE agency/service catalog/bundle_import catalog/export cli/agent cli/watch platform/render sales/engine
+  PRIVATE agency/service catalog/bundle_import catalog/export cli/agent cli/demo cli/watch platform/render sales/engine
     server/wiring
   EXTERNAL Boost::json CLI11::CLI11 spdlog::spdlog)
 

@@ -29,6 +29,7 @@ set_tests_properties(drill/agency-deaths PROPERTIES COST 90)
 chepiao_suite(compat PROGRAMS chepiao SECONDS 30 COMMAND node test/compat/run.mjs)
 chepiao_suite(alipay-sdk PROGRAMS chepiao INPUTS test/alipay SECONDS 10
               COMMAND bash -c "bash tools/npm-install.sh test/alipay && node test/alipay/run.mjs")
+chepiao_suite(clients/python INPUTS clients docs/agencies SECONDS 3 COMMAND python3 -B clients/python/tests/run.py)
 chepiao_suite(metrics PROGRAMS chepiao COMMAND node test/metrics/run.mjs)
 chepiao_suite(manual/examples PROGRAMS chepiao INPUTS . SECONDS 20 COMMAND node test/docs/run.mjs)
 chepiao_suite(manual/reference PROGRAMS chepiao INPUTS . COMMAND node tools/generate-reference.mjs --check)

@@ -54,7 +54,11 @@ export default defineConfig({
     chunkSizeWarningLimit: 800,
     rollupOptions: { input: ['index.html', 'console.html', 'agency.html'] },
   },
-  server: { proxy: { '/openapi.json': backend, '/api': backend } },
+  server: {
+    proxy: { '/openapi.json': backend, '/api': backend },
+    // The agency console shows samples from these folders.
+    fs: { allow: ['.', '../clients/python/examples', '../docs/agencies'] },
+  },
   test: {
     environment: 'jsdom',
     projects: [

@@ -1,10 +1,17 @@
 // Runs drills against the real program: `node test/drill/run.mjs [--short] [NAME...]`. Ends with one line.
 import * as activations from './activations.mjs'
 import * as agency from './agency.mjs'
+import * as agencyAir from './agency-air.mjs'
+import * as agencyBilling from './agency-billing.mjs'
 import * as agencyDeaths from './agency-deaths.mjs'
 import * as agencyFares from './agency-fares.mjs'
+import * as agencyIntegration from './agency-integration.mjs'
 import * as agencyPolls from './agency-polls.mjs'
+import * as agencyPython from './agency-python.mjs'
 import * as agencyRefunds from './agency-refunds.mjs'
+import * as agencyTerminals from './agency-terminals.mjs'
+import * as agencyTasks from './agency-tasks.mjs'
+import * as agencyUsers from './agency-users.mjs'
 import * as assistant from './assistant.mjs'
 import * as badInput from './bad-input.mjs'
 import * as bidPrices from './bid-prices.mjs'
@@ -54,7 +61,7 @@ import * as wireForms from './wire-forms.mjs'
 import * as wire12306 from './wire12306.mjs'
 import * as wire12306Waiting from './wire12306-waiting.mjs'
 
-const drills = { newcomer, sandbox, services, counter, crowd, feeds, keeping, 'catalog-versions': catalogVersions, 'catalog-drafts': catalogDrafts, 'catalog-editors': catalogEditors, stores, kill, disk, expiry, 'bad-input': badInput, 'bid-prices': bidPrices, 'long-run': longRun, startup, tickets, currencies, customers, 'first-run': firstRun, invoices, canary, history, 'order-history': orderHistory, 'order-search': orderSearch, orders, operations, overload, activations, reports, 'sale-start': saleStart, 'sign-ins': signIns, 'watch-jobs': watchJobs, wire12306, assistant, 'wire12306-waiting': wire12306Waiting, 'wire-forms': wireForms, channels, agency, 'agency-deaths': agencyDeaths, 'agency-fares': agencyFares, 'agency-polls': agencyPolls, 'agency-refunds': agencyRefunds, 'personal-fields': personalFields, pricing, printing, dashboard, departures, dialects, 'file-forms': fileForms, 'import-messages': importMessages, 'watch-matching': watchMatching }
+const drills = { newcomer, sandbox, services, counter, crowd, feeds, keeping, 'catalog-versions': catalogVersions, 'catalog-drafts': catalogDrafts, 'catalog-editors': catalogEditors, stores, kill, disk, expiry, 'bad-input': badInput, 'bid-prices': bidPrices, 'long-run': longRun, startup, tickets, currencies, customers, 'first-run': firstRun, invoices, canary, history, 'order-history': orderHistory, 'order-search': orderSearch, orders, operations, overload, activations, reports, 'sale-start': saleStart, 'sign-ins': signIns, 'watch-jobs': watchJobs, wire12306, assistant, 'wire12306-waiting': wire12306Waiting, 'wire-forms': wireForms, channels, agency, 'agency-air': agencyAir, 'agency-billing': agencyBilling, 'agency-deaths': agencyDeaths, 'agency-fares': agencyFares, 'agency-integration': agencyIntegration, 'agency-polls': agencyPolls, 'agency-python': agencyPython, 'agency-refunds': agencyRefunds, 'agency-terminals': agencyTerminals, 'agency-tasks': agencyTasks, 'agency-users': agencyUsers, 'personal-fields': personalFields, pricing, printing, dashboard, departures, dialects, 'file-forms': fileForms, 'import-messages': importMessages, 'watch-matching': watchMatching }
 const names = process.argv.slice(2).filter((a) => !a.startsWith('--'))
 const short = process.argv.includes('--short')
 

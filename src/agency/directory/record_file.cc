@@ -6,6 +6,8 @@
 
 #include <fmt/format.h>
 
+#include "agency/directory/key_callback_rows.h"
+#include "agency/directory/member_rows.h"
 #include "agency/directory/office_rows.h"
 #include "agency/directory/price_rows.h"
 #include "agency/directory/terminal_rows.h"
@@ -45,7 +47,13 @@ sqlite::connection opened_file(std::filesystem::path const& file, digest256 cons
   auto const tables =
       fmt::format("{}{}{}{}INSERT INTO installation VALUES (1, '{}');", kNumberTables,
                   kOfficeTables, kTerminalTables, kPriceTables, fingerprint);
-  auto db = open_database(file, durability::every_commit, {{1, tables}, {2, kCommandsAreCounted}});
+  auto db = open_database(file, durability::every_commit,
+                          {{1, tables},
+                           {2, kCommandsAreCounted},
+                           {3, kMemberFlagTables},
+                           {4, kOfficeKinds},
+                           {5, kKeyCallbackTable},
+                           {6, kSimpleAndDeletedTerminals}});
   db.query_text("PRAGMA secure_delete = ON");  // who was erased is not in free pages either
   if (db.query_text("SELECT keys FROM installation") != fingerprint) {
     throw std::runtime_error{file.string() + " was written with another key"};
@@ -66,9 +74,11 @@ record_file::record_file(std::filesystem::path const& data_folder,
       db_{opened_file(data_folder / kFile, key)},
       now_{std::make_shared<records const>(
           records{.offices = std::make_shared<office_book const>(load_offices(db_, seals_)),
-                  .members = std::make_shared<member_book const>(load_members(db_, seals_)),
+                  .members = std::make_shared<member_book const>(
+                      with_member_flags(db_, load_members(db_, seals_))),
                   .terminals = std::make_shared<terminal_book const>(load_terminals(db_, seals_)),
-                  .configs = std::make_shared<config_book const>(load_configs(db_)),
+                  .configs = std::make_shared<config_book const>(
+                      with_default_callbacks(db_, seals_, load_configs(db_))),
                   .prices = std::make_shared<price_book const>(load_prices(db_)),
                   .settings = std::make_shared<setting_book const>(load_settings(db_))})} {}
 

@@ -147,6 +147,16 @@ constexpr auto kTable = std::to_array<setting_row>({
      .most = 1,
      .help_zh = "新用户是否需要审核后才能发布任务",
      .help_en = "Whether somebody has to look at new users before they publish tasks"},
+    {.what = setting::simple_timeout,
+     .key = "terminals.simple_timeout",
+     .type = kind::number,
+     .standard = agency::dispatch_rules{}.simple_timeout.count(),
+     .least = 30,
+     .most = 86'400,
+     .unit = "s",
+     .help_zh = "简易终端执行一个任务的最长时间；超时未回报的写操作转人工处理",
+     .help_en = "How long a simple terminal may work on a task. An unreported write then goes to "
+                "manual review"},
 });
 static_assert(kTable.size() == kSettings);
 
@@ -243,7 +253,8 @@ agency::dispatch_rules setting_book::dispatch_rules() const {
           .lease = seconds{value(setting::lease)},
           .silent_after = seconds{value(setting::silent_after)},
           .remembered = seconds{value(setting::remembered)},
-          .verify_max = static_cast<std::uint8_t>(value(setting::verifications))};
+          .verify_max = static_cast<std::uint8_t>(value(setting::verifications)),
+          .simple_timeout = seconds{value(setting::simple_timeout)}};
 }
 
 }  // namespace chepiao::offices

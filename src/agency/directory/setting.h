@@ -34,8 +34,9 @@ enum class setting : std::uint8_t {
   old_secret_hours,
   low_balance,
   approval_needed,
+  simple_timeout,
 };
-inline constexpr auto kSettings = std::size_t{15};
+inline constexpr auto kSettings = std::size_t{16};
 
 struct setting_row {
   enum class kind : std::uint8_t {

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "agency/service/cloud.h"
+#include "agency/service/member_removal.h"
 #include "agency/service/told_by.h"
 
 namespace chepiao::agency {
@@ -19,7 +20,7 @@ void erase_account_data(api::agency_cloud& service, account_id account) {
     service.host_sessions.forget(account);
     service.calls.forget(account);
     // Last, because tidy() finds unfinished erasures through the list of members.
-    std::ignore = service.back.members.forget(account);
+    std::ignore = service.back.members.forget(account, has_member_history(service, account));
   } catch (std::exception const&) {  // NOLINT(bugprone-empty-catch): tidy() retries
   }
 }

@@ -9,7 +9,9 @@
 
 #include "agency/service/account_erasure.h"
 #include "agency/service/cloud.h"
+#include "agency/service/notice_mailer.h"
 #include "agency/service/settings_in_force.h"
+#include "agency/tasks/announcement_store.h"
 #include "agency/tasks/schema.h"
 
 namespace chepiao::api {
@@ -52,10 +54,18 @@ void agencies::start() {
   rooms_->tasks.start();
   rooms_->tracer.start([all = rooms_.get()] { return write_traces(*all); });
   tell_terms(*rooms_);
+  if (rooms_->with.mail != nullptr) {
+    rooms_->mailer.start([all = rooms_.get()] { return agency::send_notice_emails(*all); });
+  }
+}
+
+void agencies::end_long_polls() {
+  rooms_->tasks.terminals().end_long_polls();
 }
 
 void agencies::stop() {
   rooms_->changes.close();
+  rooms_->mailer.stop();
   rooms_->tasks.stop();
   rooms_->tracer.stop();
   write_traces(*rooms_);
@@ -81,6 +91,8 @@ std::string agencies::tidy() {
     }
   }
   rooms_->host_sessions.tidy();
+  rooms_->images.remove_expired(rooms_->with.time.now());
+  rooms_->tasks.announcements().expire([](auto const&) {});
   return fmt::format("{} erased accounts forgotten", gone);
 }
 

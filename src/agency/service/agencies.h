@@ -38,6 +38,8 @@ struct agency_parts {
   logbook& book;
   outbound::caller& way_out;                // to addresses that strangers gave
   outbound::egress_rules callback_rules{};  // those of way_out
+  outbound::letter_box* mail = nullptr;     // null: there is no mail server
+  std::string site{};                       // the web application's address, for links in email
 };
 
 // Opens with it what is kept in the data folder: agency.db, host.db and agency/. What it is given
@@ -52,6 +54,8 @@ class agencies {
 
   // After the pipeline.
   void start();
+  // Before the HTTP server stops, which would otherwise wait for terminals' long polls.
+  void end_long_polls();
   // Answers everybody who waits. After the HTTP server, before the pipeline. Idempotent.
   void stop();
 

@@ -34,13 +34,19 @@ std::filesystem::path made(agency_parts const& with) {
 
 signing::verifier_terms terms_of(offices::back_office const& back,
                                  journal::log const& log,
-                                 instant now,
+                                 agency_parts const& with,
+                                 std::string_view nonce_file,
                                  std::size_t nonces) {
+  auto const now = with.time.now();
   auto const window = back.now()->settings->value(offices::setting::signing_window);
   auto out = signing::verifier_terms{.window = seconds{window}, .nonces_max = nonces};
   if (log.end().seq > 0) {                             // there was a process before this one
     out.remembers_from = std::max(now, log.end().at);  // the clock may have been set back since
   }
+  out.log = signing::nonce_log_options{.file = with.data_folder / "agency" / nonce_file,
+                                       .run = log.end().epoch + 1,
+                                       .boot = signing::current_boot_id(),
+                                       .now = now};
   return out;
 }
 
@@ -74,8 +80,8 @@ agency_cloud::agency_cloud(agency_parts parts)
       callbacks{back},
       planned{*this},
       caretakers{back, with.people.access(), with.time},
-      users{terms_of(back, log, with.time.now(), kUserNonces)},
-      terminals{terms_of(back, log, with.time.now(), kTerminalNonces)},
+      users{terms_of(back, log, with, "user-nonces", kUserNonces)},
+      terminals{terms_of(back, log, with, "terminal-nonces", kTerminalNonces)},
       quota{with.chance},
       traces{with.data_folder / "agency", seal},
       screens{traces, back.watch, with.time.now()},

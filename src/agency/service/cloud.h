@@ -16,6 +16,7 @@
 #include "agency/service/machine_zones.h"
 #include "agency/service/office_caretakers.h"
 #include "agency/service/planned_tasks.h"
+#include "agency/service/screen_images.h"
 #include "agency/service/screen_log.h"
 #include "agency/service/signed_callbacks.h"
 #include "agency/service/task_fares.h"
@@ -51,6 +52,7 @@ struct agency_cloud {
   cloud::trace_file traces;
   cloud::call_log calls{traces};
   cloud::screen_log screens;
+  agency::screen_images images{with.files, with.data_folder / "agency" / "screens", seal};
 
   bureau::task_bureau tasks;
   cloud::task_fares fares{*this};
@@ -66,6 +68,7 @@ struct agency_cloud {
   worker_pool desk{{.threads = 4, .queue_max = 1024}};    // reads databases, waits for the bureau
   worker_pool typists{{.threads = 4, .queue_max = 512}};  // host commands
   bell_thread tracer{"agency-traces"};                    // writes down calls and screens
+  bell_thread mailer{"agency-mail"};                      // sends notification emails
 };
 
 }  // namespace chepiao::api

@@ -2,8 +2,8 @@
 
 #include <fmt/format.h>
 
-#include "platform/db/values.h"
 #include "platform/db/open_database.h"
+#include "platform/db/values.h"
 
 namespace chepiao::api::cloud {
 namespace {
@@ -36,9 +36,16 @@ CREATE INDEX screens_of ON screens (terminal, number);
 CREATE INDEX screens_by_time ON screens (at);
 )sql";
 
+// call_log fills them in for older rows.
+constexpr auto kCallSearchColumns = R"sql(
+ALTER TABLE calls ADD COLUMN operation TEXT NOT NULL DEFAULT '';
+ALTER TABLE calls ADD COLUMN request TEXT NOT NULL DEFAULT '';
+CREATE INDEX calls_by_request ON calls (request);
+)sql";
+
 sqlite::connection opened(std::filesystem::path const& file) {
   auto const open = [&] {
-    return open_database(file, durability::in_order, {{1, kTraceTables}});
+    return open_database(file, durability::in_order, {{1, kTraceTables}, {2, kCallSearchColumns}});
   };
   auto db = [&] {
     try {
@@ -71,11 +78,11 @@ void keep_newest(sqlite::connection& db,
                  std::uint64_t owner,
                  std::size_t most) {
   run_once(db,
-                   fmt::format("DELETE FROM {0} WHERE {1} = ? AND number <= "
-                               "(SELECT number FROM {0} WHERE {1} = ? ORDER BY number DESC "
-                               "LIMIT 1 OFFSET ?)",
-                               table, owner_column),
-                   owner, owner, most);
+           fmt::format("DELETE FROM {0} WHERE {1} = ? AND number <= "
+                       "(SELECT number FROM {0} WHERE {1} = ? ORDER BY number DESC "
+                       "LIMIT 1 OFFSET ?)",
+                       table, owner_column),
+           owner, owner, most);
 }
 
 }  // namespace chepiao::api::cloud

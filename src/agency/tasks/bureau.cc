@@ -4,9 +4,12 @@
 #include <stdexcept>
 #include <utility>
 
+#include "agency/tasks/announcement_store.h"
 #include "agency/tasks/book_fold.h"
 #include "agency/tasks/callback_sender.h"
 #include "agency/tasks/handing.h"
+#include "agency/tasks/inbox_feed.h"
+#include "agency/tasks/notice_preferences.h"
 #include "agency/tasks/poll_board.h"
 #include "agency/tasks/publisher.h"
 #include "agency/tasks/reading_room.h"
@@ -16,6 +19,8 @@
 #include "agency/tasks/schema.h"
 #include "agency/tasks/shredder.h"
 #include "agency/tasks/snapshots.h"
+#include "agency/tasks/terminal_log.h"
+#include "agency/tasks/top_up_records.h"
 #include "agency/tasks/writer.h"
 #include "platform/base/catching_up_clock.h"
 #include "platform/journal/journal.h"
@@ -52,13 +57,18 @@ struct task_bureau::impl {
   callback_sender sender;
   schedule_runner runner;
   shredder shreds;
+  inbox_feed inboxes;
 
   task_desk tasks;
   terminal_desk terminals;
   money_desk money;
+  top_up_records top_ups;
   fare_records fares;
   callback_desk callbacks;
   notice_desk notices;
+  notice_preferences preferences{writing, room};
+  announcement_store announcements{writing, room, inboxes, given.seal};
+  terminal_log terminal_events{room};
   schedule_desk schedules;
   statistics_desk statistics;
 };
@@ -96,12 +106,14 @@ task_bureau::impl::impl(parts p, bureau_options const& o)
       sender{writing, {.seal = given.seal, .caller = given.caller, .signer = given.signer}},
       runner{writing, publishing, {.seal = given.seal, .clerk = given.clerk, .zones = given.zones}},
       shreds{writing, o.papers_kept},
+      inboxes{writing, given.listener},
       tasks{writing, publishing, room, given.seal},
       terminals{writing, board, room, given.seal, time},
       money{writing, room},
+      top_ups{writing, room},
       fares{writing, room, given.seal},
       callbacks{writing, sender, room},
-      notices{writing, room},
+      notices{writing, room, inboxes},
       schedules{writing, runner, room, given.seal, given.zones},
       statistics{room, o.utc_offset} {
   told_of_callbacks = &sender;
@@ -113,6 +125,7 @@ task_bureau::impl::impl(parts p, bureau_options const& o)
   writing.add(sender);
   writing.add(runner);
   writing.add(shreds);
+  writing.add(inboxes);
 }
 
 recovered_state task_bureau::impl::begin() {
@@ -156,6 +169,10 @@ terminal_desk& task_bureau::terminals() {
   return impl_->terminals;
 }
 
+top_up_records& task_bureau::top_ups() {
+  return impl_->top_ups;
+}
+
 fare_records& task_bureau::fares() {
   return impl_->fares;
 }
@@ -170,6 +187,18 @@ callback_desk& task_bureau::callbacks() {
 
 notice_desk& task_bureau::notices() {
   return impl_->notices;
+}
+
+notice_preferences& task_bureau::preferences() {
+  return impl_->preferences;
+}
+
+announcement_store& task_bureau::announcements() {
+  return impl_->announcements;
+}
+
+terminal_log const& task_bureau::terminal_events() const {
+  return impl_->terminal_events;
 }
 
 schedule_desk& task_bureau::schedules() {

@@ -40,6 +40,11 @@ class caller;
 
 namespace chepiao::bureau {
 
+class announcement_store;
+class notice_preferences;
+class terminal_log;
+class top_up_records;
+
 struct bureau_options {
   agency::dispatch_rules rules{};
   std::size_t queue_max = 8192;  // requests waiting; beyond: overloaded
@@ -111,9 +116,13 @@ class task_bureau {
   task_desk& tasks();
   terminal_desk& terminals();
   money_desk& money();
+  top_up_records& top_ups();
   fare_records& fares();
   callback_desk& callbacks();
   notice_desk& notices();
+  notice_preferences& preferences();
+  announcement_store& announcements();
+  terminal_log const& terminal_events() const;
   schedule_desk& schedules();
   statistics_desk const& statistics() const;
 

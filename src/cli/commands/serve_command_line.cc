@@ -165,6 +165,8 @@ void add_settings(CLI::App& command, serve_arguments& a) {
   command.add_flag_callback(
       "--demo", [&a] { a.run = serve_arguments::mode::demo; },
       "demo accounts, and a note that the data is a sample");
+  command.add_flag("--agency-only", a.agency_only,
+                   "only dispatch agencies' tasks, with no timetable: docs/agencies/flights.md");
   command.add_option("--hold-seconds", a.hold_seconds, "time to pay")
       ->check(CLI::Range(1, 86'400))
       ->capture_default_str();

@@ -62,7 +62,6 @@ result<told> add_key(asking const&);
 result<told> change_key(asking const&);
 result<told> drop_key(asking const&);
 result<told> renew_secret(asking const&);
-result<told> list_calls(asking const&);
 result<told> check_signature(asking const&);
 
 // price_desk.cc
@@ -95,8 +94,6 @@ result<told> change_schedule(asking const&);
 result<told> drop_schedule(asking const&);
 
 // figures_desk.cc
-result<told> list_notices(asking const&);
-result<told> read_notices(asking const&);
 result<told> get_statistics(asking const&);
 
 }  // namespace chepiao::api::cloud

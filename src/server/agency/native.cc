@@ -9,6 +9,7 @@
 #include "agency/service/cloud.h"
 #include "agency/service/numbers.h"
 #include "identity/accounts/access_control.h"
+#include "server/agency/staff_scopes.h"
 #include "server/common/answers.h"
 #include "server/common/caller.h"
 #include "server/common/json_body.h"
@@ -28,11 +29,13 @@ struct native_call {
   std::shared_ptr<void> turn{};  // of what is long
 
   void note(int status, std::string outcome) const {
+    // The operation log shows a staff action to those who administer these scopes.
+    auto scopes = what.over.empty() ? std::string{} : scopes_text(scopes_with(all, who, what.over));
     all.with.book.write({.at = all.with.time.now(),
                          .who = who,
                          .peer = request.peer,
                          .what = request.method + " " + request.path,
-                         .asked = {},
+                         .asked = std::move(scopes),
                          .status = status,
                          .outcome = std::move(outcome)});
   }
@@ -156,6 +159,11 @@ result<circle> circle_of(asking const& a) {
   auto const records = a.all.back.now();
   for (auto const* const each : records->members_within(a.over)) {
     out.users.push_back(each->account);
+  }
+  for (auto const& [account, where] : records->members->former) {
+    if (a.over.covers(where)) {
+      out.users.push_back(account);
+    }
   }
   if (out.users.empty()) {
     out.users.push_back(kNobody);

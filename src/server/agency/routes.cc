@@ -1,17 +1,30 @@
 #include "server/agency/routes.h"
 
+#include <algorithm>
 #include <array>
+#include <iterator>
 #include <memory>
 #include <utility>
 
 #include "agency/directory/task_names.h"
 #include "agency/service/cloud.h"
 #include "agency/service/interest.h"
+#include "server/agency/activity_logs.h"
+#include "server/agency/announcements.h"
+#include "server/agency/callback_trial.h"
 #include "server/agency/change_stream.h"
+#include "server/agency/dashboard.h"
 #include "server/agency/endpoints.h"
 #include "server/agency/host_socket.h"
 #include "server/agency/host_typing.h"
+#include "server/agency/member_accounts.h"
+#include "server/agency/notice_inbox.h"
+#include "server/agency/price_list.h"
+#include "server/agency/task_actions.h"
+#include "server/agency/task_bulk.h"
+#include "server/agency/terminal_admin.h"
 #include "server/agency/terminal_calls.h"
+#include "server/agency/terminal_screens.h"
 #include "server/agency/wire_tasks.h"
 #include "server/common/answers.h"
 #include "server/common/caller.h"
@@ -78,6 +91,9 @@ constexpr auto kOwn = std::to_array<blocking_route>({
     {"GET", "/api/v1/tasks/{id}", "getTask", get_task},
     {"GET", "/api/v1/tasks/{id}/result", "getTaskResult", get_task_result},
     {"POST", "/api/v1/tasks/{id}/cancel", "cancelTask", cancel_task, kNoBody},
+    {"POST", "/api/v1/tasks/{id}/retry", "retryOwnTask", retry_own_task, kNoBody},
+    {"POST", "/api/v1/agency/task-batches", "runTaskBatch", run_task_batch},
+    {"GET", "/api/v1/agency/summary", "getTaskDashboard", get_agency_dashboard},
     {"GET", "/api/v1/terminals", "listOwnTerminals", list_own_terminals},
     {"GET", "/api/v1/offices", "listOwnOffices", list_own_offices},
     {"GET", "/api/v1/agency/me", "getMembership", get_membership},
@@ -87,10 +103,13 @@ constexpr auto kOwn = std::to_array<blocking_route>({
     {"PUT", "/api/v1/agency/keys/{id}", "changeKey", change_key, kAudited},
     {"DELETE", "/api/v1/agency/keys/{id}", "dropKey", drop_key, kAudited},
     {"POST", "/api/v1/agency/keys/{id}/secret", "renewSecret", renew_secret, kAudited},
-    {"GET", "/api/v1/agency/calls", "listCalls", list_calls},
+    {"GET", "/api/v1/agency/calls", "listCalls", list_api_calls},
+    {"GET", "/api/v1/agency/operations", "listOwnOperations", list_operations},
+    {"GET", "/api/v1/agency/terminal-events", "listOwnTerminalEvents", list_terminal_events},
     {"POST", "/api/v1/agency/signature-checks", "checkSignature", check_signature},
     {"GET", "/api/v1/agency/funds", "listFunds", list_funds},
     {"GET", "/api/v1/agency/entries", "listEntries", list_entries},
+    {"GET", "/api/v1/agency/price-list", "getPriceList", get_price_list},
     {"GET", "/api/v1/agency/days", "listDays", list_days},
     {"GET", "/api/v1/agency/callbacks", "listCallbacks", list_callbacks},
     {"GET", "/api/v1/agency/callbacks/{id}", "getCallback", get_callback},
@@ -102,8 +121,10 @@ constexpr auto kOwn = std::to_array<blocking_route>({
     {"POST", "/api/v1/agency/schedules", "addSchedule", add_schedule},
     {"PUT", "/api/v1/agency/schedules/{id}", "changeSchedule", change_schedule},
     {"DELETE", "/api/v1/agency/schedules/{id}", "dropSchedule", drop_schedule},
-    {"GET", "/api/v1/agency/notices", "listTaskNotices", list_notices},
-    {"POST", "/api/v1/agency/notices/read", "readTaskNotices", read_notices},
+    {"GET", "/api/v1/agency/notices", "listTaskNotices", list_inbox},
+    {"POST", "/api/v1/agency/notices/read", "readTaskNotices", mark_inbox_read},
+    {"GET", "/api/v1/agency/notice-preferences", "getNoticePreferences", get_notice_preferences},
+    {"PUT", "/api/v1/agency/notice-preferences", "setNoticePreferences", set_notice_preferences},
     {"GET", "/api/v1/agency/statistics", "getStatistics", get_statistics},
     {"GET", "/api/v1/agency/exports/{name}", "exportTable", export_table, kLong},
 });
@@ -118,6 +139,8 @@ constexpr auto kForStaff = std::to_array<blocking_route>({
     {"POST", "/api/v1/admin/agency/tasks/{id}/move", "moveTask", move_task, kAudited},
     {"POST", "/api/v1/admin/agency/tasks/{id}/rank", "rankTask", rank_task, kAudited},
     {"POST", "/api/v1/admin/agency/tasks/{id}/retry", "retryTask", retry_task, kAudited},
+    {"POST", "/api/v1/admin/agency/task-batches", "runAgencyTaskBatch", run_task_batch, kAudited},
+    {"GET", "/api/v1/admin/agency/summary", "getAgencyDashboard", get_agency_dashboard},
     {"GET", "/api/v1/admin/agency/terminals", "listTerminals", list_terminals},
     {"POST", "/api/v1/admin/agency/terminals", "addTerminal", add_terminal, kAudited},
     {"GET", "/api/v1/admin/agency/terminals/{id}", "getTerminal", get_terminal},
@@ -128,6 +151,14 @@ constexpr auto kForStaff = std::to_array<blocking_route>({
      kAudited | kNoBody},
     {"DELETE", "/api/v1/admin/agency/terminals/{id}/watch", "unwatchTerminal", unwatch_terminal,
      kAudited},
+    {"DELETE", "/api/v1/admin/agency/terminals/{id}", "deleteTerminal", delete_terminal, kAudited},
+    {"POST", "/api/v1/admin/agency/terminals/{id}/secret", "createTerminalSecret",
+     create_terminal_secret, kAudited | kNoBody},
+    {"GET", "/api/v1/admin/agency/terminals/{id}/pnrs", "listTerminalPnrs", list_terminal_pnrs},
+    {"GET", "/api/v1/admin/agency/terminals/{id}/history", "listTerminalHistory",
+     list_terminal_history},
+    {"GET", "/api/v1/admin/agency/terminals/{id}/screens/{name}", "getScreenImage",
+     get_screen_image},
     {"GET", "/api/v1/admin/agency/terminals/{id}/screens", "getTerminalScreens", get_screens},
     {"POST", "/api/v1/admin/agency/terminals/{id}/screens", "askForScreen", ask_for_screen,
      kAudited | kNoBody},
@@ -139,7 +170,15 @@ constexpr auto kForStaff = std::to_array<blocking_route>({
     {"DELETE", "/api/v1/admin/agency/offices/{id}/users/{name}", "takeOffice", take_office,
      kAudited},
     {"GET", "/api/v1/admin/agency/members", "listMembers", list_members},
+    {"POST", "/api/v1/admin/agency/members", "addMember", add_member, kAudited},
+    {"GET", "/api/v1/admin/agency/members/{name}", "getMember", get_member},
     {"PUT", "/api/v1/admin/agency/members/{name}", "putMember", put_member, kAudited},
+    {"POST", "/api/v1/admin/agency/members/{name}/approval", "approveMember", approve_member,
+     kAudited},
+    {"PUT", "/api/v1/admin/agency/members/{name}/status", "setMemberStatus", set_member_status,
+     kAudited},
+    {"POST", "/api/v1/admin/agency/members/{name}/password-reset", "resetMemberPassword",
+     reset_member_password, kAudited | kNoBody},
     {"GET", "/api/v1/admin/agency/members/{name}/keys", "listMemberKeys", list_keys},
     {"POST", "/api/v1/admin/agency/members/{name}/keys", "addMemberKey", add_key, kAudited},
     {"PUT", "/api/v1/admin/agency/keys/{id}", "changeMemberKey", change_key, kAudited},
@@ -148,8 +187,19 @@ constexpr auto kForStaff = std::to_array<blocking_route>({
     {"POST", "/api/v1/admin/agency/members/{name}/funds", "changeFunds", change_funds, kAudited},
     {"GET", "/api/v1/admin/agency/members/{name}/entries", "listMemberEntries", list_entries},
     {"GET", "/api/v1/admin/agency/members/{name}/days", "listMemberDays", list_days},
+    {"GET", "/api/v1/admin/agency/members/{name}/price-list", "getMemberPriceList", get_price_list},
     {"GET", "/api/v1/admin/agency/funds", "listMemberFunds", list_funds},
-    {"GET", "/api/v1/admin/agency/calls", "listMemberCalls", list_calls},
+    {"GET", "/api/v1/admin/agency/calls", "listMemberCalls", list_api_calls},
+    {"GET", "/api/v1/admin/agency/operations", "listAgencyOperations", list_operations},
+    {"GET", "/api/v1/admin/agency/terminal-events", "listTerminalEvents", list_terminal_events},
+    {"GET", "/api/v1/admin/agency/announcements", "listAgencyAnnouncements", list_announcements},
+    {"POST", "/api/v1/admin/agency/announcements", "publishAgencyAnnouncement",
+     publish_announcement, kAudited},
+    {"DELETE", "/api/v1/admin/agency/announcements/{id}", "withdrawAgencyAnnouncement",
+     withdraw_announcement, kAudited},
+    {"GET", "/api/v1/admin/agency/endpoints", "listMemberEndpoints", list_endpoints},
+    {"POST", "/api/v1/admin/agency/members/{name}/endpoints/enable", "enableMemberEndpoint",
+     enable_endpoint, kAudited},
     {"GET", "/api/v1/admin/agency/prices", "listPrices", list_prices},
     {"POST", "/api/v1/admin/agency/prices", "addPrice", add_price, kAudited},
     {"PUT", "/api/v1/admin/agency/prices/{id}", "changePrice", change_price, kAudited},
@@ -175,14 +225,22 @@ route_table signed_agency_routes(agency_cloud& all) {
       {"GET", "/api/task_status", {.access = kPublic}, tell_status{all}},
       {"POST", "/api/task_status", {.access = kPublic}, tell_status{all}, kBodyBytesMax},
       {"POST", "/api/get_task", {.access = kPublic}, give_task{all}, kBodyBytesMax},
-      {"POST", "/api/report_result", {.access = kPublic}, take_report{all}, kReportBytesMax},
+      {"POST",
+       "/api/report_result",
+       {.access = kPublic},
+       take_report{all},
+       kReportBytesMax + kEncodedImageBytesMax},
       {"POST", "/api/v1/agent/enrol", {.access = kPublic}, enrol_terminal{all}, kBodyBytesMax},
       {"POST",
        "/api/v1/agent/register",
        {.access = kPublic},
        register_terminal{all},
        kBodyBytesMax},
-      {"POST", "/api/v1/agent/heartbeat", {.access = kPublic}, take_heartbeat{all}, kBodyBytesMax},
+      {"POST",
+       "/api/v1/agent/heartbeat",
+       {.access = kPublic},
+       take_heartbeat{all},
+       kBodyBytesMax + kEncodedImageBytesMax},
       {"PUT",
        "/api/v1/agent/tasks/{id}/result",
        {.access = kPublic},
@@ -225,6 +283,7 @@ route_table agency_routes(agency_cloud& all) {
        {.access = needs("openHostSocket")},
        type_over_socket{all}},
   };
+  std::ranges::move(test_callback_routes(all), std::back_inserter(out));
   for (auto const& each : kOwn) {
     out.push_back(table_row(all, each, {}));
   }

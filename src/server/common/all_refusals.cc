@@ -3,6 +3,8 @@
 #include <initializer_list>
 #include <vector>
 
+#include "agency/directory/member_refusals.h"
+#include "agency/directory/terminal_refusals.h"
 #include "catalog/fare/refusals.h"
 #include "identity/abuse/refusals.h"
 #include "identity/accounts/customer_refusals.h"
@@ -17,6 +19,7 @@
 #include "sales/command/refusals.h"
 #include "sales/inventory/refusals.h"
 #include "server/common/refusals.h"
+#include "server/common/task_refusals.h"
 
 namespace chepiao {
 
@@ -25,8 +28,9 @@ std::span<refusal_id const> all_refusals() {
     using namespace refusal_code;
     auto all = std::vector<refusal_id>{};
     for (auto const table : std::initializer_list<std::span<refusal_row const>>{
-             kCommon, kAccount, kCustomer, kAbuse, kFare, kInventory, kSales, kCatalogVersions,
-             kCatalogDrafts, kCounter, kOrderNotes, kPayment, kReports, kWatch, kApi}) {
+             kCommon, kAccount, kCustomer, kMember, kTerminals, kAbuse, kFare, kInventory, kSales,
+             kCatalogVersions, kCatalogDrafts, kCounter, kOrderNotes, kPayment, kReports, kWatch,
+             kTaskActions, kApi}) {
       for (auto const& row : table) {
         all.emplace_back(row);
       }

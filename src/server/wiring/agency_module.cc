@@ -8,6 +8,7 @@ agency_module::agency_module(module_environment const& env,
                              pipeline& sales,
                              read_model_module& read_model,
                              accounts_module& accounts,
+                             outbound::letter_box* mail,
                              outbound::caller& callback_client)
     : overrides_{env.overrides},
       dependencies_{.data_folder = env.config.folder,
@@ -22,7 +23,9 @@ agency_module::agency_module(module_environment const& env,
                     .book = accounts.audit_log,
                     .way_out = callback_client,
                     .callback_rules = {.ports = env.config.callback_ports,
-                                       .networks = env.config.callback_networks}} {}
+                                       .networks = env.config.callback_networks},
+                    .mail = mail,
+                    .site = env.config.site} {}
 
 void agency_module::start() {
   if (!overrides_.with_agencies) {

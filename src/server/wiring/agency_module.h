@@ -18,6 +18,7 @@ class agency_module final : public server_module {
                 pipeline&,
                 read_model_module&,
                 accounts_module&,
+                outbound::letter_box* mail,
                 outbound::caller& callback_client);
   void start() override;
   void stop() override;

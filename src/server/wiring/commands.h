@@ -45,6 +45,7 @@ struct serve_arguments {
   std::string listen = "127.0.0.1:8080";
   enum class mode : std::uint8_t { normal, demo };
   mode run = mode::normal;
+  bool agency_only = false;
   int hold_seconds = 600;
   int presale_days = 15;
   int passengers_per_order_max = 5;
@@ -88,7 +89,17 @@ struct serve_arguments {
   std::string site;               // https://HOST of the web application, for links in letters
   std::filesystem::path trusted;  // certificates for calls to providers and mail servers
 };
-int serve(serve_arguments const&);
+
+// Clients of the server that run in its process.
+class server_companion {
+ public:
+  virtual ~server_companion() = default;
+  // Called once the server listens. Returns lines for the start-up message.
+  virtual std::string start(std::string const& address) = 0;
+  // Called while the server still answers.
+  virtual void stop() = 0;
+};
+int serve(serve_arguments const&, server_companion* = nullptr);
 // Tests what `serve` would use with these arguments. It may run beside a server.
 int check_setup(serve_arguments const&);
 

@@ -14,7 +14,9 @@
 #include "server/admin/sales.h"
 #include "server/admin_orders/order_console_routes.h"
 #include "server/agency/farewell.h"
+#include "server/agency/member_removal.h"
 #include "server/agency/routes.h"
+#include "server/agency/top_up_routes.h"
 #include "server/catalog/draft_routes.h"
 #include "server/catalog/export_routes.h"
 #include "server/catalog/version_routes.h"
@@ -240,6 +242,13 @@ void add_admin_rows(route_table& table, server& s, catalog_resources& version) {
                                         .lookups = s.back_office.lookups,
                                         .exports = s.back_office.reports,
                                         .scratch_folder = s.env.config.folder / kScratchFolder}));
+  if (auto* const agencies = s.agencies.state()) {
+    auto const erasure = account_erasure(s, version);
+    append(table,
+           api::member_removal_routes(
+               *agencies, {.check = std::bind_front(&v1::erase_account::check_orders, erasure),
+                           .erase = std::bind_front(&v1::erase_account::erase, erasure)}));
+  }
   append(table, api::counter::counter_routes(
                     {.schedule = schedule,
                      .limits = version.catalog->limits,
@@ -298,6 +307,7 @@ route_table lasting_rows(server& s) {
   if (auto* const agencies = s.agencies.state()) {
     append(table, api::agency_routes(*agencies));
     append(table, api::signed_agency_routes(*agencies));
+    append(table, api::top_up_routes(*agencies, s.payments.counter));
   }
   append(table, admin::setup_routes(
                     {s.accounts.service, s.accounts.audit_log, shared.audit_writer, s.env.time}));

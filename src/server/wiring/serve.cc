@@ -11,6 +11,7 @@
 #include "platform/http_server/static_files.h"
 #include "platform/ip/trusted_proxies.h"
 #include "platform/text/hex.h"
+#include "server/wiring/agency_home.h"
 #include "server/wiring/commands.h"
 #include "server/wiring/console.h"
 #include "server/wiring/control.h"
@@ -84,9 +85,11 @@ void say_welcome(serve_arguments const& arguments,
                  std::string const& address,
                  other_servers const& others,
                  api::public_facts const& facts,
+                 std::string const& companion_lines,
                  std::string const& setup_link) {
-  fmt::print("chepiao {} sells \"{}\" from {}\n\n  open   {}\n  API    {}/api\n", CHEPIAO_VERSION,
-             facts.operator_name, arguments.data.string(), address, address);
+  fmt::print("chepiao {} {} \"{}\" from {}\n\n  open   {}\n  API    {}/api\n", CHEPIAO_VERSION,
+             facts.agency_only ? "dispatches tasks for" : "sells", facts.operator_name,
+             arguments.data.string(), address, address);
   if (others.wire) {
     fmt::print("  12306  https://{}:{}\n", parse_listen_address(arguments.wire12306).host,
                others.wire->port());
@@ -95,6 +98,7 @@ void say_welcome(serve_arguments const& arguments,
     fmt::print("  host   openssl s_client -quiet -connect {}:{}\n",
                parse_listen_address(arguments.host_lines).host, others.lines->port());
   }
+  fmt::print("{}", companion_lines);
   for (auto const& account : facts.demo_accounts) {
     fmt::print("  sign in as {} with {}\n", account.username, account.password);
   }
@@ -109,14 +113,14 @@ void say_welcome(serve_arguments const& arguments,
 
 }  // namespace
 
-int serve(serve_arguments const& arguments) {
+int serve(serve_arguments const& arguments, server_companion* companion) {
   set_up_log(arguments);
   auto const options = options_of(arguments);
   auto const signals = stop_signals{};
   auto const folder = data_folder{arguments.data, when_missing::create};
   auto const manifest = require_stores(folder.path());
   auto config = config_of(folder.path(), arguments);
-  if (config.catalog->version == catalog_version{}) {
+  if (config.catalog->version == catalog_version{} && !arguments.agency_only) {
     spdlog::warn(
         "there is nothing to sell in {0} yet; import a timetable (chepiao import native demo "
         "--data {0}), or build one in the console",
@@ -130,7 +134,9 @@ int serve(serve_arguments const& arguments) {
     spdlog::warn("{}", kSandboxWarning);
   }
   auto const routes = with_known_clients(api_routes(backend), trusted_proxies{arguments.proxies});
-  auto listener = http::server{options, routes, http::static_files(embedded_assets())};
+  auto const pages = http::static_files(embedded_assets());
+  auto listener =
+      http::server{options, routes, arguments.agency_only ? with_agency_home(pages) : pages};
   backend.handlers.resources().http_figures = [&] { return listener.figures(); };
   listener.start();
   auto const site = arguments.site.empty() ? address_of(options, listener.port()) : arguments.site;
@@ -142,9 +148,19 @@ int serve(serve_arguments const& arguments) {
     auto const control =
         control_server{folder.path(), [&](std::string const& line) { return obey(backend, line); }};
     auto const token = backend.accounts.service.first_run().issue_token();
-    say_welcome(arguments, address_of(options, listener.port()), others, backend.config.facts,
-                token ? fmt::format("{}/console/setup#token={}", site, *token) : "");
+    auto const address = address_of(options, listener.port());
+    say_welcome(arguments, address, others, backend.config.facts,
+                companion != nullptr ? companion->start(address) : "",
+                token ? fmt::format("{}/{}/setup#token={}", site,
+                                    arguments.agency_only ? "agency" : "console", *token)
+                      : "");
     spdlog::info("stopping on signal {}", signals.wait());
+  }
+  if (companion != nullptr) {
+    companion->stop();
+  }
+  if (auto* const agencies = backend.agencies.service()) {
+    agencies->end_long_polls();
   }
   others.stop();
   listener.stop();

@@ -10,6 +10,7 @@
 
 #include "platform/journal/backup.h"
 #include "platform/journal/sqlite_log.h"
+#include "server/agency/top_up_payments.h"
 #include "server/wiring/catalogue.h"
 #include "server/wiring/daily_jobs.h"
 #include "server/wiring/forecast_job.h"
@@ -82,8 +83,9 @@ server::server(server_config settings, server_overrides overrides)
       sign_in{env, accounts.service, override_or(overrides_.sign_on_calls, trusted_client.dialer),
               failures},
       payments{env, sales.writer, failures},
-      agencies{env, sales.writer, read_model, accounts,
-               override_or(overrides_.external_calls, external_client.dialer)},
+      agencies{env,           sales.writer,
+               read_model,    accounts,
+               notify.mail(), override_or(overrides_.external_calls, external_client.dialer)},
       waiting_rooms{env, sales.writer, accounts.service},
       realtime{env, sales.writer, trusted_client.dialer, failures},
       jobs{env, [this] { return list_daily_jobs(); }},
@@ -112,8 +114,12 @@ void server::start() {
   sales.writer.add_listener(watch.scheduler, journal_end);
   for (auto* const each :
        module_list{&accounts, &external_client, &trusted_client, &notify, &read_model, &abuse,
-                   &sales, &back_office, &catalogs, &watch, &order_notices, &sign_in, &payments,
-                   &agencies, &jobs, &waiting_rooms, &realtime, &handlers, &drafts}) {
+                   &sales, &back_office, &catalogs, &watch, &order_notices, &sign_in, &agencies}) {
+    each->start();
+  }
+  payments.use_top_ups(api::top_up_payments(agencies.state()));
+  for (auto* const each :
+       module_list{&payments, &jobs, &waiting_rooms, &realtime, &handlers, &drafts}) {
     each->start();
   }
 }

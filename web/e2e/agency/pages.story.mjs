@@ -38,6 +38,7 @@ export default async function ({ open, step, server: { north, south } }) {
     for (const path of paths) {
       await step(`${username} opens ${path}`, async () => {
         await followSidebar(person, path)
+        await person.page.waitForURL(({ pathname }) => pathname === path)
         await person.inspect(path.slice('/agency/'.length) || 'dashboard')
         assert.equal(await person.page.locator('main [data-state=error]').count(), 0, 'the page shows an error')
         const seen = (await Promise.all(responses.splice(0))).filter(Boolean)

@@ -246,6 +246,50 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/admin/agency/announcements": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List announcements
+         * @description Those whose whole audience is within my reach.
+         */
+        get: operations["listAgencyAnnouncements"];
+        put?: never;
+        /**
+         * Publish an announcement
+         * @description It reaches the inboxes of the active users and the agency staff in its scope. An author's newest 100 are kept, for 180 days.
+         */
+        post: operations["publishAgencyAnnouncement"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/agency/announcements/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /**
+         * Withdraw an announcement
+         * @description It disappears from all inboxes. Emails that were sent stay sent.
+         */
+        delete: operations["withdrawAgencyAnnouncement"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/admin/agency/callbacks": {
         parameters: {
             query?: never;
@@ -306,6 +350,23 @@ export interface paths {
         };
         /** What programs of users asked lately */
         get: operations["listMemberCalls"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/agency/endpoints": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Users' failing callback addresses */
+        get: operations["listMemberEndpoints"];
         put?: never;
         post?: never;
         delete?: never;
@@ -409,6 +470,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/admin/agency/keys/{id}/test-callback": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Send a test callback for a user's API key
+         * @description Sends one signed callback with `test: true`, under the rules of real callbacks, and waits up to 15 seconds. A failed delivery is a result, not an error. Ten tests a minute per account.
+         */
+        post: operations["testMemberCallback"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/admin/agency/members": {
         parameters: {
             query?: never;
@@ -416,10 +497,17 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Users of agencies */
+        /**
+         * Users of agencies
+         * @description Without `limit` and `before`: all matches, oldest first. With either: one page, newest first.
+         */
         get: operations["listMembers"];
         put?: never;
-        post?: never;
+        /**
+         * Create a user
+         * @description Creates an account and an active membership that may submit `types` without a role. The caller must hold everything that is granted (`not_allowed`). A repeated call is refused with `username_taken`.
+         */
+        post: operations["addMember"];
         delete?: never;
         options?: never;
         head?: never;
@@ -433,13 +521,41 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        get?: never;
+        /**
+         * View a user
+         * @description Another part's user is reported as not found.
+         */
+        get: operations["getMember"];
         /**
          * Admit or change a user
          * @description What is left out stays as it is.
          */
         put: operations["putMember"];
         post?: never;
+        /**
+         * Delete a user
+         * @description Erases the membership, API keys, schedules and task contents. An account from `addMember` is erased too; any other account stays. Tasks and ledger entries stay without the username. Refused while tasks are unfinished (`member_has_tasks`), the balance is not zero (`member_has_funds`) or a shop order is open (`journeys_ahead`). Refused for one's own account (`own_account`) and for a user with a role, office or operation beyond the caller's (`more_privileged_account`).
+         */
+        delete: operations["deleteMember"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/agency/members/{name}/approval": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Approve an applicant
+         * @description Activates the membership and grants `types` and `offices`. What is left out stays as it is. A disabled user stays disabled.
+         */
+        post: operations["approveMember"];
         delete?: never;
         options?: never;
         head?: never;
@@ -477,6 +593,23 @@ export interface paths {
         get: operations["listMemberDays"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/agency/members/{name}/endpoints/enable": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Enable a user's callback address again */
+        post: operations["enableMemberEndpoint"];
         delete?: never;
         options?: never;
         head?: never;
@@ -532,6 +665,63 @@ export interface paths {
         put?: never;
         /** Make an API key for a user */
         post: operations["addMemberKey"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/agency/members/{name}/password-reset": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Reset a user's password
+         * @description Voids the password, ends all sessions and returns a token once. The user sets a new password at `/agency/recover#TOKEN` within 24 hours. An account that is not from `addMember` also needs the permission `eraseCustomer` (`account_not_managed`). Refused for one's own account (`own_account`) and for a user with a role, office or operation beyond the caller's (`more_privileged_account`).
+         */
+        post: operations["resetMemberPassword"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/agency/members/{name}/price-list": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** What each operation costs a user now */
+        get: operations["getMemberPriceList"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/agency/members/{name}/status": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Disable or enable a user
+         * @description API keys and schedules of a disabled user stop at once. If the caller controls the account, its sessions end too and it cannot sign in. Refused for one's own account (`own_account`) and for a user with a role, office or operation beyond the caller's (`more_privileged_account`).
+         */
+        put: operations["setMemberStatus"];
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -605,6 +795,26 @@ export interface paths {
         post?: never;
         /** Take an office from a user */
         delete: operations["takeOffice"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/agency/operations": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The agency operation log
+         * @description The agency entries of the audit log that were made by the users and staff within my reach.
+         */
+        get: operations["listAgencyOperations"];
+        put?: never;
+        post?: never;
+        delete?: never;
         options?: never;
         head?: never;
         patch?: never;
@@ -695,6 +905,43 @@ export interface paths {
         get: operations["getAgencyStatistics"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/agency/summary": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** A summary of the tasks, terminals, users and callbacks that one administers */
+        get: operations["getAgencyDashboard"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/agency/task-batches": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Cancel, retry, reassign or prioritise up to 100 tasks
+         * @description Each task needs the permission of the single action, and gets a result of its own. A retry is refused for a write that may have been carried out.
+         */
+        post: operations["runAgencyTaskBatch"];
         delete?: never;
         options?: never;
         head?: never;
@@ -840,6 +1087,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/admin/agency/terminal-events": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Status changes of terminals */
+        get: operations["listTerminalEvents"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/admin/agency/terminals": {
         parameters: {
             query?: never;
@@ -847,7 +1111,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Terminals and what they do */
+        /**
+         * Terminals and what they do
+         * @description In order of id. Without `limit`, all terminals that match.
+         */
         get: operations["listTerminals"];
         put?: never;
         /** Add a terminal */
@@ -873,6 +1140,27 @@ export interface paths {
          */
         put: operations["changeTerminal"];
         post?: never;
+        /**
+         * Delete a terminal
+         * @description Refused with `terminal_has_tasks` while it has unfinished tasks. Its secret and screens are deleted and its PID is free again. Its tasks keep their history.
+         */
+        delete: operations["deleteTerminal"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/agency/terminals/{id}/history": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List a terminal's status changes */
+        get: operations["listTerminalHistory"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -896,6 +1184,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/admin/agency/terminals/{id}/pnrs": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the PNRs that a terminal produced or ticketed */
+        get: operations["listTerminalPnrs"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/admin/agency/terminals/{id}/screens": {
         parameters: {
             query?: never;
@@ -908,6 +1213,43 @@ export interface paths {
         put?: never;
         /** Ask a terminal for its screen */
         post: operations["askForScreen"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/agency/terminals/{id}/screens/{name}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Download a terminal's screenshot */
+        get: operations["getScreenImage"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/agency/terminals/{id}/secret": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Create a terminal's secret
+         * @description For programs that do not enrol. The secret is shown once, and the previous one stops working.
+         */
+        post: operations["createTerminalSecret"];
         delete?: never;
         options?: never;
         head?: never;
@@ -3428,6 +3770,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/agency/keys/{id}/test-callback": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Send a test callback
+         * @description Sends one signed callback with `test: true`, under the rules of real callbacks, and waits up to 15 seconds. A failed delivery is a result, not an error. Ten tests a minute per account.
+         */
+        post: operations["testCallback"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/agency/me": {
         parameters: {
             query?: never;
@@ -3440,6 +3802,27 @@ export interface paths {
         put?: never;
         /** Ask to work for an agency */
         post: operations["joinAgencies"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/agency/notice-preferences": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** My notification preferences */
+        get: operations["getNoticePreferences"];
+        /**
+         * Change my notification preferences
+         * @description Kinds that are left out do not change. A required kind cannot be taken off the page.
+         */
+        put: operations["setNoticePreferences"];
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -3474,6 +3857,43 @@ export interface paths {
         put?: never;
         /** Mark notices as read */
         post: operations["readTaskNotices"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/agency/operations": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * My operation log
+         * @description My agency entries of the audit log.
+         */
+        get: operations["listOwnOperations"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/agency/price-list": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** What each operation costs me now */
+        get: operations["getPriceList"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -3545,6 +3965,101 @@ export interface paths {
         };
         /** Sums over my tasks */
         get: operations["getStatistics"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/agency/summary": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** A summary of my tasks, balance, terminals and callbacks */
+        get: operations["getTaskDashboard"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/agency/task-batches": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Cancel or retry up to 100 of my tasks
+         * @description Each task needs the permission of the single action, and gets a result of its own. A retry is refused for a write that may have been carried out.
+         */
+        post: operations["runTaskBatch"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/agency/terminal-events": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Status changes of the terminals in my offices */
+        get: operations["listOwnTerminalEvents"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/agency/top-ups": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Ways to top up, and my open top-ups */
+        get: operations["listTopUps"];
+        put?: never;
+        /**
+         * Top up my balance online
+         * @description For active members. The balance is credited when the provider confirms the payment. The same key gives the same top-up.
+         */
+        post: operations["createTopUp"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/agency/top-ups/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * One of my top-ups
+         * @description While it is open, this also makes the server query the provider, at most every three seconds.
+         */
+        get: operations["getTopUp"];
         put?: never;
         post?: never;
         delete?: never;
@@ -5062,6 +5577,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/tasks/{id}/retry": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Retry my failed or expired task
+         * @description Submits it again as a new task, at no higher price. While that task is open, or once it is done, the answer names it again. A write that may have been carried out is refused with `task_outcome_unknown`.
+         */
+        post: operations["retryOwnTask"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/terminals": {
         parameters: {
             query?: never;
@@ -5249,6 +5784,28 @@ export interface components {
             /** @description As asked. */
             username: string;
         };
+        AgencyAnnouncement: {
+            announcement_id: string;
+            /** Format: date-time */
+            at: string;
+            author: string;
+            recipients: number;
+            scopes: string[];
+            text: string;
+            title: string;
+        };
+        AgencyAnnouncementDraft: {
+            /** @description Such as `/north`. Left out: all that I administer. */
+            scope?: string;
+            /** @description Plain text, which may have several lines. */
+            text: string;
+            title: string;
+        };
+        AgencyAnnouncements: {
+            announcements: components["schemas"]["AgencyAnnouncement"][];
+            /** @description For `before`, to see older ones; null: there are none. */
+            next: string | null;
+        };
         AgencyBalance: {
             /** @description CNY, four digits behind the point: "12.3400". */
             balance: string;
@@ -5260,6 +5817,8 @@ export interface components {
             attempts: number;
             /** Format: date-time */
             created_at: string;
+            /** @description Of the newest attempt; 0: there was no answer. */
+            last_status: number | null;
             /** @description `tries` reached its limit of 1,000. */
             more?: boolean;
             /** Format: date-time */
@@ -5276,30 +5835,58 @@ export interface components {
                 status: number;
             }[];
             url: string;
+            user: string;
         };
         AgencyCallbacks: {
             callbacks: {
                 attempts: number;
                 /** Format: date-time */
                 created_at: string;
+                /** @description Of the newest attempt; 0: there was no answer. */
+                last_status: number | null;
                 /** Format: date-time */
                 next_at: string | null;
                 /** @enum {string} */
                 state: "waiting" | "delivered" | "given_up" | "stopped";
                 task_id: string;
                 url: string;
+                user: string;
             }[];
             /** @description For `before`, to see older ones; null: there are none. */
             next: string | null;
+        };
+        AgencyCallbackTest: {
+            /** @description Its `webhook-id`. */
+            callback_id: string;
+            delivered: boolean;
+            failure: {
+                /** @description address_not_allowed, unreachable, timed_out, response_too_long, busy, redirected or rejected. */
+                name: string;
+                text_en: string;
+                text_zh: string;
+            } | null;
+            milliseconds: number;
+            /** @description The flags of `chepiao serve` that would allow the address. */
+            server_flags: string | null;
+            /** @description null: there was no response. */
+            status: number | null;
+        };
+        AgencyCallbackTestRequest: {
+            /** @description Left out: the key's `callback_url`. */
+            url?: string;
         };
         AgencyCalls: {
             calls: {
                 /** Format: date-time */
                 at: string;
+                call_id: string;
                 /** @description As it was answered. */
                 code: number;
                 fault: string | null;
+                fault_en: string | null;
+                fault_zh: string | null;
                 key_id: string;
+                key_name: string | null;
                 milliseconds: number;
                 operation: string;
                 /** @description Without what is about people. */
@@ -5309,9 +5896,115 @@ export interface components {
                 task_id: string | null;
                 /** @description As it would be if one could tell the caller. */
                 true_code: number;
+                /** @description Empty if the key is unknown. */
+                user: string;
             }[];
             /** @description For `before`, to see older ones; null: there are none. */
             next: string | null;
+        };
+        AgencyCommandLog: {
+            entries: {
+                /** Format: date-time */
+                at: string | null;
+                command: string;
+                screen: string;
+            }[];
+            lease_id: string;
+            /** @enum {string} */
+            recorded_by: "server" | "terminal";
+            /** @description The log reached 64 KiB, so later entries may be missing. */
+            truncated: boolean;
+        };
+        /** @description A section is null for a caller who may not see the list behind it. */
+        AgencyDashboard: {
+            /** @description The caller's own; null for a caller who is no member. */
+            balance: {
+                /** @description CNY, four digits behind the point: "12.3400". */
+                balance: string;
+                /** @description CNY, four digits behind the point: "12.3400". */
+                credit: string;
+                /** @description CNY, four digits behind the point: "12.3400". */
+                held: string;
+                low: boolean;
+            } | null;
+            callbacks: {
+                /** @description Each count stops here. */
+                counted_to: number;
+                given_up: number;
+                stopped: number;
+                waiting: number;
+            } | null;
+            /** @description For staff: active users below their warning threshold. */
+            low_balances: {
+                total: number;
+                /** @description The five with the least. */
+                users: {
+                    /** @description CNY, four digits behind the point: "12.3400". */
+                    balance: string;
+                    /** @description CNY, four digits behind the point: "12.3400". */
+                    low_balance: string;
+                    user: string;
+                }[];
+            } | null;
+            offices: {
+                busy: number;
+                name: string;
+                office: string;
+                online: number;
+                /** @description Without disabled ones. */
+                terminals: number;
+            }[] | null;
+            tasks: {
+                /** @description The newest five failed or expired tasks of the last 24 hours. */
+                failures: {
+                    /** @description The start of the terminal's error text; empty without the permission to view the task. */
+                    error: string;
+                    task: components["schemas"]["AgencyTask"];
+                }[];
+                /** @description The last 24 hours, the current one last. */
+                hours: {
+                    /** Format: date-time */
+                    begins: string;
+                    done: number;
+                    /** @description Failed or expired. */
+                    failed: number;
+                }[];
+                /** @description The newest five tasks in manual review. */
+                in_review: {
+                    /** @description The start of the terminal's error text; empty without the permission to view the task. */
+                    error: string;
+                    task: components["schemas"]["AgencyTask"];
+                }[];
+                /** @description From submission to completion, over the newest 500 done tasks of the last 24 hours. */
+                latency: {
+                    p50_ms: number;
+                    p95_ms: number;
+                    /** @description The size of the sample. */
+                    tasks: number;
+                } | null;
+                /** @description Tasks that have not ended. */
+                open: {
+                    ASSIGNED: number;
+                    MANUAL: number;
+                    PENDING: number;
+                    RETRY_WAIT: number;
+                    RUNNING: number;
+                    UNCERTAIN: number;
+                };
+                /** @description Pending, assigned, or waiting for a retry. */
+                queued: number;
+                /** @description Today's done tasks as a share of the done, failed and expired ones, from 0 to 1. */
+                success_rate: number | null;
+                /** @description Tasks that ended today. A task for several terminals counts by its parts. */
+                today: {
+                    CANCELLED: number;
+                    DONE: number;
+                    EXPIRED: number;
+                    FAILED: number;
+                };
+                /** Format: date-time */
+                today_begins: string;
+            } | null;
         };
         AgencyDays: {
             days: {
@@ -5339,6 +6032,7 @@ export interface components {
                 /** Format: date-time */
                 failing_since: string;
                 url: string;
+                user: string;
             }[];
             /** @description The list reached its limit of 1,000. */
             more?: boolean;
@@ -5352,7 +6046,11 @@ export interface components {
                 from: string;
                 id: string;
                 task_id: string | null;
+                /** @description Where the task ended. */
+                terminal_id?: string | null;
                 to: string;
+                /** @description Of the task. */
+                type?: string | null;
             }[];
             /** @description For `before`, to see older ones; null: there are none. */
             next: string | null;
@@ -5394,6 +6092,8 @@ export interface components {
         AgencyKey: {
             addresses: string[];
             always_200: boolean;
+            /** @description The default for tasks that name no callback address. */
+            callback_url: string | null;
             /** Format: date-time */
             created_at: string;
             enabled: boolean;
@@ -5402,6 +6102,8 @@ export interface components {
             name: string;
             /** @description The first letters of the api_key. */
             prefix: string;
+            /** @description The key's rate limit. */
+            requests_per_minute: number;
             /** @enum {string} */
             style: "kv_key" | "kv_append" | "top";
             /** @enum {string} */
@@ -5422,6 +6124,8 @@ export interface components {
             addresses?: string[];
             /** @description HTTP status 200 whatever the code. */
             always_200?: boolean;
+            /** @description The default callback address; empty or null: none. */
+            callback_url?: string | null;
             enabled?: boolean;
             may_omit_time?: boolean;
             name?: string;
@@ -5430,19 +6134,115 @@ export interface components {
             /** @enum {string} */
             tier?: "md5" | "hmac" | "raw";
         };
+        AgencyListedPrice: {
+            /** @description `on_success`, `always` or `free`. */
+            charged: string | null;
+            /** @description CNY, for the next task. Null: there is no price, and such a task is refused. */
+            fee: string | null;
+            tiers: {
+                /** @description CNY, four digits behind the point: "12.3400". */
+                fee: string;
+                /** @description Tasks before this one in the month. */
+                from: number;
+            }[];
+            /** @enum {string} */
+            type: "query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr";
+            /** Format: date-time */
+            until: string | null;
+        };
+        AgencyMemberApproval: {
+            /** @description Offices to grant. */
+            offices?: string[];
+            /** @description The part that the user belongs to. */
+            scope?: string;
+            types?: ("query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr")[];
+        };
+        AgencyMemberDetail: {
+            /** @description The account cannot sign in. */
+            account_disabled: boolean;
+            /** @description CNY, four digits behind the point: "12.3400". */
+            balance: string;
+            /** @description The caller may reset the password, and disabling also stops sign-in. */
+            controls_account: boolean;
+            /** @description CNY, four digits behind the point: "12.3400". */
+            credit: string;
+            /** @description Only for callers with `putMember`. Empty if there is none. */
+            email?: string;
+            /** @description The membership itself grants `types`. Otherwise each type also needs a role with its permission. */
+            granted: boolean;
+            /** @description CNY, four digits behind the point: "12.3400". */
+            held: string;
+            /** @description Only for callers with `putMember`. Empty if unknown or older than 180 days. */
+            last_sign_in_address?: string;
+            /** Format: date-time */
+            last_sign_in_at: string | null;
+            /** @description CNY, four digits behind the point: "12.3400". */
+            low_balance: string;
+            /** @description An administrator created the account with `addMember`. */
+            managed: boolean;
+            /** @description Includes suspended and expired grants. */
+            office_grants: {
+                office: string;
+                suspended: boolean;
+                /** Format: date-time */
+                until: string | null;
+            }[];
+            offices: string[];
+            /** @description The task types that the user may submit now. */
+            operations: ("query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr")[];
+            /** @description Current roles. Of another user's, only those within the caller's part. */
+            roles: {
+                role: string;
+                scope: string;
+                /** Format: date-time */
+                until: string | null;
+            }[];
+            scope: string;
+            share: number;
+            /** Format: date-time */
+            since: string;
+            /** @enum {string} */
+            status: "waiting" | "active" | "disabled";
+            types: ("query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr")[];
+            user: string;
+            /** @description The user is not the caller, and has no role, office or operation beyond the caller's. Needed to disable, delete or reset. */
+            within_reach: boolean;
+        };
         AgencyMembers: {
             members: components["schemas"]["AgencyMembership"][];
+            next: string | null;
+            /** @description Matches on all pages. */
+            total: number;
+            /** @description Applicants, whatever the filters. */
+            waiting: number;
         };
         AgencyMembership: {
+            /** @description The account cannot sign in. */
+            account_disabled: boolean;
             /** @description CNY, four digits behind the point: "12.3400". */
             balance: string;
             /** @description CNY, four digits behind the point: "12.3400". */
             credit: string;
+            /** @description The membership itself grants `types`. Otherwise each type also needs a role with its permission. */
+            granted: boolean;
             /** @description CNY, four digits behind the point: "12.3400". */
             held: string;
+            /** Format: date-time */
+            last_sign_in_at: string | null;
             /** @description CNY, four digits behind the point: "12.3400". */
             low_balance: string;
+            /** @description An administrator created the account with `addMember`. */
+            managed: boolean;
             offices: string[];
+            /** @description The task types that the user may submit now. */
+            operations: ("query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr")[];
+            /** @description Current roles. Of another user's, only those within the caller's part. */
+            roles: {
+                role: string;
+                scope: string;
+                /** Format: date-time */
+                until: string | null;
+            }[];
             scope: string;
             share: number;
             /** Format: date-time */
@@ -5452,9 +6252,15 @@ export interface components {
             types: ("query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr")[];
             user: string;
         };
+        AgencyMemberStatus: {
+            /** @enum {string} */
+            status: "active" | "disabled";
+        };
         AgencyMemberWish: {
             /** @description CNY, four digits behind the point: "12.3400". */
             credit?: string;
+            /** @description The membership itself grants `types`. Otherwise each type also needs a role with its permission. */
+            granted?: boolean;
             /** @description CNY, four digits behind the point: "12.3400". */
             low_balance?: string;
             scope?: string;
@@ -5468,6 +6274,29 @@ export interface components {
             reason: string;
             terminal_id: string;
         };
+        AgencyNoticePreferenceChanges: {
+            kinds: {
+                email: boolean;
+                /** @enum {string} */
+                kind: "task_done" | "task_failed" | "task_uncertain" | "low_balance" | "endpoint_disabled" | "terminal_offline" | "schedule_refused" | "task_manual" | "office_ending" | "announcement";
+                page: boolean;
+            }[];
+        };
+        AgencyNoticePreferences: {
+            /**
+             * @description Email needs a mail server and a confirmed address.
+             * @enum {string}
+             */
+            email_status: "ready" | "unconfirmed" | "not_configured";
+            kinds: {
+                email: boolean;
+                /** @enum {string} */
+                kind: "task_done" | "task_failed" | "task_uncertain" | "low_balance" | "endpoint_disabled" | "terminal_offline" | "schedule_refused" | "task_manual" | "office_ending" | "announcement";
+                page: boolean;
+                /** @description It always reaches the inbox. */
+                required: boolean;
+            }[];
+        };
         AgencyNotices: {
             /** @description For `before`, to see older ones; null: there are none. */
             next: string | null;
@@ -5480,20 +6309,29 @@ export interface components {
                 subject: string;
                 task_id: string | null;
                 terminal_id: string | null;
+                text_en: string;
+                text_zh: string;
+                title_en: string;
+                title_zh: string;
             }[];
             unread: number;
         };
         AgencyNoticesLeft: {
             unread: number;
         };
+        /** @description Exactly one of the two. */
         AgencyNoticesRead: {
+            /** @description Marks only this one. */
+            notice_id?: string;
             /** @description A notice_id. */
-            up_to: string;
+            up_to?: string;
         };
         AgencyOffice: {
             /** @description As whom it buys. */
             buyer: string;
             contact: string;
+            /** @enum {string} */
+            kind: "rail" | "air";
             name: string;
             /** @description Three capital letters and three digits. */
             office: string;
@@ -5529,13 +6367,39 @@ export interface components {
             /** @description As whom it buys. */
             buyer?: string;
             contact?: string;
+            /**
+             * @description rail for a new office, unless it is given. An air office needs no station and no buyer. It changes only while the office has no terminals and no unfinished tasks.
+             * @enum {string}
+             */
+            kind?: "rail" | "air";
             name?: string;
             open?: boolean;
             scope?: string;
             station?: string;
         };
+        AgencyOperations: {
+            /** @description For `before`, to see older ones; null: there are none. */
+            next: string | null;
+            operations: {
+                /** Format: date-time */
+                at: string;
+                entry_id: string;
+                method: string;
+                /** @description What changed, or the error code. */
+                outcome: string;
+                path: string;
+                peer: string;
+                status: number;
+                title_en: string | null;
+                title_zh: string | null;
+                /** @description Empty for a terminal or a deleted account. */
+                user: string;
+            }[];
+        };
         AgencyOwnOffices: {
             offices: {
+                /** @enum {string} */
+                kind: "rail" | "air";
                 name: string;
                 /** @description Three capital letters and three digits. */
                 office: string;
@@ -5558,6 +6422,8 @@ export interface components {
                 name: string;
                 /** @description Three capital letters and three digits. */
                 office: string;
+                /** @enum {string} */
+                office_kind: "rail" | "air";
                 online: boolean;
                 pid: string;
                 running: number;
@@ -5568,6 +6434,11 @@ export interface components {
                 /** @description Tasks that it has yet to begin. */
                 waiting: number;
             }[];
+        };
+        AgencyPasswordReset: {
+            /** Format: date-time */
+            expires_at: string;
+            token: string;
         };
         AgencyPrice: {
             /** @enum {string} */
@@ -5587,6 +6458,16 @@ export interface components {
             /** Format: date-time */
             until: string | null;
             user: string;
+        };
+        AgencyPriceList: {
+            offices: {
+                office: string;
+                prices: components["schemas"]["AgencyListedPrice"][];
+            }[];
+            /** @description For a task that names no office. */
+            prices: components["schemas"]["AgencyListedPrice"][];
+            /** @description Tasks that have ended this month. It selects the tier. */
+            volume: number;
         };
         AgencyPrices: {
             prices: components["schemas"]["AgencyPrice"][];
@@ -5685,6 +6566,17 @@ export interface components {
             zone?: string;
         };
         AgencyScreens: {
+            /** @description PNG and JPEG screenshots, newest first. */
+            images: {
+                /** Format: date-time */
+                at: string;
+                bytes: number;
+                height: number;
+                image_id: string;
+                /** @enum {string} */
+                kind: "png" | "jpeg";
+                width: number;
+            }[];
             screens: {
                 /** Format: date-time */
                 at: string;
@@ -5796,26 +6688,90 @@ export interface components {
             /** @description T17 */
             task_id: string;
             terminal_id: string | null;
+            /** @description The terminal's name, or else its PID. */
+            terminal_name: string | null;
             tickets: number;
             /** @enum {string} */
             type: "query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr";
             user: string;
         };
+        AgencyTaskBatch: {
+            /**
+             * @description `priority` and `reassign` are for staff.
+             * @enum {string}
+             */
+            action: "cancel" | "retry" | "priority" | "reassign";
+            /** @description With `priority`: 1 is the most urgent. */
+            priority?: number;
+            /** @description With `priority` and `reassign`: kept as a remark on each task. */
+            reason?: string;
+            task_ids: string[];
+            /** @description With `reassign`. */
+            terminal_id?: string;
+        };
+        AgencyTaskBatchResults: {
+            /** @description In the order of `task_ids`. */
+            results: {
+                /** @description Unless `ok`: a problem code, such as `unknown_job`, `task_ended` or `task_outcome_unknown`. */
+                code?: string;
+                /** @description The code in English. */
+                detail?: string;
+                /** @description The code in Chinese. */
+                detail_zh?: string;
+                /** @description What the code refers to. */
+                field?: string;
+                ok: boolean;
+                /** @description Of a retry: the task that does the work. */
+                retry_id?: string;
+                task_id: string;
+            }[];
+        };
         AgencyTaskDetail: {
             attempts: number;
+            /** @description The fields beside `params` that the task was submitted with; null if all had their defaults. */
+            choices: {
+                /** @description Every one of `terminals` does it, as a task of its own. */
+                for_each?: boolean;
+                /** @description Of terminals. */
+                group?: string;
+                /**
+                 * @description Among one's own: 1 is urgent.
+                 * @default 3
+                 */
+                priority?: number;
+                /** @description One of these does it; left out: any. */
+                terminals?: string[];
+            } | null;
             /** Format: date-time */
             created_at: string;
             /** Format: date-time */
             deadline: string | null;
             /** Format: date-time */
             ended_at: string | null;
+            /** @description The task's ledger entries; null without the permission to list its user's entries. */
+            entries: {
+                /** @description CNY, four digits behind the point: "12.3400". */
+                amount: string;
+                /** Format: date-time */
+                at: string;
+                from: string;
+                id: string;
+                task_id: string | null;
+                to: string;
+            }[] | null;
             error: string;
+            /** @description The amount held for tickets, in CNY. */
+            fare_most: string;
             /** @description CNY, four digits behind the point: "12.3400". */
             fare_paid: string;
             /** @description CNY, four digits behind the point: "12.3400". */
             fee: string;
             /** @description CNY, four digits behind the point: "12.3400". */
             fee_paid: string;
+            /** @description Whether the task has a callback that the caller may view. */
+            has_callback: boolean;
+            /** @description The command logs of the last eight attempts, oldest first. */
+            log: components["schemas"]["AgencyCommandLog"][];
             /** @description The names of the lists in this object that reached their limit. */
             more_in?: string[];
             office: string | null;
@@ -5835,6 +6791,8 @@ export interface components {
             /** @description What the terminal reported; null when there is none, or when it is longer than 256 KiB. */
             result: unknown;
             result_bytes: number;
+            /** @description The task that retried this one. */
+            retry_id: string | null;
             /** @enum {string} */
             source: "page" | "api" | "schedule" | "host";
             /** Format: date-time */
@@ -5846,6 +6804,8 @@ export interface components {
             /** @description T17 */
             task_id: string;
             terminal_id: string | null;
+            /** @description The terminal's name, or else its PID. */
+            terminal_name: string | null;
             tickets: number;
             timeline: {
                 /** Format: date-time */
@@ -5884,11 +6844,18 @@ export interface components {
             task_id: string;
         };
         AgencyTaskOrder: {
+            /** @description Has the result sent to a program. Not for schedules. */
+            callback?: {
+                /** @description An enabled API key of mine, which signs the callback. */
+                key_id: string;
+                /** @description Left out: the key's `callback_url`. */
+                url?: string;
+            };
             /** @description Every one of `terminals` does it, as a task of its own. */
             for_each?: boolean;
             /** @description Of terminals. */
             group?: string;
-            /** @description What the operation is about: docs/agencies/api-and-signing.md. */
+            /** @description What the operation is about: docs/agencies/api-and-signing.md for trains, docs/agencies/flights.md for flights. */
             params: {
                 [key: string]: unknown;
             };
@@ -5897,6 +6864,10 @@ export interface components {
              * @default 3
              */
             priority?: number;
+            /** @description The terminal that does the task. */
+            terminal_id?: string | number;
+            /** @description Another name for `terminals`. */
+            terminal_ids?: (string | number)[] | string | number;
             /** @description One of these does it; left out: any. */
             terminals?: string[];
             /** @enum {string} */
@@ -5934,15 +6905,26 @@ export interface components {
             name: string;
             /** @description Three capital letters and three digits. */
             office: string;
+            /** @enum {string} */
+            office_kind: "rail" | "air";
             online: boolean;
             pid: string;
             produced: number;
             queue: number;
             remark: string;
             running: number;
+            /**
+             * Format: date-time
+             * @description When it last sent a screen.
+             */
+            screen_at: string | null;
             /** Format: date-time */
             seen_at: string | null;
+            /** @description The terminal only polls and reports. A write that it does not report goes to manual review. */
+            simple: boolean;
             slots: number;
+            /** @enum {string} */
+            status: "online" | "busy" | "quiet" | "offline" | "disabled" | "deleted";
             system: string;
             terminal_id: string;
             ticketed: number;
@@ -5969,6 +6951,8 @@ export interface components {
                 /** @enum {string} */
                 what: "changed" | "online" | "offline";
             }[];
+            /** @description Its tasks that are being verified or wait for a person. */
+            in_review: components["schemas"]["AgencyTask"][];
             kind: string;
             memory: number;
             /** @enum {string} */
@@ -5978,6 +6962,8 @@ export interface components {
             name: string;
             /** @description Three capital letters and three digits. */
             office: string;
+            /** @enum {string} */
+            office_kind: "rail" | "air";
             online: boolean;
             pid: string;
             produced: number;
@@ -5992,9 +6978,18 @@ export interface components {
             queue_now: components["schemas"]["AgencyTask"][];
             remark: string;
             running: number;
+            /**
+             * Format: date-time
+             * @description When it last sent a screen.
+             */
+            screen_at: string | null;
             /** Format: date-time */
             seen_at: string | null;
+            /** @description The terminal only polls and reports. A write that it does not report goes to manual review. */
+            simple: boolean;
             slots: number;
+            /** @enum {string} */
+            status: "online" | "busy" | "quiet" | "offline" | "disabled" | "deleted";
             system: string;
             tasks: components["schemas"]["AgencyTask"][];
             terminal_id: string;
@@ -6011,8 +7006,65 @@ export interface components {
             waiting: number;
             weight: number;
         };
+        AgencyTerminalEvents: {
+            events: {
+                /** Format: date-time */
+                at: string;
+                event_id: string;
+                mode: string;
+                name: string;
+                office: string;
+                pid: string;
+                terminal_id: string;
+                /** @enum {string} */
+                what: "changed" | "online" | "offline";
+            }[];
+            /** @description For `before`, to see older ones; null: there are none. */
+            next: string | null;
+        };
+        AgencyTerminalHistory: {
+            history: {
+                /** Format: date-time */
+                at: string;
+                /** @enum {string} */
+                mode: "active" | "quiet" | "disabled";
+                /** @enum {string} */
+                what: "changed" | "online" | "offline";
+            }[];
+            /** @description Pass as `before` for the next page; null on the last. */
+            next: string | null;
+        };
+        AgencyTerminalPnrs: {
+            /** @description Pass as `before` for the next page; null on the last. */
+            next: string | null;
+            pnrs: {
+                /** Format: date-time */
+                at: string;
+                pnr: string;
+                task_id: string;
+                tickets: number;
+            }[];
+        };
         AgencyTerminals: {
+            facets?: {
+                /** @description Terminals by status, after the other filters. */
+                counts: {
+                    busy: number;
+                    disabled: number;
+                    offline: number;
+                    online: number;
+                    quiet: number;
+                };
+                groups: string[];
+                offices: string[];
+            };
+            /** @description Pass as `before` for the next page; null on the last. */
+            next?: string | null;
             terminals: components["schemas"]["AgencyTerminal"][];
+        };
+        AgencyTerminalSecret: {
+            secret: string;
+            terminal_id: string;
         };
         AgencyTerminalWish: {
             addresses?: string[];
@@ -6031,11 +7083,54 @@ export interface components {
             pid?: string;
             queue?: number;
             remark?: string;
+            /** @description The terminal only polls and reports. A write that it does not report goes to manual review. */
+            simple?: boolean;
             slots?: number;
             types?: ("query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr")[];
             weight?: number;
         };
+        AgencyTopUp: {
+            /** @description CNY, four digits behind the point: "12.3400". */
+            amount: string;
+            /** Format: date-time */
+            created_at: string;
+            /** @enum {string} */
+            method: "alipay" | "wechat_pay" | "stripe" | "sandbox";
+            /** Format: date-time */
+            paid_at: string | null;
+            /** Format: date-time */
+            payable_until: string | null;
+            /**
+             * @description `paid`: credited. `closed`: nothing was paid in time.
+             * @enum {string}
+             */
+            status: "open" | "paid" | "closed";
+            top_up_id: string;
+            /** @description How to pay it; only in the answer that opens it. */
+            way: {
+                /** @enum {string} */
+                kind: "page" | "qr";
+                /** @description The QR code as a picture. */
+                svg: string | null;
+                /** @description The page's address, or what the QR code says. */
+                text: string;
+            } | null;
+        };
+        AgencyTopUps: {
+            /** @description CNY, four digits behind the point: "12.3400". */
+            maximum: string;
+            /** @description Empty if the caller cannot top up online. */
+            methods: ("alipay" | "wechat_pay" | "stripe" | "sandbox")[];
+            /** @description CNY, four digits behind the point: "12.3400". */
+            minimum: string;
+            open: components["schemas"]["AgencyTopUp"][];
+        };
         AgencyWords: {
+            /**
+             * @description What to assume where the words fit both trains and flights. By default the kinds of the user's offices decide. Proposals for flights have `"kind": "air"` in `params`.
+             * @enum {string}
+             */
+            kind?: "rail" | "air";
             /** @description "查明天北京到上海的高铁". At most 1,000 bytes. */
             text: string;
         };
@@ -6119,6 +7214,19 @@ export interface components {
             biz_content?: string;
             /** @description An http or https URL on a port and address that the operator allows. */
             callbackUrl?: string;
+            /** @description Flights only: any JSON object of up to 5 levels and 32 KiB, which the terminal gets unchanged. */
+            extra?: {
+                [key: string]: unknown;
+            } | string;
+            /** @description true: every chosen terminal does it, as a task of its own. */
+            for_each?: boolean | string | number;
+            /** @description Only terminals of this group. */
+            group?: string;
+            /**
+             * @description The kind of office that does the task. Needed only if you have both kinds and nothing else decides.
+             * @enum {string}
+             */
+            kind?: "rail" | "air";
             /** @description The office that may read the booking from now on. */
             office?: string;
             pnr?: string;
@@ -6128,6 +7236,12 @@ export interface components {
             sign?: string;
             /** @enum {string} */
             sign_type?: "MD5" | "HMAC-SHA256";
+            /** @description The terminal that does the task. */
+            terminal_id?: string | number;
+            /** @description Terminal ids, as a list or with commas. One of them does the task. */
+            terminal_ids?: (string | number)[] | string | number;
+            /** @description Another name for `terminal_ids`. */
+            terminals?: (string | number)[] | string | number;
             /** @description Seconds since 1970, or China Standard Time as 2026-11-21 00:00:00. */
             timestamp?: number | string;
             /** @description In any case. */
@@ -6290,9 +7404,13 @@ export interface components {
             station: components["schemas"]["StationRef"];
         };
         BookPnrRequest: {
+            /** @description A two-character airline code. It may be left out when `flight` starts with it. */
+            airline?: string;
             api_key?: string;
             /** @description The operation's parameters as a JSON object in a string, instead of at the top level. */
             biz_content?: string;
+            /** @description A booking class such as Y. */
+            cabin?: string;
             /** @description An http or https URL on a port and address that the operator allows. */
             callbackUrl?: string;
             /** @description A class letter (docs/agencies/host-commands.md). */
@@ -6300,25 +7418,49 @@ export interface components {
             contact?: string;
             /** Format: date */
             date?: string;
-            /** @description A station code. */
+            /** @description Flights only: any JSON object of up to 5 levels and 32 KiB, which the terminal gets unchanged. */
+            extra?: {
+                [key: string]: unknown;
+            } | string;
+            /** @description CA1501, or 1501 with `airline`. */
+            flight?: string | number;
+            /** @description true: every chosen terminal does it, as a task of its own. */
+            for_each?: boolean | string | number;
+            /** @description A station code in capitals, or an IATA airport or city code. */
             from?: string;
+            /** @description Only terminals of this group. */
+            group?: string;
+            /**
+             * @description The kind of office that does the task. Needed only if you have both kinds and nothing else decides.
+             * @enum {string}
+             */
+            kind?: "rail" | "air";
             /** @description The office that does the work. */
             office?: string;
+            /** @description At most 9 for a train. */
             passengers?: components["schemas"]["SignedPassenger"][];
             /** @description From 1 (most urgent) to 5. */
             priority?: number | string;
             requestId?: string;
+            /** @description Flights, in place of from, to, date, airline, flight and cabin. */
+            segments?: components["schemas"]["FlightSegment"][];
             sign?: string;
             /** @enum {string} */
             sign_type?: "MD5" | "HMAC-SHA256";
+            /** @description The terminal that does the task. */
+            terminal_id?: string | number;
+            /** @description Terminal ids, as a list or with commas. One of them does the task. */
+            terminal_ids?: (string | number)[] | string | number;
+            /** @description Another name for `terminal_ids`. */
+            terminals?: (string | number)[] | string | number;
             /** @description Seconds since 1970, or China Standard Time as 2026-11-21 00:00:00. */
             timestamp?: number | string;
-            /** @description A station code. */
+            /** @description A station code in capitals, or an IATA airport or city code. */
             to?: string;
             train?: string;
             /** @description In any case. */
             username?: string;
-        } | unknown | unknown;
+        } | unknown | unknown | unknown | unknown;
         BoundedCount: {
             count: number;
             /** @description Counting stopped early, so there may be more. */
@@ -6330,8 +7472,22 @@ export interface components {
             biz_content?: string;
             /** @description An http or https URL on a port and address that the operator allows. */
             callbackUrl?: string;
+            /** @description Flights only: any JSON object of up to 5 levels and 32 KiB, which the terminal gets unchanged. */
+            extra?: {
+                [key: string]: unknown;
+            } | string;
+            /** @description true: every chosen terminal does it, as a task of its own. */
+            for_each?: boolean | string | number;
+            /** @description Only terminals of this group. */
+            group?: string;
+            /**
+             * @description The kind of office that does the task. Needed only if you have both kinds and nothing else decides.
+             * @enum {string}
+             */
+            kind?: "rail" | "air";
             /** @description The office that does the work. */
             office?: string;
+            /** @description At most 9 for a train. */
             passengers?: components["schemas"]["SignedPassenger"][];
             pnr?: string;
             /** @description From 1 (most urgent) to 5. */
@@ -6340,6 +7496,12 @@ export interface components {
             sign?: string;
             /** @enum {string} */
             sign_type?: "MD5" | "HMAC-SHA256";
+            /** @description The terminal that does the task. */
+            terminal_id?: string | number;
+            /** @description Terminal ids, as a list or with commas. One of them does the task. */
+            terminal_ids?: (string | number)[] | string | number;
+            /** @description Another name for `terminal_ids`. */
+            terminals?: (string | number)[] | string | number;
             /** @description Seconds since 1970, or China Standard Time as 2026-11-21 00:00:00. */
             timestamp?: number | string;
             /** @description In any case. */
@@ -6351,6 +7513,19 @@ export interface components {
             biz_content?: string;
             /** @description An http or https URL on a port and address that the operator allows. */
             callbackUrl?: string;
+            /** @description Flights only: any JSON object of up to 5 levels and 32 KiB, which the terminal gets unchanged. */
+            extra?: {
+                [key: string]: unknown;
+            } | string;
+            /** @description true: every chosen terminal does it, as a task of its own. */
+            for_each?: boolean | string | number;
+            /** @description Only terminals of this group. */
+            group?: string;
+            /**
+             * @description The kind of office that does the task. Needed only if you have both kinds and nothing else decides.
+             * @enum {string}
+             */
+            kind?: "rail" | "air";
             /** @description The office that does the work. */
             office?: string;
             pnr?: string;
@@ -6360,6 +7535,12 @@ export interface components {
             sign?: string;
             /** @enum {string} */
             sign_type?: "MD5" | "HMAC-SHA256";
+            /** @description The terminal that does the task. */
+            terminal_id?: string | number;
+            /** @description Terminal ids, as a list or with commas. One of them does the task. */
+            terminal_ids?: (string | number)[] | string | number;
+            /** @description Another name for `terminal_ids`. */
+            terminals?: (string | number)[] | string | number;
             /** @description Seconds since 1970, or China Standard Time as 2026-11-21 00:00:00. */
             timestamp?: number | string;
             /** @description In any case. */
@@ -7682,6 +8863,19 @@ export interface components {
             biz_content?: string;
             /** @description An http or https URL on a port and address that the operator allows. */
             callbackUrl?: string;
+            /** @description Flights only: any JSON object of up to 5 levels and 32 KiB, which the terminal gets unchanged. */
+            extra?: {
+                [key: string]: unknown;
+            } | string;
+            /** @description true: every chosen terminal does it, as a task of its own. */
+            for_each?: boolean | string | number;
+            /** @description Only terminals of this group. */
+            group?: string;
+            /**
+             * @description The kind of office that does the task. Needed only if you have both kinds and nothing else decides.
+             * @enum {string}
+             */
+            kind?: "rail" | "air";
             /** @description The office that does the work. */
             office?: string;
             pnr?: string;
@@ -7691,6 +8885,12 @@ export interface components {
             sign?: string;
             /** @enum {string} */
             sign_type?: "MD5" | "HMAC-SHA256";
+            /** @description The terminal that does the task. */
+            terminal_id?: string | number;
+            /** @description Terminal ids, as a list or with commas. One of them does the task. */
+            terminal_ids?: (string | number)[] | string | number;
+            /** @description Another name for `terminal_ids`. */
+            terminals?: (string | number)[] | string | number;
             /** @description Seconds since 1970, or China Standard Time as 2026-11-21 00:00:00. */
             timestamp?: number | string;
             /** @description In any case. */
@@ -7702,6 +8902,19 @@ export interface components {
             biz_content?: string;
             /** @description An http or https URL on a port and address that the operator allows. */
             callbackUrl?: string;
+            /** @description Flights only: any JSON object of up to 5 levels and 32 KiB, which the terminal gets unchanged. */
+            extra?: {
+                [key: string]: unknown;
+            } | string;
+            /** @description true: every chosen terminal does it, as a task of its own. */
+            for_each?: boolean | string | number;
+            /** @description Only terminals of this group. */
+            group?: string;
+            /**
+             * @description The kind of office that does the task. Needed only if you have both kinds and nothing else decides.
+             * @enum {string}
+             */
+            kind?: "rail" | "air";
             /** @description The office that does the work. */
             office?: string;
             pnr?: string;
@@ -7711,6 +8924,12 @@ export interface components {
             sign?: string;
             /** @enum {string} */
             sign_type?: "MD5" | "HMAC-SHA256";
+            /** @description The terminal that does the task. */
+            terminal_id?: string | number;
+            /** @description Terminal ids, as a list or with commas. One of them does the task. */
+            terminal_ids?: (string | number)[] | string | number;
+            /** @description Another name for `terminal_ids`. */
+            terminals?: (string | number)[] | string | number;
             /** @description Seconds since 1970, or China Standard Time as 2026-11-21 00:00:00. */
             timestamp?: number | string;
             /** @description In any case. */
@@ -7805,6 +9024,20 @@ export interface components {
             /** @description Typed once more. */
             username: string;
         };
+        FlightSegment: {
+            /** @description A two-character airline code. It may be left out when `flight` starts with it. */
+            airline?: string;
+            /** @description A booking class such as Y. */
+            cabin?: string;
+            /** Format: date */
+            date: string;
+            /** @description CA1501, or 1501 with `airline`. */
+            flight?: string | number;
+            /** @description An IATA airport or city code. */
+            from: string;
+            /** @description An IATA airport or city code. */
+            to: string;
+        };
         Formations: {
             formations: {
                 name: string;
@@ -7846,6 +9079,8 @@ export interface components {
         };
         HostCommand: {
             idempotencyKey?: string;
+            /** @description Terminals only: the lease of the task whose command log gets this command. Needed only while the terminal holds several. */
+            leaseId?: string;
             /** @description One or several commands: docs/agencies/host-commands.md. */
             text: string;
         };
@@ -7932,7 +9167,20 @@ export interface components {
             biz_content?: string;
             /** @description An http or https URL on a port and address that the operator allows. */
             callbackUrl?: string;
-            /** @description In CNY. The default is the fare that was reported for the booking. */
+            /** @description Flights only: any JSON object of up to 5 levels and 32 KiB, which the terminal gets unchanged. */
+            extra?: {
+                [key: string]: unknown;
+            } | string;
+            /** @description true: every chosen terminal does it, as a task of its own. */
+            for_each?: boolean | string | number;
+            /** @description Only terminals of this group. */
+            group?: string;
+            /**
+             * @description The kind of office that does the task. Needed only if you have both kinds and nothing else decides.
+             * @enum {string}
+             */
+            kind?: "rail" | "air";
+            /** @description In CNY. The default is the fare that was reported for the booking. For a flight with neither, or with 0, the fare is not billed here. */
             maxFare?: string | number;
             /** @description The office that does the work. */
             office?: string;
@@ -7943,6 +9191,12 @@ export interface components {
             sign?: string;
             /** @enum {string} */
             sign_type?: "MD5" | "HMAC-SHA256";
+            /** @description The terminal that does the task. */
+            terminal_id?: string | number;
+            /** @description Terminal ids, as a list or with commas. One of them does the task. */
+            terminal_ids?: (string | number)[] | string | number;
+            /** @description Another name for `terminal_ids`. */
+            terminals?: (string | number)[] | string | number;
             /** @description Seconds since 1970, or China Standard Time as 2026-11-21 00:00:00. */
             timestamp?: number | string;
             /** @description In any case. */
@@ -8071,7 +9325,7 @@ export interface components {
              */
             ended_at?: string;
             /** @enum {string} */
-            kind: "confirm_email" | "recover_password" | "password_changed" | "new_sign_in" | "order_ticketed" | "order_refunded" | "order_moved" | "seats_found" | "train_cancelled" | "money_returned" | "waitlist_ended" | "seats_held" | "seats_seen" | "waitlist_joined" | "watch_stopped" | "schedule_changed" | "train_delayed" | "platform_changed" | "connection_missed" | "report";
+            kind: "confirm_email" | "recover_password" | "password_changed" | "new_sign_in" | "order_ticketed" | "order_refunded" | "order_moved" | "seats_found" | "train_cancelled" | "money_returned" | "waitlist_ended" | "seats_held" | "seats_seen" | "waitlist_joined" | "watch_stopped" | "schedule_changed" | "train_delayed" | "platform_changed" | "connection_missed" | "report" | "agency_notice";
             letter_id: string;
             /**
              * Format: date-time
@@ -8196,6 +9450,8 @@ export interface components {
             addresses: string[];
             always_200: boolean;
             api_key: string;
+            /** @description The default for tasks that name no callback address. */
+            callback_url: string | null;
             /** Format: date-time */
             created_at: string;
             enabled: boolean;
@@ -8204,6 +9460,8 @@ export interface components {
             name: string;
             /** @description The first letters of the api_key. */
             prefix: string;
+            /** @description The key's rate limit. */
+            requests_per_minute: number;
             /** @description Told once. */
             secret: string;
             /** @enum {string} */
@@ -8220,6 +9478,38 @@ export interface components {
             }[];
             /** @description Told once. */
             webhook_secret: string;
+        };
+        NewAgencyMember: {
+            /** @description Also grants the role `administrator` within `scope`. */
+            administrator?: boolean;
+            email?: string;
+            /**
+             * @description Of emails; `zh` by default.
+             * @enum {string}
+             */
+            language?: "zh" | "en";
+            /** @description Offices to grant. */
+            offices?: string[];
+            /** @description 8 to 128 characters. */
+            password: string;
+            /** @description The part that the user belongs to; by default the caller's. */
+            scope?: string;
+            /** @description All eight by default. */
+            types?: ("query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr")[];
+            /** @description 3 to 64 letters, digits, `.`, `_` and `-`. */
+            username: string;
+        };
+        NewAgencyTopUp: {
+            /** @description CNY, from 10 to 50000, with at most two decimals: "100.50". */
+            amount: string;
+            /**
+             * @description Where the buyer goes on; providers have a code for one and a page for the other.
+             * @default computer
+             * @enum {string}
+             */
+            device?: "computer" | "phone";
+            /** @enum {string} */
+            method: "alipay" | "wechat_pay" | "stripe" | "sandbox";
         };
         NewApiClient: {
             /** @description What it is, or whose. */
@@ -8900,10 +10190,14 @@ export interface components {
         Permission: {
             /** @description The `operationId`. */
             name: string;
+            /** @description It also works when granted within a part, as the agency permissions do. */
+            scoped?: boolean;
             text_en: string;
             text_zh: string;
         };
         Permissions: {
+            /** @description `permissions` without those that need the whole operator and are held only within a part. */
+            effective?: string[];
             grants: components["schemas"]["HeldGrant"][];
             /** @description Operations, by their `operationId`. */
             permissions: string[];
@@ -9032,7 +10326,7 @@ export interface components {
              * @description Stable code to program against.
              * @enum {string}
              */
-            code: "malformed_json" | "invalid_field" | "missing_idempotency_key" | "invalid_idempotency_key" | "idempotency_key_reused" | "unsupported_media_type" | "body_too_large" | "headers_too_large" | "bad_framing" | "request_timeout" | "method_not_allowed" | "not_found" | "unauthenticated" | "wrong_credentials" | "username_taken" | "unknown_account" | "weak_password" | "too_many_attempts" | "rate_limited" | "challenge_required" | "challenge_failed" | "automated_request" | "waiting_room" | "admission_invalid" | "unknown_sale" | "not_allowed" | "own_order" | "second_factor_required" | "code_invalid" | "session_reused" | "unknown_session" | "unknown_sign_in" | "email_not_verified" | "identity_provider_failed" | "unknown_role" | "unknown_client" | "journeys_ahead" | "unknown_station" | "ambiguous_station" | "unknown_departure" | "unknown_class" | "unknown_seat" | "not_served" | "past_date" | "departed" | "departure_cancelled" | "not_on_sale" | "not_on_sale_yet" | "no_fare" | "sold_out" | "seat_taken" | "seats_available" | "waitlist_closed" | "too_many_wishes" | "duplicate_wish" | "too_many_waiting" | "wish_not_met" | "not_admitted" | "overlapping_legs" | "too_many_passengers" | "duplicate_passenger" | "unpaid_order_exists" | "too_many_orders" | "too_many_cancellations" | "ticket_exists" | "journey_conflict" | "child_alone" | "age_does_not_fit" | "student_trips_used_up" | "unknown_order" | "unknown_ticket" | "hold_expired" | "not_payable" | "not_cancellable" | "already_cancelled" | "unknown_formation" | "same_formation" | "not_refundable" | "already_refunded" | "not_changeable" | "already_changed" | "change_too_late" | "destination_change_too_late" | "station_change_not_allowed" | "too_many_lap_children" | "change_pending" | "quote_outdated" | "quote_expired" | "quote_invalid" | "unsupported_payment_method" | "unknown_payment" | "payment_pending" | "payment_mismatch" | "notice_invalid" | "payment_provider_failed" | "insufficient_balance" | "unknown_payout" | "ticket_invalid" | "already_checked_in" | "other_departure" | "conflicting_headers" | "check_in_closed" | "watched_station_unknown" | "watched_trains_removed" | "unknown_job" | "job_running" | "unknown_message" | "address_not_allowed" | "overloaded" | "stopping" | "storage_full" | "too_many_streams" | "internal" | "unknown_version" | "catalog_invalid" | "version_damaged" | "unknown_draft" | "unknown_entity" | "precondition_required" | "precondition_failed" | "entity_in_use" | "draft_conflict" | "draft_locked" | "draft_empty" | "draft_too_large" | "too_many_drafts" | "feed_unusable" | "catalog_conflict" | "catalog_outdated" | "sales_closed" | "account_disabled" | "own_account" | "last_administrator" | "more_privileged_account" | "account_has_role" | "setup_link_invalid" | "setup_complete" | "unknown_shift" | "shift_already_open" | "shift_closed" | "cash_not_up_to_date" | "not_counter_order" | "unknown_note" | "too_many_notes" | "no_valid_tickets" | "no_email_address" | "email_not_configured" | "too_many_resends" | "report_range_invalid" | "report_not_ready" | "unknown_report_schedule" | "too_many_report_schedules" | "report_schedule_stopped" | "report_mail_unavailable";
+            code: "malformed_json" | "invalid_field" | "missing_idempotency_key" | "invalid_idempotency_key" | "idempotency_key_reused" | "unsupported_media_type" | "body_too_large" | "headers_too_large" | "bad_framing" | "request_timeout" | "method_not_allowed" | "not_found" | "unauthenticated" | "wrong_credentials" | "username_taken" | "unknown_account" | "weak_password" | "too_many_attempts" | "rate_limited" | "challenge_required" | "challenge_failed" | "automated_request" | "waiting_room" | "admission_invalid" | "unknown_sale" | "not_allowed" | "own_order" | "second_factor_required" | "code_invalid" | "session_reused" | "unknown_session" | "unknown_sign_in" | "email_not_verified" | "identity_provider_failed" | "unknown_role" | "unknown_client" | "journeys_ahead" | "unknown_station" | "ambiguous_station" | "unknown_departure" | "unknown_class" | "unknown_seat" | "not_served" | "past_date" | "departed" | "departure_cancelled" | "not_on_sale" | "not_on_sale_yet" | "no_fare" | "sold_out" | "seat_taken" | "seats_available" | "waitlist_closed" | "too_many_wishes" | "duplicate_wish" | "too_many_waiting" | "wish_not_met" | "not_admitted" | "overlapping_legs" | "too_many_passengers" | "duplicate_passenger" | "unpaid_order_exists" | "too_many_orders" | "too_many_cancellations" | "ticket_exists" | "journey_conflict" | "child_alone" | "age_does_not_fit" | "student_trips_used_up" | "unknown_order" | "unknown_ticket" | "hold_expired" | "not_payable" | "not_cancellable" | "already_cancelled" | "unknown_formation" | "same_formation" | "not_refundable" | "already_refunded" | "not_changeable" | "already_changed" | "change_too_late" | "destination_change_too_late" | "station_change_not_allowed" | "too_many_lap_children" | "change_pending" | "quote_outdated" | "quote_expired" | "quote_invalid" | "unsupported_payment_method" | "unknown_payment" | "payment_pending" | "payment_mismatch" | "notice_invalid" | "payment_provider_failed" | "insufficient_balance" | "unknown_payout" | "ticket_invalid" | "already_checked_in" | "other_departure" | "conflicting_headers" | "check_in_closed" | "watched_station_unknown" | "watched_trains_removed" | "unknown_job" | "job_running" | "unknown_message" | "address_not_allowed" | "overloaded" | "stopping" | "storage_full" | "too_many_streams" | "internal" | "unknown_version" | "catalog_invalid" | "version_damaged" | "unknown_draft" | "unknown_entity" | "precondition_required" | "precondition_failed" | "entity_in_use" | "draft_conflict" | "draft_locked" | "draft_empty" | "draft_too_large" | "too_many_drafts" | "feed_unusable" | "catalog_conflict" | "catalog_outdated" | "sales_closed" | "account_disabled" | "own_account" | "last_administrator" | "more_privileged_account" | "account_has_role" | "setup_link_invalid" | "setup_complete" | "unknown_shift" | "shift_already_open" | "shift_closed" | "cash_not_up_to_date" | "not_counter_order" | "unknown_note" | "too_many_notes" | "no_valid_tickets" | "no_email_address" | "email_not_configured" | "too_many_resends" | "report_range_invalid" | "report_not_ready" | "unknown_report_schedule" | "too_many_report_schedules" | "report_schedule_stopped" | "report_mail_unavailable" | "member_has_funds" | "member_has_tasks" | "account_not_managed" | "task_ended" | "task_not_retryable" | "task_outcome_unknown" | "terminal_has_tasks" | "invalid_top_up_amount" | "too_many_top_ups";
             /** @description With `draft_conflict`. */
             conflicts?: components["schemas"]["DraftEntityName"][];
             /** @description Text for people, in English. */
@@ -9090,33 +10384,60 @@ export interface components {
             url: string;
         };
         QueryAvRequest: {
+            /** @description A two-character airline code. It may be left out when `flight` starts with it. */
+            airline?: string;
             api_key?: string;
             /** @description The operation's parameters as a JSON object in a string, instead of at the top level. */
             biz_content?: string;
+            /** @description A booking class such as Y. */
+            cabin?: string;
             /** @description An http or https URL on a port and address that the operator allows. */
             callbackUrl?: string;
             /** @description A class letter (docs/agencies/host-commands.md). */
             class?: string;
             /** Format: date */
             date?: string;
-            /** @description A station code. */
+            /** @description Flights only: any JSON object of up to 5 levels and 32 KiB, which the terminal gets unchanged. */
+            extra?: {
+                [key: string]: unknown;
+            } | string;
+            /** @description CA1501, or 1501 with `airline`. */
+            flight?: string | number;
+            /** @description true: every chosen terminal does it, as a task of its own. */
+            for_each?: boolean | string | number;
+            /** @description A station code in capitals, or an IATA airport or city code. */
             from?: string;
+            /** @description Only terminals of this group. */
+            group?: string;
+            /**
+             * @description The kind of office that does the task. Needed only if you have both kinds and nothing else decides.
+             * @enum {string}
+             */
+            kind?: "rail" | "air";
             /** @description The office that does the work. */
             office?: string;
             /** @description From 1 (most urgent) to 5. */
             priority?: number | string;
             requestId?: string;
+            /** @description Flights, in place of from, to, date, airline, flight and cabin. */
+            segments?: components["schemas"]["FlightSegment"][];
             sign?: string;
             /** @enum {string} */
             sign_type?: "MD5" | "HMAC-SHA256";
+            /** @description The terminal that does the task. */
+            terminal_id?: string | number;
+            /** @description Terminal ids, as a list or with commas. One of them does the task. */
+            terminal_ids?: (string | number)[] | string | number;
+            /** @description Another name for `terminal_ids`. */
+            terminals?: (string | number)[] | string | number;
             /** @description Seconds since 1970, or China Standard Time as 2026-11-21 00:00:00. */
             timestamp?: number | string;
-            /** @description A station code. */
+            /** @description A station code in capitals, or an IATA airport or city code. */
             to?: string;
             train?: string;
             /** @description In any case. */
             username?: string;
-        } | unknown | unknown;
+        } | unknown | unknown | unknown;
         /** @description What a refund or a change would cost if it were done now. Nothing is held or promised but the cost. */
         Quote: {
             fee: components["schemas"]["Money"];
@@ -9277,16 +10598,32 @@ export interface components {
             error_message?: string | null;
             /** @description A decimal amount in CNY. */
             fare?: string | null;
-            /** @description Without it the report is late. */
+            /** @description Without it the report is late, unless the terminal is simple. */
             leaseId?: string | null;
+            /** @description The commands and screens of this attempt, or one transcript. It is cut to 4 KiB a command, 8 KiB a screen and about 64 KiB in all. */
+            log?: ({
+                /** Format: date-time */
+                at?: string | null;
+                command?: string | null;
+                screen?: string | null;
+            } | string)[] | string | null;
             pnr?: string | null;
             /** @description Any JSON up to 256 KiB. The server reads its code, pnr, fare and refund. */
             result?: unknown;
-            /** @enum {string} */
-            status: "DONE" | "已完成" | "FAILED" | "失败" | "TRY_LATER" | "NOT_DONE" | "UNKNOWN";
+            screen?: {
+                /** @description Text or SVG up to 16 KiB, or the base64 of a picture up to 6 MiB. */
+                body: string;
+                /** @enum {string} */
+                kind: "text" | "svg" | "png" | "jpeg";
+            } | null;
+            /**
+             * @description Letter case is ignored.
+             * @enum {string}
+             */
+            status: "DONE" | "已完成" | "FAILED" | "失败" | "TRY_LATER" | "NOT_DONE" | "UNKNOWN" | "SUCCESS" | "SUCCEEDED" | "OK" | "COMPLETED" | "完成" | "成功" | "FAIL" | "FAILURE" | "ERROR";
             task_id: string;
             /** @description Must match X-CP-Key. */
-            terminal_id?: string | null;
+            terminal_id?: string | number | null;
             tickets?: number | null;
             upload?: {
                 bytes: number;
@@ -9504,6 +10841,8 @@ export interface components {
             station: string;
         };
         Settings: {
+            /** @description The server runs with --agency-only: it dispatches agencies' tasks and needs no timetable. */
+            agency_only: boolean;
             /** @description ISO 4217 code of all prices. */
             currency: string;
             /** @description The currency's number of decimals in ISO 4217: an amount is in units of 10 to the power of minus this. */
@@ -9639,6 +10978,13 @@ export interface components {
                 text_en: string;
                 text_zh: string;
             } | null;
+            /** @description The fault at the time of the request's own timestamp. */
+            fault_when_sent: {
+                code: number;
+                name: string;
+                text_en: string;
+                text_zh: string;
+            } | null;
             likely: {
                 name: string;
                 text_en: string;
@@ -9665,11 +11011,31 @@ export interface components {
             taskId?: string;
         };
         SignedPassenger: {
-            /** @description Required by book_pnr. Spaces, dashes, full-width forms and case do not matter. */
+            /**
+             * Format: date
+             * @description Flights only.
+             */
+            birthday?: string;
+            /** @description Flights only. */
+            gender?: string;
+            /**
+             * Format: date
+             * @description Flights only.
+             */
+            idExpiry?: string;
+            /** @description Required to book a train. Spaces, dashes, full-width forms and case do not matter. */
             idNo?: string;
             /** @description NI (the default), PP or ID. */
             idType?: string;
             name: string;
+            /** @description Flights only. */
+            nationality?: string;
+            /** @description Flights only. */
+            phone?: string;
+            /** @description Flights only: 13 digits, such as 999-1234567890. */
+            ticketNo?: string;
+            /** @description Flights only: ADT (the default), CHD or INF. */
+            type?: string;
         };
         SignedRequest: {
             body?: string;
@@ -10743,6 +12109,96 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    listAgencyAnnouncements: {
+        parameters: {
+            query?: {
+                /** @description The `next` of the previous page. */
+                before?: string;
+                /** @description The page size. */
+                limit?: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AgencyAnnouncements"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    publishAgencyAnnouncement: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AgencyAnnouncementDraft"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AgencyAnnouncement"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    withdrawAgencyAnnouncement: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description An announcement_id. */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Done. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     listMemberCallbacks: {
         parameters: {
             query?: {
@@ -10837,8 +12293,20 @@ export interface operations {
             query?: {
                 /** @description The `next` of the page before. */
                 before?: string;
+                /** @description From this time on. */
+                from?: string;
+                /** @description A key_id. */
+                key?: string;
                 /** @description At most so many. */
                 limit?: number;
+                /** @description The end of the path, such as `book_pnr`. */
+                operation?: string;
+                /** @description Only those that were accepted, or refused. */
+                outcome?: "ok" | "refused";
+                /** @description The caller's requestId. */
+                request_id?: string;
+                /** @description Before this time. */
+                until?: string;
                 /** @description Of one user only. */
                 user?: string;
             };
@@ -10855,6 +12323,34 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["AgencyCalls"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    listMemberEndpoints: {
+        parameters: {
+            query?: {
+                /** @description Of one user only. */
+                user?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AgencyEndpoints"];
                 };
             };
             401: components["responses"]["Unauthenticated"];
@@ -10890,7 +12386,7 @@ export interface operations {
     exportAgencyTable: {
         parameters: {
             query: {
-                /** @description Of `figures`: by what they are told apart: several of hour, day, user, terminal, office, type, source, outcome, with commas. */
+                /** @description Of `figures`: by what they are told apart: several of hour, day, week (from Monday), month, user, terminal, office, type, source, outcome, with commas. */
                 by?: string;
                 /** @description What kind of file. */
                 format: "csv" | "xlsx" | "pdf";
@@ -10902,22 +12398,32 @@ export interface operations {
                 lang?: "zh" | "en";
                 /** @description Of `tasks` and `figures`: only those. */
                 office?: string;
+                /** @description Of `figures`: only tasks that ended in this state. */
+                outcome?: "DONE" | "FAILED" | "CANCELLED" | "EXPIRED";
+                /** @description Of `tasks`: only the parts of this task. */
+                part_of?: string;
                 /** @description Of `tasks`: only those. */
                 pnr?: string;
                 /** @description Of `tasks`: only those. */
                 request_id?: string;
+                /** @description Of `tasks` as CSV or XLSX: add the columns Result and Error. Needs the permission to download a task's result. */
+                results?: boolean;
                 /** @description Of `tasks`: only those. */
                 source?: "page" | "api" | "schedule" | "host";
                 /** @description Of `tasks`: only those. */
                 state?: "PENDING" | "ASSIGNED" | "RUNNING" | "RETRY_WAIT" | "UNCERTAIN" | "MANUAL" | "DONE" | "FAILED" | "CANCELLED" | "EXPIRED";
+                /** @description Of `tasks`: several states with commas. */
+                states?: string;
                 /** @description Of `tasks` and `figures`: only those. */
                 terminal?: string;
-                /** @description Of `tasks`: only those. */
+                /** @description Of `tasks` and `figures`: only those. */
                 type?: "query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr";
                 /** @description Likewise the last day, which belongs to it; or a time: before. */
                 until?: string;
                 /** @description Of one user only; needed for `statement` and `reconciliation`. */
                 user?: string;
+                /** @description Of `figures`: the IANA time zone of hours, days, weeks and months, such as `Asia/Shanghai`. Default: UTC+8. */
+                zone?: string;
             };
             header?: never;
             path: {
@@ -11084,9 +12590,59 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
-    listMembers: {
+    testMemberCallback: {
         parameters: {
             query?: never;
+            header?: never;
+            path: {
+                /** @description A key_id. */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AgencyCallbackTestRequest"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AgencyCallbackTest"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            429: components["responses"]["TooManyAttempts"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    listMembers: {
+        parameters: {
+            query?: {
+                /** @description `next` of the previous page. */
+                before?: string;
+                /** @description The page size. */
+                limit?: number;
+                /** @description A part of the username. */
+                q?: string;
+                /** @description Whether the user has the role `administrator`. */
+                role?: "administrator" | "user";
+                /** @description Only users within this part. */
+                scope?: string;
+                /** @description A user whose account is disabled counts as `disabled`. */
+                status?: "waiting" | "active" | "disabled";
+            };
             header?: never;
             path?: never;
             cookie?: never;
@@ -11109,6 +12665,67 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    addMember: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewAgencyMember"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AgencyMembership"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getMember: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description A username. */
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AgencyMemberDetail"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     putMember: {
         parameters: {
             query?: never;
@@ -11122,6 +12739,69 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["AgencyMemberWish"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AgencyMembership"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    deleteMember: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description A username. */
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Done. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    approveMember: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description A username. */
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["AgencyMemberApproval"];
             };
         };
         responses: {
@@ -11214,13 +12894,55 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    enableMemberEndpoint: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description A username. */
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AgencyEndpoint"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     listMemberEntries: {
         parameters: {
             query?: {
                 /** @description The `next` of the page before. */
                 before?: string;
+                /** @description Then or later. */
+                from?: string;
                 /** @description At most so many. */
                 limit?: number;
+                /** @description Only entries of tasks that ended at this terminal (a terminal_id). Holds are left out. */
+                terminal?: string;
+                /** @description Only entries of tasks of this type. */
+                type?: "query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr";
+                /** @description Before. */
+                until?: string;
             };
             header?: never;
             path: {
@@ -11337,6 +13059,99 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["NewAgencyKey"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    resetMemberPassword: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description A username. */
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Done. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AgencyPasswordReset"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getMemberPriceList: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description A username. */
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AgencyPriceList"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    setMemberStatus: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description A username. */
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AgencyMemberStatus"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AgencyMembership"];
                 };
             };
             400: components["responses"]["BadRequest"];
@@ -11502,6 +13317,44 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             409: components["responses"]["Conflict"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    listAgencyOperations: {
+        parameters: {
+            query?: {
+                /** @description The `next` of the previous page. */
+                before?: string;
+                /** @description From this time on. */
+                from?: string;
+                /** @description The page size. */
+                limit?: number;
+                /** @description Only those that were accepted, or refused. */
+                outcome?: "ok" | "refused";
+                /** @description Before this time. */
+                until?: string;
+                /** @description Of one user only. */
+                user?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AgencyOperations"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
             422: components["responses"]["Unprocessable"];
             503: components["responses"]["Unavailable"];
         };
@@ -11727,18 +13580,24 @@ export interface operations {
     getAgencyStatistics: {
         parameters: {
             query?: {
-                /** @description By what they are told apart: several of hour, day, user, terminal, office, type, source, outcome, with commas. */
+                /** @description By what they are told apart: several of hour, day, week (from Monday), month, user, terminal, office, type, source, outcome, with commas. */
                 by?: string;
                 /** @description Then or later. */
                 from?: string;
                 /** @description Only what was done there. */
                 office?: string;
+                /** @description Only tasks that ended in this state. */
+                outcome?: "DONE" | "FAILED" | "CANCELLED" | "EXPIRED";
                 /** @description Only what this terminal did (a terminal_id). */
                 terminal?: string;
+                /** @description Only tasks of this type. */
+                type?: "query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr";
                 /** @description Before. */
                 until?: string;
                 /** @description Of one user only. */
                 user?: string;
+                /** @description The IANA time zone of hours, days, weeks and months, such as `Asia/Shanghai`. Default: UTC+8. */
+                zone?: string;
             };
             header?: never;
             path?: never;
@@ -11762,6 +13621,63 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    getAgencyDashboard: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The summary. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AgencyDashboard"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    runAgencyTaskBatch: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AgencyTaskBatch"];
+            };
+        };
+        responses: {
+            /** @description A result for each task. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AgencyTaskBatchResults"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     listAgencyTasks: {
         parameters: {
             query?: {
@@ -11773,6 +13689,8 @@ export interface operations {
                 limit?: number;
                 /** @description Only those. */
                 office?: string;
+                /** @description Only the parts of this task. */
+                part_of?: string;
                 /** @description Only those. */
                 pnr?: string;
                 /** @description Only those. */
@@ -11781,6 +13699,8 @@ export interface operations {
                 source?: "page" | "api" | "schedule" | "host";
                 /** @description Only those. */
                 state?: "PENDING" | "ASSIGNED" | "RUNNING" | "RETRY_WAIT" | "UNCERTAIN" | "MANUAL" | "DONE" | "FAILED" | "CANCELLED" | "EXPIRED";
+                /** @description Several states with commas: `FAILED,EXPIRED`. */
+                states?: string;
                 /** @description A terminal_id. */
                 terminal?: string;
                 /** @description Only those. */
@@ -12043,9 +13963,62 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    listTerminalEvents: {
+        parameters: {
+            query?: {
+                /** @description The `next` of the previous page. */
+                before?: string;
+                /** @description From this time on. */
+                from?: string;
+                /** @description The page size. */
+                limit?: number;
+                /** @description An office number. */
+                office?: string;
+                /** @description A terminal_id. */
+                terminal?: string;
+                /** @description Before this time. */
+                until?: string;
+                /** @description One kind of change. */
+                what?: "changed" | "online" | "offline";
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AgencyTerminalEvents"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     listTerminals: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description The `next` of the previous page. */
+                before?: string;
+                /** @description A group name. */
+                group?: string;
+                /** @description Page size. Adds `next` and `facets` to the response. */
+                limit?: number;
+                /** @description An office number. */
+                office?: string;
+                /** @description Words that must all occur in the office, PID, name, group or remark, or be the id. */
+                q?: string;
+                /** @description Deleted terminals are listed only with `deleted`. */
+                status?: "online" | "busy" | "quiet" | "offline" | "disabled" | "deleted";
+            };
             header?: never;
             path?: never;
             cookie?: never;
@@ -12103,7 +14076,10 @@ export interface operations {
     };
     getTerminal: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description With `true`, a deleted terminal is found too. */
+                deleted?: boolean;
+            };
             header?: never;
             path: {
                 /** @description A terminal_id. */
@@ -12165,6 +14141,66 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    deleteTerminal: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description A terminal_id. */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Done. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    listTerminalHistory: {
+        parameters: {
+            query?: {
+                /** @description The `next` of the previous page. */
+                before?: string;
+                /** @description Page size. */
+                limit?: number;
+            };
+            header?: never;
+            path: {
+                /** @description A terminal_id. */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AgencyTerminalHistory"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     inviteTerminal: {
         parameters: {
             query?: never;
@@ -12190,6 +14226,41 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             409: components["responses"]["Conflict"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    listTerminalPnrs: {
+        parameters: {
+            query?: {
+                /** @description The `next` of the previous page. */
+                before?: string;
+                /** @description Which list. */
+                kind?: "produced" | "ticketed";
+                /** @description Page size. */
+                limit?: number;
+            };
+            header?: never;
+            path: {
+                /** @description A terminal_id. */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AgencyTerminalPnrs"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
             422: components["responses"]["Unprocessable"];
             503: components["responses"]["Unavailable"];
         };
@@ -12240,6 +14311,66 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getScreenImage: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description A terminal_id. */
+                id: string;
+                /** @description An image_id. */
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The picture as the terminal sent it. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "image/jpeg": string;
+                    "image/png": string;
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    createTerminalSecret: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description A terminal_id. */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AgencyTerminalSecret"];
+                };
             };
             401: components["responses"]["Unauthenticated"];
             403: components["responses"]["Forbidden"];
@@ -17180,8 +19311,20 @@ export interface operations {
             query?: {
                 /** @description The `next` of the page before. */
                 before?: string;
+                /** @description From this time on. */
+                from?: string;
+                /** @description A key_id. */
+                key?: string;
                 /** @description At most so many. */
                 limit?: number;
+                /** @description The end of the path, such as `book_pnr`. */
+                operation?: string;
+                /** @description Only those that were accepted, or refused. */
+                outcome?: "ok" | "refused";
+                /** @description The caller's requestId. */
+                request_id?: string;
+                /** @description Before this time. */
+                until?: string;
             };
             header?: never;
             path?: never;
@@ -17296,8 +19439,16 @@ export interface operations {
             query?: {
                 /** @description The `next` of the page before. */
                 before?: string;
+                /** @description Then or later. */
+                from?: string;
                 /** @description At most so many. */
                 limit?: number;
+                /** @description Only entries of tasks that ended at this terminal (a terminal_id). Holds are left out. */
+                terminal?: string;
+                /** @description Only entries of tasks of this type. */
+                type?: "query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr";
+                /** @description Before. */
+                until?: string;
             };
             header?: never;
             path?: never;
@@ -17346,7 +19497,7 @@ export interface operations {
     exportTable: {
         parameters: {
             query: {
-                /** @description Of `figures`: by what they are told apart: several of hour, day, user, terminal, office, type, source, outcome, with commas. */
+                /** @description Of `figures`: by what they are told apart: several of hour, day, week (from Monday), month, user, terminal, office, type, source, outcome, with commas. */
                 by?: string;
                 /** @description What kind of file. */
                 format: "csv" | "xlsx" | "pdf";
@@ -17358,20 +19509,30 @@ export interface operations {
                 lang?: "zh" | "en";
                 /** @description Of `tasks` and `figures`: only those. */
                 office?: string;
+                /** @description Of `figures`: only tasks that ended in this state. */
+                outcome?: "DONE" | "FAILED" | "CANCELLED" | "EXPIRED";
+                /** @description Of `tasks`: only the parts of this task. */
+                part_of?: string;
                 /** @description Of `tasks`: only those. */
                 pnr?: string;
                 /** @description Of `tasks`: only those. */
                 request_id?: string;
+                /** @description Of `tasks` as CSV or XLSX: add the columns Result and Error. Needs the permission to download a task's result. */
+                results?: boolean;
                 /** @description Of `tasks`: only those. */
                 source?: "page" | "api" | "schedule" | "host";
                 /** @description Of `tasks`: only those. */
                 state?: "PENDING" | "ASSIGNED" | "RUNNING" | "RETRY_WAIT" | "UNCERTAIN" | "MANUAL" | "DONE" | "FAILED" | "CANCELLED" | "EXPIRED";
+                /** @description Of `tasks`: several states with commas. */
+                states?: string;
                 /** @description Of `tasks` and `figures`: only those. */
                 terminal?: string;
-                /** @description Of `tasks`: only those. */
+                /** @description Of `tasks` and `figures`: only those. */
                 type?: "query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr";
                 /** @description Likewise the last day, which belongs to it; or a time: before. */
                 until?: string;
+                /** @description Of `figures`: the IANA time zone of hours, days, weeks and months, such as `Asia/Shanghai`. Default: UTC+8. */
+                zone?: string;
             };
             header?: never;
             path: {
@@ -17594,6 +19755,43 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    testCallback: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description A key_id. */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AgencyCallbackTestRequest"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AgencyCallbackTest"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            429: components["responses"]["TooManyAttempts"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     getMembership: {
         parameters: {
             query?: never;
@@ -17639,6 +19837,64 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["AgencyMembership"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getNoticePreferences: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AgencyNoticePreferences"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    setNoticePreferences: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AgencyNoticePreferenceChanges"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AgencyNoticePreferences"];
                 };
             };
             400: components["responses"]["BadRequest"];
@@ -17713,6 +19969,67 @@ export interface operations {
             409: components["responses"]["Conflict"];
             413: components["responses"]["BodyTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    listOwnOperations: {
+        parameters: {
+            query?: {
+                /** @description The `next` of the previous page. */
+                before?: string;
+                /** @description From this time on. */
+                from?: string;
+                /** @description The page size. */
+                limit?: number;
+                /** @description Only those that were accepted, or refused. */
+                outcome?: "ok" | "refused";
+                /** @description Before this time. */
+                until?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AgencyOperations"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getPriceList: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AgencyPriceList"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
             422: components["responses"]["Unprocessable"];
             503: components["responses"]["Unavailable"];
         };
@@ -17874,16 +20191,22 @@ export interface operations {
     getStatistics: {
         parameters: {
             query?: {
-                /** @description By what they are told apart: several of hour, day, user, terminal, office, type, source, outcome, with commas. */
+                /** @description By what they are told apart: several of hour, day, week (from Monday), month, user, terminal, office, type, source, outcome, with commas. */
                 by?: string;
                 /** @description Then or later. */
                 from?: string;
                 /** @description Only what was done there. */
                 office?: string;
+                /** @description Only tasks that ended in this state. */
+                outcome?: "DONE" | "FAILED" | "CANCELLED" | "EXPIRED";
                 /** @description Only what this terminal did (a terminal_id). */
                 terminal?: string;
+                /** @description Only tasks of this type. */
+                type?: "query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr";
                 /** @description Before. */
                 until?: string;
+                /** @description The IANA time zone of hours, days, weeks and months, such as `Asia/Shanghai`. Default: UTC+8. */
+                zone?: string;
             };
             header?: never;
             path?: never;
@@ -17898,6 +20221,193 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["AgencyStatistics"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getTaskDashboard: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The summary. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AgencyDashboard"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    runTaskBatch: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AgencyTaskBatch"];
+            };
+        };
+        responses: {
+            /** @description A result for each task. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AgencyTaskBatchResults"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    listOwnTerminalEvents: {
+        parameters: {
+            query?: {
+                /** @description The `next` of the previous page. */
+                before?: string;
+                /** @description From this time on. */
+                from?: string;
+                /** @description The page size. */
+                limit?: number;
+                /** @description An office number. */
+                office?: string;
+                /** @description A terminal_id. */
+                terminal?: string;
+                /** @description Before this time. */
+                until?: string;
+                /** @description One kind of change. */
+                what?: "changed" | "online" | "offline";
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AgencyTerminalEvents"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    listTopUps: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AgencyTopUps"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    createTopUp: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description 1 to 255 visible ASCII characters, e.g. a UUID; new for every new wish, the same for every repetition of it. */
+                "Idempotency-Key": components["parameters"]["IdempotencyKey"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewAgencyTopUp"];
+            };
+        };
+        responses: {
+            /** @description The top-up, and where to pay it. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AgencyTopUp"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            502: components["responses"]["ProviderFailed"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getTopUp: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description A top_up_id. */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AgencyTopUp"];
                 };
             };
             401: components["responses"]["Unauthenticated"];
@@ -20519,6 +23029,8 @@ export interface operations {
                 limit?: number;
                 /** @description Only those. */
                 office?: string;
+                /** @description Only the parts of this task. */
+                part_of?: string;
                 /** @description Only those. */
                 pnr?: string;
                 /** @description Only those. */
@@ -20527,6 +23039,8 @@ export interface operations {
                 source?: "page" | "api" | "schedule" | "host";
                 /** @description Only those. */
                 state?: "PENDING" | "ASSIGNED" | "RUNNING" | "RETRY_WAIT" | "UNCERTAIN" | "MANUAL" | "DONE" | "FAILED" | "CANCELLED" | "EXPIRED";
+                /** @description Several states with commas: `FAILED,EXPIRED`. */
+                states?: string;
                 /** @description A terminal_id. */
                 terminal?: string;
                 /** @description Only those. */
@@ -20674,6 +23188,35 @@ export interface operations {
             401: components["responses"]["Unauthenticated"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    retryOwnTask: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description A task_id. */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The task that does the work. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AgencyTaskName"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
             422: components["responses"]["Unprocessable"];
             503: components["responses"]["Unavailable"];
         };

@@ -11,11 +11,13 @@ import UiButton from '@/ui/UiButton.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 import { useLive } from '../../shared/live'
 import { useMembership } from '../../shared/membership'
+import { useOwnScope } from '../users/useOwnScope'
 import { enrolSelf, loadFacts } from './api'
 import { stepsOf } from './steps'
 
 const username = useSessionStore().username ?? ''
 const membership = useMembership()
+const ownScope = useOwnScope()
 const facts = useResource(loadFacts)
 const steps = computed(() => (facts.data ? stepsOf(facts.data, username) : []))
 const doneCount = computed(() => steps.value.filter(({ isDone }) => isDone).length)
@@ -25,7 +27,7 @@ const canSubmit = computed(() => Boolean(membership.data?.offices.length))
 useLive(['task', 'terminal'], () => next.value && facts.reload(), 2_000)
 
 const { run: enrol, pending: isEnrolling, problem } = useAsyncAction(async () => {
-  await enrolSelf(username, openOffices.value.map(({ office }) => office), membership.data ? undefined : openOffices.value[0]?.scope)
+  await enrolSelf(username, membership.data, ownScope.data ?? '/', openOffices.value)
   await Promise.all([facts.reload(), membership.reload()])
 })
 </script>
@@ -62,7 +64,7 @@ const { run: enrol, pending: isEnrolling, problem } = useAsyncAction(async () =>
               <UiButton
                 v-if="['user', 'task'].includes(step.name) && step === next && !canSubmit"
                 variant="primary"
-                :pending="isEnrolling"
+                :pending="isEnrolling || ownScope.pending"
                 @click="enrol()"
               >
                 {{ $t('a.guide.useOwnAccount') }}

@@ -1,5 +1,6 @@
 import { get, put } from '@/api/client'
 import type { components } from '@/api/schema'
+import type { Membership } from '../../shared/membership'
 import type { SetupFacts } from './steps'
 
 type Schemas = components['schemas']
@@ -21,10 +22,11 @@ export async function loadFacts(signal: AbortSignal): Promise<SetupFacts> {
   return { offices, members, prices, terminals, hasTask, hasCallback: callbacks.length > 0 }
 }
 
-// Lets an administrator submit tasks to these offices. `scope` is for one who is no member yet, who
-// also gets a small credit limit, because nobody may top up their own account by hand.
-export async function enrolSelf(username: string, offices: string[], scope: string | undefined): Promise<void> {
+// Lets an administrator submit tasks to these offices. An empty account gets a small credit limit,
+// because nobody may top up their own by hand.
+export async function enrolSelf(username: string, own: Membership | null | undefined, scope: string, offices: SetupFacts['offices']): Promise<void> {
   const name = encodeURIComponent(username)
-  await put(`${root}/members/${name}`, { status: 'active', ...(scope && { scope, credit: '100' }) })
-  for (const office of offices) await put(`${root}/offices/${encodeURIComponent(office)}/users/${name}`, {})
+  const isEmpty = !own || Number(own.balance) + Number(own.credit) === 0
+  await put(`${root}/members/${name}`, { status: 'active', scope: own?.scope ?? scope, credit: isEmpty ? '100' : undefined })
+  for (const { office } of offices) await put(`${root}/offices/${encodeURIComponent(office)}/users/${name}`, {})
 }

@@ -3,7 +3,7 @@ import { stepsOf, type SetupFacts } from './steps'
 
 const member = { user: 'li', status: 'active' as const, offices: ['PEK001'], balance: '10.0000', credit: '0.0000' }
 const ready: SetupFacts = {
-  offices: [{ office: 'PEK001', open: true, scope: '/' }],
+  offices: [{ office: 'PEK001', open: true }],
   members: [member],
   prices: [{ price_id: '2', charged: 'on_success' }],
   terminals: [{ terminal_id: '1', office: 'PEK001', online: true }],

@@ -4,7 +4,7 @@ import type { components } from '@/api/schema'
 type Schemas = components['schemas']
 
 export interface SetupFacts {
-  offices: Pick<Schemas['AgencyOffice'], 'office' | 'open' | 'scope'>[]
+  offices: Pick<Schemas['AgencyOffice'], 'office' | 'open'>[]
   members: Pick<Schemas['AgencyMembership'], 'user' | 'status' | 'offices' | 'balance' | 'credit'>[]
   prices: Pick<Schemas['AgencyPrice'], 'price_id' | 'charged'>[]
   terminals: Pick<Schemas['AgencyTerminal'], 'terminal_id' | 'office' | 'online'>[]

@@ -32,9 +32,9 @@ const matches = ({ office, name, scope, kind, open }: Office): boolean =>
   [office, name, scope].some((text) => fold(text).includes(fold(url.q))) && [kind, ''].includes(url.kind) && [open ? 'open' : 'closed', ''].includes(url.status)
 const rows = computed(() => offices.data?.filter(matches) ?? [])
 
-const optionsOf = (group: string, values: string[]): { value: string; text: string }[] => [
+const optionsOf = (prefix: string, values: string[]): { value: string; text: string }[] => [
   { value: '', text: t('c.ui.all') },
-  ...values.map((value) => ({ value, text: t(`${group}.${value}`) })),
+  ...values.map((value) => ({ value, text: t(prefix + value) })),
 ]
 const columns = computed((): Column<Office>[] => [
   { id: 'office', header: t('a.ui.office'), sortable: true },
@@ -58,8 +58,8 @@ const showCreated = ({ office }: Office): Promise<unknown> => router.replace(`/o
     <AsyncContent v-slot="{ data }" :of="offices">
       <FilterBar v-if="data.length > 0" :list="filters">
         <FormField v-model="url.q" :label="$t('a.offices.search')" type="search" autocomplete="off" class="col-span-2" />
-        <UiSelect v-model="url.kind" :label="$t('a.offices.kind')" :options="optionsOf('a.ui.kinds', ['air', 'rail'])" />
-        <UiSelect v-model="url.status" :label="$t('a.ui.status')" :options="optionsOf('a.offices.states', ['open', 'closed'])" />
+        <UiSelect v-model="url.kind" :label="$t('a.offices.kind')" :options="optionsOf('a.ui.kinds.', ['air', 'rail'])" />
+        <UiSelect v-model="url.status" :label="$t('a.ui.status')" :options="optionsOf('a.offices.states.', ['open', 'closed'])" />
       </FilterBar>
       <DataTable
         :label="$t('a.offices.title')"

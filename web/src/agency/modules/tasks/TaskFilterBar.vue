@@ -28,11 +28,11 @@ function choices(options: { value: string; text: string }[], current: string, te
   const all = [{ value: '', text: t('c.ui.all') }, ...options]
   return all.some(({ value }) => value === current) ? all : [...all, { value: current, text }]
 }
-const named = (values: readonly string[], prefix: string) => values.map((value) => ({ value, text: t(`${prefix}.${value}`) }))
+const named = (values: readonly string[], prefix: string) => values.map((value) => ({ value, text: t(prefix + value) }))
 const states = computed(() => {
   const groups = Object.entries(stateGroups).map(([name, value]) => ({ value, text: t(`a.tasks.stateGroups.${name}`) }))
   const current = taskStates.filter((state) => filters.value.state.split(',').includes(state)).map((state) => t(`a.ui.states.${state}`))
-  return choices([...groups, ...named(taskStates, 'a.ui.states')], filters.value.state, current.join(' / '))
+  return choices([...groups, ...named(taskStates, 'a.ui.states.')], filters.value.state, current.join(' / '))
 })
 const terminalOptions = computed(() =>
   choices((terminals.data ?? []).map((each) => ({ value: each.terminal_id, text: `${each.office} · ${each.name || each.pid}` })), filters.value.terminal),
@@ -44,11 +44,11 @@ const errorAt = (name: 'pnr' | 'office' | 'user'): string | undefined =>
 <template>
   <FilterBar :list="list">
     <UiSelect v-model="filters.state" :label="t('a.ui.status')" :options="states" />
-    <UiSelect v-model="filters.type" :label="t('a.ui.operation')" :options="choices(named(taskTypes, 'a.ui.types'), filters.type)" />
+    <UiSelect v-model="filters.type" :label="t('a.ui.operation')" :options="choices(named(taskTypes, 'a.ui.types.'), filters.type)" />
     <TextFilter v-model="filters.pnr" :label="t('a.tasks.fields.pnr')" :error="errorAt('pnr')" class="sm:w-36" />
     <UserFilter v-if="isStaff" v-model="filters.user" :error="errorAt('user')" class="sm:w-36" />
     <template v-if="showsAll">
-      <UiSelect v-model="filters.source" :label="t('a.tasks.source')" :options="choices(named(['page', 'api', 'schedule', 'host'], 'a.ui.sources'), filters.source)" />
+      <UiSelect v-model="filters.source" :label="t('a.tasks.source')" :options="choices(named(['page', 'api', 'schedule', 'host'], 'a.ui.sources.'), filters.source)" />
       <UiSelect v-model="filters.terminal" :label="t('a.ui.terminal')" :options="terminalOptions" class="sm:max-w-56" />
       <TextFilter v-model="filters.office" :label="t('a.ui.office')" :error="errorAt('office')" class="sm:w-36" />
       <TextFilter v-model="filters.request_id" :label="t('a.tasks.requestId')" />
