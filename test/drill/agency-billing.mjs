@@ -110,7 +110,7 @@ async function priceList(check, { agency }) {
   check('the price list has the fee, its tiers, and no price where no rule fits', query.fee === '0.5000' && query.tiers[1].fee === '0.2500' && booking.fee === null, text)
   check("an office's own price is listed under it", body.offices.map(({ prices }) => prices[0].fee).join() === '0.5000,0.7500', text)
   check('the prices of others are not', !text.includes('0.0123'), text)
-  check('an applicant sees no prices', (await agency.client.call('GET', '/api/v1/agency/price-list', { token: agency.other })).status === 403)
+  check('an applicant sees no prices', (await agency.client.call('GET', '/api/v1/agency/price-list', { token: agency.other })).status === 404)
   const zone = await agency.client.call('GET', '/api/v1/agency/statistics?by=week&zone=Mars/Olympus', { token: agency.user })
   check('an unknown time zone is refused', zone.body.field === 'zone', zone.text)
 }

@@ -57,7 +57,7 @@ result<told> get_price_list(asking const& a) {
   if (member == nullptr) return refuse(refusal_code::not_found);
   // Anybody may apply to any part, and must not learn its prices by that.
   if (!is_for_staff(a) && member->status != offices::member_status::active) {
-    return refuse(refusal_code::not_allowed);
+    return refuse(refusal_code::not_found);
   }
   auto const now = a.all.with.time.now();
   auto asked = offices::price_book::question{

@@ -169,6 +169,9 @@ std::vector<object> objects_of(row const& r, everybody_and_everything const& all
   if (r.pattern == "/api/v1/agency/me" && r.method == "GET") {
     return {{"an account with agencies, where one has none", "", ""}};
   }
+  if (r.pattern == "/api/v1/agency/price-list") {
+    return {{"the prices of somebody who is not approved", "", ""}};
+  }
   if (r.pattern.find("/orders/{id}") != std::string_view::npos) {
     return all.orders;
   }
