@@ -85,8 +85,8 @@ logged_call call_in(sqlite::statement const& row, cipher const& seal) {
   auto took = std::int64_t{0};
   auto fault = std::string{};
   auto sealed = std::vector<std::byte>{};
-  read_row(row, out.number, out.config, out.user, out.at, out.code, out.true_code, fault, took,
-           sealed);
+  read_row(row, out.number, out.config, out.user, out.at, out.code, out.true_code, fault,
+                   took, sealed);
   out.fault = fault_named(fault);
   out.took = milliseconds{took};
   read_words(seal.open(sealed, place_of(out.number)), out);
@@ -184,9 +184,9 @@ void call_log::insert(sqlite::statement& insertion, logged_call const& one) {
 void call_log::drop_old(sqlite::connection& db, instant now) {
   run_once(db, "DELETE FROM calls WHERE at < ?", now - kKept);
   run_once(db,
-           "DELETE FROM calls WHERE number <= "
-           "(SELECT number FROM calls ORDER BY number DESC LIMIT 1 OFFSET ?)",
-           kInAll);
+                   "DELETE FROM calls WHERE number <= "
+                   "(SELECT number FROM calls ORDER BY number DESC LIMIT 1 OFFSET ?)",
+                   kInAll);
 }
 
 std::vector<logged_call> call_log::find(call_filter const& wanted,

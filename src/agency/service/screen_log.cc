@@ -107,8 +107,8 @@ void screen_log::insert(sqlite::connection& db,
                         agency::terminal_id id,
                         offices::terminal_screen const& screen) {
   auto const number = ++last_;
-  run_once(db, "INSERT INTO screens VALUES (?, ?, ?, ?, ?)", number, id, screen.at, screen.kind,
-           file_.seal().seal(screen.body, place_of_screen(number)));
+  run_once(db, "INSERT INTO screens VALUES (?, ?, ?, ?, ?)", number, id, screen.at,
+                   screen.kind, file_.seal().seal(screen.body, place_of_screen(number)));
 }
 
 }  // namespace chepiao::api::cloud

@@ -78,11 +78,11 @@ void keep_newest(sqlite::connection& db,
                  std::uint64_t owner,
                  std::size_t most) {
   run_once(db,
-           fmt::format("DELETE FROM {0} WHERE {1} = ? AND number <= "
-                       "(SELECT number FROM {0} WHERE {1} = ? ORDER BY number DESC "
-                       "LIMIT 1 OFFSET ?)",
-                       table, owner_column),
-           owner, owner, most);
+                   fmt::format("DELETE FROM {0} WHERE {1} = ? AND number <= "
+                               "(SELECT number FROM {0} WHERE {1} = ? ORDER BY number DESC "
+                               "LIMIT 1 OFFSET ?)",
+                               table, owner_column),
+                   owner, owner, most);
 }
 
 }  // namespace chepiao::api::cloud

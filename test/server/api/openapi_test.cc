@@ -99,8 +99,9 @@ TEST(contract, describes_inputs_as_routes_take_them) {
         route.pattern.starts_with("/api/v1/payment-notices");
     // Only money needs a key here: tasks have their own, and what else is asked twice is as it was.
     auto const of_agencies =
-        (route.pattern.contains("/agency/") && !route.pattern.ends_with("/funds")) ||
-        route.pattern == "/api/v1/tasks/{id}/cancel" || route.pattern.contains("/host/") ||
+        (route.pattern.contains("/agency/") && !route.pattern.ends_with("/funds") &&
+         !route.pattern.ends_with("/top-ups")) ||
+        route.pattern.starts_with("/api/v1/tasks/{id}/") || route.pattern.contains("/host/") ||
         route.pattern.starts_with("/api/v1/agent/") || !route.pattern.starts_with("/api/v1/");
     // Asked twice these answer the same, are refused, or write another letter.
     auto const signs_in = route.pattern.find("/sessions") != std::string::npos ||

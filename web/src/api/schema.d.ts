@@ -6038,22 +6038,23 @@ export interface components {
             more?: boolean;
         };
         AgencyEntries: {
-            entries: {
-                /** @description CNY, four digits behind the point: "12.3400". */
-                amount: string;
-                /** Format: date-time */
-                at: string;
-                from: string;
-                id: string;
-                task_id: string | null;
-                /** @description Where the task ended. */
-                terminal_id?: string | null;
-                to: string;
-                /** @description Of the task. */
-                type?: string | null;
-            }[];
+            entries: components["schemas"]["AgencyEntry"][];
             /** @description For `before`, to see older ones; null: there are none. */
             next: string | null;
+        };
+        AgencyEntry: {
+            /** @description CNY, four digits behind the point: "12.3400". */
+            amount: string;
+            /** Format: date-time */
+            at: string;
+            from: string;
+            id: string;
+            task_id: string | null;
+            /** @description Where the task ended. */
+            terminal_id?: string | null;
+            to: string;
+            /** @description Of the task. */
+            type?: string | null;
         };
         AgencyFunds: {
             funds: {
@@ -6749,16 +6750,7 @@ export interface components {
             /** Format: date-time */
             ended_at: string | null;
             /** @description The task's ledger entries; null without the permission to list its user's entries. */
-            entries: {
-                /** @description CNY, four digits behind the point: "12.3400". */
-                amount: string;
-                /** Format: date-time */
-                at: string;
-                from: string;
-                id: string;
-                task_id: string | null;
-                to: string;
-            }[] | null;
+            entries: components["schemas"]["AgencyEntry"][] | null;
             error: string;
             /** @description The amount held for tickets, in CNY. */
             fare_most: string;
