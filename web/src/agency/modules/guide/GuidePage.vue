@@ -19,7 +19,7 @@ const username = useSessionStore().username ?? ''
 const membership = useMembership()
 const ownScope = useOwnScope()
 const facts = useResource(loadFacts)
-const steps = computed(() => (facts.data ? stepsOf(facts.data, username) : []))
+const steps = computed(() => (facts.data ? stepsOf(facts.data, username, ownScope.data ?? '/') : []))
 const doneCount = computed(() => steps.value.filter(({ isDone }) => isDone).length)
 const next = computed(() => steps.value.find(({ isDone }) => !isDone))
 const openOffices = computed(() => facts.data?.offices.filter(({ open }) => open) ?? [])

@@ -10,7 +10,7 @@ const ready: SetupFacts = {
   hasTask: true,
   hasCallback: true,
 }
-const missing = (changes: Partial<SetupFacts>) => stepsOf({ ...ready, ...changes }, 'root').filter(({ isDone }) => !isDone).map(({ name }) => name)
+const missing = (changes: Partial<SetupFacts>, scope = '/') => stepsOf({ ...ready, ...changes }, 'root', scope).filter(({ isDone }) => !isDone).map(({ name }) => name)
 
 it('misses nothing in a working agency', () => expect(missing({})).toEqual([]))
 
@@ -32,3 +32,5 @@ it('needs no money with credit or free tasks', () => {
 it('does not count the free price that a server starts with', () => {
   expect(missing({ prices: [{ price_id: '1', charged: 'free' }] })).toEqual(['price'])
 })
+
+it('asks no price of an admin who inherits them', () => expect(missing({ prices: [] }, '/north')).toEqual([]))

@@ -23,19 +23,21 @@ const withQuery = (path: string, query: Record<string, string | undefined>): str
   `${path}?${new URLSearchParams(Object.entries(query).filter((pair): pair is [string, string] => pair[1] !== undefined))}`
 
 // A terminal counts only if some user may send it tasks, and money only if that user has it.
-export function stepsOf(facts: SetupFacts, username: string): Step[] {
+export function stepsOf(facts: SetupFacts, username: string, scope: string): Step[] {
   const users = facts.members.filter(({ status, offices }) => status === 'active' && offices.length > 0)
   const granted = new Set(users.flatMap(({ offices }) => offices))
   const terminals = facts.terminals.filter(({ office }) => granted.size === 0 || granted.has(office))
   const user = users.find((each) => each.user !== username) ?? users[0]
-  // Every server starts with rule 1, which makes all tasks free.
+  // Every server starts with rule 1, which makes all tasks free. The admin of a narrower scope
+  // inherits prices without seeing them.
+  const inheritsPrices = scope !== '/'
   const hasPrice = facts.prices.some(({ price_id: id, charged }) => id !== '1' || charged !== 'free')
   const isFree = hasPrice && facts.prices.every(({ charged }) => charged === 'free')
   const [firstTerminal] = terminals
   return [
     { name: 'office', isDone: facts.offices.some(({ open }) => open), to: '/offices?add=1' },
     { name: 'user', isDone: users.length > 0, to: '/users?add=1' },
-    { name: 'price', isDone: hasPrice, to: '/prices?add=1' },
+    { name: 'price', isDone: hasPrice || inheritsPrices, to: '/prices?add=1' },
     {
       name: 'funds',
       isDone: users.some(({ balance, credit }) => isFree || Number(balance) + Number(credit) > 0),

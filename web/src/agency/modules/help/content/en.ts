@@ -14,7 +14,7 @@ export default {
       steps: [
         'Add an office, of kind air or rail.',
         'Add a terminal to it, and start the terminal’s program with the one-time code.',
-        'Set prices. A task without a price is refused; a price may be free.',
+        'Set prices. Until you do, every task is free.',
         'Add a user, give them the office, and top up their balance.',
         'Submit a test task. For a program, create an API key too.',
       ],
