@@ -13,7 +13,7 @@ class task_command_log : public testing::Test {
   task_command_log() {
     home.add_terminal(1, {.slots = 2});
     home.recharge(kAlice, 10'000);
-    home.take(1);
+    EXPECT_TRUE(home.take(1));
   }
 
   agency::leased_task start(std::string const& request) {
