@@ -68,6 +68,8 @@ export default defineConfig({
       { extends: true, test: { name: 'api', include: ['src/api/**/*.spec.ts'] } },
     ],
     restoreMocks: true,
+    // Only against a hang: compiling every message takes seconds on a busy machine.
+    testTimeout: 60_000,
     // Not performance: vue-i18n makes marks with it, and Node 18 refuses times that ran backwards.
     fakeTimers: { toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'Date'] },
     setupFiles: ['./src/test-setup.ts'],
