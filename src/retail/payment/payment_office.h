@@ -10,7 +10,7 @@
 #include "platform/runtime/bell_thread.h"
 #include "platform/runtime/service_failures.h"
 #include "retail/payment/cashier.h"
-#include "retail/payment/combined_till.h"
+#include "retail/payment/combined_payment_port.h"
 #include "retail/payment/payment_counter.h"
 #include "retail/payment/pipeline_till.h"
 
@@ -45,7 +45,7 @@ class payment_office {
   outbound::dialer way_out_;
   payment::providers providers_;
   api::pipeline_till orders_;
-  payment::combined_till till_;
+  payment::combined_payment_port till_;
   payment::cashier cashier_;
   bell_thread worker_;
 };

@@ -5,12 +5,12 @@
 
 namespace chepiao::payment {
 
-// The payments of orders and the top-ups as one till, so that one reconciler polls and closes both.
-// Top-ups are never paid back, so payouts and reversals concern only orders.
-class combined_till final : public till {
+// The payments of orders and the top-ups behind one port, so that one reconciler polls and closes
+// both. Top-ups are never paid back, so payouts and reversals concern only orders.
+class combined_payment_port final : public till {
  public:
   // Both outlive it. `top_ups` may be null.
-  combined_till(till& orders, top_up_book* top_ups) : orders_{orders}, top_ups_{top_ups} {}
+  combined_payment_port(till& orders, top_up_book* top_ups) : orders_{orders}, top_ups_{top_ups} {}
 
   result<page> read(payment_id from) override;
   bool is_due(payment_id, std::uint32_t number) override;

@@ -1,4 +1,4 @@
-#include "retail/payment/combined_till.h"
+#include "retail/payment/combined_payment_port.h"
 
 #include <exception>
 #include <utility>
@@ -7,7 +7,7 @@
 
 namespace chepiao::payment {
 
-result<till::page> combined_till::read(payment_id from) {
+result<till::page> combined_payment_port::read(payment_id from) {
   auto found = TRY(orders_.read(from));
   if (top_ups_ == nullptr || found.next) {
     return found;
@@ -21,26 +21,26 @@ result<till::page> combined_till::read(payment_id from) {
   return found;
 }
 
-bool combined_till::is_due(payment_id id, std::uint32_t number) {
+bool combined_payment_port::is_due(payment_id id, std::uint32_t number) {
   return orders_.is_due(id, number);
 }
 
-void combined_till::take(payment_id id, money_seen const& seen, done next) {
+void combined_payment_port::take(payment_id id, money_seen const& seen, done next) {
   orders_.take(id, seen, or_credit_top_up(top_ups_, id, seen, std::move(next)));
 }
 
-void combined_till::end(payment_id id, done next) {
+void combined_payment_port::end(payment_id id, done next) {
   orders_.end(id, or_close_top_up(top_ups_, id, std::move(next)));
 }
 
-void combined_till::settle(payment_id id,
-                           std::uint32_t number,
-                           payout_standing const& outcome,
-                           done next) {
+void combined_payment_port::settle(payment_id id,
+                                   std::uint32_t number,
+                                   payout_standing const& outcome,
+                                   done next) {
   orders_.settle(id, number, outcome, std::move(next));
 }
 
-void combined_till::report(brand by, reversal_report const& what, done next) {
+void combined_payment_port::report(brand by, reversal_report const& what, done next) {
   orders_.report(by, what, std::move(next));
 }
 
