@@ -8,7 +8,10 @@ chepiao_library(platform/text
   PUBLIC platform/base
   EXTERNAL Boost::json Boost::url PkgConfig::icu tomlplusplus::tomlplusplus)
 chepiao_library(platform/crypto PUBLIC platform/base PRIVATE platform/text EXTERNAL OpenSSL::Crypto)
-chepiao_library(platform/db PUBLIC platform/base EXTERNAL SQLite::SQLite3)
+chepiao_library(platform/db
+  PUBLIC platform/base
+  PRIVATE platform/text
+  EXTERNAL PkgConfig::libpq SQLite::SQLite3 spdlog::spdlog)
 chepiao_library(platform/ip PRIVATE platform/text)
 chepiao_library(platform/runtime PUBLIC platform/base PRIVATE platform/text EXTERNAL spdlog::spdlog)
 chepiao_library(platform/http_client

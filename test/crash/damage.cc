@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "platform/journal/chain.h"
 #include "platform/journal/file_system.h"
 #include "platform/journal/sqlite_log.h"

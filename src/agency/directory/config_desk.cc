@@ -47,7 +47,7 @@ change new_secret_of(std::uint64_t number, std::string field) {
           .fields = {{.name = std::move(field), .before = {}, .after = std::string{kHidden}}}};
 }
 
-void keep(sqlite::connection& db, cipher const& keys, records& next, api_config made) {
+void keep(sql::connection& db, cipher const& keys, records& next, api_config made) {
   store(db, made);
   store_default_callback(db, keys, made);
   edit(next.configs, [&](config_book& book) { book.put(std::move(made)); });
@@ -75,7 +75,7 @@ result<config_desk::added> config_desk::add(account_id user,
                                             api_config_details asked,
                                             editor const& by) {
   TRY(check(asked));
-  return file_.write([&](sqlite::connection& db, records& next) -> result<added> {
+  return file_.write([&](sql::connection& db, records& next) -> result<added> {
     if (!may_see(next, user, by)) return refuse(refusal_code::unknown_account, "user");
     if (!may_know_secrets(next, user, by)) return refuse(refusal_code::not_allowed, "user");
     if (next.configs->of(user).size() >= kConfigsPerUserMax) {
@@ -107,7 +107,7 @@ result<change> config_desk::update(std::uint64_t number,
                                    api_config_details asked,
                                    editor const& by) {
   TRY(check(asked));
-  return file_.write([&](sqlite::connection& db, records& next) -> result<change> {
+  return file_.write([&](sql::connection& db, records& next) -> result<change> {
     auto made = TRY(their_config(next, number, by));
     // The default callback receives the results of the owner's tasks in every office.
     auto const is_redirected =
@@ -123,7 +123,7 @@ result<change> config_desk::update(std::uint64_t number,
 }
 
 result<change> config_desk::drop(std::uint64_t number, editor const& by) {
-  return file_.write([&](sqlite::connection& db, records& next) -> result<change> {
+  return file_.write([&](sql::connection& db, records& next) -> result<change> {
     auto const old = TRY(their_config(next, number, by));
     erase_config(db, number);
     edit(next.configs, [&](config_book& book) { book.drop(number); });
@@ -134,7 +134,7 @@ result<change> config_desk::drop(std::uint64_t number, editor const& by) {
 result<config_desk::shown> config_desk::renew_secret(std::uint64_t number,
                                                      old_secret before,
                                                      editor const& by) {
-  return file_.write([&](sqlite::connection& db, records& next) -> result<shown> {
+  return file_.write([&](sql::connection& db, records& next) -> result<shown> {
     auto made = TRY(their_config(next, number, by));
     if (!may_know_secrets(next, made.user, by)) return refuse(refusal_code::not_allowed, "user");
     auto out =
@@ -150,7 +150,7 @@ result<config_desk::shown> config_desk::renew_secret(std::uint64_t number,
 result<config_desk::shown> config_desk::renew_callback_secret(std::uint64_t number,
                                                               old_secret before,
                                                               editor const& by) {
-  return file_.write([&](sqlite::connection& db, records& next) -> result<shown> {
+  return file_.write([&](sql::connection& db, records& next) -> result<shown> {
     auto made = TRY(their_config(next, number, by));
     auto out = shown{.text = new_callback_secret(file_.random()),
                      .what = new_secret_of(number, "callback_secret")};

@@ -13,7 +13,7 @@ cell default_callback_cell(std::uint64_t key) {
 
 }  // namespace
 
-config_book with_default_callbacks(sqlite::connection& db, cipher const& keys, config_book book) {
+config_book with_default_callbacks(sql::connection& db, cipher const& keys, config_book book) {
   auto rows = db.prepare("SELECT config, url FROM api_config_callbacks");
   while (rows.step()) {
     auto const key = value_at<std::uint64_t>(rows, 0);
@@ -22,7 +22,7 @@ config_book with_default_callbacks(sqlite::connection& db, cipher const& keys, c
   return book;
 }
 
-void store_default_callback(sqlite::connection& db, cipher const& keys, api_config const& key) {
+void store_default_callback(sql::connection& db, cipher const& keys, api_config const& key) {
   if (key.details.callback_url.empty()) {
     run_once(db, "DELETE FROM api_config_callbacks WHERE config = ?", key.number);
     return;

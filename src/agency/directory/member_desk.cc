@@ -43,7 +43,7 @@ result<void> may_put(member const& asked, records const& now, editor const& by) 
   return by.over.covers(asked.where) ? result<void>{} : refuse(refusal_code::not_allowed, "scope");
 }
 
-void leave_offices(sqlite::connection& db, cipher const& seals, records& next, account_id who) {
+void leave_offices(sql::connection& db, cipher const& seals, records& next, account_id who) {
   edit(next.offices, [&](office_book& book) {
     book.grants.erase(who);
     for (auto& [number, each] : book.offices) {
@@ -55,7 +55,7 @@ void leave_offices(sqlite::connection& db, cipher const& seals, records& next, a
   });
 }
 
-void drop_configs(sqlite::connection& db, records& next, account_id who) {
+void drop_configs(sql::connection& db, records& next, account_id who) {
   edit(next.configs, [&](config_book& book) {
     auto numbers = std::vector<std::uint64_t>{};
     for (auto const* const each : book.of(who)) {
@@ -68,7 +68,7 @@ void drop_configs(sqlite::connection& db, records& next, account_id who) {
   });
 }
 
-void drop_prices(sqlite::connection& db, records& next, account_id who) {
+void drop_prices(sql::connection& db, records& next, account_id who) {
   auto rules = next.prices->rules();
   std::erase_if(rules, [&](price_rule const& each) {
     auto const is_theirs = each.user == who;
@@ -82,7 +82,7 @@ void drop_prices(sqlite::connection& db, records& next, account_id who) {
 
 }  // namespace
 
-result<change> member_desk::keep(sqlite::connection& db, records& next, member asked) {
+result<change> member_desk::keep(sql::connection& db, records& next, member asked) {
   auto const* const old = next.members->find(asked.account);
   if (old == nullptr && next.members->members.size() >= kMembersMax) {
     return refuse(refusal_code::overloaded);
@@ -106,7 +106,7 @@ result<change> member_desk::keep(sqlite::connection& db, records& next, member a
 result<change> member_desk::join(account_id who, std::string username, scope const& where) {
   auto asked = member{.account = who, .username = std::move(username), .where = where};
   TRY(check(asked));
-  return file_.write([&](sqlite::connection& db, records& next) -> result<change> {
+  return file_.write([&](sql::connection& db, records& next) -> result<change> {
     if (next.members->find(who) != nullptr) {
       return change{.subject = "member " + words_of(who), .fields = {}};
     }
@@ -126,19 +126,19 @@ result<change> member_desk::add(member asked, editor const& by) {
   TRY(check(asked));
   if (!by.over.covers(asked.where)) return refuse(refusal_code::not_allowed, "scope");
   return file_.write(
-      [&](sqlite::connection& db, records& next) { return keep(db, next, std::move(asked)); });
+      [&](sql::connection& db, records& next) { return keep(db, next, std::move(asked)); });
 }
 
 result<change> member_desk::put(member asked, editor const& by) {
   TRY(check(asked));
-  return file_.write([&](sqlite::connection& db, records& next) -> result<change> {
+  return file_.write([&](sql::connection& db, records& next) -> result<change> {
     TRY(may_put(asked, next, by));
     return keep(db, next, std::move(asked));
   });
 }
 
 result<change> member_desk::forget(account_id who, bool has_history) {
-  return file_.write([&](sqlite::connection& db, records& next) -> result<change> {
+  return file_.write([&](sql::connection& db, records& next) -> result<change> {
     auto const* const old = next.members->find(who);
     auto made =
         difference("member " + words_of(who), old != nullptr ? described(*old) : description{}, {});

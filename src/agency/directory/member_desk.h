@@ -39,7 +39,7 @@ class member_desk {
   result<change> forget(account_id, bool has_history = false);
 
  private:
-  result<change> keep(sqlite::connection&, records& next, member);
+  result<change> keep(sql::connection&, records& next, member);
 
   record_file& file_;
 };

@@ -7,7 +7,7 @@
 
 namespace chepiao::offices {
 
-member_book with_member_flags(sqlite::connection& db, member_book book) {
+member_book with_member_flags(sql::connection& db, member_book book) {
   auto flags =
       db.prepare("SELECT is_granted, is_managed, locks_account, account FROM member_flags");
   while (flags.step()) {
@@ -27,20 +27,20 @@ member_book with_member_flags(sqlite::connection& db, member_book book) {
   return book;
 }
 
-void store_member_flags(sqlite::connection& db, member const& m) {
+void store_member_flags(sql::connection& db, member const& m) {
   run_once(db, "INSERT OR REPLACE INTO member_flags VALUES (?, ?, ?, ?)", m.account, m.is_granted,
            m.is_managed, m.locks_account);
 }
 
-void erase_member_flags(sqlite::connection& db, account_id account) {
+void erase_member_flags(sql::connection& db, account_id account) {
   run_once(db, "DELETE FROM member_flags WHERE account = ?", account);
 }
 
-void store_former_member(sqlite::connection& db, account_id account, scope const& where) {
+void store_former_member(sql::connection& db, account_id account, scope const& where) {
   run_once(db, "INSERT OR REPLACE INTO former_members VALUES (?, ?)", account, where.text());
 }
 
-void erase_former_member(sqlite::connection& db, account_id account) {
+void erase_former_member(sql::connection& db, account_id account) {
   run_once(db, "DELETE FROM former_members WHERE account = ?", account);
 }
 

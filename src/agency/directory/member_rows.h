@@ -1,10 +1,10 @@
 #pragma once
 
 #include "agency/directory/member.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 // The tables of agency.db for members' flags and for removed members. One thread at a time; throws
-// sqlite::error, corrupt_bytes.
+// sql::error, corrupt_bytes.
 
 namespace chepiao::offices {
 
@@ -23,12 +23,12 @@ CREATE TABLE IF NOT EXISTS former_members (
 )sql";
 
 // Completes the result of load_members() from both tables.
-member_book with_member_flags(sqlite::connection&, member_book);
+member_book with_member_flags(sql::connection&, member_book);
 
-void store_member_flags(sqlite::connection&, member const&);
-void erase_member_flags(sqlite::connection&, account_id);
+void store_member_flags(sql::connection&, member const&);
+void erase_member_flags(sql::connection&, account_id);
 
-void store_former_member(sqlite::connection&, account_id, scope const&);
-void erase_former_member(sqlite::connection&, account_id);
+void store_former_member(sql::connection&, account_id, scope const&);
+void erase_former_member(sql::connection&, account_id);
 
 }  // namespace chepiao::offices

@@ -4,7 +4,7 @@
 
 namespace chepiao::offices {
 
-std::uint64_t next_number(sqlite::connection& db, std::string_view kind) {
+std::uint64_t next_number(sql::connection& db, std::string_view kind) {
   auto next = db.prepare(
       "INSERT INTO numbers (kind, last) VALUES (?, 1)"
       " ON CONFLICT DO UPDATE SET last = last + 1 RETURNING last");

@@ -73,7 +73,7 @@ std::string subject_of(account_id user, agency::office_no number) {
 
 result<change> office_desk::put(office asked, editor const& by) {
   TRY(check(asked));
-  return file_.write([&](sqlite::connection& db, records& next) -> result<change> {
+  return file_.write([&](sql::connection& db, records& next) -> result<change> {
     TRY(may_put(asked, next, by));
     auto const* const old = next.offices->find(asked.number);
     auto made = difference("office " + std::string{asked.number.text()},
@@ -90,7 +90,7 @@ result<change> office_desk::grant(office_grant asked, editor const& by) {
   if (asked.until && *asked.until <= file_.time().now()) {
     return refuse(refusal_code::invalid_field, "until");
   }
-  return file_.write([&](sqlite::connection& db, records& next) -> result<change> {
+  return file_.write([&](sql::connection& db, records& next) -> result<change> {
     TRY(may_grant(asked, next, by));
     auto const* const old = next.offices->find(asked.user, asked.office);
     auto made = difference(subject_of(asked.user, asked.office),
@@ -104,7 +104,7 @@ result<change> office_desk::grant(office_grant asked, editor const& by) {
 }
 
 result<change> office_desk::take(account_id user, agency::office_no number, editor const& by) {
-  return file_.write([&](sqlite::connection& db, records& next) -> result<change> {
+  return file_.write([&](sql::connection& db, records& next) -> result<change> {
     auto const* const old = next.offices->find(user, number);
     auto const covers = [&](auto const& where) { return where && by.over.covers(*where); };
     if (old == nullptr || !(covers(next.where_is(number)) || covers(next.where_is(user)))) {

@@ -44,7 +44,7 @@ scope part_in(std::string_view text) {
 
 }  // namespace
 
-office_book load_offices(sqlite::connection& db, cipher const& seals) {
+office_book load_offices(sql::connection& db, cipher const& seals) {
   auto out = office_book{};
   auto rows =
       db.prepare("SELECT number, name, scope, station, buyer, contact, is_open, kind FROM offices");
@@ -74,7 +74,7 @@ office_book load_offices(sqlite::connection& db, cipher const& seals) {
   return out;
 }
 
-void store(sqlite::connection& db, cipher const& seals, office const& o) {
+void store(sql::connection& db, cipher const& seals, office const& o) {
   run_once(db,
            "INSERT INTO offices (number, name, scope, station, buyer, contact, is_open, kind)"
            " VALUES (?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO UPDATE SET name = excluded.name,"
@@ -84,7 +84,7 @@ void store(sqlite::connection& db, cipher const& seals, office const& o) {
            seals.seal(o.contact, contact_of(o.number)), o.is_open, o.kind);
 }
 
-void store(sqlite::connection& db, cipher const& seals, office_grant const& g) {
+void store(sql::connection& db, cipher const& seals, office_grant const& g) {
   run_once(db,
            "INSERT OR REPLACE INTO office_grants (account, office, until, is_suspended, remark)"
            " VALUES (?, ?, ?, ?, ?)",
@@ -92,11 +92,11 @@ void store(sqlite::connection& db, cipher const& seals, office_grant const& g) {
            seals.seal(g.remark, remark_of(g.user, g.office)));
 }
 
-void erase_grant(sqlite::connection& db, account_id user, agency::office_no number) {
+void erase_grant(sql::connection& db, account_id user, agency::office_no number) {
   run_once(db, "DELETE FROM office_grants WHERE account = ? AND office = ?", user, number.text());
 }
 
-member_book load_members(sqlite::connection& db, cipher const& seals) {
+member_book load_members(sql::connection& db, cipher const& seals) {
   auto out = member_book{};
   auto rows = db.prepare(
       "SELECT account, username, scope, status, types, share, credit, low_balance, since"
@@ -118,7 +118,7 @@ member_book load_members(sqlite::connection& db, cipher const& seals) {
   return out;
 }
 
-void store(sqlite::connection& db, cipher const& seals, member const& m) {
+void store(sql::connection& db, cipher const& seals, member const& m) {
   run_once(db,
            "INSERT OR REPLACE INTO members"
            " (account, username, scope, status, types, share, credit, low_balance, since)"
@@ -127,7 +127,7 @@ void store(sqlite::connection& db, cipher const& seals, member const& m) {
            m.types.to_ulong(), m.share, m.credit, m.low_balance, m.since);
 }
 
-void erase_member(sqlite::connection& db, account_id who) {
+void erase_member(sql::connection& db, account_id who) {
   run_once(db, "DELETE FROM office_grants WHERE account = ?", who);
   run_once(db, "DELETE FROM members WHERE account = ?", who);
 }

@@ -3,22 +3,22 @@
 #include "agency/directory/member.h"
 #include "agency/directory/office.h"
 #include "platform/crypto/cipher.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 // Offices, who may work for them, and the users of agencies, in agency.db. One thread at a time;
-// throws sqlite::error, corrupt_bytes.
+// throws sql::error, corrupt_bytes.
 
 namespace chepiao::offices {
 
-office_book load_offices(sqlite::connection&, cipher const&);
-void store(sqlite::connection&, cipher const&, office const&);
-void store(sqlite::connection&, cipher const&, office_grant const&);
-void erase_grant(sqlite::connection&, account_id user, agency::office_no);
+office_book load_offices(sql::connection&, cipher const&);
+void store(sql::connection&, cipher const&, office const&);
+void store(sql::connection&, cipher const&, office_grant const&);
+void erase_grant(sql::connection&, account_id user, agency::office_no);
 
-member_book load_members(sqlite::connection&, cipher const&);
-void store(sqlite::connection&, cipher const&, member const&);
+member_book load_members(sql::connection&, cipher const&);
+void store(sql::connection&, cipher const&, member const&);
 // And what they were granted.
-void erase_member(sqlite::connection&, account_id);
+void erase_member(sql::connection&, account_id);
 
 inline constexpr auto kOfficeTables = R"sql(
 CREATE TABLE offices (

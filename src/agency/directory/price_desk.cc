@@ -85,7 +85,7 @@ std::string price_subject(std::uint64_t number) {
 
 result<price_desk::kept> price_desk::put(price_rule asked, editor const& by) {
   TRY(check(asked));
-  return file_.write([&](sqlite::connection& db, records& next) -> result<kept> {
+  return file_.write([&](sql::connection& db, records& next) -> result<kept> {
     auto before = description{};
     if (asked.number != 0) {
       before = described(TRY(their_price(next, asked.number, by)));
@@ -107,7 +107,7 @@ result<price_desk::kept> price_desk::put(price_rule asked, editor const& by) {
 }
 
 result<change> price_desk::drop(std::uint64_t number, editor const& by) {
-  return file_.write([&](sqlite::connection& db, records& next) -> result<change> {
+  return file_.write([&](sql::connection& db, records& next) -> result<change> {
     auto const old = TRY(their_price(next, number, by));
     erase_price(db, number);
     next.prices = std::make_shared<price_book const>(without(*next.prices, number));

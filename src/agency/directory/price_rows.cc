@@ -11,7 +11,7 @@ namespace {
 
 static_assert(std::to_underlying(charging::free) == 2, "the first rule of a new file");
 
-std::map<std::uint64_t, std::vector<price_tier>> load_tiers(sqlite::connection& db) {
+std::map<std::uint64_t, std::vector<price_tier>> load_tiers(sql::connection& db) {
   auto out = std::map<std::uint64_t, std::vector<price_tier>>{};
   auto rows = db.prepare("SELECT rule, volume, fee FROM price_tiers ORDER BY rule, volume");
   while (rows.step()) {
@@ -23,7 +23,7 @@ std::map<std::uint64_t, std::vector<price_tier>> load_tiers(sqlite::connection& 
 
 }  // namespace
 
-price_book load_prices(sqlite::connection& db) {
+price_book load_prices(sql::connection& db) {
   auto tiers = load_tiers(db);
   auto out = std::vector<price_rule>{};
   auto rows = db.prepare(
@@ -49,7 +49,7 @@ price_book load_prices(sqlite::connection& db) {
   return price_book{std::move(out)};
 }
 
-void store(sqlite::connection& db, price_rule const& r) {
+void store(sql::connection& db, price_rule const& r) {
   erase_price(db, r.number);
   run_once(db,
            "INSERT INTO price_rules (number, account, scope, office, type, charged, since, until)"
@@ -63,11 +63,11 @@ void store(sqlite::connection& db, price_rule const& r) {
   }
 }
 
-void erase_price(sqlite::connection& db, std::uint64_t number) {
+void erase_price(sql::connection& db, std::uint64_t number) {
   run_once(db, "DELETE FROM price_rules WHERE number = ?", number);
 }
 
-setting_book load_settings(sqlite::connection& db) {
+setting_book load_settings(sql::connection& db) {
   auto out = setting_book{};
   auto rows = db.prepare("SELECT key, scope, value, changed_by, changed_at FROM settings");
   while (rows.step()) {
@@ -83,14 +83,14 @@ setting_book load_settings(sqlite::connection& db) {
   return out;
 }
 
-void store(sqlite::connection& db, setting what, scope const& where, set_value const& value) {
+void store(sql::connection& db, setting what, scope const& where, set_value const& value) {
   run_once(db,
            "INSERT OR REPLACE INTO settings (key, scope, value, changed_by, changed_at)"
            " VALUES (?, ?, ?, ?, ?)",
            row_of(what).key, where.text(), text_of(what, value.value), value.by, value.at);
 }
 
-void erase_setting(sqlite::connection& db, setting what, scope const& where) {
+void erase_setting(sql::connection& db, setting what, scope const& where) {
   run_once(db, "DELETE FROM settings WHERE key = ? AND scope = ?", row_of(what).key, where.text());
 }
 

@@ -2,21 +2,21 @@
 
 #include "agency/directory/price_rule.h"
 #include "agency/directory/setting.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
-// What tasks cost and what is set, in agency.db. One thread at a time; throws sqlite::error,
+// What tasks cost and what is set, in agency.db. One thread at a time; throws sql::error,
 // corrupt_bytes.
 
 namespace chepiao::offices {
 
-price_book load_prices(sqlite::connection&);
-void store(sqlite::connection&, price_rule const&);
-void erase_price(sqlite::connection&, std::uint64_t number);
+price_book load_prices(sql::connection&);
+void store(sql::connection&, price_rule const&);
+void erase_price(sql::connection&, std::uint64_t number);
 
 // Keys of other releases are left alone, and so are values that this one would refuse.
-setting_book load_settings(sqlite::connection&);
-void store(sqlite::connection&, setting, scope const&, set_value const&);
-void erase_setting(sqlite::connection&, setting, scope const&);
+setting_book load_settings(sql::connection&);
+void store(sql::connection&, setting, scope const&, set_value const&);
+void erase_setting(sql::connection&, setting, scope const&);
 
 // A new file says that everything is free: an operator sees what to change.
 inline constexpr auto kPriceTables = R"sql(

@@ -42,7 +42,7 @@ digest256 derived(digest256 const& key, std::string_view label) {
   return hmac_sha256(key, std::as_bytes(std::span{label}));
 }
 
-sqlite::connection opened_file(std::filesystem::path const& file, digest256 const& key) {
+sql::connection opened_file(std::filesystem::path const& file, digest256 const& key) {
   auto const fingerprint = to_hex(derived(key, "fingerprint"));
   auto const tables =
       fmt::format("{}{}{}{}INSERT INTO installation VALUES (1, '{}');", kNumberTables,
@@ -94,7 +94,7 @@ void record_file::publish(std::shared_ptr<records const> next) noexcept {
 
 void record_file::backup_to(std::filesystem::path const& folder) {
   auto const alone = std::lock_guard{writing_};
-  sqlite::backup(db_, folder / kFile);
+  sql::backup(db_, folder / kFile);
 }
 
 }  // namespace chepiao::offices

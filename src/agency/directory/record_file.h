@@ -13,7 +13,7 @@
 #include "platform/base/result.h"
 #include "platform/base/rng.h"
 #include "platform/crypto/cipher.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "platform/db/transaction.h"
 
 namespace chepiao::offices {
@@ -23,7 +23,7 @@ namespace chepiao::offices {
 class record_file {
  public:
   // Creates it, sealed with what is derived from `key`, which stays the same for good. Throws
-  // std::runtime_error when it was written with another key, unusable_database, sqlite::error,
+  // std::runtime_error when it was written with another key, unusable_database, sql::error,
   // corrupt_bytes.
   record_file(std::filesystem::path const& data_folder,
               digest256 const& key,
@@ -38,7 +38,7 @@ class record_file {
   // of `work`: storage_full, overloaded.
   template <typename Work>
   auto write(Work work)
-      -> decltype(work(std::declval<sqlite::connection&>(), std::declval<records&>())) {
+      -> decltype(work(std::declval<sql::connection&>(), std::declval<records&>())) {
     return or_refusal([&] {
       auto const alone = std::lock_guard{writing_};
       auto const next = std::make_shared<records>(*now());
@@ -52,7 +52,7 @@ class record_file {
     });
   }
 
-  // A consistent copy while others write; the folder exists and has none. Throws sqlite::error.
+  // A consistent copy while others write; the folder exists and has none. Throws sql::error.
   void backup_to(std::filesystem::path const& folder);
 
   cipher const& seals() const { return seals_; }
@@ -66,7 +66,7 @@ class record_file {
   rng& random_;
   cipher const seals_;
   std::mutex writing_;  // whoever uses db_
-  sqlite::connection db_;
+  sql::connection db_;
   mutable std::shared_mutex reading_;
   std::shared_ptr<records const> now_;
 };

@@ -31,7 +31,7 @@ result<change> setting_desk::set(setting what,
     return refuse(refusal_code::invalid_field, "scope");
   }
   if (!by.over.covers(where)) return refuse(refusal_code::not_allowed, "scope");
-  return file_.write([&](sqlite::connection& db, records& next) -> result<change> {
+  return file_.write([&](sql::connection& db, records& next) -> result<change> {
     auto const before = described(*next.settings, what, where);
     auto const made = set_value{.value = *value, .by = by.who, .at = file_.time().now()};
     store(db, what, where, made);
@@ -44,7 +44,7 @@ result<change> setting_desk::set(setting what,
 
 result<change> setting_desk::clear(setting what, scope const& where, editor const& by) {
   if (!by.over.covers(where)) return refuse(refusal_code::not_allowed, "scope");
-  return file_.write([&](sqlite::connection& db, records& next) -> result<change> {
+  return file_.write([&](sql::connection& db, records& next) -> result<change> {
     auto const before = described(*next.settings, what, where);
     erase_setting(db, what, where);
     edit(next.settings,

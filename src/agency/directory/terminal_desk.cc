@@ -79,7 +79,7 @@ change new_secret_of(agency::terminal_id id, std::string field) {
           .fields = {{.name = std::move(field), .before = {}, .after = std::string{kHidden}}}};
 }
 
-void keep(sqlite::connection& db, cipher const& seals, records& next, terminal made) {
+void keep(sql::connection& db, cipher const& seals, records& next, terminal made) {
   auto group = agency::terminal_group{};
   if (!made.details.group.empty()) {
     group = group_number(db, made.details.group);
@@ -98,7 +98,7 @@ void keep(sqlite::connection& db, cipher const& seals, records& next, terminal m
 
 result<terminal_desk::added> terminal_desk::add(terminal_details asked, editor const& by) {
   TRY(check(asked));
-  return file_.write([&](sqlite::connection& db, records& next) -> result<added> {
+  return file_.write([&](sql::connection& db, records& next) -> result<added> {
     TRY(may_stand(asked, {}, next, by));
     if (next.terminals->terminals.size() >= kTerminalsMax) {
       return refuse(refusal_code::overloaded);
@@ -115,7 +115,7 @@ result<change> terminal_desk::update(agency::terminal_id id,
                                      terminal_details asked,
                                      editor const& by) {
   TRY(check(asked));
-  return file_.write([&](sqlite::connection& db, records& next) -> result<change> {
+  return file_.write([&](sql::connection& db, records& next) -> result<change> {
     auto made = TRY(theirs(next, id, by));
     TRY(may_stand(asked, id, next, by));
     if (next.offices->kind_of(asked.terms.office) !=
@@ -130,7 +130,7 @@ result<change> terminal_desk::update(agency::terminal_id id,
 }
 
 result<change> terminal_desk::remove(agency::terminal_id id, editor const& by) {
-  return file_.write([&](sqlite::connection& db, records& next) -> result<change> {
+  return file_.write([&](sql::connection& db, records& next) -> result<change> {
     auto const gone = TRY(theirs(next, id, by));
     erase_terminal(db, id, file_.time().now());
     edit(next.terminals, [&](terminal_book& book) {
@@ -143,7 +143,7 @@ result<change> terminal_desk::remove(agency::terminal_id id, editor const& by) {
 }
 
 result<terminal_desk::shown> terminal_desk::invite(agency::terminal_id id, editor const& by) {
-  return file_.write([&](sqlite::connection& db, records& next) -> result<shown> {
+  return file_.write([&](sql::connection& db, records& next) -> result<shown> {
     auto made = TRY(theirs(next, id, by));
     auto out = shown{.text = new_token(file_.random()), .what = new_secret_of(id, "invitation")};
     made.invitation = digest_of_token(out.text);
@@ -156,7 +156,7 @@ result<terminal_desk::shown> terminal_desk::invite(agency::terminal_id id, edito
 result<terminal_desk::shown> terminal_desk::renew_secret(agency::terminal_id id,
                                                          old_secret before,
                                                          editor const& by) {
-  return file_.write([&](sqlite::connection& db, records& next) -> result<shown> {
+  return file_.write([&](sql::connection& db, records& next) -> result<shown> {
     auto made = TRY(theirs(next, id, by));
     auto out =
         shown{.text = new_secret("ts_", file_.random()), .what = new_secret_of(id, "secret")};
@@ -173,7 +173,7 @@ result<terminal_desk::enrolled> terminal_desk::enrol(std::string_view code) {
   if (!asked) {
     return refuse(refusal_code::code_invalid);
   }
-  return file_.write([&](sqlite::connection& db, records& next) -> result<enrolled> {
+  return file_.write([&](sql::connection& db, records& next) -> result<enrolled> {
     auto const now = file_.time().now();
     auto const& all = next.terminals->terminals;
     auto const at = std::ranges::find_if(all, [&](auto const& each) {

@@ -30,14 +30,14 @@ signing::address_list addresses_in(std::string_view text) {
 }
 
 // Four columns in a row.
-kept_secret secret_at(sqlite::statement const& row, int column) {
+kept_secret secret_at(sql::statement const& row, int column) {
   return {.current = value_at<std::vector<std::byte>>(row, column),
           .previous = value_at<std::vector<std::byte>>(row, column + 1),
           .previous_until = value_at<instant>(row, column + 2),
           .made_at = value_at<instant>(row, column + 3)};
 }
 
-agency::office_no terminal_office_at(sqlite::statement const& row, int column) {
+agency::office_no terminal_office_at(sql::statement const& row, int column) {
   auto const office = agency::office_no::parse(row.text(column));
   if (!office) {
     throw corrupt_bytes{"agency.db has a terminal of no office"};
@@ -45,7 +45,7 @@ agency::office_no terminal_office_at(sqlite::statement const& row, int column) {
   return *office;
 }
 
-agency::terminal_terms terms_at(sqlite::statement const& row, int column) {
+agency::terminal_terms terms_at(sql::statement const& row, int column) {
   return {.office = terminal_office_at(row, column),
           .group = value_at<agency::terminal_group>(row, column + 1),
           .types = value_at<std::uint8_t>(row, column + 2),
@@ -56,7 +56,7 @@ agency::terminal_terms terms_at(sqlite::statement const& row, int column) {
           .is_simple = row.integer(column + 7) != 0};
 }
 
-std::optional<digest256> invitation_at(sqlite::statement const& row, int column) {
+std::optional<digest256> invitation_at(sql::statement const& row, int column) {
   if (row.is_null(column)) {
     return std::nullopt;
   }
@@ -77,7 +77,7 @@ cell callback_secret_of(std::uint64_t config) {
   return {.column = "api_configs.callback", .row = config};
 }
 
-terminal_book load_terminals(sqlite::connection& db, cipher const& seals) {
+terminal_book load_terminals(sql::connection& db, cipher const& seals) {
   auto out = terminal_book{};
   auto groups = db.prepare("SELECT name, number FROM terminal_groups");
   while (groups.step()) {
@@ -109,7 +109,7 @@ terminal_book load_terminals(sqlite::connection& db, cipher const& seals) {
   return out;
 }
 
-std::map<agency::terminal_id, terminal> load_deleted_terminals(sqlite::connection& db) {
+std::map<agency::terminal_id, terminal> load_deleted_terminals(sql::connection& db) {
   auto out = std::map<agency::terminal_id, terminal>{};
   auto rows = db.prepare(
       "SELECT id, pid, name, kind, office, created_at, deleted_at FROM deleted_terminals");
@@ -127,7 +127,7 @@ std::map<agency::terminal_id, terminal> load_deleted_terminals(sqlite::connectio
   return out;
 }
 
-void erase_terminal(sqlite::connection& db, agency::terminal_id id, instant now) {
+void erase_terminal(sql::connection& db, agency::terminal_id id, instant now) {
   constexpr auto kDeletedMax = 10'000;
   run_once(db,
            "INSERT INTO deleted_terminals (id, office, pid, name, kind, created_at, deleted_at)"
@@ -141,7 +141,7 @@ void erase_terminal(sqlite::connection& db, agency::terminal_id id, instant now)
   run_once(db, "DELETE FROM terminals WHERE id = ?", id);
 }
 
-void store(sqlite::connection& db, cipher const& seals, terminal const& t) {
+void store(sql::connection& db, cipher const& seals, terminal const& t) {
   auto const& [pid, name, kind, remark, group, terms, addresses] = t.details;
   auto const has_group = terms.group != agency::terminal_group{};
   run_once(
@@ -165,7 +165,7 @@ void store(sqlite::connection& db, cipher const& seals, terminal const& t) {
       t.invitation_until, t.created_at, terms.is_simple);
 }
 
-agency::terminal_group group_number(sqlite::connection& db, std::string const& name) {
+agency::terminal_group group_number(sql::connection& db, std::string const& name) {
   auto known = db.prepare("SELECT number FROM terminal_groups WHERE name = ?");
   known.bind(1, name);
   if (known.step()) {
@@ -176,7 +176,7 @@ agency::terminal_group group_number(sqlite::connection& db, std::string const& n
   return static_cast<agency::terminal_group>(number);
 }
 
-config_book load_configs(sqlite::connection& db) {
+config_book load_configs(sql::connection& db) {
   auto out = config_book{};
   auto rows = db.prepare(
       "SELECT number, account, name, tier, style, may_omit_time, addresses, is_always_200,"
@@ -203,7 +203,7 @@ config_book load_configs(sqlite::connection& db) {
   return out;
 }
 
-void store(sqlite::connection& db, api_config const& c) {
+void store(sql::connection& db, api_config const& c) {
   auto const& d = c.details;
   run_once(
       db,
@@ -226,7 +226,7 @@ void store(sqlite::connection& db, api_config const& c) {
       c.callbacks.previous, c.callbacks.previous_until, c.callbacks.made_at, c.created_at);
 }
 
-void erase_config(sqlite::connection& db, std::uint64_t number) {
+void erase_config(sql::connection& db, std::uint64_t number) {
   run_once(db, "DELETE FROM api_configs WHERE number = ?", number);
 }
 

@@ -3,26 +3,26 @@
 #include "agency/directory/api_config.h"
 #include "agency/directory/terminal.h"
 #include "platform/crypto/cipher.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 // Those who sign what they ask, terminals and programs of users, in agency.db. One thread at a
-// time; throws sqlite::error, corrupt_bytes.
+// time; throws sql::error, corrupt_bytes.
 
 namespace chepiao::offices {
 
-terminal_book load_terminals(sqlite::connection&, cipher const&);
-void store(sqlite::connection&, cipher const&, terminal const&);
+terminal_book load_terminals(sql::connection&, cipher const&);
+void store(sql::connection&, cipher const&, terminal const&);
 // Moves what history needs to deleted_terminals, which keeps the last 10,000.
-void erase_terminal(sqlite::connection&, agency::terminal_id, instant now);
-std::map<agency::terminal_id, terminal> load_deleted_terminals(sqlite::connection&);
+void erase_terminal(sql::connection&, agency::terminal_id, instant now);
+std::map<agency::terminal_id, terminal> load_deleted_terminals(sql::connection&);
 // Makes it when there is none of that name.
-agency::terminal_group group_number(sqlite::connection&, std::string const& name);
+agency::terminal_group group_number(sql::connection&, std::string const& name);
 // Where a terminal's secret is sealed for.
 cell secret_of(agency::terminal_id);
 
-config_book load_configs(sqlite::connection&);
-void store(sqlite::connection&, api_config const&);
-void erase_config(sqlite::connection&, std::uint64_t number);
+config_book load_configs(sql::connection&);
+void store(sql::connection&, api_config const&);
+void erase_config(sql::connection&, std::uint64_t number);
 cell signing_secret_of(std::uint64_t config);
 cell callback_secret_of(std::uint64_t config);
 

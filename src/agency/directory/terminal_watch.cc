@@ -35,7 +35,7 @@ void terminal_facts::count_commands(std::uint64_t since_start) {
 }
 
 terminal_watch::terminal_watch(record_file& file) : file_{file} {
-  auto const loaded = file_.write([this](sqlite::connection& db, records&) -> result<void> {
+  auto const loaded = file_.write([this](sql::connection& db, records&) -> result<void> {
     load(db);
     return {};
   });
@@ -48,7 +48,7 @@ terminal_watch::~terminal_watch() {
   static_cast<void>(write_down());  // else what is shown later is a little older
 }
 
-void terminal_watch::load(sqlite::connection& db) {
+void terminal_watch::load(sql::connection& db) {
   auto facts = db.prepare(
       "SELECT terminal, seen_at, version, system, cpu, memory, disk, commands, commands_told "
       "FROM terminal_facts");
@@ -165,7 +165,7 @@ result<void> terminal_watch::write_down() {
   if (all.terminals.empty() && all.configs.empty()) {
     return {};
   }
-  auto const written = file_.write([&](sqlite::connection& db, records& now) -> result<void> {
+  auto const written = file_.write([&](sql::connection& db, records& now) -> result<void> {
     for (auto const& [id, seen] : all.terminals) {
       if (now.terminals->find(id) != nullptr) {
         run_once(db,

@@ -73,7 +73,7 @@ class terminal_watch {
     std::map<agency::terminal_id, sighting> terminals;
     std::map<std::uint64_t, instant> configs;
   };
-  void load(sqlite::connection&);
+  void load(sql::connection&);
   fresh take_fresh();
   void put_back(fresh const&);
 

@@ -102,7 +102,7 @@ struct figures {
 
 class sessions {
  public:
-  // Opens or creates host.db: throws unusable_database, sqlite::error.
+  // Opens or creates host.db: throws unusable_database, sql::error.
   explicit sessions(parts);
   ~sessions();  // when all that `run` was given has ended
 
@@ -115,7 +115,7 @@ class sessions {
 
   // Clears away bookings that never came to be (the process ended in between), those that were
   // travelled long ago, and idle sessions. Blocks; to be called now and then, daily will do. Throws
-  // sqlite::error.
+  // sql::error.
   void tidy();
   // The account is erased, and with it its sessions and what is kept of bookings that it bought.
   // Likewise.

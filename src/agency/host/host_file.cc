@@ -64,7 +64,7 @@ host_file::host_file(std::filesystem::path const& data_folder)
 void host_file::backup_to(std::filesystem::path const& folder) {
   using std::filesystem::perms;
   auto const lock = std::lock_guard{mutex};
-  sqlite::backup(db, folder / kDatabase);
+  sql::backup(db, folder / kDatabase);
   std::filesystem::permissions(folder / kDatabase, perms::owner_read | perms::owner_write);
 }
 

@@ -3,18 +3,18 @@
 #include <filesystem>
 #include <mutex>
 
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 namespace chepiao::host {
 
 // DIR/host.db. Whoever reads or writes holds the mutex.
 struct host_file {
-  // Throws unusable_database, sqlite::error.
+  // Throws unusable_database, sql::error.
   explicit host_file(std::filesystem::path const& data_folder);
   void backup_to(std::filesystem::path const& folder);
 
   std::mutex mutex;
-  sqlite::connection db;
+  sql::connection db;
 };
 
 }  // namespace chepiao::host

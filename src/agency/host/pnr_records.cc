@@ -192,7 +192,7 @@ void pnr_records::drop(std::int64_t number) {
   file_.db.prepare("DELETE FROM pnrs WHERE number = ?").bind(1, number).run();
 }
 
-pnr pnr_records::read(sqlite::statement const& row) const {
+pnr pnr_records::read(sql::statement const& row) const {
   auto out = pnr{.number = row.integer(0),
                  .office = {},
                  .account = account_id{static_cast<std::uint64_t>(row.integer(2))},
@@ -208,7 +208,7 @@ pnr pnr_records::read(sqlite::statement const& row) const {
   return out;
 }
 
-std::vector<pnr> pnr_records::read_all(sqlite::statement& rows) const {
+std::vector<pnr> pnr_records::read_all(sql::statement& rows) const {
   auto out = std::vector<pnr>{};
   while (rows.step()) {
     out.push_back(read(rows));

@@ -28,7 +28,7 @@ struct done_once {
 };
 
 // PNRs on the disk, what is written about people sealed. What a call wrote is durable when it
-// returns. All throw sqlite::error, those that read corrupt_bytes. Any thread.
+// returns. All throw sql::error, those that read corrupt_bytes. Any thread.
 class pnr_records {
  public:
   pnr_records(host_file&,
@@ -77,8 +77,8 @@ class pnr_records {
   bool update(pnr const&);
   std::optional<written> known(std::optional<done_once> const&);
   void remember(std::optional<done_once> const&, std::int64_t number);
-  pnr read(sqlite::statement const&) const;
-  std::vector<pnr> read_all(sqlite::statement&) const;
+  pnr read(sql::statement const&) const;
+  std::vector<pnr> read_all(sql::statement&) const;
 
   host_file& file_;
   keyed_hash marks_;

@@ -80,7 +80,7 @@ bureau::where conditions_of(call_filter const& wanted, std::uint64_t before) {
   return only;
 }
 
-logged_call call_in(sqlite::statement const& row, cipher const& seal) {
+logged_call call_in(sql::statement const& row, cipher const& seal) {
   auto out = logged_call{};
   auto took = std::int64_t{0};
   auto fault = std::string{};
@@ -94,7 +94,7 @@ logged_call call_in(sqlite::statement const& row, cipher const& seal) {
 }
 
 // Calls that an older release logged lack the columns that are searched.
-void index_older_calls(sqlite::connection& db, cipher const& seal) {
+void index_older_calls(sql::connection& db, cipher const& seal) {
   auto all = transaction{db};
   auto next = db.prepare(fmt::format("{} WHERE request = '' LIMIT 1", kEveryCall));
   auto update = db.prepare("UPDATE calls SET operation = ?, request = ? WHERE number = ?");
@@ -137,7 +137,7 @@ void call_log::write_down() {
   file_.with([this](auto& db) { write_down(db); });
 }
 
-void call_log::write_down(sqlite::connection& db) {
+void call_log::write_down(sql::connection& db) {
   auto fresh = [&] {
     auto const lock = std::lock_guard{mutex_};
     return std::exchange(fresh_, {});
@@ -147,14 +147,14 @@ void call_log::write_down(sqlite::connection& db) {
   }
   try {
     write(db, fresh);
-  } catch (sqlite::error const&) {
+  } catch (sql::error const&) {
     auto const lock = std::lock_guard{mutex_};
     std::ranges::move(fresh_, std::back_inserter(fresh));
     fresh_ = std::move(fresh);
   }
 }
 
-void call_log::write(sqlite::connection& db, std::deque<logged_call> const& fresh) {
+void call_log::write(sql::connection& db, std::deque<logged_call> const& fresh) {
   auto all = transaction{db};
   auto insertion = db.prepare("INSERT INTO calls VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)");
   auto keys = std::set<std::uint64_t>{};
@@ -174,14 +174,14 @@ void call_log::write(sqlite::connection& db, std::deque<logged_call> const& fres
   all.commit();
 }
 
-void call_log::insert(sqlite::statement& insertion, logged_call const& one) {
+void call_log::insert(sql::statement& insertion, logged_call const& one) {
   auto const sealed = file_.seal().seal(words_of(one), place_of(one.number));
   fill(insertion, one.number, one.config, one.user, one.at, one.code, one.true_code, one.fault,
        one.took.count(), sealed, operation_name(one.operation), request_tag(one.request_id))
       .run();
 }
 
-void call_log::drop_old(sqlite::connection& db, instant now) {
+void call_log::drop_old(sql::connection& db, instant now) {
   run_once(db, "DELETE FROM calls WHERE at < ?", now - kKept);
   run_once(db,
                    "DELETE FROM calls WHERE number <= "

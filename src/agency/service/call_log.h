@@ -53,21 +53,21 @@ class call_log {
 
   void add(logged_call);  // never waits for the disk
 
-  // Newest first, those with a lower number than `before` (0: all). Throws sqlite::error,
+  // Newest first, those with a lower number than `before` (0: all). Throws sql::error,
   // corrupt_bytes.
   std::vector<logged_call> find(call_filter const&, std::uint64_t before, std::size_t most);
   // How many calls were not believed, by why, since the start.
   std::map<std::string_view, std::uint64_t> faults() const;
-  void forget(account_id);  // throws sqlite::error
+  void forget(account_id);  // throws sql::error
 
   // To be called every second or so. What finds no room is tried again.
   void write_down();
 
  private:
-  void write_down(sqlite::connection&);
-  void write(sqlite::connection&, std::deque<logged_call> const&);
-  void insert(sqlite::statement&, logged_call const&);
-  void drop_old(sqlite::connection&, instant now);
+  void write_down(sql::connection&);
+  void write(sql::connection&, std::deque<logged_call> const&);
+  void insert(sql::statement&, logged_call const&);
+  void drop_old(sql::connection&, instant now);
 
   trace_file& file_;
   std::size_t until_old_are_dropped_ = 0;  // calls; under the file's lock

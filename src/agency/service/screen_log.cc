@@ -20,7 +20,7 @@ cell place_of_screen(std::uint64_t number) {
   return {.column = "screens", .row = number};
 }
 
-void drop_old(sqlite::connection& db, instant now) {
+void drop_old(sql::connection& db, instant now) {
   run_once(db, "DELETE FROM screens WHERE at < ?", now - kScreensKept);
 }
 
@@ -77,7 +77,7 @@ void screen_log::write_down() {
   }
   try {
     file_.with([&](auto& db) { write(db, fresh); });
-  } catch (sqlite::error const&) {
+  } catch (sql::error const&) {
     auto const lock = std::lock_guard{mutex_};
     auto newer = std::exchange(fresh_, std::move(fresh));
     for (auto& [id, all] : newer) {
@@ -88,7 +88,7 @@ void screen_log::write_down() {
   }
 }
 
-void screen_log::write(sqlite::connection& db,
+void screen_log::write(sql::connection& db,
                        std::map<agency::terminal_id, screens> const& fresh) {
   auto all = transaction{db};
   auto newest = instant{};
@@ -103,7 +103,7 @@ void screen_log::write(sqlite::connection& db,
   all.commit();
 }
 
-void screen_log::insert(sqlite::connection& db,
+void screen_log::insert(sql::connection& db,
                         agency::terminal_id id,
                         offices::terminal_screen const& screen) {
   auto const number = ++last_;

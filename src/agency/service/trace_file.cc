@@ -43,7 +43,7 @@ ALTER TABLE calls ADD COLUMN request TEXT NOT NULL DEFAULT '';
 CREATE INDEX calls_by_request ON calls (request);
 )sql";
 
-sqlite::connection opened(std::filesystem::path const& file) {
+sql::connection opened(std::filesystem::path const& file) {
   auto const open = [&] {
     return open_database(file, durability::in_order, {{1, kTraceTables}, {2, kCallSearchColumns}});
   };
@@ -69,10 +69,10 @@ trace_file::trace_file(std::filesystem::path const& folder, cipher const& seal)
     : db_{opened(folder / kFile)}, seal_{seal} {}
 
 void trace_file::backup_to(std::filesystem::path const& folder) {
-  with([&](auto& db) { sqlite::backup(db, folder / kFile); });
+  with([&](auto& db) { sql::backup(db, folder / kFile); });
 }
 
-void keep_newest(sqlite::connection& db,
+void keep_newest(sql::connection& db,
                  std::string_view table,
                  std::string_view owner_column,
                  std::uint64_t owner,

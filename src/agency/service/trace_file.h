@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "platform/crypto/cipher.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 namespace chepiao::api::cloud {
 
@@ -15,7 +15,7 @@ namespace chepiao::api::cloud {
 // may name people is sealed. Whoever loses the file loses nothing else.
 class trace_file {
  public:
-  // One that is damaged is begun anew. Throws sqlite::error, std::system_error.
+  // One that is damaged is begun anew. Throws sql::error, std::system_error.
   trace_file(std::filesystem::path const& folder, cipher const& seal);
 
   // The result of `use(connection)`. Any thread, one at a time; it may take a while.
@@ -26,17 +26,17 @@ class trace_file {
   }
   cipher const& seal() const { return seal_; }
 
-  // The folder exists and has none. Throws sqlite::error.
+  // The folder exists and has none. Throws sql::error.
   void backup_to(std::filesystem::path const& folder);
 
  private:
   std::mutex mutex_;
-  sqlite::connection db_;
+  sql::connection db_;
   cipher const& seal_;
 };
 
 // Within `with`: drops all but the newest rows of this owner, in a table with numbers that rise.
-void keep_newest(sqlite::connection&,
+void keep_newest(sql::connection&,
                  std::string_view table,
                  std::string_view owner_column,
                  std::uint64_t owner,

@@ -31,7 +31,7 @@ cell announcement_text_cell(std::uint64_t id) {
   return {.column = "announcements.text", .row = id};
 }
 
-announcement announcement_in(sqlite::statement const& row, cipher const& keys) {
+announcement announcement_in(sql::statement const& row, cipher const& keys) {
   auto out = announcement{};
   read_row(row, out.id, out.author, out.scopes, out.recipients, out.at);
   out.title = keys.open(row.blob(5), announcement_title_cell(out.id));
@@ -39,7 +39,7 @@ announcement announcement_in(sqlite::statement const& row, cipher const& keys) {
   return out;
 }
 
-bool has_announcement(sqlite::connection& db, std::uint64_t id) {
+bool has_announcement(sql::connection& db, std::uint64_t id) {
   auto query = db.prepare("SELECT 1 FROM announcements WHERE id = ?");
   return fill(query, id).step();
 }

@@ -13,7 +13,7 @@ constexpr auto kEventsBehindMax = std::size_t{256};  // some milliseconds, for w
 
 }  // namespace
 
-backlog::backlog(sqlite::connection& db, book_fold& books, books_gate& gate, milliseconds lag)
+backlog::backlog(sql::connection& db, book_fold& books, books_gate& gate, milliseconds lag)
     : db_{db}, books_{books}, gate_{gate}, lag_{lag} {}
 
 void backlog::add(journal::position const& at, std::vector<agency::record> records) {

@@ -10,7 +10,7 @@
 #include "agency/dispatch/event.h"
 #include "agency/tasks/books_gate.h"
 #include "platform/base/instant.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "platform/journal/journal.h"
 
 namespace chepiao::bureau {
@@ -23,7 +23,7 @@ class book_fold;
 class backlog {
  public:
   // `lag`: by the machine's own clock, between two transactions that nobody has called for.
-  backlog(sqlite::connection&, book_fold&, books_gate&, milliseconds lag);
+  backlog(sql::connection&, book_fold&, books_gate&, milliseconds lag);
 
   void add(journal::position const& row, std::vector<agency::record>);
   void about_to_tell();  // from now on readers wait for what is here
@@ -31,7 +31,7 @@ class backlog {
   std::optional<milliseconds> patience() const;
   bool is_due() const { return patience() == milliseconds{0}; }
   // Enters all, does `more` in the same transaction and tells the news. Not flushed: what a power
-  // cut takes is made again from the journal. Throws sqlite::error; nothing has changed then.
+  // cut takes is made again from the journal. Throws sql::error; nothing has changed then.
   void enter(std::span<std::move_only_function<void()>> more = {});
 
  private:
@@ -40,7 +40,7 @@ class backlog {
     std::vector<agency::record> records;
   };
 
-  sqlite::connection& db_;
+  sql::connection& db_;
   book_fold& books_;
   books_gate& gate_;
   milliseconds lag_;

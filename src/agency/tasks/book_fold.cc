@@ -18,14 +18,14 @@ agency::fine_units held_by(std::vector<agency::transfer> const& all) {
   return out;
 }
 
-std::uint64_t mark_of(sqlite::connection& db, std::string_view name) {
+std::uint64_t mark_of(sql::connection& db, std::string_view name) {
   auto query = db.prepare("SELECT value FROM marks WHERE name = ?");
   return fill(query, name).step() ? value_at<std::uint64_t>(query, 0) : 0;
 }
 
 }  // namespace
 
-book_fold::book_fold(sqlite::connection& db,
+book_fold::book_fold(sql::connection& db,
                      seconds utc_offset,
                      consequences::on_callback told,
                      caretakers const* staff,

@@ -12,7 +12,7 @@
 #include "agency/tasks/news.h"
 #include "agency/tasks/task_lines.h"
 #include "agency/tasks/terminal_lines.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "platform/journal/journal.h"
 
 namespace chepiao::bureau {
@@ -21,7 +21,7 @@ namespace chepiao::bureau {
 // writer's connection, within its transactions.
 class book_fold {
  public:
-  book_fold(sqlite::connection&,
+  book_fold(sql::connection&,
             seconds utc_offset,
             consequences::on_callback,
             caretakers const*,
@@ -53,14 +53,14 @@ class book_fold {
   void note(news);
   void remember(journal::position const&);
 
-  sqlite::connection& db_;
+  sql::connection& db_;
   task_lines tasks_;
   money_lines money_;
   terminal_lines terminals_;
   hour_lines hours_;
   consequences consequences_;
   news_listener* listener_;
-  sqlite::statement set_mark_;
+  sql::statement set_mark_;
   std::uint64_t drawn_ = 0;  // consequences up to this row
 
   moment now_{0, {}};

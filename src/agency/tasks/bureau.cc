@@ -43,7 +43,7 @@ struct task_bureau::impl {
   parts given;
   catching_up_clock time;
   bureau_options options;
-  sqlite::connection db;
+  sql::connection db;
   snapshots shelf;
   callback_sender* told_of_callbacks = nullptr;  // once there is one
   book_fold books;

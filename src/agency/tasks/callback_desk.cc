@@ -38,20 +38,20 @@ void add_users(where& only, std::vector<account_id> const& users) {
   only.add("user IN (SELECT value FROM json_each(?))", list + ']');
 }
 
-callback_row callback_in(sqlite::statement const& row) {
+callback_row callback_in(sql::statement const& row) {
   auto out = callback_row{};
   read_row(row, out.task, out.user, out.url, out.state, out.attempts, out.created_at, out.next_at,
            out.last_status);
   return out;
 }
 
-bool has_disabled(sqlite::connection& db, account_id user, std::string_view url) {
+bool has_disabled(sql::connection& db, account_id user, std::string_view url) {
   auto query =
       db.prepare("SELECT 1 FROM endpoints WHERE user = ? AND url = ? AND disabled_at IS NOT NULL");
   return fill(query, user, endpoint_of(url)).step();
 }
 
-std::optional<callback_row> find_callback(sqlite::connection& db, agency::task_id task) {
+std::optional<callback_row> find_callback(sql::connection& db, agency::task_id task) {
   auto const found = rows_of<callback_row>(db, fmt::format("{} WHERE task = ?", kEveryCallback), 1,
                                            callback_in, task);
   return found.empty() ? std::nullopt : std::optional{found.front()};
@@ -78,7 +78,7 @@ std::optional<callback_row> callback_desk::find(agency::task_id task) const {
 }
 
 std::vector<callback_attempt_row> callback_desk::attempts(agency::task_id task) const {
-  auto const read = [](sqlite::statement const& row) {
+  auto const read = [](sql::statement const& row) {
     auto out = callback_attempt_row{};
     read_row(row, out.number, out.at, out.status, out.said);
     return out;

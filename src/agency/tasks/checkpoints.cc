@@ -4,7 +4,7 @@
 
 namespace chepiao::bureau {
 
-checkpoints::checkpoints(sqlite::connection& db, int pages)
+checkpoints::checkpoints(sql::connection& db, int pages)
     : db_{db}, step_{pages}, due_at_{pages} {
   sqlite3_wal_hook(db_.raw(), note_pages, this);  // in place of SQLite's own
 }
@@ -23,7 +23,7 @@ void checkpoints::make() {
       sqlite3_wal_checkpoint_v2(db_.raw(), "main", SQLITE_CHECKPOINT_PASSIVE, nullptr, nullptr);
   auto const is_put_off = (code & 0xFF) == SQLITE_BUSY || (code & 0xFF) == SQLITE_FULL;
   if (code != SQLITE_OK && !is_put_off) {
-    throw sqlite::error{code, "the log of bureau.db cannot be copied"};
+    throw sql::error{code, "the log of bureau.db cannot be copied"};
   }
   due_at_ = pages_ + step_;  // as long as somebody reads what is in the log, it goes on growing
 }

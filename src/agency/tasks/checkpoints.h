@@ -1,6 +1,6 @@
 #pragma once
 
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 namespace chepiao::bureau {
 
@@ -11,18 +11,18 @@ class checkpoints {
  public:
   // `pages`: of the log, so many are copied at once. Of those that were written again and again
   // only the last is, so more of them take hardly longer. Both stay where they are.
-  checkpoints(sqlite::connection&, int pages);
+  checkpoints(sql::connection&, int pages);
   checkpoints(checkpoints const&) = delete;
   checkpoints& operator=(checkpoints const&) = delete;
 
   bool is_due() const { return pages_ >= due_at_; }
-  // Throws sqlite::error. A full disk is none: it is tried again when the log has grown.
+  // Throws sql::error. A full disk is none: it is tried again when the log has grown.
   void make();
 
  private:
   static int note_pages(void* own, sqlite3*, char const* schema, int count);
 
-  sqlite::connection& db_;
+  sql::connection& db_;
   int const step_;
   int pages_ = 0;  // in the log
   int due_at_;

@@ -8,7 +8,7 @@
 
 namespace chepiao::bureau {
 
-consequences::consequences(sqlite::connection& db, on_callback told, caretakers const* staff)
+consequences::consequences(sql::connection& db, on_callback told, caretakers const* staff)
     : on_callback_{std::move(told)},
       staff_{staff},
       inbox_{db},

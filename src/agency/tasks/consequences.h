@@ -8,7 +8,7 @@
 #include "agency/tasks/inbox.h"
 #include "agency/tasks/moment.h"
 #include "agency/tasks/task_row.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 namespace chepiao::bureau {
 
@@ -18,7 +18,7 @@ class consequences {
  public:
   // Told of each callback that was added, and when it is due.
   using on_callback = std::function<void(account_id, instant)>;
-  consequences(sqlite::connection&, on_callback, caretakers const* staff);
+  consequences(sql::connection&, on_callback, caretakers const* staff);
 
   // `task` as it was before.
   void draw(moment const&, agency::task_ended const&, task_row const& task);
@@ -33,10 +33,10 @@ class consequences {
   on_callback on_callback_;
   caretakers const* staff_;
   inbox inbox_;
-  sqlite::statement filing_;
-  sqlite::statement callback_;
-  sqlite::statement watchers_;
-  sqlite::statement low_mark_;
+  sql::statement filing_;
+  sql::statement callback_;
+  sql::statement watchers_;
+  sql::statement low_mark_;
 };
 
 }  // namespace chepiao::bureau

@@ -29,9 +29,7 @@ std::optional<fare_hold> find_fare_hold(writer& w,
   return std::nullopt;
 }
 
-agency::fine_units sum_of_fare_refunds(sqlite::connection& db,
-                                       agency::task_id task,
-                                       instant since) {
+agency::fine_units sum_of_fare_refunds(sql::connection& db, agency::task_id task, instant since) {
   auto query = db.prepare(
       "SELECT coalesce(sum(amount), 0) FROM entries WHERE task = ? AND from_fund = ? AND at >= ?");
   fill(query, task, agency::fund::fares, since).step();

@@ -15,7 +15,7 @@ constexpr auto kUnreadable = std::string_view{
     "任务参数已损坏，无法读取，未交给终端 (the parameters are damaged: no terminal was given "
     "them)"};
 
-std::string request_id_of(sqlite::connection& db, agency::task_id task) {
+std::string request_id_of(sql::connection& db, agency::task_id task) {
   auto query = db.prepare("SELECT request_id FROM filings WHERE task = ?");
   return fill(query, task).step() ? value_at<std::string>(query, 0) : std::string{};
 }

@@ -15,7 +15,7 @@ constexpr auto kCountSumsEvery = 128U;              // by task id, so that a reb
 
 }  // namespace
 
-hour_lines::hour_lines(sqlite::connection& db)
+hour_lines::hour_lines(sql::connection& db)
     : db_{db},
       add_{db.prepare(
           "INSERT INTO recent_sums VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, 1, ?8, ?9, ?10, ?11, ?12, "

@@ -6,7 +6,7 @@
 
 namespace chepiao::bureau {
 
-inbox::inbox(sqlite::connection& db)
+inbox::inbox(sql::connection& db)
     : preference_{db.prepare(
           "SELECT on_page, by_email FROM notice_preferences WHERE user = ? AND kind = ?")},
       queue_email_{db.prepare(

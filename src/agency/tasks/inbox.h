@@ -1,7 +1,7 @@
 #pragma once
 
 #include "agency/tasks/notice_desk.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 namespace chepiao::bureau {
 
@@ -11,15 +11,15 @@ constexpr auto kNoticesKept = 500;  // of each user
 // one takes its place. Honours the user's preferences, and queues the email if they want one.
 class inbox {
  public:
-  explicit inbox(sqlite::connection&);
+  explicit inbox(sql::connection&);
   void add(account_id, notice const&);
 
  private:
-  sqlite::statement preference_;
-  sqlite::statement queue_email_;
-  sqlite::statement replace_;
-  sqlite::statement add_;
-  sqlite::statement trim_;
+  sql::statement preference_;
+  sql::statement queue_email_;
+  sql::statement replace_;
+  sql::statement add_;
+  sql::statement trim_;
 };
 
 }  // namespace chepiao::bureau

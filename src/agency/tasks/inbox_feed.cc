@@ -26,7 +26,7 @@ std::optional<instant> inbox_feed::next_due() const {
     if (changed_.empty() && !fill(newer_, last_notice_).step()) {
       return std::nullopt;
     }
-  } catch (sqlite::error const&) {  // NOLINT(bugprone-empty-catch): look() reports it
+  } catch (sql::error const&) {  // NOLINT(bugprone-empty-catch): look() reports it
   }
   return instant{};
 }

@@ -6,7 +6,7 @@
 
 #include "agency/tasks/news.h"
 #include "agency/tasks/writer.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 namespace chepiao::bureau {
 
@@ -25,7 +25,7 @@ class inbox_feed final : public chore {
 
  private:
   news_listener* listener_;  // null: nobody listens
-  mutable sqlite::statement newer_;
+  mutable sql::statement newer_;
   std::uint64_t last_notice_ = 0;
   std::set<account_id> changed_;
 };

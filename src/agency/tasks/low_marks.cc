@@ -7,7 +7,7 @@
 
 namespace chepiao::bureau {
 
-void keep_low_marks(sqlite::connection& db, std::vector<low_mark> const& all, instant now) {
+void keep_low_marks(sql::connection& db, std::vector<low_mark> const& all, instant now) {
   auto letters = inbox{db};
   auto known = db.prepare(
       "SELECT amount, coalesce(cash, 0) FROM low_marks LEFT JOIN balances USING (user) "

@@ -5,7 +5,7 @@
 #include "agency/dispatch/ids.h"
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 namespace chepiao::bureau {
 
@@ -17,6 +17,6 @@ struct low_mark {
 
 // Keeps them until there are others. Who had enough under the mark before, and has not under this
 // one, hears of it now.
-void keep_low_marks(sqlite::connection&, std::vector<low_mark> const&, instant now);
+void keep_low_marks(sql::connection&, std::vector<low_mark> const&, instant now);
 
 }  // namespace chepiao::bureau

@@ -18,7 +18,7 @@ constexpr auto kLowBalancesMax = std::size_t{50'000};  // as many as there can b
 constexpr auto kEveryEntry =
     "SELECT id, at, user, from_fund, to_fund, amount, task, type, terminal FROM entries";
 
-entry_row entry_in(sqlite::statement const& row) {
+entry_row entry_in(sql::statement const& row) {
   auto out = entry_row{};
   read_row(row, out.id, out.at, out.user, out.from, out.to, out.amount, out.task, out.type,
            out.terminal);
@@ -27,7 +27,7 @@ entry_row entry_in(sqlite::statement const& row) {
 
 }  // namespace
 
-std::optional<bool> is_recorded(sqlite::connection& db, agency::change_funds const& what) {
+std::optional<bool> is_recorded(sql::connection& db, agency::change_funds const& what) {
   auto query = db.prepare(
       "SELECT user = ? AND why = ? AND amount = ? AND task IS ? FROM funds_changes "
       "WHERE request = ?");
@@ -95,7 +95,7 @@ agency::funds money_desk::balance(account_id user) const {
 }
 
 std::vector<low_balance_row> money_desk::low_balances() const {
-  auto const read = [](sqlite::statement const& row) {
+  auto const read = [](sql::statement const& row) {
     auto out = low_balance_row{};
     read_row(row, out.user, out.cash, out.mark);
     return out;
@@ -132,7 +132,7 @@ std::vector<entry_row> money_desk::entries_of(agency::task_id task) const {
 }
 
 page<funds_row> money_desk::changes(funds_filter const& wanted, page_place at) const {
-  auto const read = [](sqlite::statement const& row) {
+  auto const read = [](sql::statement const& row) {
     auto out = funds_row{};
     read_row(row, out.id, out.at, out.user, out.why, out.amount, out.staff, out.task, out.remark);
     return out;
@@ -154,7 +154,7 @@ page<funds_row> money_desk::changes(funds_filter const& wanted, page_place at) c
 std::vector<day_row> money_desk::days(account_id user,
                                       std::int32_t first,
                                       std::int32_t last) const {
-  auto const read = [](sqlite::statement const& row) {
+  auto const read = [](sql::statement const& row) {
     auto out = day_row{};
     read_row(row, out.day, out.opening, out.credits, out.debits);
     out.closing = out.opening + out.credits - out.debits;

@@ -13,7 +13,7 @@
 #include "agency/tasks/told.h"
 #include "platform/base/ids.h"
 
-namespace chepiao::sqlite {
+namespace chepiao::sql {
 class connection;
 }
 
@@ -108,7 +108,7 @@ class money_desk {
 
 // The engine forgets requests after a day, the books never do. Nothing: it is a new one; else
 // whether it was this very change.
-std::optional<bool> is_recorded(sqlite::connection&, agency::change_funds const&);
+std::optional<bool> is_recorded(sql::connection&, agency::change_funds const&);
 // What money_desk::change does on the writer's thread, with the request already set.
 result<void> change_funds_once(writer&, agency::change_funds const&, std::string remark);
 

@@ -18,7 +18,7 @@ std::int64_t gain(agency::transfer const& t, agency::fund fund) {
 
 }  // namespace
 
-money_lines::money_lines(sqlite::connection& db, seconds utc_offset)
+money_lines::money_lines(sql::connection& db, seconds utc_offset)
     : utc_offset_{utc_offset},
       find_{db.prepare("SELECT cash, held FROM balances WHERE user = ?")},
       set_{db.prepare("INSERT INTO balances (user, cash, held) VALUES (?1, ?2, ?3) "

@@ -6,14 +6,14 @@
 #include "agency/dispatch/event.h"
 #include "agency/dispatch/money.h"
 #include "agency/tasks/moment.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 namespace chepiao::bureau {
 
 // Users' accounts, entry by entry, with their balances and days, as they follow from the journal.
 class money_lines {
  public:
-  money_lines(sqlite::connection&, seconds utc_offset);
+  money_lines(sql::connection&, seconds utc_offset);
 
   // `user` and `task`: whom and what it is about.
   void enter(moment&,
@@ -34,12 +34,12 @@ class money_lines {
   void change(moment const&, account_id, agency::transfer const&);
 
   seconds utc_offset_;
-  sqlite::statement find_;
-  sqlite::statement set_;
-  sqlite::statement credit_;
-  sqlite::statement entry_;
-  sqlite::statement day_;
-  sqlite::statement funds_;
+  sql::statement find_;
+  sql::statement set_;
+  sql::statement credit_;
+  sql::statement entry_;
+  sql::statement day_;
+  sql::statement funds_;
 };
 
 }  // namespace chepiao::bureau

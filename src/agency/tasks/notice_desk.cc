@@ -15,18 +15,18 @@ namespace {
 
 constexpr auto kWatchersMax = 20;
 
-std::uint64_t count_unread(sqlite::connection& db, account_id user) {
+std::uint64_t count_unread(sql::connection& db, account_id user) {
   auto query = db.prepare("SELECT count(*) FROM notices WHERE user = ? AND is_read = 0");
   fill(query, user).step();
   return value_at<std::uint64_t>(query, 0);
 }
 
-bool has_notice(sqlite::connection& db, reminder const& what) {
+bool has_notice(sql::connection& db, reminder const& what) {
   auto query = db.prepare("SELECT 1 FROM notices WHERE user = ? AND kind = ? AND subject = ?");
   return fill(query, what.user, what.kind, what.subject).step();
 }
 
-bool may_watch(sqlite::connection& db, agency::terminal_id terminal, account_id user) {
+bool may_watch(sql::connection& db, agency::terminal_id terminal, account_id user) {
   auto query = db.prepare("SELECT count(*), max(user = ?) FROM watchers WHERE terminal = ?");
   fill(query, user, terminal).step();
   return query.integer(0) < kWatchersMax || query.integer(1) != 0;
@@ -38,7 +38,7 @@ notice_desk::notice_desk(writer& w, reading_room& room, inbox_feed& feed)
     : writer_{w}, room_{room}, feed_{feed} {}
 
 page<notice> notice_desk::list(account_id user, bool only_unread, page_place at) const {
-  auto const read = [](sqlite::statement const& row) {
+  auto const read = [](sql::statement const& row) {
     auto out = notice{};
     read_row(row, out.id, out.kind, out.task, out.terminal, out.subject, out.at, out.is_read);
     return out;

@@ -46,7 +46,7 @@ void notice_preferences::set(account_id user,
 }
 
 std::vector<pending_email> notice_preferences::due_emails(instant now, std::size_t limit) const {
-  auto const read = [](sqlite::statement const& row) {
+  auto const read = [](sql::statement const& row) {
     auto out = pending_email{};
     auto& newest = out.newest;
     read_row(row, out.user, newest.kind, newest.task, newest.terminal, newest.subject, newest.at,

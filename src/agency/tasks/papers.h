@@ -7,7 +7,7 @@
 
 #include "agency/dispatch/ids.h"
 #include "platform/crypto/cipher.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 namespace chepiao::bureau {
 
@@ -31,7 +31,7 @@ struct paper_name {
 // opens only in its own place. Used by the connection's thread.
 class papers {
  public:
-  papers(sqlite::connection& db, cipher const& seal) : db_{db}, seal_{seal} {}
+  papers(sql::connection& db, cipher const& seal) : db_{db}, seal_{seal} {}
 
   // Replaces what is there.
   void put(paper_name, std::string_view text);
@@ -53,7 +53,7 @@ class papers {
  private:
   void insert(paper_name, std::uint64_t start, std::string_view text);
 
-  sqlite::connection& db_;
+  sql::connection& db_;
   cipher const& seal_;
 };
 

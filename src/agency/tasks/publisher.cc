@@ -11,7 +11,7 @@
 namespace chepiao::bureau {
 namespace {
 
-void file(sqlite::connection& db, cipher const& seal, agency::task_id task, publication const& p) {
+void file(sql::connection& db, cipher const& seal, agency::task_id task, publication const& p) {
   // A crash may have left papers of a task that was never accepted; its number is given again.
   run_once(db, "INSERT OR REPLACE INTO filings VALUES (?, ?, ?, ?, ?, ?)", task, p.source,
            p.known_as.empty() ? p.request_id : p.known_as, p.callback_url, p.credential,

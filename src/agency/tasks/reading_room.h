@@ -7,7 +7,7 @@
 #include "agency/tasks/books_gate.h"
 #include "platform/db/open_database.h"
 #include "platform/db/reader_pool.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 namespace chepiao::bureau {
 
@@ -15,7 +15,7 @@ namespace chepiao::bureau {
 class reading_room {
  public:
   reading_room(std::filesystem::path const& file, std::size_t size, books_gate const& gate)
-      : pool_{size, [&] { return std::make_unique<sqlite::connection>(open_reader(file)); }},
+      : pool_{size, [&] { return std::make_unique<sql::connection>(open_reader(file)); }},
         gate_{gate} {}
 
   // The result of `use(connection)`, which finds all that anybody was told before. Throws as
@@ -27,7 +27,7 @@ class reading_room {
   }
 
  private:
-  reader_pool<sqlite::connection> pool_;
+  reader_pool<sql::connection> pool_;
   books_gate const& gate_;
 };
 

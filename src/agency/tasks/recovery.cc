@@ -21,7 +21,7 @@ constexpr auto kRowsAtOnce = 500;  // of the journal, in one transaction of the 
 // Enters rows in the books, many in one transaction.
 class catching_up {
  public:
-  catching_up(sqlite::connection& db, book_fold& books)
+  catching_up(sql::connection& db, book_fold& books)
       : db_{db}, books_{books}, seen_{books.position().seq} {}
 
   std::uint64_t seen() const { return seen_; }
@@ -43,14 +43,14 @@ class catching_up {
   }
 
  private:
-  sqlite::connection& db_;
+  sql::connection& db_;
   book_fold& books_;
   std::uint64_t seen_;
   std::uint64_t rows_ = 0;
   std::optional<transaction> open_;
 };
 
-std::uint64_t remove_orphans(sqlite::connection& db) {
+std::uint64_t remove_orphans(sql::connection& db) {
   auto removal = transaction{db};
   auto count = std::uint64_t{0};
   for (auto const* table : {"papers", "filings", "uploads"}) {
@@ -67,7 +67,7 @@ std::uint64_t remove_orphans(sqlite::connection& db) {
 recovered_state recover(agency::dispatch_rules rules,
                         journal::log& log,
                         snapshot_folder const& folder,
-                        sqlite::connection& db,
+                        sql::connection& db,
                         book_fold& books) {
   auto out = recovered_state{};
   auto chosen = journal::load_newest_snapshot(

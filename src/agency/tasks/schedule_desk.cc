@@ -35,7 +35,7 @@ result<void> look_at(schedule const& s, instant now, time_zones const& zones) {
 }
 
 // How many the user has, and whether this is one of them.
-std::pair<std::int64_t, bool> schedules_of(sqlite::connection& db,
+std::pair<std::int64_t, bool> schedules_of(sql::connection& db,
                                            account_id user,
                                            std::uint64_t id) {
   auto query =
@@ -45,7 +45,7 @@ std::pair<std::int64_t, bool> schedules_of(sqlite::connection& db,
 }
 
 // Whoever heard no answer asks again, and wants no task twice.
-std::optional<std::uint64_t> same_as(sqlite::connection& db,
+std::optional<std::uint64_t> same_as(sql::connection& db,
                                      schedule const& s,
                                      cipher const& seal) {
   auto const sql = fmt::format("SELECT {} FROM schedules WHERE user = ? AND name = ? AND times = ?",
@@ -61,7 +61,7 @@ std::optional<std::uint64_t> same_as(sqlite::connection& db,
   return std::nullopt;
 }
 
-std::uint64_t store(sqlite::connection& db,
+std::uint64_t store(sql::connection& db,
                     schedule const& s,
                     std::vector<std::byte> const& sealed,
                     std::optional<instant> next) {

@@ -22,7 +22,7 @@ constinit std::string_view const kScheduleColumns =
     "id, user, name, times, zone, when_late, is_on, next_at, last_at, last_task, last_refusal, "
     "sealed";
 
-schedule_row schedule_in(sqlite::statement const& row, cipher const& seal) {
+schedule_row schedule_in(sql::statement const& row, cipher const& seal) {
   auto out = schedule_row{};
   auto& s = out.what;
   auto sealed = std::vector<std::byte>{};

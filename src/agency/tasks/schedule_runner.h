@@ -17,7 +17,7 @@ std::optional<instant> next_time(schedule const&, instant after, time_zones cons
 
 // One line of the table schedules, opened; `kScheduleColumns` names what it reads.
 extern std::string_view const kScheduleColumns;
-schedule_row schedule_in(sqlite::statement const&, cipher const&);
+schedule_row schedule_in(sql::statement const&, cipher const&);
 std::vector<std::byte> sealed_order(schedule const&, cipher const&);
 
 // Publishes the tasks of schedules at their times. A time is ticked off only after its task is

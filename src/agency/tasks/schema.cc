@@ -321,13 +321,13 @@ DROP TABLE IF EXISTS user_hours;
 DELETE FROM marks WHERE name = 'books';
 )sql";
 
-bool has_books(sqlite::connection& db, int version) {
+bool has_books(sql::connection& db, int version) {
   return db.query_text("SELECT value FROM marks WHERE name = 'version'") == std::to_string(version);
 }
 
 }  // namespace
 
-sqlite::connection open_bureau(std::filesystem::path const& file, bool rebuilds_books) {
+sql::connection open_bureau(std::filesystem::path const& file, bool rebuilds_books) {
   auto db = open_database(file, durability::every_commit,
                           {{1, kKeptTables}, {2, kNotificationTables}, {3, kTopUpTables}});
   db.execute("PRAGMA secure_delete = ON");
@@ -352,7 +352,7 @@ std::uint64_t copy_bureau(std::filesystem::path const& file, std::filesystem::pa
   db.execute("BEGIN");  // what is read and what is copied are of one moment
   auto known = db.prepare("SELECT value FROM marks WHERE name = 'books'");
   auto const seq = known.step() ? value_at<std::uint64_t>(known, 0) : 0;
-  sqlite::backup(db, target);
+  sql::backup(db, target);
   return seq;
 }
 

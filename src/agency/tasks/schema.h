@@ -3,7 +3,7 @@
 #include <cstdint>
 #include <filesystem>
 
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 namespace chepiao::bureau {
 
@@ -12,12 +12,12 @@ namespace chepiao::bureau {
 // time.
 //
 // Opens or creates the file; the books are emptied when they are of another release or when
-// `rebuilds_books`. Throws unusable_database, sqlite::error.
-sqlite::connection open_bureau(std::filesystem::path const& file, bool rebuilds_books);
+// `rebuilds_books`. Throws unusable_database, sql::error.
+sql::connection open_bureau(std::filesystem::path const& file, bool rebuilds_books);
 
 // Copies the file as it is at this moment while others go on writing it. Returns the last row of
 // the journal that the copy knows of, 0 for none: to what came later it has no papers. Throws
-// sqlite::error.
+// sql::error.
 std::uint64_t copy_bureau(std::filesystem::path const& file, std::filesystem::path const& target);
 
 }  // namespace chepiao::bureau

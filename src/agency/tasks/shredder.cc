@@ -15,7 +15,7 @@ constexpr auto kSoon = seconds{1};         // while there is more
 constexpr auto kEndsAtOnce = seconds{10};  // of tasks' ends
 constexpr auto kUploadKept = std::chrono::days{1};
 
-std::optional<instant> first_end_after(sqlite::connection& db, instant at) {
+std::optional<instant> first_end_after(sql::connection& db, instant at) {
   auto query =
       db.prepare("SELECT min(ended_at) FROM tasks WHERE ended_at IS NOT NULL AND ended_at > ?");
   fill(query, at).step();
@@ -23,12 +23,12 @@ std::optional<instant> first_end_after(sqlite::connection& db, instant at) {
 }
 
 // Tasks that ended by then have lost their papers.
-instant done_until(sqlite::connection& db) {
+instant done_until(sql::connection& db) {
   auto query = db.prepare("SELECT value FROM marks WHERE name = 'shredded'");
   return query.step() ? value_at<instant>(query, 0) : instant{};
 }
 
-void drop_uploads(sqlite::connection& db, instant before) {
+void drop_uploads(sql::connection& db, instant before) {
   run_once(db,
            "DELETE FROM papers WHERE kind = ? AND (task, lease) IN "
            "(SELECT task, lease FROM uploads WHERE at < ?)",

@@ -194,7 +194,7 @@ class sum_groups {
 };
 
 template <typename Visit>
-void visit_sums(sqlite::connection& db, std::int64_t first, std::int64_t end, Visit visit) {
+void visit_sums(sql::connection& db, std::int64_t first, std::int64_t end, Visit visit) {
   // An unfinished query keeps one snapshot for the two below, so that packing cannot fall between.
   auto snapshot = db.prepare("SELECT 1 FROM marks");
   snapshot.step();

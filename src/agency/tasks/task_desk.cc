@@ -23,7 +23,7 @@ constexpr auto kReasonMax = std::size_t{500};
 constexpr auto kErasedAtOnce = 1000;  // tasks: terminals must not wait for more
 
 // The last of the user's next tasks; nothing when there are none.
-std::optional<agency::task_id> end_of_step(sqlite::connection& db,
+std::optional<agency::task_id> end_of_step(sql::connection& db,
                                            account_id user,
                                            agency::task_id after) {
   auto query = db.prepare(
@@ -32,7 +32,7 @@ std::optional<agency::task_id> end_of_step(sqlite::connection& db,
   return value_at<std::optional<agency::task_id>>(query, 0);
 }
 
-void erase_tasks(sqlite::connection& db,
+void erase_tasks(sql::connection& db,
                  account_id user,
                  agency::task_id after,
                  agency::task_id last) {
@@ -46,7 +46,7 @@ void erase_tasks(sqlite::connection& db,
            after, last);
 }
 
-void erase_person(sqlite::connection& db, account_id user) {
+void erase_person(sql::connection& db, account_id user) {
   for (auto const* table :
        {"schedules", "notices", "endpoints", "watchers", "low_marks", "funds_remarks",
         "notice_preferences", "notice_emails", "announcements"}) {
@@ -145,7 +145,7 @@ std::map<agency::task_state, std::uint64_t> task_desk::open(
 }
 
 std::vector<task_event_row> task_desk::timeline(agency::task_id task) const {
-  auto const read = [](sqlite::statement const& row) {
+  auto const read = [](sql::statement const& row) {
     auto out = task_event_row{};
     read_row(row, out.seq, out.at, out.what, out.state, out.terminal, out.lease, out.mode,
              out.reason, out.candidates, out.score, out.staff);
@@ -161,7 +161,7 @@ std::vector<task_event_row> task_desk::timeline(agency::task_id task) const {
 }
 
 std::vector<attempt_row> task_desk::attempts(agency::task_id task) const {
-  auto const read = [](sqlite::statement const& row) {
+  auto const read = [](sql::statement const& row) {
     auto out = attempt_row{};
     read_row(row, out.lease, out.terminal, out.mode, out.taken_at, out.ended_at, out.state,
              out.reason);
@@ -177,7 +177,7 @@ std::vector<attempt_row> task_desk::attempts(agency::task_id task) const {
 }
 
 std::vector<task_remark> task_desk::remarks(agency::task_id task) const {
-  auto const read = [](sqlite::statement const& row) {
+  auto const read = [](sql::statement const& row) {
     auto out = task_remark{};
     read_row(row, out.at, out.staff, out.text);
     return out;

@@ -21,7 +21,7 @@ constinit std::string_view const kTaskColumns =
     "lease, attempts, fee, fare_most, fee_paid, fare_paid, tickets, deadline, created_at, "
     "assigned_at, started_at, ended_at, since";
 
-task_row task_in(sqlite::statement const& row) {
+task_row task_in(sql::statement const& row) {
   auto out = task_row{};
   read_row(row, out.id, out.user, out.type, out.source, out.state, out.priority, out.terminal,
            out.office, out.pnr, out.request_id, out.part_of, out.parts, out.lease, out.attempts,
@@ -30,7 +30,7 @@ task_row task_in(sqlite::statement const& row) {
   return out;
 }
 
-task_lines::task_lines(sqlite::connection& db)
+task_lines::task_lines(sql::connection& db)
     : find_{db.prepare(fmt::format("SELECT {}, held FROM tasks WHERE id = ?", kTaskColumns))},
       filing_{db.prepare("SELECT source, request_id FROM filings WHERE task = ?")},
       accept_{db.prepare(

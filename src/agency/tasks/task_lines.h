@@ -7,18 +7,18 @@
 #include "agency/dispatch/money.h"
 #include "agency/tasks/moment.h"
 #include "agency/tasks/task_row.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 namespace chepiao::bureau {
 
 // "id, user, ...": what task_in() reads, of the table tasks.
 extern std::string_view const kTaskColumns;
-task_row task_in(sqlite::statement const&);
+task_row task_in(sql::statement const&);
 
 // Tasks, their timelines and attempts, as they follow from the journal.
 class task_lines {
  public:
-  explicit task_lines(sqlite::connection&);
+  explicit task_lines(sql::connection&);
 
   struct known_task {
     task_row row;
@@ -41,18 +41,18 @@ class task_lines {
  private:
   void write(moment&, agency::task_id, task_event_row const&);
 
-  sqlite::statement find_;
-  sqlite::statement filing_;
-  sqlite::statement accept_;
-  sqlite::statement assign_;
-  sqlite::statement return_;
-  sqlite::statement release_;
-  sqlite::statement take_;
-  sqlite::statement rank_;
-  sqlite::statement end_;
-  sqlite::statement begin_attempt_;
-  sqlite::statement end_attempt_;
-  sqlite::statement write_;
+  sql::statement find_;
+  sql::statement filing_;
+  sql::statement accept_;
+  sql::statement assign_;
+  sql::statement return_;
+  sql::statement release_;
+  sql::statement take_;
+  sql::statement rank_;
+  sql::statement end_;
+  sql::statement begin_attempt_;
+  sql::statement end_attempt_;
+  sql::statement write_;
 };
 
 }  // namespace chepiao::bureau

@@ -7,12 +7,12 @@
 
 namespace chepiao::bureau {
 
-std::optional<task_row> find_task(sqlite::connection& db, agency::task_id task) {
+std::optional<task_row> find_task(sql::connection& db, agency::task_id task) {
   auto query = db.prepare(fmt::format("SELECT {} FROM tasks WHERE id = ?", kTaskColumns));
   return fill(query, task).step() ? std::optional{task_in(query)} : std::nullopt;
 }
 
-std::optional<std::string> parameters_of(sqlite::connection& db,
+std::optional<std::string> parameters_of(sql::connection& db,
                                          cipher const& seal,
                                          agency::task_id task) {
   auto query = db.prepare("SELECT coalesce(part_of, id) FROM tasks WHERE id = ?");
@@ -23,7 +23,7 @@ std::optional<std::string> parameters_of(sqlite::connection& db,
       {value_at<agency::task_id>(query, 0), paper_kind::parameters});
 }
 
-std::optional<agency::lease_id> lease_of_result(sqlite::connection& db,
+std::optional<agency::lease_id> lease_of_result(sql::connection& db,
                                                 papers const& all,
                                                 agency::task_id task) {
   // An attempt ends with a report that counts, or else because its lease ran out.

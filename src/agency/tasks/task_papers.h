@@ -6,17 +6,17 @@
 #include "agency/dispatch/ids.h"
 #include "agency/tasks/papers.h"
 #include "agency/tasks/task_row.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 namespace chepiao::bureau {
 
-std::optional<task_row> find_task(sqlite::connection&, agency::task_id);
+std::optional<task_row> find_task(sql::connection&, agency::task_id);
 
 // Those of the whole, when it is a part. Nothing: there are none any more, or they are damaged.
-std::optional<std::string> parameters_of(sqlite::connection&, cipher const&, agency::task_id);
+std::optional<std::string> parameters_of(sql::connection&, cipher const&, agency::task_id);
 
 // Under which lease the result to show was reported. Nothing: no report has counted.
-std::optional<agency::lease_id> lease_of_result(sqlite::connection&,
+std::optional<agency::lease_id> lease_of_result(sql::connection&,
                                                 papers const&,
                                                 agency::task_id);
 

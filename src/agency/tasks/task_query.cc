@@ -148,7 +148,7 @@ where ranges_on_page(index_scan const& scan, task_filter const& filter, page_pla
   return out;
 }
 
-bool has_fewer_entries(sqlite::connection& db,
+bool has_fewer_entries(sql::connection& db,
                        access_path const& path,
                        task_filter const& filter,
                        page_place at,
@@ -165,7 +165,7 @@ bool has_fewer_entries(sqlite::connection& db,
   return entries < most;
 }
 
-access_path choose_path(sqlite::connection& db,
+access_path choose_path(sql::connection& db,
                         task_filter const& filter,
                         page_place at,
                         std::uint64_t few_entries) {
@@ -209,7 +209,7 @@ void simplify_scope(task_filter& filter) {
 
 }  // namespace
 
-page<task_row> query_tasks(sqlite::connection& db,
+page<task_row> query_tasks(sql::connection& db,
                            task_filter filter,
                            page_place at,
                            std::uint64_t few_entries) {

@@ -73,7 +73,7 @@ agency::office_no office_of_key(std::uint64_t key) {
   return out;
 }
 
-task_sum recent_sum_in(sqlite::statement const& row) {
+task_sum recent_sum_in(sql::statement const& row) {
   auto out = task_sum{};
   auto& [key, v] = out;
   read_row(row, key.quarter, key.user, key.terminal, key.office, key.type, key.source, key.outcome,

@@ -11,7 +11,7 @@
 #include "agency/dispatch/task.h"
 #include "agency/tasks/publication.h"
 #include "platform/base/ids.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 // The stored form of the statistics: one sum for each quarter of an hour, user, terminal, office,
 // type, source and outcome. With many terminals these are nearly as many as the tasks, too many to
@@ -55,7 +55,7 @@ std::uint64_t office_key(agency::office_no);
 agency::office_no office_of_key(std::uint64_t);
 
 // Reads a row of `SELECT * FROM recent_sums`.
-task_sum recent_sum_in(sqlite::statement const&);
+task_sum recent_sum_in(sql::statement const&);
 
 // Appends the sum without its quarter.
 void pack_sum(std::vector<std::byte>&, task_sum const&);

@@ -34,7 +34,7 @@ constexpr auto kEveryTerminal =
     "WHERE terminal = t.id AND state = 2 AND ended_at IS NULL), is_simple "
     "FROM terminals t";
 
-terminal_row terminal_in(sqlite::statement const& row) {
+terminal_row terminal_in(sql::statement const& row) {
   auto out = terminal_row{};
   auto office = std::optional<agency::office_no>{};
   auto types = std::uint64_t{0};
@@ -130,14 +130,14 @@ result<agency::report_standing> hear(writer& w, task_report& said) {
 }
 
 // None, when the terminal never had it: what it says must not stand for what another one will say.
-agency::lease_id own_lease(sqlite::connection& db, agency::report_task const& said) {
+agency::lease_id own_lease(sql::connection& db, agency::report_task const& said) {
   auto query = db.prepare("SELECT 1 FROM attempts WHERE task = ? AND lease = ? AND terminal = ?");
   auto const is_own = said.lease && fill(query, said.task, *said.lease, said.terminal).step();
   return is_own ? *said.lease : agency::lease_id{};
 }
 
 // What came too late must not cover what counted.
-void keep_report(sqlite::connection& db,
+void keep_report(sql::connection& db,
                  cipher const& seal,
                  task_report const& said,
                  agency::report_standing standing) {
@@ -295,7 +295,7 @@ std::vector<terminal_row> terminal_desk::list() const {
 }
 
 page<terminal_event_row> terminal_desk::history(agency::terminal_id id, page_place at) const {
-  auto const read = [](sqlite::statement const& row) {
+  auto const read = [](sql::statement const& row) {
     auto out = terminal_event_row{};
     read_row(row, out.id, out.at, out.what, out.mode);
     return out;
@@ -311,7 +311,7 @@ page<terminal_event_row> terminal_desk::history(agency::terminal_id id, page_pla
 page<terminal_pnr_row> terminal_desk::pnrs(agency::terminal_id id,
                                            pnr_use use,
                                            page_place at) const {
-  auto const read = [](sqlite::statement const& row) {
+  auto const read = [](sql::statement const& row) {
     auto out = terminal_pnr_row{};
     auto pnr = std::optional<agency::locator>{};
     read_row(row, out.id, pnr, out.task, out.tickets, out.at);

@@ -5,7 +5,7 @@
 
 namespace chepiao::bureau {
 
-terminal_lines::terminal_lines(sqlite::connection& db)
+terminal_lines::terminal_lines(sql::connection& db)
     : put_{db.prepare(
           "INSERT INTO terminals (id, office, team, types, slots, queue_max, weight, mode, since, "
           "is_simple) VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10) ON CONFLICT (id) DO UPDATE "

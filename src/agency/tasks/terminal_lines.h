@@ -3,14 +3,14 @@
 #include "agency/dispatch/event.h"
 #include "agency/tasks/moment.h"
 #include "agency/tasks/task_row.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 namespace chepiao::bureau {
 
 // Terminals, their history and what they produced, as they follow from the journal.
 class terminal_lines {
  public:
-  explicit terminal_lines(sqlite::connection&);
+  explicit terminal_lines(sql::connection&);
 
   void enter(moment&, agency::terminal_put const&);
   void enter(moment&, agency::terminal_seen const&);
@@ -18,12 +18,12 @@ class terminal_lines {
   void enter(moment&, agency::task_ended const&, task_row const& task);
 
  private:
-  sqlite::statement put_;
-  sqlite::statement seen_;
-  sqlite::statement event_;
-  sqlite::statement done_;
-  sqlite::statement pnr_;
-  sqlite::statement late_report_;
+  sql::statement put_;
+  sql::statement seen_;
+  sql::statement event_;
+  sql::statement done_;
+  sql::statement pnr_;
+  sql::statement late_report_;
 };
 
 }  // namespace chepiao::bureau

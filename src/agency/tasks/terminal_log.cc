@@ -15,7 +15,7 @@ page<terminal_log_row> terminal_log::list(terminal_log_filter const& wanted, pag
   only.equal("what", wanted.what);
   if (wanted.from) only.add("at >= ?", *wanted.from);
   if (wanted.until) only.add("at < ?", *wanted.until);
-  auto const read = [](sqlite::statement const& row) {
+  auto const read = [](sql::statement const& row) {
     auto out = terminal_log_row{};
     read_row(row, out.terminal, out.event.id, out.event.at, out.event.what, out.event.mode);
     return out;

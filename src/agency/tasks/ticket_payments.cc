@@ -10,7 +10,7 @@ constexpr auto kNameKept = std::chrono::days{180};
 
 }  // namespace
 
-std::optional<instant> tickets_paid_at(sqlite::connection& db, agency::task_id task, instant now) {
+std::optional<instant> tickets_paid_at(sql::connection& db, agency::task_id task, instant now) {
   auto query = db.prepare(
       "SELECT max(other.ended_at) FROM tasks mine "
       "JOIN tasks other INDEXED BY tasks_by_pnr ON other.pnr = mine.pnr "

@@ -21,7 +21,7 @@ constexpr auto kClosedTopUpsKept = std::chrono::days{90};  // providers stop not
 constexpr auto kEveryTopUp =
     "SELECT user, method, amount, state, created_at, paid_at, reference, id FROM top_ups";
 
-top_up top_up_in(sqlite::statement const& row) {
+top_up top_up_in(sql::statement const& row) {
   auto out = top_up{};
   auto id = std::string{};
   read_row(row, out.user, out.method, out.amount, out.state, out.created_at, out.paid_at,
@@ -30,13 +30,13 @@ top_up top_up_in(sqlite::statement const& row) {
   return out;
 }
 
-std::optional<top_up> find_top_up(sqlite::connection& db, payment_id id) {
+std::optional<top_up> find_top_up(sql::connection& db, payment_id id) {
   auto const text = to_text(id);
   auto query = db.prepare(fmt::format("{} WHERE id = ?", kEveryTopUp));
   return fill(query, text).step() ? std::optional{top_up_in(query)} : std::nullopt;
 }
 
-bool has_room_for_top_up(sqlite::connection& db, account_id user, instant now) {
+bool has_room_for_top_up(sql::connection& db, account_id user, instant now) {
   auto query = db.prepare(
       "SELECT count(*) FILTER (WHERE created_at > ?2), count(*), "
       "(SELECT count(*) FROM top_ups WHERE state = 0) FROM top_ups WHERE state = 0 AND user = ?1");
@@ -46,7 +46,7 @@ bool has_room_for_top_up(sqlite::connection& db, account_id user, instant now) {
          value_at<std::size_t>(query, 2) < kOpenTopUpsMax;
 }
 
-std::optional<top_up> store_top_up(sqlite::connection& db, top_up const& wanted) {
+std::optional<top_up> store_top_up(sql::connection& db, top_up const& wanted) {
   if (auto known = find_top_up(db, wanted.id)) {
     return known;
   }

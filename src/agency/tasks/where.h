@@ -79,7 +79,7 @@ class where {
 
   std::string const& text() const { return text_; }
   // Returns the position after the last value.
-  int bind(sqlite::statement& to) const {
+  int bind(sql::statement& to) const {
     auto at = 0;
     for (auto const& value : values_) {
       std::visit([&](auto const& one) { bind_value(to, ++at, one); }, value);
@@ -121,7 +121,7 @@ class where {
 // One page of "SELECT ... FROM ..." with these conditions, newest first by `cursor`, a column.
 // `read` makes a row, `number` tells its cursor.
 template <typename Row, typename Read, typename Number>
-page<Row> page_of(sqlite::connection& db,
+page<Row> page_of(sql::connection& db,
                   std::string_view select,
                   where only,
                   std::string_view cursor,
@@ -148,7 +148,7 @@ page<Row> page_of(sqlite::connection& db,
 
 // All rows of a query, at most so many.
 template <typename Row, typename Read, typename... Values>
-std::vector<Row> rows_of(sqlite::connection& db,
+std::vector<Row> rows_of(sql::connection& db,
                          std::string_view sql,
                          std::size_t most,
                          Read read,

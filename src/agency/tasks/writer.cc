@@ -388,7 +388,7 @@ bool writer::make(std::function<void()> const& write) {
   auto const attempt = [&] {
     try {
       write();
-    } catch (sqlite::error const& e) {  // of bureau.db
+    } catch (sql::error const& e) {  // of bureau.db
       if (e.primary_code() == SQLITE_FULL) {
         throw journal::storage_full{e.what()};
       }
@@ -407,7 +407,7 @@ bool writer::make(std::function<void()> const& write) {
 bool writer::wait_for_room() {
   try {
     backlog_.enter();               // the log of bureau.db may have room still
-  } catch (sqlite::error const&) {  // it is met again when they are due
+  } catch (sql::error const&) {  // it is met again when they are due
   }
   auto lock = std::unique_lock{mutex_};
   is_full_ = was_full_ = true;

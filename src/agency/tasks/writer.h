@@ -24,7 +24,7 @@
 #include "agency/tasks/snapshots.h"
 #include "agency/tasks/told.h"
 #include "platform/base/clock.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "platform/journal/journal.h"
 
 namespace chepiao::bureau {
@@ -51,7 +51,7 @@ class writer {
     journal::log& log;
     clock& time;
     agency::dispatcher& state;
-    sqlite::connection& db;
+    sql::connection& db;
     book_fold& books;
     books_gate& gate;
     snapshots& shelf;
@@ -118,7 +118,7 @@ class writer {
 
   instant now() const { return now_; }
   agency::dispatcher& state() { return given_.state; }
-  sqlite::connection& db() { return given_.db; }
+  sql::connection& db() { return given_.db; }
   std::span<agency::record const> open_records() const { return open_; }  // decided in this turn
   // The books have all earlier turns when it returns, and this one at its end. Not within a step.
   void need_books();

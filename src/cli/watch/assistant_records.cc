@@ -44,7 +44,7 @@ CREATE TABLE IF NOT EXISTS sign_ins (account TEXT PRIMARY KEY) STRICT;
 )sql";
 
 // Several processes write it now and then: no write-ahead log, which they would have to share.
-sqlite::connection opened(std::filesystem::path const& file) {
+sql::connection opened(std::filesystem::path const& file) {
   // Release 003bb6a stored no version, so step 1 may find its tables present.
   return open_database(file, durability::every_commit_without_wal, {{0, ""}, {1, kTables}});
 }

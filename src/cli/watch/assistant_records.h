@@ -14,7 +14,7 @@
 #include "platform/base/instant.h"
 #include "platform/base/io.h"
 #include "platform/base/rng.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 namespace chepiao {
 class cipher;
@@ -60,7 +60,7 @@ struct log_line {
 };
 
 // DIR/assistant.db, which commands of other processes read and write, too. What a call wrote is
-// durable when it returns; all throw sqlite::error. Any thread.
+// durable when it returns; all throw sql::error. Any thread.
 class assistant_records {
  public:
   // Sessions are sealed with DIR/assistant.key, which is made when it is missing.
@@ -115,7 +115,7 @@ class assistant_records {
   void write(std::string_view sql, std::initializer_list<std::string_view> values);
 
   mutable std::mutex mutex_;
-  mutable sqlite::connection db_;
+  mutable sql::connection db_;
   std::unique_ptr<cipher> seal_;
 };
 

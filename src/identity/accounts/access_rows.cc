@@ -33,7 +33,7 @@ permission_set permissions_in(std::string_view text) {
 
 }  // namespace
 
-access_rows::access_rows(sqlite::connection& db)
+access_rows::access_rows(sql::connection& db)
     : roles_{db.prepare("SELECT name, title, permissions FROM roles")},
       put_role_{db.prepare("INSERT OR REPLACE INTO roles (name, title, permissions)"
                            " VALUES (?, ?, ?)")},

@@ -3,14 +3,14 @@
 #include <cstdint>
 
 #include "identity/accounts/access_change.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 namespace chepiao {
 
-// The tables of roles and of who has them. One thread at a time; throws sqlite::error.
+// The tables of roles and of who has them. One thread at a time; throws sql::error.
 class access_rows {
  public:
-  explicit access_rows(sqlite::connection&);
+  explicit access_rows(sql::connection&);
 
   access_book load();
   // Carries out what was allowed; the number of the grant that was given, else 0.
@@ -20,14 +20,14 @@ class access_rows {
   std::vector<role> roles();
   std::vector<grant> grants();
 
-  sqlite::statement roles_;
-  sqlite::statement put_role_;
-  sqlite::statement drop_role_;
-  sqlite::statement grants_;
-  sqlite::statement give_;
-  sqlite::statement take_;
-  sqlite::statement take_role_from_all_;
-  sqlite::statement take_all_from_;
+  sql::statement roles_;
+  sql::statement put_role_;
+  sql::statement drop_role_;
+  sql::statement grants_;
+  sql::statement give_;
+  sql::statement take_;
+  sql::statement take_role_from_all_;
+  sql::statement take_all_from_;
 };
 
 // Of version 3 of identity.db.

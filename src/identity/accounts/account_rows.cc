@@ -10,7 +10,7 @@ namespace chepiao {
 namespace {
 
 template <typename Array>
-void read_exactly(sqlite::statement const& row, int column, Array& out) {
+void read_exactly(sql::statement const& row, int column, Array& out) {
   auto const blob = row.blob(column);
   if (blob.size() != out.size()) {
     throw corrupt_bytes{"a password hash of the wrong size"};
@@ -20,7 +20,7 @@ void read_exactly(sqlite::statement const& row, int column, Array& out) {
 
 }  // namespace
 
-account_rows::account_rows(sqlite::connection& db)
+account_rows::account_rows(sql::connection& db)
     : find_{db.prepare(
           "SELECT id, salt, hash, memory_kib, passes FROM accounts WHERE username = ?")},
       by_id_{db.prepare("SELECT id, salt, hash, memory_kib, passes FROM accounts WHERE id = ?")},
@@ -41,7 +41,7 @@ std::optional<account_secret> account_rows::find(account_id account) {
   return first_of(by_id_.bind(1, static_cast<std::int64_t>(account)));
 }
 
-std::optional<account_secret> account_rows::first_of(sqlite::statement& query) {
+std::optional<account_secret> account_rows::first_of(sql::statement& query) {
   auto const reset = reset_after{query};
   if (!query.step()) {
     return std::nullopt;

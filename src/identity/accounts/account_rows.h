@@ -10,7 +10,7 @@
 #include "notify/outbox/letter.h"
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 namespace chepiao {
 
@@ -29,10 +29,10 @@ struct account_secret {
   password_hash password;
 };
 
-// The table of accounts. One thread at a time; throws sqlite::error.
+// The table of accounts. One thread at a time; throws sql::error.
 class account_rows {
  public:
-  explicit account_rows(sqlite::connection&);
+  explicit account_rows(sql::connection&);
 
   std::optional<account_secret> find(std::string_view username);
   std::optional<account_secret> find(account_id);
@@ -42,14 +42,14 @@ class account_rows {
   void set_password(account_id, password_hash const&);
 
  private:
-  std::optional<account_secret> first_of(sqlite::statement&);
+  std::optional<account_secret> first_of(sql::statement&);
 
-  sqlite::statement find_;
-  sqlite::statement by_id_;
-  sqlite::statement username_of_;
-  sqlite::statement joined_at_;
-  sqlite::statement insert_;
-  sqlite::statement set_password_;
+  sql::statement find_;
+  sql::statement by_id_;
+  sql::statement username_of_;
+  sql::statement joined_at_;
+  sql::statement insert_;
+  sql::statement set_password_;
 };
 
 }  // namespace chepiao

@@ -7,7 +7,7 @@
 
 namespace chepiao {
 
-client_rows::client_rows(sqlite::connection& db)
+client_rows::client_rows(sql::connection& db)
     : all_{db.prepare("SELECT c.account, a.username, c.title, c.secret, c.created_at FROM clients c"
                       " JOIN accounts a ON a.id = c.account ORDER BY a.username")},
       put_{db.prepare("INSERT OR REPLACE INTO clients (account, title, secret, created_at)"

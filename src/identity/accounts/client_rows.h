@@ -5,7 +5,7 @@
 
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 namespace chepiao {
 
@@ -19,19 +19,19 @@ struct api_client {
   instant created_at{};
 };
 
-// The table of these. One thread at a time; throws sqlite::error.
+// The table of these. One thread at a time; throws sql::error.
 class client_rows {
  public:
-  explicit client_rows(sqlite::connection&);
+  explicit client_rows(sql::connection&);
 
   std::vector<api_client> all();  // by name
   void put(api_client const&);    // the account stays as it is
   void erase(account_id);
 
  private:
-  sqlite::statement all_;
-  sqlite::statement put_;
-  sqlite::statement erase_;
+  sql::statement all_;
+  sql::statement put_;
+  sql::statement erase_;
 };
 
 // Of version 3 of identity.db.

@@ -17,7 +17,7 @@ std::string contacts_where(std::string_view condition) {
       condition);
 }
 
-contact_row contact_in(sqlite::statement const& row) {
+contact_row contact_in(sql::statement const& row) {
   auto const email = row.blob(2);
   return {.account = static_cast<account_id>(row.integer(0)),
           .username = std::string{row.text(1)},
@@ -28,7 +28,7 @@ contact_row contact_in(sqlite::statement const& row) {
           .created_at = instant{milliseconds{row.integer(5)}}};
 }
 
-std::optional<contact_row> first_of(sqlite::statement& query) {
+std::optional<contact_row> first_of(sql::statement& query) {
   auto const reset = reset_after{query};
   return query.step() ? std::optional{contact_in(query)} : std::nullopt;
 }
@@ -41,7 +41,7 @@ digest256 email_key(key_ring const& keys, std::string_view email) {
   return keys.address.of(std::as_bytes(std::span{lower}));
 }
 
-contact_rows::contact_rows(sqlite::connection& db)
+contact_rows::contact_rows(sql::connection& db)
     : by_id_{db.prepare(contacts_where("id = ?"))},
       // Password recovery uses these two, and a guest must never get a password.
       by_name_{db.prepare(contacts_where("username = ? AND is_guest = 0"))},
@@ -69,7 +69,7 @@ std::vector<contact_row> contact_rows::without_key() {
   return all_of(keyless_);
 }
 
-std::vector<contact_row> contact_rows::all_of(sqlite::statement& query) {
+std::vector<contact_row> contact_rows::all_of(sql::statement& query) {
   auto const reset = reset_after{query};
   auto out = std::vector<contact_row>{};
   while (query.step()) {

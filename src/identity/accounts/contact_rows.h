@@ -11,7 +11,7 @@
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
 #include "platform/crypto/key_ring.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 namespace chepiao {
 
@@ -28,10 +28,10 @@ struct contact_row {
   instant created_at{};
 };
 
-// These columns of the accounts. One thread at a time; throws sqlite::error.
+// These columns of the accounts. One thread at a time; throws sql::error.
 class contact_rows {
  public:
-  explicit contact_rows(sqlite::connection&);
+  explicit contact_rows(sql::connection&);
 
   std::optional<contact_row> find(account_id);
   std::optional<contact_row> find(std::string_view username);
@@ -48,15 +48,15 @@ class contact_rows {
   std::vector<contact_row> without_key();
 
  private:
-  std::vector<contact_row> all_of(sqlite::statement&);
+  std::vector<contact_row> all_of(sql::statement&);
 
-  sqlite::statement by_id_;
-  sqlite::statement by_name_;
-  sqlite::statement by_email_;
-  sqlite::statement keyless_;
-  sqlite::statement set_email_;
-  sqlite::statement set_confirmed_;
-  sqlite::statement set_language_;
+  sql::statement by_id_;
+  sql::statement by_name_;
+  sql::statement by_email_;
+  sql::statement keyless_;
+  sql::statement set_email_;
+  sql::statement set_confirmed_;
+  sql::statement set_language_;
 };
 
 // Of version 3 of identity.db.

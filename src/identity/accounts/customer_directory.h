@@ -28,7 +28,7 @@ struct password_reset {
 
 // The staff's view of accounts: create, list, read, disable, enable and reset the password. Any
 // thread; callbacks as those of identity. `find`, `list`, `last_sign_in_of` and `may_manage` read
-// the database and throw sqlite::error, corrupt_bytes.
+// the database and throw sql::error, corrupt_bytes.
 class customer_directory {
  public:
   customer_directory(identity_means const&, access_control const&, session_book&);

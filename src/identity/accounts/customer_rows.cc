@@ -19,7 +19,7 @@ SELECT id, username, language, created_at, disabled_at, email_confirmed_at IS NO
   is_guest, id IN (SELECT account FROM clients)
 FROM accounts a)sql"};
 
-customer_row customer_in(sqlite::statement const& row) {
+customer_row customer_in(sql::statement const& row) {
   auto out = customer_row{};
   auto& plain = out.plain;
   auto is_guest = false;
@@ -59,7 +59,7 @@ std::string page_sql(customer_query const& q) {
                            q.is_descending ? "DESC" : "ASC");
 }
 
-void bind_page(sqlite::statement& page, customer_query const& q, account_kind kind) {
+void bind_page(sql::statement& page, customer_query const& q, account_kind kind) {
   fill(page, kind == account_kind::guest, q.created_from, q.created_before);
   if (q.after) {
     q.order == customer_order::username ? bind_value(page, 4, q.after->username)
@@ -80,7 +80,7 @@ bool sorts_before(customer const& a, customer const& b, customer_order order) {
 
 }  // namespace
 
-customer_rows::customer_rows(sqlite::connection& db)
+customer_rows::customer_rows(sql::connection& db)
     : db_{db},
       find_{db.prepare(fmt::format("{} WHERE id = ?", kCustomerSelect))},
       is_disabled_{db.prepare("SELECT 1 FROM accounts WHERE id = ? AND disabled_at IS NOT NULL")},

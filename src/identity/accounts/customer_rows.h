@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "identity/accounts/customer.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 namespace chepiao {
 
@@ -47,10 +47,10 @@ struct customer_row {
   std::optional<passenger_id> traveller;  // the first
 };
 
-// The columns of accounts that staff work with. One thread at a time; throws sqlite::error.
+// The columns of accounts that staff work with. One thread at a time; throws sql::error.
 class customer_rows {
  public:
-  explicit customer_rows(sqlite::connection&);
+  explicit customer_rows(sql::connection&);
 
   std::optional<customer_row> find(account_id);
   std::vector<customer_row> list(customer_query const&);
@@ -62,12 +62,12 @@ class customer_rows {
   std::vector<account_id> all_disabled();
 
  private:
-  sqlite::connection& db_;
-  sqlite::statement find_;
-  sqlite::statement is_disabled_;
-  sqlite::statement is_guest_;
-  sqlite::statement mark_guest_;
-  sqlite::statement set_disabled_at_;
+  sql::connection& db_;
+  sql::statement find_;
+  sql::statement is_disabled_;
+  sql::statement is_guest_;
+  sql::statement mark_guest_;
+  sql::statement set_disabled_at_;
 };
 
 }  // namespace chepiao

@@ -39,7 +39,7 @@ class customer_search {
   explicit customer_search(identity_means const&);
 
   // Tries the text as every kind of field; a longer text than kTextBytesMax matches nothing.
-  // Any thread that may block; throws sqlite::error, corrupt_bytes.
+  // Any thread that may block; throws sql::error, corrupt_bytes.
   customer_matches find(std::string_view typed, std::size_t limit) const;
 
  private:

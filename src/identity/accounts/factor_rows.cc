@@ -4,7 +4,7 @@
 
 namespace chepiao {
 
-factor_rows::factor_rows(sqlite::connection& db)
+factor_rows::factor_rows(sql::connection& db)
     : all_{db.prepare("SELECT account FROM factors")},
       find_{db.prepare("SELECT secret, used_step FROM factors WHERE account = ?")},
       put_{db.prepare("INSERT OR REPLACE INTO factors (account, secret, used_step)"

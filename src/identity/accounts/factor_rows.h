@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "platform/base/ids.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 namespace chepiao {
 
@@ -18,10 +18,10 @@ struct factor_row {
 };
 
 // The tables of authenticators and of the codes for who lost theirs. One thread at a time; throws
-// sqlite::error.
+// sql::error.
 class factor_rows {
  public:
-  explicit factor_rows(sqlite::connection&);
+  explicit factor_rows(sql::connection&);
 
   std::set<account_id> all();
   std::optional<factor_row> find(account_id);
@@ -33,13 +33,13 @@ class factor_rows {
   bool take_code(account_id, digest256 const&);
 
  private:
-  sqlite::statement all_;
-  sqlite::statement find_;
-  sqlite::statement put_;
-  sqlite::statement erase_;
-  sqlite::statement add_code_;
-  sqlite::statement take_code_;
-  sqlite::statement erase_codes_;
+  sql::statement all_;
+  sql::statement find_;
+  sql::statement put_;
+  sql::statement erase_;
+  sql::statement add_code_;
+  sql::statement take_code_;
+  sql::statement erase_codes_;
 };
 
 // Of version 3 of identity.db.

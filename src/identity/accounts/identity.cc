@@ -34,7 +34,7 @@
 #include "platform/base/check.h"
 #include "platform/db/open_database.h"
 #include "platform/db/reader_pool.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "sales/command/refusals.h"
 
 namespace chepiao {
@@ -467,7 +467,7 @@ void identity::backup_to(std::filesystem::path const& folder) const {
 
 void identity::impl::copy_to(std::filesystem::path const& target) const {
   auto source = open_reader(database_in(folder));
-  sqlite::backup(source, database_in(target));
+  sql::backup(source, database_in(target));
   std::filesystem::permissions(database_in(target), std::filesystem::perms::owner_read |
                                                         std::filesystem::perms::owner_write);
   copy_keys(files, key_in(folder), target);

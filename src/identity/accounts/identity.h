@@ -119,7 +119,7 @@ class session_book;
 // All calls from any thread. Calls with a callback never block. The callback runs exactly once: on
 // a thread of identity, or within the call when there is nothing to wait for; it must not block or
 // throw. When the disk takes no more, the refusal is storage_full. Calls without a callback throw
-// sqlite::error then.
+// sql::error then.
 class identity {
  public:
   // Creates key and database in an empty folder. Throws std::runtime_error when identity.key is
@@ -223,7 +223,7 @@ class identity {
   digest256 const& agency_key() const;
 
   // A consistent copy of identity.db and its keys while everything goes on. The folder exists
-  // and has neither. Throws sqlite::error, std::system_error.
+  // and has neither. Throws sql::error, std::system_error.
   void backup_to(std::filesystem::path const& folder) const;
 
   identity_figures figures() const;

@@ -69,7 +69,7 @@ std::vector<migration> identity_migrations(std::string const& fingerprint) {
 
 }  // namespace
 
-identity_db::identity_db(sqlite::connection db)
+identity_db::identity_db(sql::connection db)
     : connection{std::move(db)},
       access{connection},
       accounts{connection},

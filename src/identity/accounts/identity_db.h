@@ -19,15 +19,15 @@
 #include "identity/accounts/token_rows.h"
 #include "identity/accounts/traveller_rows.h"
 #include "platform/base/ids.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 namespace chepiao {
 
 // One connection to identity.db with the statements of its tables. One thread at a time.
 struct identity_db {
-  explicit identity_db(sqlite::connection);
+  explicit identity_db(sql::connection);
 
-  sqlite::connection connection;
+  sql::connection connection;
   access_rows access;
   account_rows accounts;
   contact_rows contacts;
@@ -46,7 +46,7 @@ struct identity_db {
 };
 
 // The connection that writes; each commit is durable. Creates the file for the owner of these keys.
-// Throws std::runtime_error when the file belongs to other keys, unusable_database, sqlite::error.
+// Throws std::runtime_error when the file belongs to other keys, unusable_database, sql::error.
 std::unique_ptr<identity_db> open_identity_writer(std::filesystem::path const&,
                                                   digest256 const& key_fingerprint);
 std::unique_ptr<identity_db> open_identity_reader(std::filesystem::path const&);

@@ -4,7 +4,7 @@
 
 namespace chepiao {
 
-invoice_rows::invoice_rows(sqlite::connection& db)
+invoice_rows::invoice_rows(sql::connection& db)
     : of_order_{db.prepare(
           "SELECT number, content FROM invoices WHERE order_id = ? ORDER BY number")},
       of_account_{
@@ -13,7 +13,7 @@ invoice_rows::invoice_rows(sqlite::connection& db)
       insert_{db.prepare(
           "INSERT INTO invoices (number, order_id, account, content) VALUES (?, ?, ?, ?)")} {}
 
-std::vector<invoice_row> invoice_rows::all(sqlite::statement& query) {
+std::vector<invoice_row> invoice_rows::all(sql::statement& query) {
   auto out = std::vector<invoice_row>{};
   while (query.step()) {
     auto const content = query.blob(1);

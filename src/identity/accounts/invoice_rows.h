@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "platform/base/ids.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 namespace chepiao {
 
@@ -29,10 +29,10 @@ struct invoice_row {
   std::vector<std::byte> content;  // sealed for {"invoices.content", number}
 };
 
-// One thread at a time; throws sqlite::error.
+// One thread at a time; throws sql::error.
 class invoice_rows {
  public:
-  explicit invoice_rows(sqlite::connection&);
+  explicit invoice_rows(sql::connection&);
 
   // Oldest first.
   std::vector<invoice_row> of(order_id);
@@ -42,12 +42,12 @@ class invoice_rows {
   void insert(invoice_row const&, order_id, account_id);
 
  private:
-  static std::vector<invoice_row> all(sqlite::statement&);
+  static std::vector<invoice_row> all(sql::statement&);
 
-  sqlite::statement of_order_;
-  sqlite::statement of_account_;
-  sqlite::statement last_;
-  sqlite::statement insert_;
+  sql::statement of_order_;
+  sql::statement of_account_;
+  sql::statement last_;
+  sql::statement insert_;
 };
 
 }  // namespace chepiao

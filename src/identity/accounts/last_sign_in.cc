@@ -13,7 +13,7 @@ cell sign_in_address_cell(account_id account) {
 
 }  // namespace
 
-void record_sign_in(sqlite::connection& db,
+void record_sign_in(sql::connection& db,
                     cipher const& seals,
                     account_id account,
                     std::string_view address,
@@ -26,7 +26,7 @@ void record_sign_in(sqlite::connection& db,
            now, seals.seal(address, sign_in_address_cell(account)), account);
 }
 
-std::optional<last_sign_in> read_last_sign_in(sqlite::connection& db,
+std::optional<last_sign_in> read_last_sign_in(sql::connection& db,
                                               cipher const& seals,
                                               account_id account,
                                               instant now) {

@@ -8,10 +8,10 @@
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
 #include "platform/crypto/cipher.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 // The time and address of each account's latest sign-in. It outlives the session, and is deleted
-// with the account. One thread per connection; throws sqlite::error, corrupt_bytes.
+// with the account. One thread per connection; throws sql::error, corrupt_bytes.
 
 namespace chepiao {
 
@@ -38,9 +38,9 @@ struct last_sign_in {
 
 // Also clears a few expired addresses, so that they do not pile up.
 void record_sign_in(
-    sqlite::connection&, cipher const&, account_id, std::string_view address, instant now);
+    sql::connection&, cipher const&, account_id, std::string_view address, instant now);
 
-std::optional<last_sign_in> read_last_sign_in(sqlite::connection&,
+std::optional<last_sign_in> read_last_sign_in(sql::connection&,
                                               cipher const&,
                                               account_id,
                                               instant now);

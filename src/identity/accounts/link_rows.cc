@@ -4,7 +4,7 @@
 
 namespace chepiao {
 
-link_rows::link_rows(sqlite::connection& db)
+link_rows::link_rows(sql::connection& db)
     : find_{db.prepare("SELECT account FROM linked_accounts WHERE who = ?")},
       insert_{db.prepare("INSERT INTO linked_accounts (who, account) VALUES (?, ?)")} {}
 

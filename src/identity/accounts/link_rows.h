@@ -3,21 +3,21 @@
 #include <optional>
 
 #include "platform/base/ids.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 namespace chepiao {
 
-// The table of linked accounts (linked_accounts.h). One thread at a time; throws sqlite::error.
+// The table of linked accounts (linked_accounts.h). One thread at a time; throws sql::error.
 class link_rows {
  public:
-  explicit link_rows(sqlite::connection&);
+  explicit link_rows(sql::connection&);
 
   std::optional<account_id> find(digest256 const& who);
   void insert(digest256 const& who, account_id);
 
  private:
-  sqlite::statement find_;
-  sqlite::statement insert_;
+  sql::statement find_;
+  sql::statement insert_;
 };
 
 // Of version 3 of identity.db.

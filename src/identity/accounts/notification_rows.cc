@@ -6,7 +6,7 @@
 
 namespace chepiao {
 
-notification_rows::notification_rows(sqlite::connection& db)
+notification_rows::notification_rows(sql::connection& db)
     : of_account_{db.prepare("SELECT id, account, settings FROM notification_channels"
                              " WHERE account = ? ORDER BY id")},
       find_{db.prepare("SELECT id, account, settings FROM notification_channels WHERE id = ?")},
@@ -14,7 +14,7 @@ notification_rows::notification_rows(sqlite::connection& db)
           db.prepare("INSERT INTO notification_channels (id, account, settings) VALUES (?, ?, ?)")},
       erase_{db.prepare("DELETE FROM notification_channels WHERE id = ?")} {}
 
-std::vector<notification_row> notification_rows::all(sqlite::statement& query) {
+std::vector<notification_row> notification_rows::all(sql::statement& query) {
   auto out = std::vector<notification_row>{};
   while (query.step()) {
     auto const settings = query.blob(2);

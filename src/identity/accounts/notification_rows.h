@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "platform/base/ids.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 namespace chepiao {
 
@@ -27,10 +27,10 @@ struct notification_row {
   std::vector<std::byte> settings;  // sealed for {"notification_channels.settings", id}
 };
 
-// One thread at a time; throws sqlite::error.
+// One thread at a time; throws sql::error.
 class notification_rows {
  public:
-  explicit notification_rows(sqlite::connection&);
+  explicit notification_rows(sql::connection&);
 
   std::vector<notification_row> of(account_id);
   std::optional<notification_row> find(std::uint64_t id);
@@ -38,12 +38,12 @@ class notification_rows {
   void erase(std::uint64_t id);
 
  private:
-  static std::vector<notification_row> all(sqlite::statement&);
+  static std::vector<notification_row> all(sql::statement&);
 
-  sqlite::statement of_account_;
-  sqlite::statement find_;
-  sqlite::statement insert_;
-  sqlite::statement erase_;
+  sql::statement of_account_;
+  sql::statement find_;
+  sql::statement insert_;
+  sql::statement erase_;
 };
 
 }  // namespace chepiao

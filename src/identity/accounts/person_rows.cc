@@ -10,7 +10,7 @@ std::int64_t number(account_id account) {
 }
 
 template <typename Id>
-std::vector<Id> ids(sqlite::statement& query) {
+std::vector<Id> ids(sql::statement& query) {
   auto out = std::vector<Id>{};
   while (query.step()) {
     out.push_back(static_cast<Id>(query.integer(0)));
@@ -20,7 +20,7 @@ std::vector<Id> ids(sqlite::statement& query) {
 
 }  // namespace
 
-person_rows::person_rows(sqlite::connection& db)
+person_rows::person_rows(sql::connection& db)
     : facts_{db.prepare("SELECT username, email, created_at FROM accounts WHERE id = ?")},
       travellers_{db.prepare("SELECT passenger FROM travellers WHERE account = ?"
                              " ORDER BY created_at, passenger")},

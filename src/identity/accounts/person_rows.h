@@ -9,7 +9,7 @@
 
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 namespace chepiao {
 
@@ -33,10 +33,10 @@ struct account_facts {
   instant created_at{};
 };
 
-// What is kept of one person, over several tables. One thread at a time; throws sqlite::error.
+// What is kept of one person, over several tables. One thread at a time; throws sql::error.
 class person_rows {
  public:
-  explicit person_rows(sqlite::connection&);
+  explicit person_rows(sql::connection&);
 
   std::optional<account_facts> facts_of(account_id);
   std::vector<passenger_id> travellers_of(account_id);
@@ -49,18 +49,18 @@ class person_rows {
   void erase(account_id);
 
  private:
-  sqlite::statement facts_;
-  sqlite::statement travellers_;
-  sqlite::statement phone_;
-  sqlite::statement set_phone_;
-  sqlite::statement erase_phone_;
-  sqlite::statement erase_travellers_;
-  sqlite::statement erase_factor_;
-  sqlite::statement erase_codes_;
-  sqlite::statement erase_proofs_;
-  sqlite::statement erase_link_;
-  sqlite::statement erase_notifications_;
-  sqlite::statement erase_account_;
+  sql::statement facts_;
+  sql::statement travellers_;
+  sql::statement phone_;
+  sql::statement set_phone_;
+  sql::statement erase_phone_;
+  sql::statement erase_travellers_;
+  sql::statement erase_factor_;
+  sql::statement erase_codes_;
+  sql::statement erase_proofs_;
+  sql::statement erase_link_;
+  sql::statement erase_notifications_;
+  sql::statement erase_account_;
 };
 
 }  // namespace chepiao

@@ -29,7 +29,7 @@ struct personal_record {
 };
 
 // What people may ask about what is kept of them. All calls from any thread; those that return a
-// value read the database and throw corrupt_bytes, sqlite::error; callbacks as those of identity.
+// value read the database and throw corrupt_bytes, sql::error; callbacks as those of identity.
 class personal_data {
  public:
   personal_data(identity_means const& with, recent_travellers& recent, session_book& sessions)

@@ -12,7 +12,7 @@ namespace {
 // Of eight digits: one letter in twenty million is guessed.
 constexpr auto kTriesMax = std::int64_t{5};
 
-void copy_digest(sqlite::statement const& row, int column, digest256& out) {
+void copy_digest(sql::statement const& row, int column, digest256& out) {
   auto const blob = row.blob(column);
   if (blob.size() != out.size()) {
     throw corrupt_bytes{"a proof of the wrong size"};
@@ -20,7 +20,7 @@ void copy_digest(sqlite::statement const& row, int column, digest256& out) {
   std::ranges::copy(blob, out.begin());
 }
 
-proof_row proof_in(sqlite::statement const& row) {
+proof_row proof_in(sql::statement const& row) {
   auto const email = row.blob(5);
   auto out = proof_row{.link = {},
                        .id = {},
@@ -37,7 +37,7 @@ proof_row proof_in(sqlite::statement const& row) {
 
 }  // namespace
 
-proof_rows::proof_rows(sqlite::connection& db)
+proof_rows::proof_rows(sql::connection& db)
     : insert_{db.prepare("INSERT INTO proofs (link, id, code, purpose, account, email, expires_at,"
                          " tries, number) VALUES (?, ?, ?, ?, ?, ?, ?, 0, ?)")},
       by_link_{db.prepare("SELECT link, id, code, purpose, account, email, expires_at FROM proofs"

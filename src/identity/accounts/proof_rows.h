@@ -7,7 +7,7 @@
 
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 namespace chepiao {
 
@@ -25,10 +25,10 @@ struct proof_row {
   instant expires_at{};
 };
 
-// The table of proofs that are still awaited. One thread at a time; throws sqlite::error.
+// The table of proofs that are still awaited. One thread at a time; throws sql::error.
 class proof_rows {
  public:
-  explicit proof_rows(sqlite::connection&);
+  explicit proof_rows(sql::connection&);
 
   void insert(proof_row const&);
   std::optional<proof_row> by_link(digest256 const&);
@@ -38,12 +38,12 @@ class proof_rows {
   void erase_some_expired(instant now);
 
  private:
-  sqlite::statement insert_;
-  sqlite::statement by_link_;
-  sqlite::statement count_try_;
-  sqlite::statement by_id_;
-  sqlite::statement erase_of_;
-  sqlite::statement erase_expired_;
+  sql::statement insert_;
+  sql::statement by_link_;
+  sql::statement count_try_;
+  sql::statement by_id_;
+  sql::statement erase_of_;
+  sql::statement erase_expired_;
 };
 
 // Of version 3 of identity.db.

@@ -6,7 +6,7 @@
 namespace chepiao {
 namespace {
 
-std::vector<traveller_hit> traveller_hits(sqlite::statement& query) {
+std::vector<traveller_hit> traveller_hits(sql::statement& query) {
   auto const reset = reset_after{query};
   auto out = std::vector<traveller_hit>{};
   while (query.step()) {
@@ -16,7 +16,7 @@ std::vector<traveller_hit> traveller_hits(sqlite::statement& query) {
   return out;
 }
 
-void append_account_hits(sqlite::statement& query, std::vector<account_id>& out) {
+void append_account_hits(sql::statement& query, std::vector<account_id>& out) {
   auto const reset = reset_after{query};
   while (query.step()) {
     out.push_back(value_at<account_id>(query, 0));
@@ -25,7 +25,7 @@ void append_account_hits(sqlite::statement& query, std::vector<account_id>& out)
 
 }  // namespace
 
-search_rows::search_rows(sqlite::connection& db)
+search_rows::search_rows(sql::connection& db)
     : by_name_{db.prepare("SELECT account, passenger FROM travellers WHERE name_key = ?"
                           " ORDER BY created_at DESC LIMIT ?")},
       by_number_{db.prepare("SELECT account, passenger FROM travellers WHERE number_key = ?"

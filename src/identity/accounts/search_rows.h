@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "platform/base/ids.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 namespace chepiao {
 
@@ -26,10 +26,10 @@ struct traveller_hit {
 };
 
 // Queries by the keys of search_keys.h, newest rows first. One thread at a time; throws
-// sqlite::error.
+// sql::error.
 class search_rows {
  public:
-  explicit search_rows(sqlite::connection&);
+  explicit search_rows(sql::connection&);
 
   std::vector<traveller_hit> by_name(std::int64_t key, std::size_t limit);
   std::vector<traveller_hit> by_number(std::int64_t key, std::size_t limit);
@@ -40,12 +40,12 @@ class search_rows {
   void set_keys(passenger_id, std::int64_t name_key, std::int64_t number_key);
 
  private:
-  sqlite::statement by_name_;
-  sqlite::statement by_number_;
-  sqlite::statement by_email_;
-  sqlite::statement by_phone_;
-  sqlite::statement unindexed_;
-  sqlite::statement set_keys_;
+  sql::statement by_name_;
+  sql::statement by_number_;
+  sql::statement by_email_;
+  sql::statement by_phone_;
+  sql::statement unindexed_;
+  sql::statement set_keys_;
 };
 
 }  // namespace chepiao

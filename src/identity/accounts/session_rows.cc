@@ -9,7 +9,7 @@
 namespace chepiao {
 namespace {
 
-std::optional<digest256> refresh_in(sqlite::statement const& row, int column) {
+std::optional<digest256> refresh_in(sql::statement const& row, int column) {
   if (row.is_null(column)) {
     return std::nullopt;
   }
@@ -22,7 +22,7 @@ std::optional<digest256> refresh_in(sqlite::statement const& row, int column) {
   return digest;
 }
 
-session_row row_in(sqlite::statement const& row) {
+session_row row_in(sql::statement const& row) {
   auto const visitor = row.blob(2);
   return {.id = static_cast<session_id>(row.integer(0)),
           .account = static_cast<account_id>(row.integer(1)),
@@ -34,7 +34,7 @@ session_row row_in(sqlite::statement const& row) {
           .refresh = refresh_in(row, 7)};
 }
 
-std::vector<session_id> ids_of(sqlite::statement& query) {
+std::vector<session_id> ids_of(sql::statement& query) {
   auto const reset = reset_after{query};
   auto out = std::vector<session_id>{};
   while (query.step()) {
@@ -43,13 +43,13 @@ std::vector<session_id> ids_of(sqlite::statement& query) {
   return out;
 }
 
-void bind_digest(sqlite::statement& query, int position, std::optional<digest256> const& digest) {
+void bind_digest(sql::statement& query, int position, std::optional<digest256> const& digest) {
   digest ? query.bind_blob(position, *digest) : query.bind_null(position);
 }
 
 }  // namespace
 
-session_rows::session_rows(sqlite::connection& db)
+session_rows::session_rows(sql::connection& db)
     : find_{db.prepare("SELECT id, account, visitor, opened_at, used_at, ends_at, step, refresh"
                        " FROM sessions WHERE id = ?")},
       of_{db.prepare("SELECT id, account, visitor, opened_at, used_at, ends_at, step, refresh"

@@ -8,7 +8,7 @@
 #include "identity/accounts/session_cache.h"
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 namespace chepiao {
 
@@ -24,10 +24,10 @@ struct session_row {
 };
 
 // The table of sessions. Their tokens are in another one: whoever removes a session removes them.
-// One thread at a time; throws sqlite::error.
+// One thread at a time; throws sql::error.
 class session_rows {
  public:
-  explicit session_rows(sqlite::connection&);
+  explicit session_rows(sql::connection&);
 
   std::optional<session_row> find(session_id);
   std::vector<session_row> of(account_id);  // the newest first
@@ -41,13 +41,13 @@ class session_rows {
   std::vector<session_id> some_expired(instant now);
 
  private:
-  sqlite::statement find_;
-  sqlite::statement of_;
-  sqlite::statement insert_;
-  sqlite::statement update_;
-  sqlite::statement erase_;
-  sqlite::statement surplus_;
-  sqlite::statement expired_;
+  sql::statement find_;
+  sql::statement of_;
+  sql::statement insert_;
+  sql::statement update_;
+  sql::statement erase_;
+  sql::statement surplus_;
+  sql::statement expired_;
 };
 
 // Of version 3 of identity.db. Sessions that are renewed have one token after another. Those of

@@ -8,7 +8,7 @@
 namespace chepiao {
 namespace {
 
-digest256 digest_in(sqlite::statement const& row, int column) {
+digest256 digest_in(sql::statement const& row, int column) {
   auto const blob = row.blob(column);
   auto digest = digest256{};
   if (blob.size() != digest.size()) {
@@ -19,7 +19,7 @@ digest256 digest_in(sqlite::statement const& row, int column) {
 }
 
 // Of a statement that is bound and returns digests.
-std::vector<digest256> all_of(sqlite::statement& query) {
+std::vector<digest256> all_of(sql::statement& query) {
   auto const reset = reset_after{query};
   auto out = std::vector<digest256>{};
   while (query.step()) {
@@ -30,7 +30,7 @@ std::vector<digest256> all_of(sqlite::statement& query) {
 
 }  // namespace
 
-token_rows::token_rows(sqlite::connection& db)
+token_rows::token_rows(sql::connection& db)
     : find_{db.prepare("SELECT account, session, expires_at FROM tokens WHERE token = ?")},
       insert_{db.prepare(
           "INSERT INTO tokens (token, account, session, expires_at) VALUES (?, ?, ?, ?)")},

@@ -7,15 +7,15 @@
 #include "identity/accounts/session_cache.h"
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 namespace chepiao {
 
 // The table of tokens that open a session, by their digest. One thread at a time; throws
-// sqlite::error.
+// sql::error.
 class token_rows {
  public:
-  explicit token_rows(sqlite::connection&);
+  explicit token_rows(sql::connection&);
 
   std::optional<open_session> find(digest256 const&);
   void insert(digest256 const&, open_session);
@@ -29,12 +29,12 @@ class token_rows {
   void erase_some_expired(instant now);
 
  private:
-  sqlite::statement find_;
-  sqlite::statement insert_;
-  sqlite::statement of_;
-  sqlite::statement erase_of_;
-  sqlite::statement erase_surplus_;
-  sqlite::statement erase_expired_;
+  sql::statement find_;
+  sql::statement insert_;
+  sql::statement of_;
+  sql::statement erase_of_;
+  sql::statement erase_surplus_;
+  sql::statement erase_expired_;
 };
 
 }  // namespace chepiao

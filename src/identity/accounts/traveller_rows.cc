@@ -27,7 +27,7 @@ Enum enumerator(std::int64_t stored, Enum last) {
 
 }  // namespace
 
-traveller_rows::traveller_rows(sqlite::connection& db)
+traveller_rows::traveller_rows(sql::connection& db)
     : contains_{db.prepare("SELECT 1 FROM travellers WHERE passenger = ?")},
       insert_{db.prepare("INSERT INTO travellers (passenger, account, document, type, name, number,"
                          " created_at, listing, name_key, number_key)"

@@ -11,7 +11,7 @@
 #include "platform/base/instant.h"
 #include "platform/crypto/cipher.h"
 #include "platform/crypto/key_ring.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 namespace chepiao {
 
@@ -25,10 +25,10 @@ inline constexpr auto kListingColumn =
     std::string_view{"ALTER TABLE travellers ADD COLUMN listing INTEGER NOT NULL DEFAULT 0;"};
 
 // The table of travellers; names and numbers are sealed on the way in and opened on the way out.
-// One thread at a time; throws sqlite::error, corrupt_bytes.
+// One thread at a time; throws sql::error, corrupt_bytes.
 class traveller_rows {
  public:
-  explicit traveller_rows(sqlite::connection&);
+  explicit traveller_rows(sql::connection&);
 
   bool contains(passenger_id);
   void insert(passenger_id,
@@ -48,13 +48,13 @@ class traveller_rows {
   void erase_named(passenger_id);  // likewise
 
  private:
-  sqlite::statement contains_;
-  sqlite::statement insert_;
-  sqlite::statement find_;
-  sqlite::statement listed_;
-  sqlite::statement named_;
-  sqlite::statement move_;
-  sqlite::statement erase_named_;
+  sql::statement contains_;
+  sql::statement insert_;
+  sql::statement find_;
+  sql::statement listed_;
+  sql::statement named_;
+  sql::statement move_;
+  sql::statement erase_named_;
 };
 
 }  // namespace chepiao

@@ -31,7 +31,7 @@ struct audit_page {
   std::uint64_t next = 0;                // for `before`; 0: all entries were examined
 };
 
-// Uses a connection of its own, so writers do not wait for it. Throws sqlite::error.
+// Uses a connection of its own, so writers do not wait for it. Throws sql::error.
 audit_page search_audit_log(std::filesystem::path const& data_folder, audit_query const&);
 
 }  // namespace chepiao

@@ -13,7 +13,7 @@
 #include "platform/base/io.h"
 #include "platform/crypto/hash.h"
 #include "platform/db/open_database.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "platform/db/transaction.h"
 #include "platform/text/hex.h"
 
@@ -59,7 +59,7 @@ std::string read_end(io& files, std::filesystem::path const& file) {
   return out;
 }
 
-logbook_entry entry_in(sqlite::statement const& row) {
+logbook_entry entry_in(sql::statement const& row) {
   return {.number = static_cast<std::uint64_t>(row.integer(0)),
           .at = instant{milliseconds{row.integer(1)}},
           .who = static_cast<account_id>(row.integer(2)),
@@ -71,7 +71,7 @@ logbook_entry entry_in(sqlite::statement const& row) {
 }
 
 // Walks the whole chain; `end` is where it leads.
-std::optional<std::string> flaw_in(sqlite::connection& db, digest256 const& key, book_end& end) {
+std::optional<std::string> flaw_in(sql::connection& db, digest256 const& key, book_end& end) {
   auto rows = db.prepare(fmt::format("SELECT {} FROM entries ORDER BY number", kColumns));
   while (rows.step()) {
     auto const entry = entry_in(rows);
@@ -91,7 +91,7 @@ std::optional<std::string> flaw_in(sqlite::connection& db, digest256 const& key,
 std::optional<std::string> flaw_since(std::string_view checkpoint,
                                       digest256 const& key,
                                       book_end const& end,
-                                      sqlite::connection& db) {
+                                      sql::connection& db) {
   auto const then = read_checkpoint(checkpoint_key(key), checkpoint);
   if (!then) {
     return "the checkpoint is of another logbook";
@@ -110,7 +110,7 @@ std::optional<std::string> flaw_since(std::string_view checkpoint,
 std::optional<std::string> flaw_at_end(std::string const& told,
                                        digest256 const& key,
                                        book_end const& end,
-                                       sqlite::connection& db) {
+                                       sql::connection& db) {
   if (told.empty()) {
     return end.number <= 1 ? std::nullopt : std::optional<std::string>{"the end was taken away"};
   }
@@ -141,9 +141,9 @@ struct logbook::impl {
   digest256 const key;
   std::filesystem::path const end_file;
   system_io files;
-  sqlite::connection db;
-  sqlite::statement insert;
-  sqlite::statement select;
+  sql::connection db;
+  sql::statement insert;
+  sql::statement select;
   book_end end;
 };
 
@@ -186,7 +186,7 @@ void copy_logbook(std::filesystem::path const& from, std::filesystem::path const
     return;
   }
   auto source = open_reader(from / kDatabase);
-  sqlite::backup(source, to / kDatabase);
+  sql::backup(source, to / kDatabase);
   std::filesystem::permissions(to / kDatabase, perms::owner_read | perms::owner_write);
   auto files = system_io{};
   if (auto const end = files.read(from / kEnd, 4096)) {
@@ -229,7 +229,7 @@ std::optional<std::string> flaw_of_logbook(std::filesystem::path const& data_fol
       flaw = flaw ? flaw : flaw_since(each, key, end, db);
     }
     return flaw;
-  } catch (sqlite::error const& e) {
+  } catch (sql::error const& e) {
     return std::string{"it cannot be read: "} + e.what();
   }
 }

@@ -21,14 +21,14 @@ namespace chepiao {
 // when write() returns.
 class logbook {
  public:
-  // Creates both. Throws sqlite::error, std::system_error, std::runtime_error when it is not whole:
+  // Creates both. Throws sql::error, std::system_error, std::runtime_error when it is not whole:
   // somebody changed or took entries away, or the key is another. To go on would hide that.
   logbook(std::filesystem::path const& data_folder, digest256 const& key);
   ~logbook();
 
   // Gives the entry its number.
   void write(logbook_entry);
-  // A consistent copy while others write; the folder exists and has none. Throws sqlite::error,
+  // A consistent copy while others write; the folder exists and has none. Throws sql::error,
   // std::system_error.
   void backup_to(std::filesystem::path const& folder);
   // Of the newest entry: logbook/checkpoint.h.
@@ -42,7 +42,7 @@ class logbook {
 };
 
 // Copies the logbook of a folder nobody writes to, whole or not; nothing when there is none. Throws
-// sqlite::error, std::system_error.
+// sql::error, std::system_error.
 void copy_logbook(std::filesystem::path const& from, std::filesystem::path const& to);
 
 // What is wrong with the logbook of a folder, with the number of the entry; nothing when all is

@@ -233,7 +233,7 @@ void delivery_queue::finish(milliseconds timeout) {
     while (!in_flight_.empty() && wait_for_response()) {
       commit();
     }
-  } catch (sqlite::error const&) {
+  } catch (sql::error const&) {
     return;  // they are sent again after the next start
   }
 }

@@ -49,7 +49,7 @@ struct delivery {
 
 // The durable retry queue behind all email and push messages. Delivery is at least once: a message
 // is sent again if the process dies between the receiver's response and the commit that records it.
-// It has no thread; its owner calls it from one thread at a time. Throws sqlite::error.
+// It has no thread; its owner calls it from one thread at a time. Throws sql::error.
 class delivery_queue {
  public:
   struct options {
@@ -90,7 +90,7 @@ class delivery_queue {
   // Until the next message becomes due; milliseconds::max() if none will.
   milliseconds time_to_next();
   // Waits for the attempts in flight and records them, so that they are not repeated after a
-  // restart. Does not throw sqlite::error.
+  // restart. Does not throw sql::error.
   void finish(milliseconds timeout);
 
   statistics stats() const;

@@ -35,16 +35,16 @@ CREATE TABLE progress (
 constexpr auto kLetterColumns =
     "id, kind, state, rank, posted_at, next_at, give_up_at, attempts, content, trace";
 
-instant instant_in(sqlite::statement const& row, int column) {
+instant instant_in(sql::statement const& row, int column) {
   return instant{milliseconds{row.integer(column)}};
 }
 
-std::vector<std::byte> blob_in(sqlite::statement const& row, int column) {
+std::vector<std::byte> blob_in(sql::statement const& row, int column) {
   auto const bytes = row.blob(column);
   return {bytes.begin(), bytes.end()};
 }
 
-letter_row letter_in(sqlite::statement const& row) {
+letter_row letter_in(sql::statement const& row) {
   return {.id = static_cast<std::uint64_t>(row.integer(0)),
           .kind = static_cast<std::uint8_t>(row.integer(1)),
           .state = static_cast<letter_state>(row.integer(2)),
@@ -67,7 +67,7 @@ std::int64_t in_sql(std::uint64_t number) {
 
 }  // namespace
 
-letter_rows::letter_rows(sqlite::connection db)
+letter_rows::letter_rows(sql::connection db)
     : db_{std::move(db)},
       put_{db_.prepare(
           fmt::format("INSERT OR REPLACE INTO letters ({}) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",

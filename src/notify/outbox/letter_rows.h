@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "platform/base/instant.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 namespace chepiao::outbound {
 
@@ -28,10 +28,10 @@ struct letter_row {
   std::vector<std::byte> trace{};
 };
 
-// The tables of outbox.db, on one connection. One thread at a time. Throws sqlite::error.
+// The tables of outbox.db, on one connection. One thread at a time. Throws sql::error.
 class letter_rows {
  public:
-  explicit letter_rows(sqlite::connection);
+  explicit letter_rows(sql::connection);
 
   void put(letter_row const&);  // new, or in place of the old one
   void remove(std::uint64_t id);
@@ -54,23 +54,23 @@ class letter_rows {
   std::optional<std::uint64_t> position();
   void set_position(std::uint64_t);
 
-  sqlite::connection& connection() { return db_; }
+  sql::connection& connection() { return db_; }
 
  private:
-  sqlite::connection db_;
-  sqlite::statement put_;
-  sqlite::statement remove_;
-  sqlite::statement remove_ended_;
-  sqlite::statement find_;
-  sqlite::statement due_;
-  sqlite::statement next_;
-  sqlite::statement page_;
+  sql::connection db_;
+  sql::statement put_;
+  sql::statement remove_;
+  sql::statement remove_ended_;
+  sql::statement find_;
+  sql::statement due_;
+  sql::statement next_;
+  sql::statement page_;
 };
 
 // The SQL that creates the tables.
 std::string letter_tables();
 
-// Throws unusable_database, sqlite::error.
+// Throws unusable_database, sql::error.
 letter_rows open_letter_writer(std::filesystem::path const&);
 letter_rows open_letter_reader(std::filesystem::path const&);
 

@@ -14,7 +14,7 @@
 #include "notify/outbox/mail_message.h"
 #include "platform/base/bytes.h"
 #include "platform/crypto/hash.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "platform/runtime/backoff.h"
 #include "platform/runtime/bell_thread.h"
 #include "platform/text/hex.h"
@@ -158,7 +158,7 @@ milliseconds outbox::impl::work() {
     queue.send_due();
     publish_figures();
     return queue.time_to_next();
-  } catch (sqlite::error const&) {  // the disk does not read; perhaps it does later
+  } catch (sql::error const&) {  // the disk does not read; perhaps it does later
     return kPauseAfterFailure;
   }
 }

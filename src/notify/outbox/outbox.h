@@ -57,7 +57,7 @@ struct outbox_options {
 class outbox final : public letter_box {
  public:
   // What it is given outlives it, but for the carrier's answers, which may come later. Throws
-  // unusable_database, sqlite::error.
+  // unusable_database, sql::error.
   outbox(std::filesystem::path const& data_folder, outbox_options, letter_seal, carrier&, clock&);
   ~outbox() override;  // stop()
 

@@ -52,7 +52,7 @@ void copy_version_1_rows(outbound::letter_rows& rows) {
   }
 }
 
-bool has_version_1_table(sqlite::connection& db) {
+bool has_version_1_table(sql::connection& db) {
   return !db.query_text("SELECT name FROM sqlite_schema WHERE name = 'messages'").empty();
 }
 

@@ -15,7 +15,7 @@
 namespace chepiao::channels {
 
 // Opens or creates the file, and converts one of schema version 1, which had a table of its own.
-// Throws unusable_database, sqlite::error.
+// Throws unusable_database, sql::error.
 outbound::letter_rows open_message_store(std::filesystem::path const&);
 
 // No encryption: the file holds no keys or tokens, and only its owner can read it.

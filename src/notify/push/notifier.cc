@@ -153,7 +153,7 @@ milliseconds notifier::work() {
     }
     auto const has_more = !queue.rows().due(impl_->with.time.now(), 1).empty();
     return has_more ? milliseconds{0} : std::min(queue.time_to_next(), kSleepMax);
-  } catch (sqlite::error const&) {  // a full disk: perhaps it is not later
+  } catch (sql::error const&) {  // a full disk: perhaps it is not later
     return kPauseAfterTrouble;
   }
 }

@@ -53,17 +53,17 @@ class notifier {
   };
 
   // Throws std::invalid_argument with a sentence that names the channel and the key; and
-  // unusable_database, sqlite::error, std::system_error.
+  // unusable_database, sql::error, std::system_error.
   notifier(parts, std::vector<channel_settings>);
   ~notifier();  // stop()
 
   // New settings while it runs. Throws std::invalid_argument likewise and keeps the old ones.
   void exchange(std::vector<channel_settings>);
-  // Durable on return: one message for each channel that wants the event. Throws sqlite::error.
+  // Durable on return: one message for each channel that wants the event. Throws sql::error.
   void tell(notice const&);
   // Begins to send what is due, without waiting for the network. How long until there is more.
   milliseconds work();
-  std::vector<sent_message> latest(std::size_t limit) const;  // newest first; throws sqlite::error
+  std::vector<sent_message> latest(std::size_t limit) const;  // newest first; throws sql::error
   // Begins no more, waits a little for those under way. Idempotent.
   void stop();
 

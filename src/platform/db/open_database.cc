@@ -12,7 +12,7 @@ namespace chepiao {
 namespace {
 
 // The index of the first migration that the file lacks.
-std::size_t first_missing(sqlite::connection& db,
+std::size_t first_missing(sql::connection& db,
                           std::filesystem::path const& path,
                           std::vector<migration> const& migrations) {
   // One statement, so that another process cannot migrate the file between the two reads.
@@ -30,7 +30,7 @@ std::size_t first_missing(sqlite::connection& db,
   return static_cast<std::size_t>(version - migrations.front().version) + 1;
 }
 
-void migrate(sqlite::connection& db,
+void migrate(sql::connection& db,
              std::filesystem::path const& path,
              std::vector<migration> const& migrations,
              std::size_t from) {
@@ -45,7 +45,7 @@ void migrate(sqlite::connection& db,
   }
 }
 
-void configure(sqlite::connection& db, durability wanted) {
+void configure(sql::connection& db, durability wanted) {
   switch (wanted) {
     case durability::every_commit:
       db.execute("PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA foreign_keys = ON");
@@ -63,21 +63,21 @@ void configure(sqlite::connection& db, durability wanted) {
   }
 }
 
-bool says_damage(sqlite::error const& e) {
+bool says_damage(sql::error const& e) {
   return e.primary_code() == SQLITE_NOTADB || e.primary_code() == SQLITE_CORRUPT;
 }
 
 }  // namespace
 
-sqlite::connection open_database(std::filesystem::path const& path,
-                                 durability wanted,
-                                 std::vector<migration> const& migrations) {
+sql::connection open_database(std::filesystem::path const& path,
+                              durability wanted,
+                              std::vector<migration> const& migrations) {
   CHECK(!migrations.empty());
   for (auto i = std::size_t{1}; i < migrations.size(); ++i) {
     CHECK(migrations[i].version == migrations[i - 1].version + 1);
   }
   try {
-    auto db = sqlite::connection{path};
+    auto db = sql::connection{path};
     // Before anything is changed: a file that is not ours stays as it is.
     auto const missing = first_missing(db, path, migrations);
     // Before the first write: the WAL and its index inherit the mode of the file.
@@ -86,7 +86,7 @@ sqlite::connection open_database(std::filesystem::path const& path,
     configure(db, wanted);
     migrate(db, path, migrations, missing);
     return db;
-  } catch (sqlite::error const& e) {
+  } catch (sql::error const& e) {
     if (says_damage(e)) {
       throw unusable_database{path.string() + " is damaged: " + e.what()};
     }
@@ -94,8 +94,8 @@ sqlite::connection open_database(std::filesystem::path const& path,
   }
 }
 
-sqlite::connection open_reader(std::filesystem::path const& path) {
-  auto db = sqlite::connection{path, sqlite::connection::mode::read_only};
+sql::connection open_reader(std::filesystem::path const& path) {
+  auto db = sql::connection{path, sql::connection::mode::read_only};
   db.query_text("PRAGMA wal_autocheckpoint = 0");
   return db;
 }

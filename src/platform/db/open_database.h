@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 namespace chepiao {
 
@@ -34,13 +34,13 @@ struct migration {
 //
 // `migrations` are numbered consecutively, and the first runs on an empty file. A file older than
 // the first or newer than the last is refused and left unchanged. So is one that has tables but no
-// version, unless the list starts at 0. Throws unusable_database, sqlite::error.
-sqlite::connection open_database(std::filesystem::path const&,
+// version, unless the list starts at 0. Throws unusable_database, sql::error.
+sql::connection open_database(std::filesystem::path const&,
                                  durability,
                                  std::vector<migration> const& migrations);
 
 // A connection that only reads, while the writer is open. Debian's SQLite 3.40.1 can corrupt a WAL
 // when several connections checkpoint: this one never does.
-sqlite::connection open_reader(std::filesystem::path const&);
+sql::connection open_reader(std::filesystem::path const&);
 
 }  // namespace chepiao

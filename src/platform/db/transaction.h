@@ -1,13 +1,13 @@
 #pragma once
 
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 namespace chepiao {
 
 // A write transaction: what is not committed when it goes is rolled back.
 class transaction {
  public:
-  explicit transaction(sqlite::connection& db) : db_{&db} { db.execute("BEGIN IMMEDIATE"); }
+  explicit transaction(sql::connection& db) : db_{&db} { db.execute("BEGIN IMMEDIATE"); }
   ~transaction() {
     if (db_ != nullptr) {
       roll_back();
@@ -25,25 +25,25 @@ class transaction {
   void roll_back() {
     try {
       db_->execute("ROLLBACK");
-    } catch (sqlite::error const&) {
+    } catch (sql::error const&) {
       // A full disk or a failed write has rolled back already, and then there is nothing left to
       // undo.
     }
   }
 
-  sqlite::connection* db_;
+  sql::connection* db_;
 };
 
 // Leaves a statement ready for its next use, however its rows were left.
 class reset_after {
  public:
-  explicit reset_after(sqlite::statement& query) : query_{query} {}
+  explicit reset_after(sql::statement& query) : query_{query} {}
   ~reset_after() { query_.reset(); }
   reset_after(reset_after const&) = delete;
   reset_after& operator=(reset_after const&) = delete;
 
  private:
-  sqlite::statement& query_;
+  sql::statement& query_;
 };
 
 }  // namespace chepiao

@@ -9,13 +9,13 @@
 #include <type_traits>
 
 #include "platform/base/instant.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 // Conversions between C++ values and SQL parameters or columns: integers, enums, instants (as
 // milliseconds), text, types with text() and parse(), blobs, and optionals of these (as NULL).
 // Argument-dependent lookup finds the functions, so callers need not qualify them.
 
-namespace chepiao::sqlite {
+namespace chepiao::sql {
 
 template <typename Value>
 void bind_value(statement& to, int at, Value const& value) {
@@ -82,4 +82,4 @@ void read_row(statement const& row, Values&... values) {
   ((values = value_at<Values>(row, column++)), ...);
 }
 
-}  // namespace chepiao::sqlite
+}  // namespace chepiao::sql

@@ -9,7 +9,7 @@
 #include <sqlite3.h>
 
 #include "platform/base/check.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "platform/journal/chain.h"
 #include "platform/journal/file_system.h"
 #include "platform/journal/mark_file.h"
@@ -65,12 +65,12 @@ void erase_database(std::filesystem::path const& file) {
   }
 }
 
-bool is_damage(sqlite::error const& e) {
+bool is_damage(sql::error const& e) {
   return e.primary_code() == SQLITE_CORRUPT || e.primary_code() == SQLITE_NOTADB;
 }
 
 // While a journal is opened, SQL that does not fit it means that its schema was damaged.
-bool is_damage_at_open(sqlite::error const& e) {
+bool is_damage_at_open(sql::error const& e) {
   return is_damage(e) || e.primary_code() == SQLITE_ERROR;
 }
 
@@ -96,7 +96,7 @@ Integer narrowed(std::int64_t value, std::uint64_t seq) {
   return static_cast<Integer>(value);
 }
 
-row row_of(sqlite::statement const& query) {
+row row_of(sql::statement const& query) {
   auto r = row{};
   r.seq = static_cast<std::uint64_t>(query.integer(1));
   r.book = narrowed<std::uint32_t>(query.integer(0), r.seq);
@@ -134,38 +134,38 @@ struct sqlite_log::impl {
         db{open(folder / "journal.db", options.vfs)},
         mark{folder / "journal.mark", options.book} {}
 
-  static sqlite::connection open(std::filesystem::path const& path, std::string const& vfs);
+  static sql::connection open(std::filesystem::path const& path, std::string const& vfs);
   void prepare();
   void create_or_check_schema();
   void read_end();
   void check_mark();
   void checkpoint(char const* mode);
-  void insert(sqlite::statement&, row const&, std::span<std::byte const> payload);
-  void put(sqlite::statement&, row const&, std::span<std::byte const> payload);
+  void insert(sql::statement&, row const&, std::span<std::byte const> payload);
+  void put(sql::statement&, row const&, std::span<std::byte const> payload);
   void acknowledge(row const&);
-  [[noreturn]] void insert_failed(sqlite::error const&);
+  [[noreturn]] void insert_failed(sql::error const&);
   bool ends_where_it_ended();
   std::optional<row> read_row(char const* tail, std::uint64_t seq);
   // The next row of a query; nothing at its end. `expected` names the row when it cannot be read.
-  std::optional<row> next_of(sqlite::statement& query, std::uint64_t expected);
+  std::optional<row> next_of(sql::statement& query, std::uint64_t expected);
   void demand_readable();
   std::uint64_t first_damaged_row();
 
   std::uint32_t book;
-  sqlite::connection db;
+  sql::connection db;
   mark_file mark;
   position end;
   std::uint64_t last_durable_seq = 0;
   bool began = false;
   bool broken = false;
   std::int64_t wal_pages = 0;
-  std::optional<sqlite::statement> append_row;
+  std::optional<sql::statement> append_row;
 };
 
-sqlite::connection sqlite_log::impl::open(std::filesystem::path const& path,
+sql::connection sqlite_log::impl::open(std::filesystem::path const& path,
                                           std::string const& vfs) {
   demand_local(path.parent_path());
-  return sqlite::connection{path, sqlite::connection::mode::read_write_create, vfs};
+  return sql::connection{path, sql::connection::mode::read_write_create, vfs};
 }
 
 void sqlite_log::impl::prepare() {
@@ -183,7 +183,7 @@ void sqlite_log::impl::prepare() {
     create_or_check_schema();
     checkpoint("TRUNCATE");
     append_row.emplace(db.prepare(insert_where(kFollowsOwnEpoch)));
-  } catch (sqlite::error const& e) {
+  } catch (sql::error const& e) {
     if (e.primary_code() == SQLITE_BUSY || e.primary_code() == SQLITE_LOCKED) {
       throw journal_in_use{"the journal is in use by another process"};
     }
@@ -222,10 +222,10 @@ void sqlite_log::impl::demand_readable() {
   }
 }
 
-std::optional<row> sqlite_log::impl::next_of(sqlite::statement& query, std::uint64_t expected) {
+std::optional<row> sqlite_log::impl::next_of(sql::statement& query, std::uint64_t expected) {
   try {
     return query.step() ? std::optional{row_of(query)} : std::nullopt;
-  } catch (sqlite::error const& e) {
+  } catch (sql::error const& e) {
     if (!is_damage(e)) {
       throw;
     }
@@ -252,7 +252,7 @@ std::uint64_t sqlite_log::impl::first_damaged_row() {
     }
   } catch (corrupt_journal const& e) {
     return e.seq();
-  } catch (sqlite::error const&) {
+  } catch (sql::error const&) {
     return 0;
   }
   return links.end().seq + 1;
@@ -295,7 +295,7 @@ bool sqlite_log::impl::ends_where_it_ended() {
   return last ? last->seq == end.seq && last->hash == end.hash : end.seq == 0;
 }
 
-void sqlite_log::impl::insert_failed(sqlite::error const& e) {
+void sqlite_log::impl::insert_failed(sql::error const& e) {
   auto intact = false;
   try {
     intact = e.primary_code() == SQLITE_FULL && ends_where_it_ended();
@@ -309,14 +309,14 @@ void sqlite_log::impl::insert_failed(sqlite::error const& e) {
   throw append_failed{e.what()};
 }
 
-void sqlite_log::impl::insert(sqlite::statement& statement,
+void sqlite_log::impl::insert(sql::statement& statement,
                               row const& r,
                               std::span<std::byte const> payload) {
   put(statement, r, payload);
   acknowledge(r);
 }
 
-void sqlite_log::impl::put(sqlite::statement& statement,
+void sqlite_log::impl::put(sql::statement& statement,
                            row const& r,
                            std::span<std::byte const> payload) {
   try {
@@ -331,7 +331,7 @@ void sqlite_log::impl::put(sqlite::statement& statement,
         .bind_blob(9, r.hash)
         .bind_blob(10, payload);
     statement.run();
-  } catch (sqlite::error const& e) {
+  } catch (sql::error const& e) {
     insert_failed(e);
   }
   if (db.changes() != 1) {
@@ -352,7 +352,7 @@ sqlite_log::sqlite_log(std::filesystem::path const& data_folder, sqlite_log_opti
     impl_->prepare();
     impl_->read_end();
     impl_->check_mark();
-  } catch (sqlite::error const& e) {
+  } catch (sql::error const& e) {
     if (is_damage_at_open(e)) {
       impl_->demand_readable();
       throw corrupt_journal{impl_->first_damaged_row(), e.what()};
@@ -434,7 +434,7 @@ void sqlite_log::keep_house(lull gap) {
   }
   try {
     impl_->checkpoint("PASSIVE");
-  } catch (sqlite::error const& e) {
+  } catch (sql::error const& e) {
     if (e.primary_code() != SQLITE_FULL) {
       impl_->broken = true;
       throw append_failed{e.what()};
@@ -449,7 +449,7 @@ void sqlite_log::backup_to(std::filesystem::path const& target) {
     throw std::runtime_error{target.string() + " exists already"};
   }
   try {
-    sqlite::backup(impl_->db, target);
+    sql::backup(impl_->db, target);
   } catch (...) {
     erase_database(target);
     throw;
@@ -496,7 +496,7 @@ void sqlite_log::check_file() {
   auto verdict = std::string{};
   try {
     verdict = impl_->db.query_text("PRAGMA integrity_check(1)");
-  } catch (sqlite::error const& e) {
+  } catch (sql::error const& e) {
     verdict = e.what();
   }
   if (verdict != "ok") {

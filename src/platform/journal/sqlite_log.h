@@ -27,7 +27,7 @@ struct sqlite_log_options {
 class sqlite_log final : public log {
  public:
   // Opens or creates, and checks the last row and the mark. The folder must exist. Throws
-  // journal_in_use, unusable_storage, corrupt_journal, storage_full, sqlite::error,
+  // journal_in_use, unusable_storage, corrupt_journal, storage_full, sql::error,
   // std::system_error.
   explicit sqlite_log(std::filesystem::path const& data_folder, sqlite_log_options = {});
   ~sqlite_log() override;
@@ -42,7 +42,7 @@ class sqlite_log final : public log {
   std::vector<row> some_after(std::uint64_t seq, std::size_t bytes) override;
 
   // Adds rows as another log holds them, durable when it returns. Throws corrupt_journal when they
-  // do not follow the last one, append_failed, sqlite::error; then this log is of no more use.
+  // do not follow the last one, append_failed, sql::error; then this log is of no more use.
   void adopt(std::span<row const>);
 
   // Checks the database file itself, page by page; takes as long as reading all of it. Throws

@@ -4,7 +4,7 @@
 #include <mutex>
 #include <type_traits>
 
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "platform/db/transaction.h"
 
 namespace chepiao {
@@ -13,7 +13,7 @@ namespace chepiao {
 // shifts and report schedules. One connection, shared by turns. Any thread; every call blocks.
 class back_office_db {
  public:
-  // Throws unusable_database, sqlite::error.
+  // Throws unusable_database, sql::error.
   explicit back_office_db(std::filesystem::path const& data_folder);
 
   // Returns `query(connection)`.
@@ -29,7 +29,7 @@ class back_office_db {
   auto write(Change change) {
     auto const lock = std::lock_guard{mutex_};
     auto work = transaction{db_};
-    if constexpr (std::is_void_v<std::invoke_result_t<Change&, sqlite::connection&>>) {
+    if constexpr (std::is_void_v<std::invoke_result_t<Change&, sql::connection&>>) {
       change(db_);
       work.commit();
     } else {
@@ -41,7 +41,7 @@ class back_office_db {
 
  private:
   std::mutex mutex_;
-  sqlite::connection db_;
+  sql::connection db_;
 };
 
 }  // namespace chepiao

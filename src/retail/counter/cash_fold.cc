@@ -44,7 +44,7 @@ bool is_agency_fare(payment_begun const& e) {
 
 class cash_fold final : public reporting_fold {
  public:
-  explicit cash_fold(sqlite::connection& db)
+  explicit cash_fold(sql::connection& db)
       : db_{db},
         sums_{db},
         add_movement_{db.prepare("INSERT INTO cash_movements VALUES (?,?,?,?,?,?,?,?,?,?,?)")},
@@ -174,11 +174,11 @@ class cash_fold final : public reporting_fold {
     return found->second;
   }
 
-  sqlite::connection& db_;
+  sql::connection& db_;
   cash_sums sums_;
-  sqlite::statement add_movement_;
-  sqlite::statement add_payment_;
-  sqlite::statement find_payment_;
+  sql::statement add_movement_;
+  sql::statement add_payment_;
+  sql::statement find_payment_;
   std::optional<currency> usual_currency_;
   std::map<std::pair<account_id, currency>, cash_totals> totals_;  // one for each staff member
   std::uint64_t seq_ = 0;
@@ -189,7 +189,7 @@ class cash_fold final : public reporting_fold {
 
 fold_definition cash_fold_definition() {
   return {.schema = kCashSchema,
-          .make = [](sqlite::connection& db) { return std::make_unique<cash_fold>(db); }};
+          .make = [](sql::connection& db) { return std::make_unique<cash_fold>(db); }};
 }
 
 }  // namespace chepiao

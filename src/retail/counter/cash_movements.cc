@@ -14,7 +14,7 @@ constexpr auto kOrderIdChars = std::size_t{32};
 constexpr auto kSelectMovements =
     "SELECT position, at, staff, kind, amount, reference, currency, order_id FROM cash_movements ";
 
-std::vector<cash_movement> read_movements(sqlite::statement& rows) {
+std::vector<cash_movement> read_movements(sql::statement& rows) {
   auto out = std::vector<cash_movement>{};
   while (rows.step()) {
     auto& one = out.emplace_back();
@@ -43,7 +43,7 @@ std::string_view name_of(cash_kind kind) {
   std::unreachable();
 }
 
-cash_sums::cash_sums(sqlite::connection& reporting)
+cash_sums::cash_sums(sql::connection& reporting)
     : last_{reporting.prepare(
           "SELECT total_taken, total_paid_out, total_movements FROM cash_movements "
           "WHERE staff = ? AND currency = ? AND position <= ? ORDER BY position DESC LIMIT 1")} {}
@@ -68,7 +68,7 @@ cash_totals cash_sums::within(account_id staff, currency money, cash_range range
           .movements = after.movements - before.movements};
 }
 
-std::vector<cash_movement> cash_movements_of(sqlite::connection& reporting,
+std::vector<cash_movement> cash_movements_of(sql::connection& reporting,
                                              account_id staff,
                                              currency money,
                                              cash_range range,
@@ -80,13 +80,13 @@ std::vector<cash_movement> cash_movements_of(sqlite::connection& reporting,
   return read_movements(fill(rows, staff, money, range.after, range.through, limit));
 }
 
-std::vector<cash_movement> cash_movements_of(sqlite::connection& reporting, order_id order) {
+std::vector<cash_movement> cash_movements_of(sql::connection& reporting, order_id order) {
   auto rows =
       reporting.prepare(fmt::format("{}WHERE order_id = ? ORDER BY position", kSelectMovements));
   return read_movements(fill(rows, to_text(order)));
 }
 
-std::optional<bool> is_drawer_payment(sqlite::connection& reporting, payment_id payment) {
+std::optional<bool> is_drawer_payment(sql::connection& reporting, payment_id payment) {
   auto row = reporting.prepare("SELECT order_id FROM cash_payments WHERE payment = ?");
   return fill(row, to_text(payment)).step() ? std::optional{!row.is_null(0)} : std::nullopt;
 }
@@ -106,7 +106,7 @@ std::optional<order_id> order_of_counter_payout(std::string_view reference) {
   return parse_order_id(reference.substr(kReferencePrefix.size(), kOrderIdChars));
 }
 
-currency currency_in_column(sqlite::statement const& row, int column) {
+currency currency_in_column(sql::statement const& row, int column) {
   auto out = currency{};
   row.text(column).copy(out.code.data(), out.code.size());
   return out;

@@ -11,7 +11,7 @@
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
 #include "platform/base/money.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 // The movements of the ledger's `counter` account, and queries of them in the reporting store.
 
@@ -66,22 +66,22 @@ struct cash_totals {
 // Sums of one staff member's movements. Each is two index lookups, whatever the range holds.
 class cash_sums {
  public:
-  explicit cash_sums(sqlite::connection& reporting);
+  explicit cash_sums(sql::connection& reporting);
   cash_totals through(account_id staff, currency, cash_position);
   cash_totals within(account_id staff, currency, cash_range);
 
  private:
-  sqlite::statement last_;
+  sql::statement last_;
 };
 
 // Newest first.
 std::vector<cash_movement> cash_movements_of(
-    sqlite::connection& reporting, account_id staff, currency, cash_range, std::size_t limit);
+    sql::connection& reporting, account_id staff, currency, cash_range, std::size_t limit);
 // Oldest first.
-std::vector<cash_movement> cash_movements_of(sqlite::connection& reporting, order_id);
+std::vector<cash_movement> cash_movements_of(sql::connection& reporting, order_id);
 
 // Whether a payment by the method `counter` was real cash. Nothing if it is not folded yet.
-std::optional<bool> is_drawer_payment(sqlite::connection& reporting, payment_id);
+std::optional<bool> is_drawer_payment(sql::connection& reporting, payment_id);
 
 // The journaled reference of a payout at the counter. It names the order that was being handled,
 // which after a change is not the one that was paid for, and the request that paid.
@@ -89,6 +89,6 @@ std::string counter_payout_reference(order_id, std::uint64_t request);
 std::optional<order_id> order_of_counter_payout(std::string_view reference);
 
 // The currency in a column of the counter's tables.
-currency currency_in_column(sqlite::statement const&, int column);
+currency currency_in_column(sql::statement const&, int column);
 
 }  // namespace chepiao

@@ -17,7 +17,7 @@ result<minor_units> paid_under(reporting_store& reporting,
   if (!reporting.catch_up()) return refuse(refusal_code::cash_not_up_to_date);
   auto paid = minor_units{};
   for (auto const& each :
-       reporting.read([&](sqlite::connection& db) { return cash_movements_of(db, order); })) {
+       reporting.read([&](sql::connection& db) { return cash_movements_of(db, order); })) {
     if (each.reference == reference) {
       paid = paid - each.amount;
     }
@@ -30,9 +30,7 @@ result<std::vector<payout_view>> keep_drawer_payouts(reporting_store& reporting,
                                                      std::vector<payout_view> payouts) {
   auto out = std::vector<payout_view>{};
   for (auto& each : payouts) {
-    auto const look_up = [&](sqlite::connection& db) {
-      return is_drawer_payment(db, each.payment);
-    };
+    auto const look_up = [&](sql::connection& db) { return is_drawer_payment(db, each.payment); };
     auto is_cash = reporting.read(look_up);
     if (!is_cash.has_value() && reporting.catch_up()) {
       is_cash = reporting.read(look_up);

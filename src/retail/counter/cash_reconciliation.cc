@@ -14,16 +14,16 @@ struct bounded_day {
   cash_range range;
 };
 
-std::map<currency, std::vector<account_id>> staff_by_currency(sqlite::connection& db) {
+std::map<currency, std::vector<account_id>> staff_by_currency(sql::connection& db) {
   auto out = std::map<currency, std::vector<account_id>>{};
   for (auto rows = db.prepare("SELECT currency, staff FROM cash_staff"); rows.step();) {
-    out[currency_in_column(rows, 0)].push_back(sqlite::value_at<account_id>(rows, 1));
+    out[currency_in_column(rows, 0)].push_back(sql::value_at<account_id>(rows, 1));
   }
   return out;
 }
 
 // Every closed day, then the open one if cash has moved in it.
-std::vector<bounded_day> bounded_days(sqlite::connection& db,
+std::vector<bounded_day> bounded_days(sql::connection& db,
                                       currency money,
                                       std::function<service_day(instant)> const& day_of) {
   auto out = std::vector<bounded_day>{};
@@ -46,7 +46,7 @@ std::vector<bounded_day> bounded_days(sqlite::connection& db,
   if (fill(unclosed, after, money).step()) {
     auto& one = out.emplace_back();
     one.range.after = after;
-    one.figures.day = day_of(sqlite::value_at<instant>(unclosed, 0));
+    one.figures.day = day_of(sql::value_at<instant>(unclosed, 0));
     one.figures.money = money;
   }
   return out;
@@ -83,7 +83,7 @@ std::int64_t add_staff_cash(bounded_day& day,
 
 }  // namespace
 
-std::vector<cash_day> reconcile_cash(sqlite::connection& reporting,
+std::vector<cash_day> reconcile_cash(sql::connection& reporting,
                                      cash_shifts const& shifts,
                                      service_day from,
                                      service_day until,

@@ -28,7 +28,7 @@ struct cash_day {
 
 // The days of the period on which cash moved, latest first. A day ends where its books closed in
 // the journal; `day_of` names the one that is still open.
-std::vector<cash_day> reconcile_cash(sqlite::connection& reporting,
+std::vector<cash_day> reconcile_cash(sql::connection& reporting,
                                      cash_shifts const&,
                                      service_day from,
                                      service_day until,

@@ -35,34 +35,34 @@ std::optional<cash_shift> first_shift(std::vector<cash_shift> found) {
 
 }  // namespace
 
-std::vector<cash_shift> cash_shifts::read(sqlite::statement& rows) const {
+std::vector<cash_shift> cash_shifts::read(sql::statement& rows) const {
   auto out = std::vector<cash_shift>{};
   while (rows.step()) {
     auto& one = out.emplace_back();
     read_row(rows, one.id, one.clerk, one.opening_float, one.opened_at, one.opened_seq);
     one.money = currency_in_column(rows, 5);
     if (!rows.is_null(6)) {
-      one.closed = cash_shift::closing{.at = sqlite::value_at<instant>(rows, 6),
-                                       .seq = sqlite::value_at<std::uint64_t>(rows, 7),
-                                       .by = sqlite::value_at<account_id>(rows, 8),
-                                       .counted = sqlite::value_at<minor_units>(rows, 9),
+      one.closed = cash_shift::closing{.at = sql::value_at<instant>(rows, 6),
+                                       .seq = sql::value_at<std::uint64_t>(rows, 7),
+                                       .by = sql::value_at<account_id>(rows, 8),
+                                       .counted = sql::value_at<minor_units>(rows, 9),
                                        .note = decrypted_note(notes_, rows.blob(10), one.id)};
     }
   }
   return out;
 }
 
-std::optional<cash_shift> cash_shifts::find(sqlite::connection& db, std::int64_t id) const {
+std::optional<cash_shift> cash_shifts::find(sql::connection& db, std::int64_t id) const {
   auto rows = db.prepare(fmt::format("{}WHERE id = ?", kSelectShifts));
   return first_shift(read(fill(rows, id)));
 }
 
 std::optional<cash_shift> cash_shifts::find(std::int64_t id) const {
-  return db_.read([&](sqlite::connection& db) { return find(db, id); });
+  return db_.read([&](sql::connection& db) { return find(db, id); });
 }
 
 result<cash_shift> cash_shifts::open(cash_shift const& shift, std::string_view key) {
-  return db_.write([&](sqlite::connection& db) -> result<cash_shift> {
+  return db_.write([&](sql::connection& db) -> result<cash_shift> {
     auto same_key = db.prepare(fmt::format("{}WHERE clerk = ? AND open_key = ?", kSelectShifts));
     if (auto earlier = first_shift(read(fill(same_key, shift.clerk, key)))) {
       if (earlier->opening_float != shift.opening_float) {
@@ -90,7 +90,7 @@ result<cash_shift> cash_shifts::open(cash_shift const& shift, std::string_view k
 result<cash_shift> cash_shifts::close(std::int64_t id,
                                       cash_shift::closing const& closing,
                                       std::string_view key) {
-  return db_.write([&](sqlite::connection& db) -> result<cash_shift> {
+  return db_.write([&](sql::connection& db) -> result<cash_shift> {
     auto shift = find(db, id);
     if (!shift) return refuse(refusal_code::unknown_shift);
     if (auto const& earlier = shift->closed) {
@@ -123,7 +123,7 @@ std::vector<cash_shift> cash_shifts::list(shift_query const& q) const {
     sql += q.oldest_first ? " AND id > ?4" : " AND id < ?4";
   }
   sql += q.oldest_first ? " ORDER BY id LIMIT ?5" : " ORDER BY id DESC LIMIT ?5";
-  return db_.read([&](sqlite::connection& db) {
+  return db_.read([&](sql::connection& db) {
     auto rows = db.prepare(sql);
     return read(fill(rows, q.opened_from, q.opened_before, q.clerk, q.after, q.limit));
   });
@@ -131,7 +131,7 @@ std::vector<cash_shift> cash_shifts::list(shift_query const& q) const {
 
 std::vector<cash_shift> cash_shifts::overlapping(cash_range range) const {
   constexpr auto kPositionsPerRow = end_of_row(0);
-  return db_.read([&](sqlite::connection& db) {
+  return db_.read([&](sql::connection& db) {
     auto rows = db.prepare(fmt::format(
         "{}WHERE opened_seq <= ? AND (closed_seq IS NULL OR closed_seq >= ?)", kSelectShifts));
     return read(fill(rows, range.through / kPositionsPerRow, range.after / kPositionsPerRow));
@@ -139,7 +139,7 @@ std::vector<cash_shift> cash_shifts::overlapping(cash_range range) const {
 }
 
 void cash_shifts::limit_to(std::uint64_t journal_end) {
-  db_.write([&](sqlite::connection& db) {
+  db_.write([&](sql::connection& db) {
     run_once(db,
              "UPDATE cash_shifts SET opened_seq = min(opened_seq, ?1), "
              "closed_seq = min(closed_seq, ?1) WHERE opened_seq > ?1 OR closed_seq > ?1",

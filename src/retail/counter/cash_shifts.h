@@ -49,7 +49,7 @@ struct shift_query {
   std::size_t limit = 50;
 };
 
-// The cash shifts in back_office.db. Any thread; every call blocks and may throw sqlite::error.
+// The cash shifts in back_office.db. Any thread; every call blocks and may throw sql::error.
 class cash_shifts {
  public:
   cash_shifts(back_office_db& db, cipher const& notes) : db_{db}, notes_{notes} {}
@@ -71,8 +71,8 @@ class cash_shifts {
   void limit_to(std::uint64_t journal_end);
 
  private:
-  std::vector<cash_shift> read(sqlite::statement&) const;
-  std::optional<cash_shift> find(sqlite::connection&, std::int64_t id) const;
+  std::vector<cash_shift> read(sql::statement&) const;
+  std::optional<cash_shift> find(sql::connection&, std::int64_t id) const;
 
   back_office_db& db_;
   cipher const& notes_;

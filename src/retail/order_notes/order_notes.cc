@@ -17,7 +17,7 @@ cell note_cell(std::int64_t id) {
 }
 
 template <typename... Values>
-std::vector<order_note> notes_where(sqlite::connection& db,
+std::vector<order_note> notes_where(sql::connection& db,
                                     cipher const& keys,
                                     std::string const& condition,
                                     Values const&... values) {
@@ -40,13 +40,13 @@ std::vector<order_note> notes_where(sqlite::connection& db,
 // Deleted text is overwritten in the file, but the log keeps the old pages until it is truncated.
 template <typename... Values>
 bool delete_notes(back_office_db& records, std::string const& condition, Values const&... values) {
-  auto const is_deleted = records.write([&](sqlite::connection& db) {
+  auto const is_deleted = records.write([&](sql::connection& db) {
     db.query_text("PRAGMA secure_delete = ON");
     run_once(db, "DELETE FROM order_notes WHERE " + condition, values...);
     return db.changes() > 0;
   });
   if (is_deleted) {
-    records.read([](sqlite::connection& db) { db.query_text("PRAGMA wal_checkpoint(TRUNCATE)"); });
+    records.read([](sql::connection& db) { db.query_text("PRAGMA wal_checkpoint(TRUNCATE)"); });
   }
   return is_deleted;
 }
@@ -61,7 +61,7 @@ result<order_note> order_notes::add(order_note note,
                                     std::string_view idempotency_key) {
   auto const request = sha256_of(bytes_of(idempotency_key));
   auto const order = to_text(note.order);
-  return db_.write([&](sqlite::connection& db) -> result<order_note> {
+  return db_.write([&](sql::connection& db) -> result<order_note> {
     auto earlier = notes_where(db, cipher_, "staff = ? AND request = ?", note.staff, request);
     if (!earlier.empty()) {
       if (earlier.front().order != note.order || earlier.front().text != note.text) {
@@ -91,7 +91,7 @@ result<void> order_notes::remove(order_id order, std::int64_t id) {
 }
 
 std::vector<order_note> order_notes::of_order(order_id order) const {
-  return db_.read([&](sqlite::connection& db) {
+  return db_.read([&](sql::connection& db) {
     return notes_where(db, cipher_, "order_id = ?", to_text(order));
   });
 }

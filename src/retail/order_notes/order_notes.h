@@ -26,7 +26,7 @@ struct order_note {
 };
 
 // Repository of order notes, encrypted in back_office.db. It keeps no state of its own, so there
-// may be several. Any thread; every call blocks, and throws sqlite::error.
+// may be several. Any thread; every call blocks, and throws sql::error.
 class order_notes {
  public:
   static constexpr auto kCharactersMax = std::size_t{2000};

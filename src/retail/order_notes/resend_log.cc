@@ -16,7 +16,7 @@ result<void> resend_log::once(order_resend const& resend,
   auto const lock = std::lock_guard{sending_};
   auto const request = sha256_of(bytes_of(idempotency_key));
   auto const order = to_text(resend.order);
-  auto const is_new = TRY(db_.read([&](sqlite::connection& db) -> result<bool> {
+  auto const is_new = TRY(db_.read([&](sql::connection& db) -> result<bool> {
     auto earlier = db.prepare("SELECT order_id FROM order_resends WHERE staff = ? AND request = ?");
     if (fill(earlier, resend.staff, request).step()) {
       if (earlier.text(0) != order) {
@@ -33,7 +33,7 @@ result<void> resend_log::once(order_resend const& resend,
   }));
   if (is_new) {
     TRY(send());
-    db_.write([&](sqlite::connection& db) {
+    db_.write([&](sql::connection& db) {
       run_once(db, "INSERT INTO order_resends VALUES (?, ?, ?, ?)", order, resend.staff, resend.at,
                request);
     });
@@ -42,7 +42,7 @@ result<void> resend_log::once(order_resend const& resend,
 }
 
 std::vector<order_resend> resend_log::of_order(order_id order) const {
-  return db_.read([&](sqlite::connection& db) {
+  return db_.read([&](sql::connection& db) {
     auto query = db.prepare(
         "SELECT staff, at FROM order_resends WHERE order_id = ? ORDER BY at DESC LIMIT 100");
     auto out = std::vector<order_resend>{};

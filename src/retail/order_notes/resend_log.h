@@ -22,7 +22,7 @@ struct order_resend {
 };
 
 // The record of resent confirmations, in back_office.db. Any thread; every call blocks, and throws
-// sqlite::error.
+// sql::error.
 class resend_log {
  public:
   static constexpr auto kPerDayMax = std::int64_t{5};  // for one order

@@ -12,11 +12,11 @@ void record_staff_command(back_office_db& records,
                           std::uint64_t seq,
                           account_id staff) {
   try {
-    records.write([&](sqlite::connection& db) {
+    records.write([&](sql::connection& db) {
       run_once(db, "INSERT OR REPLACE INTO staff_commands VALUES (?, ?, ?)", to_text(order), seq,
                staff);
     });
-  } catch (sqlite::error const& e) {
+  } catch (sql::error const& e) {
     spdlog::warn("an order's timeline will not name a staff member: {}", e.what());
   }
 }
@@ -24,10 +24,10 @@ void record_staff_command(back_office_db& records,
 std::optional<account_id> staff_of_command(back_office_db& records,
                                            order_id order,
                                            std::uint64_t seq) {
-  return records.read([&](sqlite::connection& db) {
+  return records.read([&](sql::connection& db) {
     auto query = db.prepare("SELECT staff FROM staff_commands WHERE order_id = ? AND seq = ?");
     return fill(query, to_text(order), seq).step()
-               ? std::optional{sqlite::value_at<account_id>(query, 0)}
+               ? std::optional{sql::value_at<account_id>(query, 0)}
                : std::nullopt;
   });
 }

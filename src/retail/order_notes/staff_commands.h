@@ -16,7 +16,7 @@ class back_office_db;
 // logged: the command is durable already, and the audit log names the staff member too.
 void record_staff_command(back_office_db&, order_id order, std::uint64_t seq, account_id staff);
 
-// Throws sqlite::error.
+// Throws sql::error.
 std::optional<account_id> staff_of_command(back_office_db&, order_id, std::uint64_t seq);
 
 }  // namespace chepiao

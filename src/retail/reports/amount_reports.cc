@@ -74,7 +74,7 @@ report_row amount_cells(std::vector<amount_figure> const& figures, day_amounts c
 }
 
 // The sums for each value of a key column.
-std::map<int, day_amounts> amounts_by(sqlite::connection& db,
+std::map<int, day_amounts> amounts_by(sql::connection& db,
                                       std::string_view column,
                                       report_request const& request,
                                       currency money) {

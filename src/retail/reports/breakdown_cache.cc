@@ -62,7 +62,7 @@ class breakdown_cache::range_sums {
   breakdown_range const& range() const { return range_; }
   std::size_t size() const { return sums_.size(); }
 
-  void update(sqlite::connection& db) {
+  void update(sql::connection& db) {
     auto const last_id = last_batch_id(db);
     if (last_id <= last_id_) {  // lower if another thread has read a later snapshot
       return;
@@ -167,7 +167,7 @@ class breakdown_cache::range_sums {
 breakdown_cache::breakdown_cache() = default;
 breakdown_cache::~breakdown_cache() = default;
 
-breakdown_ranking breakdown_cache::rank(sqlite::connection& db, breakdown_query const& query) {
+breakdown_ranking breakdown_cache::rank(sql::connection& db, breakdown_query const& query) {
   auto const lock = std::lock_guard{mutex_};
   // It is out of the list while it is updated, so that an exception drops it.
   auto in_use = std::list<range_sums>{};

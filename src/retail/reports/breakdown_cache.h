@@ -7,7 +7,7 @@
 #include <mutex>
 #include <vector>
 
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "retail/reports/breakdown_log.h"
 
 namespace chepiao::reports {
@@ -42,7 +42,7 @@ class breakdown_cache {
   breakdown_cache(breakdown_cache const&) = delete;
   breakdown_cache& operator=(breakdown_cache const&) = delete;
 
-  breakdown_ranking rank(sqlite::connection&, breakdown_query const&);
+  breakdown_ranking rank(sql::connection&, breakdown_query const&);
 
  private:
   class range_sums;

@@ -40,7 +40,7 @@ void combine_entries(std::vector<breakdown_entry>& entries) {
 
 }  // namespace
 
-breakdown_writer::breakdown_writer(sqlite::connection& db)
+breakdown_writer::breakdown_writer(sql::connection& db)
     : db_{db},
       insert_{db.prepare("INSERT INTO breakdown_batches VALUES (?, ?, ?, ?, ?, ?)")},
       sizes_{db.prepare("SELECT id, coalesce(first_id, id), length(entries) FROM breakdown_batches "
@@ -90,12 +90,12 @@ void breakdown_writer::merge_old_batches(breakdown_day const& of) {
       .run();
 }
 
-std::int64_t last_batch_id(sqlite::connection& db) {
+std::int64_t last_batch_id(sql::connection& db) {
   auto query = db.prepare("SELECT max(id) FROM breakdown_batches");
   return query.step() ? query.integer(0) : 0;
 }
 
-bool read_batches(sqlite::connection& db,
+bool read_batches(sql::connection& db,
                   breakdown_range const& range,
                   std::int64_t after,
                   std::function<void(std::span<breakdown_entry const>)> const& visit) {

@@ -13,7 +13,7 @@
 #include "platform/base/ids.h"
 #include "platform/base/money.h"
 #include "platform/base/service_day.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 // Sums by station pair and by train. A day can have hundreds of thousands of keys, so they are not
 // rows: each flush appends its changes as one packed batch, and old batches are merged. A reader
@@ -82,7 +82,7 @@ CREATE INDEX breakdown_batches_by_day ON breakdown_batches (kind, currency, day)
 
 class breakdown_writer {
  public:
-  explicit breakdown_writer(sqlite::connection&);
+  explicit breakdown_writer(sql::connection&);
 
   void add(breakdown_day const& of, breakdown_entry const& entry) { pending_[of].push_back(entry); }
   void flush();
@@ -90,18 +90,18 @@ class breakdown_writer {
  private:
   void merge_old_batches(breakdown_day const&);
 
-  sqlite::connection& db_;
-  sqlite::statement insert_;
-  sqlite::statement sizes_;
+  sql::connection& db_;
+  sql::statement insert_;
+  sql::statement sizes_;
   std::map<breakdown_day, std::vector<breakdown_entry>> pending_;
 };
 
 // 0 if there is none.
-std::int64_t last_batch_id(sqlite::connection&);
+std::int64_t last_batch_id(sql::connection&);
 
 // Visits the batches of the range with an id above `after`. False, perhaps after some visits, if
 // one of them has been merged with an earlier one: the caller must start again from 0.
-bool read_batches(sqlite::connection&,
+bool read_batches(sql::connection&,
                   breakdown_range const&,
                   std::int64_t after,
                   std::function<void(std::span<breakdown_entry const>)> const& visit);

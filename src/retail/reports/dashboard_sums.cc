@@ -4,7 +4,7 @@
 
 namespace chepiao::reports {
 
-std::vector<quarter_sales> sales_by_quarter(sqlite::connection& db,
+std::vector<quarter_sales> sales_by_quarter(sql::connection& db,
                                             currency money,
                                             instant from,
                                             instant until) {

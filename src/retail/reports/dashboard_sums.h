@@ -5,7 +5,7 @@
 
 #include "platform/base/instant.h"
 #include "platform/base/money.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 // Queries of the report sums for the dashboard. The connection is one of reporting_store::read().
 // Their cost does not depend on the number of orders.
@@ -31,7 +31,7 @@ struct quarter_sales {
 
 // The quarters of an hour that begin in [from, until) and had a sale, change or refund; earliest
 // first.
-std::vector<quarter_sales> sales_by_quarter(sqlite::connection&,
+std::vector<quarter_sales> sales_by_quarter(sql::connection&,
                                             currency,
                                             instant from,
                                             instant until);

@@ -15,7 +15,7 @@ auto amount_column_names() {
 
 }  // namespace
 
-day_sums::day_sums(sqlite::connection& db)
+day_sums::day_sums(sql::connection& db)
     : days_{db, "sales_days", amount_column_names()},
       quarters_{
           db, "sales_quarters", {"tickets", "orders", "refunded_tickets", "revenue", "refunded"}},

@@ -72,7 +72,7 @@ struct sales_key {
 // The part of the fold that sums tickets and money by day and by quarter of an hour.
 class day_sums {
  public:
-  explicit day_sums(sqlite::connection&);
+  explicit day_sums(sql::connection&);
 
   void add(event_time const&, sales_key const&, day_amounts const&);
   void flush();

@@ -15,7 +15,7 @@ constexpr auto kUnroutedValues = std::to_array<std::string_view>({"value0", "val
 
 }  // namespace
 
-journey_sums::journey_sums(sqlite::connection& db)
+journey_sums::journey_sums(sql::connection& db)
     : log_{db},
       select_route_{db.prepare("SELECT stations FROM report_routes WHERE day = ? AND service = ?")},
       replace_route_{db.prepare("REPLACE INTO report_routes VALUES (?, ?, ?)")},
@@ -111,7 +111,7 @@ void journey_sums::add_waitlist(journey_ref& journey,
   add_to_pair(journey, {breakdown_kind::waitlist_by_pair, {}, day}, values);
 }
 
-std::string recorded_train_title(sqlite::connection& db, service_id service) {
+std::string recorded_train_title(sql::connection& db, service_id service) {
   auto query = db.prepare("SELECT title FROM report_trains WHERE service = ?");
   return fill(query, service).step() ? std::string{query.text(0)} : std::string{};
 }

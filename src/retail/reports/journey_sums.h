@@ -5,7 +5,7 @@
 #include <unordered_map>
 #include <vector>
 
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "retail/reports/breakdown_log.h"
 #include "retail/reports/order_states.h"
 #include "sales/event/itinerary.h"
@@ -45,7 +45,7 @@ CREATE TABLE unrouted_sums (
 // stations when departure_described arrives.
 class journey_sums {
  public:
-  explicit journey_sums(sqlite::connection&);
+  explicit journey_sums(sql::connection&);
 
   void set_route(departure_id, itinerary const&);
   // No effect on a departure that has a route.
@@ -62,15 +62,15 @@ class journey_sums {
   void add_to_pair(journey_ref&, breakdown_day const&, breakdown_values const&);
 
   breakdown_writer log_;
-  sqlite::statement select_route_;
-  sqlite::statement replace_route_;
-  sqlite::statement name_train_;
-  sqlite::statement add_unrouted_;
-  sqlite::statement take_unrouted_;
+  sql::statement select_route_;
+  sql::statement replace_route_;
+  sql::statement name_train_;
+  sql::statement add_unrouted_;
+  sql::statement take_unrouted_;
   std::unordered_map<departure_id, std::vector<station_id>> routes_;  // a bounded cache
 };
 
 // Empty if the journal does not name the service.
-std::string recorded_train_title(sqlite::connection&, service_id);
+std::string recorded_train_title(sql::connection&, service_id);
 
 }  // namespace chepiao::reports

@@ -30,7 +30,7 @@ report_label stop_label(departure_record const& departure, stop_index stop) {
 }
 
 // A condition on the column `service`; empty without a train filter.
-std::string train_filter(sqlite::connection& db, std::string_view typed) {
+std::string train_filter(sql::connection& db, std::string_view typed) {
   if (typed.empty()) {
     return {};
   }
@@ -55,7 +55,7 @@ struct load_sums {
   std::int64_t sold_segments = 0;
   std::int64_t seat_segments = 0;
 
-  void add(sqlite::statement const& row) {
+  void add(sql::statement const& row) {
     departures += row.integer(0);
     sold_out += row.integer(1);
     tickets += row.integer(2);
@@ -67,7 +67,7 @@ struct load_sums {
   }
 };
 
-void set_load_sums(sqlite::connection& db,
+void set_load_sums(sql::connection& db,
                    report_request const& request,
                    std::string const& filter,
                    report& out) {
@@ -96,7 +96,7 @@ void set_load_sums(sqlite::connection& db,
 
 // The first `count` departures of the range. Each day is read from its index only as far as it
 // improves on the days before.
-std::vector<departure_id> ranked_departures(sqlite::connection& db,
+std::vector<departure_id> ranked_departures(sql::connection& db,
                                             day_range days,
                                             std::string const& filter,
                                             std::string_view column,

@@ -91,7 +91,7 @@ order_state decode_state(std::span<std::byte const> bytes) {
 
 }  // namespace
 
-order_states::order_states(sqlite::connection& db)
+order_states::order_states(sql::connection& db)
     : select_{db.prepare("SELECT state FROM report_orders WHERE high = ? AND low = ?")},
       replace_{db.prepare("REPLACE INTO report_orders VALUES (?, ?, ?)")},
       delete_{db.prepare("DELETE FROM report_orders WHERE high = ? AND low = ?")} {}

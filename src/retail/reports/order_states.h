@@ -5,7 +5,7 @@
 #include <optional>
 #include <vector>
 
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "retail/reports/breakdown_log.h"
 #include "sales/event/event.h"
 
@@ -54,7 +54,7 @@ CREATE TABLE report_orders (
 // are valid until erase() or flush().
 class order_states {
  public:
-  explicit order_states(sqlite::connection&);
+  explicit order_states(sql::connection&);
 
   order_state& add(order_id);
   order_state* find(order_id);  // null: there is none
@@ -67,9 +67,9 @@ class order_states {
     bool may_be_stored = true;
   };
 
-  sqlite::statement select_;
-  sqlite::statement replace_;
-  sqlite::statement delete_;
+  sql::statement select_;
+  sql::statement replace_;
+  sql::statement delete_;
   std::map<order_id, cached> cache_;  // ordered, so that a flush visits each page once
 };
 

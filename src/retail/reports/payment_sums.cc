@@ -15,7 +15,7 @@ struct stored_payment {
   std::int64_t lost = 0;
 };
 
-std::optional<stored_payment> find_payment(sqlite::connection& db, payment_id id) {
+std::optional<stored_payment> find_payment(sql::connection& db, payment_id id) {
   auto row = db.prepare(
       "SELECT method, amount, covered, lost, currency FROM report_payments WHERE id = ?");
   if (!fill(row, to_text(id)).step()) {
@@ -29,7 +29,7 @@ std::optional<stored_payment> find_payment(sqlite::connection& db, payment_id id
 
 }  // namespace
 
-payment_sums::payment_sums(sqlite::connection& db, day_sums& days)
+payment_sums::payment_sums(sql::connection& db, day_sums& days)
     : db_{db},
       days_{days},
       insert_{db.prepare("REPLACE INTO report_payments VALUES (?, ?, ?, ?, 0, 0)")} {}

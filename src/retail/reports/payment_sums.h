@@ -2,7 +2,7 @@
 
 #include <cstdint>
 
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "retail/reports/day_sums.h"
 #include "sales/event/event.h"
 
@@ -30,7 +30,7 @@ CREATE TABLE report_reversals (
 // reversals. It mirrors sales/booking/apply_money.cc. Neither changes revenue.
 class payment_sums {
  public:
-  payment_sums(sqlite::connection&, day_sums&);
+  payment_sums(sql::connection&, day_sums&);
 
   void apply(payment_begun const&, event_time const&);
   void apply(payment_received const&, event_time const&);
@@ -41,9 +41,9 @@ class payment_sums {
  private:
   void update_loss(payment_id, std::int64_t newly_covered, event_time const&);
 
-  sqlite::connection& db_;
+  sql::connection& db_;
   day_sums& days_;
-  sqlite::statement insert_;
+  sql::statement insert_;
 };
 
 }  // namespace chepiao::reports

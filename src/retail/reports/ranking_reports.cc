@@ -85,7 +85,7 @@ struct waitlist_counts {
   std::int64_t expired = 0;
   std::int64_t withdrawn = 0;
 
-  void add(sqlite::statement const& row) {
+  void add(sql::statement const& row) {
     requested += row.integer(1);
     served += row.integer(2);
     expired += row.integer(3);

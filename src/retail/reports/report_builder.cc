@@ -53,7 +53,7 @@ result<void> check_request(report_request const& request, build_function build) 
   return {};
 }
 
-std::vector<currency> currencies_in(sqlite::connection& db, day_range days) {
+std::vector<currency> currencies_in(sql::connection& db, day_range days) {
   auto row =
       db.prepare("SELECT DISTINCT currency FROM sales_days WHERE day BETWEEN ? AND ? ORDER BY 1");
   auto out = std::vector<currency>{};
@@ -77,7 +77,7 @@ result<report> report_builder::build(report_request const& request,
   auto const build = builder_of(request);
   TRY(check_request(request, build));
   auto const invoicing = build == build_tax ? invoice_terms_of(catalog.content) : invoice_terms{};
-  return store_.read([&](sqlite::connection& db) -> result<report> {
+  return store_.read([&](sql::connection& db) -> result<report> {
     auto out = report{};
     out.currencies = currencies_in(db, request.days);
     out.money = request.money.value_or(default_currency(out.currencies, catalog.schedule().money));

@@ -9,7 +9,7 @@
 namespace chepiao::reports {
 
 // Makes reports from what the reporting store holds; the caller lets it catch up first. Any thread;
-// blocks, and throws sqlite::error.
+// blocks, and throws sql::error.
 class report_builder {
  public:
   explicit report_builder(reporting_store& store) : store_{store} {}

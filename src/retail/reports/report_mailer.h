@@ -16,7 +16,7 @@
 namespace chepiao::reports {
 
 // Keeps the report schedules and mails their reports. Any thread; every call blocks, and throws
-// sqlite::error.
+// sql::error.
 class report_mailer {
  public:
   // All of these outlive the mailer.

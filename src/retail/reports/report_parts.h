@@ -7,7 +7,7 @@
 
 #include "catalog/timetable/timetable.h"
 #include "platform/base/result.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "retail/documents/invoice_terms.h"
 #include "retail/reports/breakdown_cache.h"
 #include "retail/reports/report.h"
@@ -18,7 +18,7 @@
 namespace chepiao::reports {
 
 struct report_sources {
-  sqlite::connection& db;  // in a read transaction of the reporting store
+  sql::connection& db;  // in a read transaction of the reporting store
   timetable const& schedule;
   invoice_terms const& invoicing;
   breakdown_cache& breakdowns;

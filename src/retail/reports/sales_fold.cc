@@ -33,7 +33,7 @@ std::int64_t share_of(std::int64_t amount, std::int64_t part, std::int64_t whole
 // Each method books what the method of the same event in sales/booking/apply.cc transfers.
 class sales_sums final : public reporting_fold {
  public:
-  sales_sums(sqlite::connection& db, live_catalog const& catalog)
+  sales_sums(sql::connection& db, live_catalog const& catalog)
       : catalog_{catalog},
         orders_{db},
         days_{db},
@@ -236,7 +236,7 @@ fold_definition sales_fold(live_catalog const& catalog) {
   auto const zone = "-- Days in " + catalog.current()->schedule().operator_zone;
   return {.schema = zone + kDaySumsSchema + kOrderStateSchema + kBreakdownSchema + kJourneySchema +
                     kWaitlistSchema + kPaymentSchema,
-          .make = [&catalog](sqlite::connection& db) {
+          .make = [&catalog](sql::connection& db) {
             return std::make_unique<sales_sums>(db, catalog);
           }};
 }

@@ -36,7 +36,7 @@ void set_details(report_schedule& schedule, std::string_view details) {
 }  // namespace
 
 std::vector<report_schedule> schedule_store::select(std::optional<std::string_view> id) const {
-  return db_.read([&](sqlite::connection& db) {
+  return db_.read([&](sql::connection& db) {
     auto row = db.prepare(
         "SELECT id, report, frequency, format, language, owner, done_until, queued, last_sent_at, "
         "last_send_key, schedule_no, details FROM report_schedules WHERE ?1 IS NULL OR id = ?1 "
@@ -66,7 +66,7 @@ std::optional<report_schedule> schedule_store::find(std::string_view id) const {
 }
 
 result<void> schedule_store::put(report_schedule const& s) {
-  return db_.write([&](sqlite::connection& db) -> result<void> {
+  return db_.write([&](sql::connection& db) -> result<void> {
     auto place = db.prepare(
         "SELECT coalesce(max(schedule_no) FILTER (WHERE id = ?1), max(schedule_no) + 1, 1), "
         "count(*) FILTER (WHERE id != ?1) FROM report_schedules");
@@ -84,7 +84,7 @@ result<void> schedule_store::put(report_schedule const& s) {
 }
 
 bool schedule_store::remove(std::string_view id) {
-  return db_.write([&](sqlite::connection& db) {
+  return db_.write([&](sql::connection& db) {
     run_once(db, "DELETE FROM report_schedules WHERE id = ?", id);
     return db.changes() > 0;
   });

@@ -34,7 +34,7 @@ struct report_schedule {
 };
 
 // Repository of report schedules in back_office.db, with names and recipients encrypted. Any
-// thread; every call blocks, and throws sqlite::error.
+// thread; every call blocks, and throws sql::error.
 class schedule_store {
  public:
   static constexpr auto kSchedulesMax = std::int64_t{100};

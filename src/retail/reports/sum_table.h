@@ -9,7 +9,7 @@
 #include <string_view>
 #include <tuple>
 
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "platform/db/values.h"
 
 namespace chepiao::reports {
@@ -25,7 +25,7 @@ class sum_table {
  public:
   using values = std::array<std::int64_t, ValueCount>;
 
-  sum_table(sqlite::connection& db,
+  sum_table(sql::connection& db,
             std::string_view table,
             std::array<std::string_view, ValueCount> const& value_columns)
       : insert_{db.prepare(adding_insert(table, sizeof...(Keys), value_columns))} {}
@@ -50,7 +50,7 @@ class sum_table {
   }
 
  private:
-  sqlite::statement insert_;
+  sql::statement insert_;
   std::map<std::tuple<Keys...>, values> pending_;
 };
 

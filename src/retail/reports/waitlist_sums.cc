@@ -2,7 +2,7 @@
 
 namespace chepiao::reports {
 
-waitlist_sums::waitlist_sums(sqlite::connection& db, journey_sums& journeys)
+waitlist_sums::waitlist_sums(sql::connection& db, journey_sums& journeys)
     : journeys_{journeys},
       days_{db, "waitlist_days", {"requested", "served", "expired", "withdrawn"}} {}
 

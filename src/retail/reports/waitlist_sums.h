@@ -25,7 +25,7 @@ enum class waitlist_outcome : std::uint8_t { served, expired, withdrawn };
 // that take an order do nothing for one that does not wait.
 class waitlist_sums {
  public:
-  waitlist_sums(sqlite::connection&, journey_sums&);
+  waitlist_sums(sql::connection&, journey_sums&);
 
   void join(order_state&, service_day);
   void leave(order_state&, waitlist_outcome);

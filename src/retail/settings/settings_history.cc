@@ -15,7 +15,7 @@ struct seen_settings {
   boost::json::object values;
 };
 
-seen_settings load_seen(sqlite::connection& db) {
+seen_settings load_seen(sql::connection& db) {
   auto query = db.prepare("SELECT version, settings FROM settings_seen");
   if (!query.step()) {
     return {{}, setting_values(empty_bundle())};
@@ -24,7 +24,7 @@ seen_settings load_seen(sqlite::connection& db) {
           boost::json::parse(query.text(1)).as_object()};
 }
 
-void insert_entry(sqlite::connection& db,
+void insert_entry(sql::connection& db,
                   version_info const& info,
                   bool is_cause,
                   boost::json::array const& changes) {
@@ -42,7 +42,7 @@ void insert_entry(sqlite::connection& db,
   insert.run();
 }
 
-void store_seen(sqlite::connection& db, seen_settings const& seen) {
+void store_seen(sql::connection& db, seen_settings const& seen) {
   db.prepare("REPLACE INTO settings_seen (id, version, settings) VALUES (1, ?, ?)")
       .bind(1, std::to_underlying(seen.version))
       .bind(2, boost::json::serialize(seen.values))
@@ -73,7 +73,7 @@ void update_settings_history(catalog_service const& versions, back_office_db& re
     auto next = seen_settings{info.number, setting_values(version->content)};
     auto const changes = setting_changes(seen.values, next.values);
     auto const is_cause = has_predecessor || info.parent <= seen.version;
-    records.write([&](sqlite::connection& db) {
+    records.write([&](sql::connection& db) {
       if (!changes.empty()) {
         insert_entry(db, info, is_cause, changes);
       }
@@ -87,7 +87,7 @@ void update_settings_history(catalog_service const& versions, back_office_db& re
 std::vector<settings_history_entry> read_settings_history(back_office_db& records,
                                                           std::int64_t before_version,
                                                           std::size_t limit) {
-  return records.read([&](sqlite::connection& db) {
+  return records.read([&](sql::connection& db) {
     auto query = db.prepare(
         "SELECT version, created_ms, source, author, comment, changes FROM settings_history "
         "WHERE version < ? ORDER BY version DESC LIMIT ?");

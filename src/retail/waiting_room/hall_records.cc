@@ -69,7 +69,7 @@ std::string hall_database::read(sale_id sale, std::uint32_t page) const {
 void hall_database::backup_to(std::filesystem::path const& folder) const {
   using std::filesystem::perms;
   auto const lock = std::lock_guard{mutex_};
-  sqlite::backup(reader_, folder / kDatabase);
+  sql::backup(reader_, folder / kDatabase);
   std::filesystem::permissions(folder / kDatabase, perms::owner_read | perms::owner_write);
 }
 

@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "retail/waiting_room/sale_plan.h"
 
 namespace chepiao {
@@ -35,7 +35,7 @@ class hall_records {
   virtual std::string read(sale_id, std::uint32_t page) const = 0;
 };
 
-// In DIR/hall.db. What it throws: unusable_database, sqlite::error.
+// In DIR/hall.db. What it throws: unusable_database, sql::error.
 class hall_database final : public hall_records {
  public:
   explicit hall_database(std::filesystem::path const& data_folder);
@@ -49,10 +49,10 @@ class hall_database final : public hall_records {
   void backup_to(std::filesystem::path const& folder) const;
 
  private:
-  sqlite::connection writer_;
-  sqlite::statement insert_;
+  sql::connection writer_;
+  sql::statement insert_;
   mutable std::mutex mutex_;  // of the reader
-  mutable sqlite::connection reader_;
+  mutable sql::connection reader_;
 };
 
 }  // namespace chepiao

@@ -52,7 +52,7 @@ instant moment(std::int64_t ms) {
   return instant{milliseconds{ms}};
 }
 
-watch_job read_job(sqlite::statement const& row) {
+watch_job read_job(sql::statement const& row) {
   return {.id = watch_id{static_cast<std::uint64_t>(row.integer(0))},
           .account = account_id{static_cast<std::uint64_t>(row.integer(1))},
           .wish = wish_of_bytes(row.blob(4)),
@@ -64,7 +64,7 @@ watch_job read_job(sqlite::statement const& row) {
                     .not_before = moment(row.integer(8))}};
 }
 
-void bind_order(sqlite::statement& to, int at, std::optional<order_id> order) {
+void bind_order(sql::statement& to, int at, std::optional<order_id> order) {
   if (order) {
     to.bind(at, to_text(*order));
   } else {
@@ -72,7 +72,7 @@ void bind_order(sqlite::statement& to, int at, std::optional<order_id> order) {
   }
 }
 
-void write_waiting(sqlite::connection& db, watch_id job, watch_waiting const& waits) {
+void write_waiting(sql::connection& db, watch_id job, watch_waiting const& waits) {
   auto update = db.prepare(
       "UPDATE jobs SET waits_order = ?, waits_last = ?, waits_not_before = ? WHERE id = ?");
   bind_order(update, 1, waits.order);
@@ -80,7 +80,7 @@ void write_waiting(sqlite::connection& db, watch_id job, watch_waiting const& wa
   update.bind(3, waits.not_before.time_since_epoch().count()).bind(4, number_of(job)).run();
 }
 
-std::vector<watch_news> news_of(sqlite::connection& db, watch_id job) {
+std::vector<watch_news> news_of(sql::connection& db, watch_id job) {
   auto rows = db.prepare(
       "SELECT at, step, why, departure, place_class FROM news WHERE job = ? ORDER BY rowid DESC "
       "LIMIT ?");
@@ -226,7 +226,7 @@ std::vector<watch_job> watch_records::of(account_id account, std::size_t limit) 
 void watch_records::backup_to(std::filesystem::path const& folder) const {
   using std::filesystem::perms;
   auto const lock = std::lock_guard{mutex_};
-  sqlite::backup(db_, folder / kDatabase);
+  sql::backup(db_, folder / kDatabase);
   std::filesystem::permissions(folder / kDatabase, perms::owner_read | perms::owner_write);
 }
 

@@ -7,13 +7,13 @@
 #include <span>
 #include <vector>
 
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "retail/watch/watch_job.h"
 
 namespace chepiao {
 
 // Watch jobs on the disk: DIR/watch.db. What a call wrote is durable when it returns; all throw
-// sqlite::error. Any thread.
+// sql::error. Any thread.
 class watch_records {
  public:
   explicit watch_records(std::filesystem::path const& data_folder);
@@ -47,7 +47,7 @@ class watch_records {
   void forget_ended(account_id);
 
   mutable std::mutex mutex_;
-  mutable sqlite::connection db_;  // reading prepares statements
+  mutable sql::connection db_;  // reading prepares statements
 };
 
 }  // namespace chepiao

@@ -320,7 +320,7 @@ milliseconds watchman::work() {
   }
   try {
     write_changes();
-  } catch (sqlite::error const&) {
+  } catch (sql::error const&) {
     return kShortRest;  // a full disk, most of all: what is known is written when there is room
   }
   ask_to_join();

@@ -84,7 +84,7 @@ class watchman final : public durable_listener {
   // Takes up the jobs that were left. After the pipeline has started, before anything else here.
   void begin(std::function<found_out(account_id, watch_id)> const& find_out);
 
-  // Any thread; blocks on the disk, and throws sqlite::error. The caller draws the id; asked again
+  // Any thread; blocks on the disk, and throws sql::error. The caller draws the id; asked again
   // with the same one, it is the same job. Refusals: those of check_watch_party and
   // no_train_refusal, too_many_waiting, idempotency_key_reused (somebody else has that id).
   result<watch_job> add(account_id, watch_id, watch_wish);

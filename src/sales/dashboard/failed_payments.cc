@@ -38,7 +38,7 @@ CREATE TABLE open_disputes (
 )sql";
 
 // The five columns that both tables of payments begin with.
-failed_payment payment_in(sqlite::statement const& row) {
+failed_payment payment_in(sql::statement const& row) {
   auto out = failed_payment{.payment = parse_payment_id(row.text(0)).value_or(payment_id{}),
                             .order = parse_order_id(row.text(1)).value_or(order_id{}),
                             .method = static_cast<payment_method>(row.integer(2)),
@@ -48,14 +48,14 @@ failed_payment payment_in(sqlite::statement const& row) {
   return out;
 }
 
-sqlite::statement& bind_payment(sqlite::statement& to, failed_payment const& one) {
+sql::statement& bind_payment(sql::statement& to, failed_payment const& one) {
   return fill(to, to_text(one.payment), to_text(one.order), one.method, one.money, one.amount);
 }
 
 // Keeps open payments in memory. Most succeed within one transaction and are never written.
 class payment_failure_fold final : public reporting_fold {
  public:
-  explicit payment_failure_fold(sqlite::connection& db)
+  explicit payment_failure_fold(sql::connection& db)
       : insert_open_{db.prepare("INSERT OR REPLACE INTO undecided_payments VALUES (?,?,?,?,?)")},
         erase_open_{db.prepare("DELETE FROM undecided_payments WHERE payment = ?")},
         insert_failed_{db.prepare("INSERT INTO failed_payments VALUES (?, ?, ?, ?, ?, ?, NULL)")},
@@ -129,16 +129,16 @@ class payment_failure_fold final : public reporting_fold {
     open_.erase(at);
   }
 
-  sqlite::statement insert_open_;
-  sqlite::statement erase_open_;
-  sqlite::statement insert_failed_;
-  sqlite::statement erase_failed_;
-  sqlite::statement insert_dispute_;
-  sqlite::statement erase_dispute_;
+  sql::statement insert_open_;
+  sql::statement erase_open_;
+  sql::statement insert_failed_;
+  sql::statement erase_failed_;
+  sql::statement insert_dispute_;
+  sql::statement erase_dispute_;
   open_payments open_;
 };
 
-std::size_t single_count(sqlite::statement& query) {
+std::size_t single_count(sql::statement& query) {
   return query.step() ? static_cast<std::size_t>(query.integer(0)) : 0;
 }
 
@@ -146,10 +146,10 @@ std::size_t single_count(sqlite::statement& query) {
 
 fold_definition failed_payments_fold() {
   return {kFailedPaymentsSchema,
-          [](sqlite::connection& db) { return std::make_unique<payment_failure_fold>(db); }};
+          [](sql::connection& db) { return std::make_unique<payment_failure_fold>(db); }};
 }
 
-std::vector<failed_payment> failed_payments(sqlite::connection& reporting,
+std::vector<failed_payment> failed_payments(sql::connection& reporting,
                                             std::int64_t before,
                                             std::size_t limit) {
   auto rows = reporting.prepare(
@@ -164,13 +164,13 @@ std::vector<failed_payment> failed_payments(sqlite::connection& reporting,
   return out;
 }
 
-std::size_t count_failed_payments(sqlite::connection& reporting, instant since, std::size_t limit) {
+std::size_t count_failed_payments(sql::connection& reporting, instant since, std::size_t limit) {
   auto query = reporting.prepare(
       "SELECT count(*) FROM (SELECT 1 FROM failed_payments WHERE ended_at >= ? LIMIT ?)");
   return single_count(fill(query, since, limit));
 }
 
-std::size_t count_open_disputes(sqlite::connection& reporting, std::size_t limit) {
+std::size_t count_open_disputes(sql::connection& reporting, std::size_t limit) {
   auto query = reporting.prepare("SELECT count(*) FROM (SELECT 1 FROM open_disputes LIMIT ?)");
   return single_count(fill(query, limit));
 }

@@ -7,7 +7,7 @@
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
 #include "platform/base/money.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "sales/event/event.h"
 #include "sales/reporting/reporting_fold.h"
 
@@ -29,11 +29,11 @@ struct failed_payment {
 fold_definition failed_payments_fold();
 
 // Those numbered below `before`, newest first.
-std::vector<failed_payment> failed_payments(sqlite::connection& reporting,
+std::vector<failed_payment> failed_payments(sql::connection& reporting,
                                             std::int64_t before,
                                             std::size_t limit);
 // Both stop counting at `limit`, which bounds their cost.
-std::size_t count_failed_payments(sqlite::connection& reporting, instant since, std::size_t limit);
-std::size_t count_open_disputes(sqlite::connection& reporting, std::size_t limit);
+std::size_t count_failed_payments(sql::connection& reporting, instant since, std::size_t limit);
+std::size_t count_open_disputes(sql::connection& reporting, std::size_t limit);
 
 }  // namespace chepiao

@@ -27,7 +27,7 @@ INSERT INTO waitlist_total VALUES (0, 0);
 // orders cost one lookup in a small map.
 class waitlist_size_fold final : public reporting_fold {
  public:
-  explicit waitlist_size_fold(sqlite::connection& db)
+  explicit waitlist_size_fold(sql::connection& db)
       : save_{db.prepare("INSERT OR REPLACE INTO waitlist_members VALUES (?, ?, ?)")},
         erase_{db.prepare("DELETE FROM waitlist_members WHERE order_id = ?")},
         add_to_total_{db.prepare(
@@ -80,9 +80,9 @@ class waitlist_size_fold final : public reporting_fold {
     live_.erase(found);
   }
 
-  sqlite::statement save_;
-  sqlite::statement erase_;
-  sqlite::statement add_to_total_;
+  sql::statement save_;
+  sql::statement erase_;
+  sql::statement add_to_total_;
   std::map<order_id, member> live_;
 };
 
@@ -90,15 +90,15 @@ class waitlist_size_fold final : public reporting_fold {
 
 fold_definition waitlist_total_fold() {
   return {kWaitlistSchema,
-          [](sqlite::connection& db) { return std::make_unique<waitlist_size_fold>(db); }};
+          [](sql::connection& db) { return std::make_unique<waitlist_size_fold>(db); }};
 }
 
-waiting_count total_waiting(sqlite::connection& reporting) {
+waiting_count total_waiting(sql::connection& reporting) {
   auto row = reporting.prepare("SELECT orders, passengers FROM waitlist_total");
   return row.step() ? waiting_count{row.integer(0), row.integer(1)} : waiting_count{};
 }
 
-std::vector<departure_id> most_waitlisted(sqlite::connection& reporting,
+std::vector<departure_id> most_waitlisted(sql::connection& reporting,
                                           service_day from,
                                           std::size_t limit) {
   // The plus keeps SQLite from the primary key, by which it would read every later departure.

@@ -6,7 +6,7 @@
 
 #include "platform/base/ids.h"
 #include "platform/base/service_day.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "sales/reporting/reporting_fold.h"
 
 namespace chepiao {
@@ -22,9 +22,9 @@ struct waiting_count {
 // for this, because an order counts there for each departure that it accepts.
 fold_definition waitlist_total_fold();
 
-waiting_count total_waiting(sqlite::connection& reporting);
+waiting_count total_waiting(sql::connection& reporting);
 // The departures from this day on with the most waiting passengers, by the board's tables.
-std::vector<departure_id> most_waitlisted(sqlite::connection& reporting,
+std::vector<departure_id> most_waitlisted(sql::connection& reporting,
                                           service_day from,
                                           std::size_t limit);
 

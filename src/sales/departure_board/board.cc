@@ -115,7 +115,7 @@ bool is_in_state(board_candidate const& c, board_state state) {
 
 class board_search {
  public:
-  board_search(sqlite::connection& db, timetable const& schedule, board_query const& query)
+  board_search(sql::connection& db, timetable const& schedule, board_query const& query)
       : db_{db},
         schedule_{schedule},
         query_{query},
@@ -281,13 +281,13 @@ class board_search {
     return schedule_.departs_at(train, day, stop_index{}) - seconds{route.calls.front().departs_s};
   }
 
-  sqlite::connection& db_;
+  sql::connection& db_;
   timetable const& schedule_;
   board_query const& query_;
   std::string train_;
   service_day first_day_;  // the service days to read
   service_day last_day_;
-  sqlite::statement find_route_;
+  sql::statement find_route_;
   std::vector<board_route> scheduled_routes_;  // by service, each made at its first use
   std::unordered_map<std::int64_t, board_route> recorded_routes_;
   std::unordered_set<departure_id> recorded_;  // those that the timetable would add again
@@ -296,7 +296,7 @@ class board_search {
 
 }  // namespace
 
-board_page read_board(sqlite::connection& reporting,
+board_page read_board(sql::connection& reporting,
                       timetable const& schedule,
                       board_query const& query) {
   auto search = board_search{reporting, schedule, query};
@@ -319,7 +319,7 @@ board_page read_board(sqlite::connection& reporting,
   return out;
 }
 
-std::vector<board_entry> next_departures(sqlite::connection& reporting,
+std::vector<board_entry> next_departures(sql::connection& reporting,
                                          timetable const& schedule,
                                          instant now,
                                          std::size_t count) {
@@ -337,7 +337,7 @@ std::vector<board_entry> next_departures(sqlite::connection& reporting,
   return std::move(page.entries);
 }
 
-std::optional<departure_record> find_board_departure(sqlite::connection& reporting,
+std::optional<departure_record> find_board_departure(sql::connection& reporting,
                                                      timetable const& schedule,
                                                      departure_id id) {
   auto const* const train = schedule.find(id.service);

@@ -7,12 +7,12 @@
 #include <vector>
 
 #include "catalog/timetable/timetable.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "sales/departure_board/departure_record.h"
 
 // The departures board: what the journal has recorded, and the timetable's departures that it has
 // not. The cost grows with the departures of the days that are read, not with their orders.
-// Everything here blocks, and throws sqlite::error and corrupt_bytes.
+// Everything here blocks, and throws sql::error and corrupt_bytes.
 
 namespace chepiao {
 
@@ -43,17 +43,17 @@ struct board_page {
   std::size_t total = 0;
 };
 
-board_page read_board(sqlite::connection& reporting, timetable const&, board_query const&);
+board_page read_board(sql::connection& reporting, timetable const&, board_query const&);
 
 // The departures that start next, up to a month ahead; cancelled ones included.
-std::vector<board_entry> next_departures(sqlite::connection& reporting,
+std::vector<board_entry> next_departures(sql::connection& reporting,
                                          timetable const&,
                                          instant now,
                                          std::size_t count);
 
 // With its route. Nothing if neither the journal nor the timetable has the departure, or if release
 // 0.1.0 sold it and its service had left the timetable before the upgrade.
-std::optional<departure_record> find_board_departure(sqlite::connection& reporting,
+std::optional<departure_record> find_board_departure(sql::connection& reporting,
                                                      timetable const&,
                                                      departure_id);
 

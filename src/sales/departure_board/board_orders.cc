@@ -77,7 +77,7 @@ board_order decode_board_order(std::span<std::byte const> form) {
   return out;
 }
 
-std::optional<board_order> read_board_order(sqlite::statement& query, order_id id) {
+std::optional<board_order> read_board_order(sql::statement& query, order_id id) {
   auto const key = key_of(id);
   auto const reset = reset_after{query};
   return fill(query, key).step() ? std::optional{decode_board_order(query.blob(0))} : std::nullopt;
@@ -85,7 +85,7 @@ std::optional<board_order> read_board_order(sqlite::statement& query, order_id i
 
 }  // namespace
 
-std::optional<board_order> find_board_order(sqlite::connection& reporting, order_id id) {
+std::optional<board_order> find_board_order(sql::connection& reporting, order_id id) {
   auto query = reporting.prepare(kFindBoardOrder);
   return read_board_order(query, id);
 }
@@ -95,7 +95,7 @@ std::string_view board_orders::table() {
          " STRICT, WITHOUT ROWID;\n";
 }
 
-board_orders::board_orders(sqlite::connection& db)
+board_orders::board_orders(sql::connection& db)
     : find_{db.prepare(kFindBoardOrder)},
       put_{db.prepare("INSERT OR REPLACE INTO board_orders VALUES (?, ?)")},
       erase_{db.prepare("DELETE FROM board_orders WHERE id = ?")} {}

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "platform/base/ids.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "sales/event/event.h"
 
 namespace chepiao {
@@ -38,14 +38,14 @@ struct board_order {
 };
 
 // As of the last flush; nothing once the order has left the engine.
-std::optional<board_order> find_board_order(sqlite::connection& reporting, order_id);
+std::optional<board_order> find_board_order(sql::connection& reporting, order_id);
 
-// The table of those orders, behind a write-back cache. Throws sqlite::error, corrupt_bytes.
+// The table of those orders, behind a write-back cache. Throws sql::error, corrupt_bytes.
 class board_orders {
  public:
   static std::string_view table();
 
-  explicit board_orders(sqlite::connection&);
+  explicit board_orders(sql::connection&);
 
   // What these two return is saved by flush(), and is valid until then or until erase().
   board_order& add(order_id);
@@ -54,9 +54,9 @@ class board_orders {
   void flush();
 
  private:
-  sqlite::statement find_;
-  sqlite::statement put_;
-  sqlite::statement erase_;
+  sql::statement find_;
+  sql::statement put_;
+  sql::statement erase_;
   std::unordered_map<order_id, board_order> changed_;
 };
 

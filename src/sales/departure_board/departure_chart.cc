@@ -72,7 +72,7 @@ void sort_chart_tickets(departure_chart& chart) {
 
 }  // namespace
 
-std::optional<departure_chart> read_departure_chart(sqlite::connection& reporting,
+std::optional<departure_chart> read_departure_chart(sql::connection& reporting,
                                                     order_store& orders,
                                                     timetable const& schedule,
                                                     departure_id id) {

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "catalog/timetable/timetable.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "sales/departure_board/departure_record.h"
 #include "sales/event/event.h"
 
@@ -41,8 +41,8 @@ struct departure_chart {
   std::vector<chart_waitlist_entry> waitlist;  // first paid, first served
 };
 
-// Nothing where find_board_departure finds nothing. Blocks; throws sqlite::error, corrupt_bytes.
-std::optional<departure_chart> read_departure_chart(sqlite::connection& reporting,
+// Nothing where find_board_departure finds nothing. Blocks; throws sql::error, corrupt_bytes.
+std::optional<departure_chart> read_departure_chart(sql::connection& reporting,
                                                     order_store&,
                                                     timetable const&,
                                                     departure_id);

@@ -19,7 +19,7 @@ namespace {
 // counts are always the sum over the orders.
 class departure_fold final : public reporting_fold {
  public:
-  explicit departure_fold(sqlite::connection& db) : rows_{db}, orders_{db} {}
+  explicit departure_fold(sql::connection& db) : rows_{db}, orders_{db} {}
 
   void apply(std::uint64_t, record const& happened) override {
     now_ = happened.at;
@@ -333,7 +333,7 @@ class departure_fold final : public reporting_fold {
 
 fold_definition departure_fold_definition() {
   return {.schema = std::string{departure_tables()} + std::string{board_orders::table()},
-          .make = [](sqlite::connection& db) { return std::make_unique<departure_fold>(db); }};
+          .make = [](sql::connection& db) { return std::make_unique<departure_fold>(db); }};
 }
 
 }  // namespace chepiao

@@ -107,7 +107,7 @@ std::vector<class_occupancy> decode_classes(std::span<std::byte const> form, std
   return out;
 }
 
-std::optional<departure_row_data> read_departure(sqlite::statement& query, departure_id id) {
+std::optional<departure_row_data> read_departure(sql::statement& query, departure_id id) {
   auto const reset = reset_after{query};
   if (!fill(query, id.day.days, id.service).step()) {
     return std::nullopt;
@@ -132,8 +132,7 @@ std::string_view departure_tables() {
   return kDepartureTables;
 }
 
-std::optional<departure_record> find_departure_record(sqlite::connection& reporting,
-                                                      departure_id id) {
+std::optional<departure_record> find_departure_record(sql::connection& reporting, departure_id id) {
   auto query = reporting.prepare(kFindDeparture);
   auto row = read_departure(query, id);
   if (!row) {
@@ -146,7 +145,7 @@ std::optional<departure_record> find_departure_record(sqlite::connection& report
   return std::move(row->record);
 }
 
-departure_rows::departure_rows(sqlite::connection& db)
+departure_rows::departure_rows(sql::connection& db)
     : find_{db.prepare(kFindDeparture)},
       put_{
           db.prepare("INSERT OR REPLACE INTO departures VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?,"

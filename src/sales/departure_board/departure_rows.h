@@ -4,10 +4,10 @@
 #include <optional>
 #include <string_view>
 
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "sales/departure_board/departure_record.h"
 
-// The departures in the reporting store. Everything here throws sqlite::error and corrupt_bytes.
+// The departures in the reporting store. Everything here throws sql::error and corrupt_bytes.
 //
 //   departures            one row for each departure that was ever opened, under its latest id
 //   departure_itineraries their numbers, stops and times, each once
@@ -18,7 +18,7 @@ namespace chepiao {
 std::string_view departure_tables();
 
 // With its route; nothing if the departure was never opened.
-std::optional<departure_record> find_departure_record(sqlite::connection& reporting, departure_id);
+std::optional<departure_record> find_departure_record(sql::connection& reporting, departure_id);
 
 // A departure's row. The record's route has its day_start only: the rest is in the itinerary's row.
 struct departure_row_data {
@@ -29,7 +29,7 @@ struct departure_row_data {
 // Reads and writes the rows for the fold, within its transaction.
 class departure_rows {
  public:
-  explicit departure_rows(sqlite::connection&);
+  explicit departure_rows(sql::connection&);
 
   std::optional<departure_row_data> find(departure_id);
   void put(departure_row_data const&);
@@ -39,12 +39,12 @@ class departure_rows {
  private:
   void add_to_day(departure_id, int sign);
 
-  sqlite::statement find_;
-  sqlite::statement put_;
-  sqlite::statement erase_;
-  sqlite::statement add_to_day_;
-  sqlite::statement find_itinerary_;
-  sqlite::statement add_itinerary_;
+  sql::statement find_;
+  sql::statement put_;
+  sql::statement erase_;
+  sql::statement add_to_day_;
+  sql::statement find_itinerary_;
+  sql::statement add_itinerary_;
 };
 
 }  // namespace chepiao

@@ -6,7 +6,7 @@
 
 namespace chepiao {
 
-std::vector<departure_order> orders_of_departure(sqlite::connection& reporting, departure_id id) {
+std::vector<departure_order> orders_of_departure(sql::connection& reporting, departure_id id) {
   auto query = reporting.prepare(
       "SELECT status, channel, checked_in, id FROM order_departures d"
       " CROSS JOIN order_index USING (order_no)"

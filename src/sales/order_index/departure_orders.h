@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "platform/base/ids.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "sales/event/record.h"
 
 namespace chepiao {
@@ -20,6 +20,6 @@ struct departure_order {
 // Those of one departure, open or past, oldest first, from the reporting store. Cancelled and
 // expired orders are left out. Orders sold under an id that this departure succeeded are included,
 // so compare each ticket's own departure.
-std::vector<departure_order> orders_of_departure(sqlite::connection& reporting, departure_id);
+std::vector<departure_order> orders_of_departure(sql::connection& reporting, departure_id);
 
 }  // namespace chepiao

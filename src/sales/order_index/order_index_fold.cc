@@ -62,7 +62,7 @@ bool is_task_fare(payment_id payment, account_id staff) {
 // that throws would stop every report.
 class order_indexer final : public reporting_fold {
  public:
-  explicit order_indexer(sqlite::connection& db) : rows_{db} {}
+  explicit order_indexer(sql::connection& db) : rows_{db} {}
 
   void apply(std::uint64_t seq, record const& r) override {
     now_ = r.at;
@@ -317,7 +317,7 @@ class order_indexer final : public reporting_fold {
 
 fold_definition order_index_fold() {
   return {.schema = kOrderIndexSchema,
-          .make = [](sqlite::connection& db) { return std::make_unique<order_indexer>(db); }};
+          .make = [](sql::connection& db) { return std::make_unique<order_indexer>(db); }};
 }
 
 }  // namespace chepiao

@@ -15,14 +15,14 @@ std::optional<order_key> optional_key(std::optional<order_id> const& id) {
   return id ? std::optional{key_of(*id)} : std::nullopt;
 }
 
-std::int64_t last_order_number(sqlite::connection& db) {
+std::int64_t last_order_number(sql::connection& db) {
   auto query = db.prepare("SELECT ifnull(max(order_no), 0) FROM order_index");
   return query.step() ? query.integer(0) : 0;
 }
 
 }  // namespace
 
-order_index_writer::order_index_writer(sqlite::connection& db)
+order_index_writer::order_index_writer(sql::connection& db)
     : insert_order_{db.prepare(
           "INSERT INTO order_index VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)")},
       update_order_{db.prepare("UPDATE order_index SET status = ?, total = ?, live_tickets = ?,"
@@ -140,7 +140,7 @@ void order_index_writer::write(entry_row const& row) {
       .run();
 }
 
-void order_index_writer::write(link_rows& rows, sqlite::statement& insert) {
+void order_index_writer::write(link_rows& rows, sql::statement& insert) {
   std::ranges::sort(rows);
   auto const repeated = std::ranges::unique(rows);
   rows.erase(repeated.begin(), repeated.end());

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "sales/event/record.h"
 #include "sales/order_index/timeline.h"
 
@@ -43,7 +43,7 @@ struct indexed_payment {
 // once, and rows with random keys are written in key order.
 class order_index_writer {
  public:
-  explicit order_index_writer(sqlite::connection&);
+  explicit order_index_writer(sql::connection&);
 
   // The rows that these return may be changed until the next flush. add() numbers the row; find()
   // gives null for an unknown order.
@@ -71,17 +71,17 @@ class order_index_writer {
 
   void write(order_index_row const&);
   void write(entry_row const&);
-  static void write(link_rows&, sqlite::statement& insert);
+  static void write(link_rows&, sql::statement& insert);
 
-  sqlite::statement insert_order_;
-  sqlite::statement update_order_;
-  sqlite::statement select_order_;
-  sqlite::statement insert_entry_;
-  sqlite::statement insert_departure_;
-  sqlite::statement copy_departure_;
-  sqlite::statement insert_passenger_;
-  sqlite::statement put_payment_;
-  sqlite::statement select_payment_;
+  sql::statement insert_order_;
+  sql::statement update_order_;
+  sql::statement select_order_;
+  sql::statement insert_entry_;
+  sql::statement insert_departure_;
+  sql::statement copy_departure_;
+  sql::statement insert_passenger_;
+  sql::statement put_payment_;
+  sql::statement select_payment_;
 
   std::int64_t last_written_ = 0;  // order numbers
   std::int64_t last_added_ = 0;

@@ -31,7 +31,7 @@ struct order_number_range {
 };
 
 // The number of the first order created at or after a time; `last` + 1 if there is none.
-std::int64_t first_order_since(sqlite::connection& db, instant since, std::int64_t last) {
+std::int64_t first_order_since(sql::connection& db, instant since, std::int64_t last) {
   auto query = db.prepare("SELECT created_at >= ? FROM order_index WHERE order_no = ?");
   auto low = std::int64_t{1};
   for (auto high = last + 1; low < high;) {
@@ -46,7 +46,7 @@ std::int64_t first_order_since(sqlite::connection& db, instant since, std::int64
   return low;
 }
 
-order_number_range number_range_of(sqlite::connection& db, order_list_query const& q) {
+order_number_range number_range_of(sql::connection& db, order_list_query const& q) {
   auto newest = db.prepare("SELECT ifnull(max(order_no), 0) FROM order_index");
   auto const last = newest.step() ? newest.integer(0) : 0;
   auto out =
@@ -66,7 +66,7 @@ order_number_range number_range_of(sqlite::connection& db, order_list_query cons
 // Reads the first rows of a list. Only integers are written into its SQL.
 class order_list_scan {
  public:
-  order_list_scan(sqlite::connection& db, order_list_query const& query)
+  order_list_scan(sql::connection& db, order_list_query const& query)
       : db_{db}, query_{query}, range_{number_range_of(db, query)} {
     for (auto const status : kEveryOrderStatus) {
       if (query.statuses.empty() || std::ranges::count(query.statuses, status) != 0) {
@@ -101,7 +101,7 @@ class order_list_scan {
     return out;
   }
 
-  sqlite::statement select(std::string_view from_where, std::string_view number) const {
+  sql::statement select(std::string_view from_where, std::string_view number) const {
     auto const direction = query_.descending ? "DESC" : "ASC";
     if (!is_by_total()) {
       return db_.prepare(fmt::format("SELECT 0, {0} FROM {1} AND {2} ORDER BY {0} {3} LIMIT {4}",
@@ -117,7 +117,7 @@ class order_list_scan {
                     number, from_where, conditions(number), after, direction, query_.limit + 1));
   }
 
-  void take(sqlite::statement& rows) {
+  void take(sql::statement& rows) {
     auto const reset = reset_after{rows};
     while (rows.step()) {
       found_.push_back({.total = rows.integer(0), .number = rows.integer(1)});
@@ -141,7 +141,7 @@ class order_list_scan {
     };
     auto const by_time = partition(query_.account ? "account" : "status");
     auto in_time_order = select(by_time, "order_no");
-    auto in_total_order = std::optional<sqlite::statement>{};
+    auto in_total_order = std::optional<sql::statement>{};
     auto is_large = db_.prepare(fmt::format("SELECT 1 FROM {} AND {} LIMIT 1 OFFSET {}", by_time,
                                             conditions("order_no"), kSortedRowsMax));
     for (auto const status : statuses_) {
@@ -159,7 +159,7 @@ class order_list_scan {
     }
   }
 
-  sqlite::connection& db_;
+  sql::connection& db_;
   order_list_query const& query_;
   order_number_range const range_;
   std::vector<int> statuses_;
@@ -169,7 +169,7 @@ class order_list_scan {
 
 }  // namespace
 
-order_list_page list_orders(sqlite::connection& db, order_list_query const& query) {
+order_list_page list_orders(sql::connection& db, order_list_query const& query) {
   auto found = order_list_scan{db, query}.candidates();
   if (query.descending) {
     std::ranges::sort(found, std::greater{});

@@ -7,7 +7,7 @@
 #include <optional>
 #include <vector>
 
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "sales/event/record.h"
 #include "sales/order_index/order_lookup.h"
 
@@ -47,6 +47,6 @@ struct order_list_page {
 };
 
 // The connection is one of the reporting store.
-order_list_page list_orders(sqlite::connection&, order_list_query const&);
+order_list_page list_orders(sql::connection&, order_list_query const&);
 
 }  // namespace chepiao

@@ -15,19 +15,19 @@ namespace {
 using newest_first = std::set<std::int64_t, std::greater<>>;
 
 template <typename... Values>
-void collect_numbers(newest_first& out, sqlite::statement& query, Values const&... values) {
+void collect_numbers(newest_first& out, sql::statement& query, Values const&... values) {
   auto const reset = reset_after{query};
   for (fill(query, values...); query.step();) {
     out.insert(query.integer(0));
   }
 }
 
-void collect_by_id(newest_first& out, sqlite::connection& db, order_id id) {
+void collect_by_id(newest_first& out, sql::connection& db, order_id id) {
   auto query = db.prepare("SELECT order_no FROM order_index WHERE reference = ? AND id = ?");
   collect_numbers(out, query, reference_of(id), key_of(id));
 }
 
-std::optional<order_id> order_paid_by(sqlite::connection& db, payment_id payment) {
+std::optional<order_id> order_paid_by(sql::connection& db, payment_id payment) {
   auto const key = key_of(order_id{payment.high, payment.low});
   auto query = db.prepare("SELECT order_id FROM order_payments WHERE payment = ?");
   return fill(query, key).step() ? std::optional{order_of(query.blob(0))} : std::nullopt;
@@ -35,7 +35,7 @@ std::optional<order_id> order_paid_by(sqlite::connection& db, payment_id payment
 
 }  // namespace
 
-std::vector<indexed_order> find_orders(sqlite::connection& db,
+std::vector<indexed_order> find_orders(sql::connection& db,
                                        order_keys const& keys,
                                        std::size_t limit) {
   auto found = newest_first{};
@@ -67,12 +67,12 @@ std::vector<indexed_order> find_orders(sqlite::connection& db,
   return orders_numbered(db, numbers);
 }
 
-std::optional<indexed_order> find_indexed_order(sqlite::connection& db, order_id id) {
+std::optional<indexed_order> find_indexed_order(sql::connection& db, order_id id) {
   auto const found = find_orders(db, {.order = id}, 1);
   return found.empty() ? std::nullopt : std::optional{found.front()};
 }
 
-std::vector<indexed_order> orders_numbered(sqlite::connection& db,
+std::vector<indexed_order> orders_numbered(sql::connection& db,
                                            std::span<std::int64_t const> numbers) {
   auto query =
       db.prepare("SELECT order_no, channel, checked_in, id FROM order_index WHERE order_no = ?");

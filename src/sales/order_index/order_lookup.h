@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "platform/base/order_reference.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "sales/event/event.h"
 
 // Lookups by key in the order index. The connection is one of the reporting store.
@@ -32,8 +32,8 @@ struct order_keys {
 };
 
 // The newest `limit` orders that match, newest first.
-std::vector<indexed_order> find_orders(sqlite::connection&, order_keys const&, std::size_t limit);
-std::optional<indexed_order> find_indexed_order(sqlite::connection&, order_id);
-std::vector<indexed_order> orders_numbered(sqlite::connection&, std::span<std::int64_t const>);
+std::vector<indexed_order> find_orders(sql::connection&, order_keys const&, std::size_t limit);
+std::optional<indexed_order> find_indexed_order(sql::connection&, order_id);
+std::vector<indexed_order> orders_numbered(sql::connection&, std::span<std::int64_t const>);
 
 }  // namespace chepiao

@@ -39,7 +39,7 @@ std::string_view name_of(timeline_kind kind) {
   return kNames.at(std::to_underlying(kind));
 }
 
-std::vector<timeline_entry> timeline_of(sqlite::connection& reporting,
+std::vector<timeline_entry> timeline_of(sql::connection& reporting,
                                         std::int64_t order_no,
                                         std::size_t limit) {
   auto query = reporting.prepare(

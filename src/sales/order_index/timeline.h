@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "sales/event/event.h"
 
 namespace chepiao {
@@ -59,7 +59,7 @@ struct timeline_entry {
 std::string_view name_of(timeline_kind);
 
 // The last `limit` entries of an order of the index, in journal order.
-std::vector<timeline_entry> timeline_of(sqlite::connection& reporting,
+std::vector<timeline_entry> timeline_of(sql::connection& reporting,
                                         std::int64_t order_no,
                                         std::size_t limit);
 

@@ -5,7 +5,7 @@
 
 #include "platform/base/ids.h"
 #include "platform/base/money.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 namespace chepiao {
 
@@ -15,7 +15,7 @@ struct begun_payment {
 };
 
 // What buyers were sent to a provider for, by the payment's number: as far as the order store of
-// the folder has folded the journal. One thread at a time. Throws sqlite::error.
+// the folder has folded the journal. One thread at a time. Throws sql::error.
 class begun_payments {
  public:
   explicit begun_payments(std::filesystem::path const& data_folder);
@@ -23,8 +23,8 @@ class begun_payments {
   std::optional<begun_payment> find(payment_id);
 
  private:
-  sqlite::connection db_;
-  sqlite::statement find_;
+  sql::connection db_;
+  sql::statement find_;
 };
 
 }  // namespace chepiao

@@ -47,7 +47,7 @@ std::uint64_t mask_of(std::span<std::uint8_t const> tickets) {
   return mask;
 }
 
-void bind_or_null(sqlite::statement& s, int column, std::vector<std::byte> const& bytes) {
+void bind_or_null(sql::statement& s, int column, std::vector<std::byte> const& bytes) {
   if (bytes.empty()) {
     s.bind_null(column);
   } else {
@@ -71,7 +71,7 @@ notice_kind notice_of(order_change change) {
 
 }  // namespace
 
-order_fold::order_fold(sqlite::connection& db)
+order_fold::order_fold(sql::connection& db)
     : db_{db},
       insert_order_{
           db.prepare("INSERT INTO orders (order_no, id, account, status, currency, total, returned,"

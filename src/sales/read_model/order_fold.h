@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "platform/base/ids.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "sales/event/record.h"
 #include "sales/read_model/money_line.h"
 #include "sales/read_model/notice.h"
@@ -26,10 +26,10 @@ class store_mismatch : public std::runtime_error {
 };
 
 // Turns records into rows, within the caller's transaction. An order made and changed within one
-// transaction is written once, as what became of it. Throws sqlite::error, store_mismatch.
+// transaction is written once, as what became of it. Throws sql::error, store_mismatch.
 class order_fold {
  public:
-  explicit order_fold(sqlite::connection&);
+  explicit order_fold(sql::connection&);
 
   // In each transaction before the first fold: what an undone one numbered is free again.
   void begin();
@@ -142,27 +142,27 @@ class order_fold {
   void set_status(order_id, order_status);
   void require_one_change(order_id) const;
 
-  sqlite::connection& db_;
-  sqlite::statement insert_order_;
-  sqlite::statement insert_ticket_;
-  sqlite::statement set_status_;
-  sqlite::statement lose_;
-  sqlite::statement give_up_;
-  sqlite::statement grant_;
-  sqlite::statement set_returned_;
-  sqlite::statement set_place_;
-  sqlite::statement get_exchange_;
-  sqlite::statement get_waiting_;
-  sqlite::statement set_waiting_;
-  sqlite::statement get_order_no_;
-  sqlite::statement insert_notice_;
-  sqlite::statement insert_money_;
-  sqlite::statement insert_closed_day_;
+  sql::connection& db_;
+  sql::statement insert_order_;
+  sql::statement insert_ticket_;
+  sql::statement set_status_;
+  sql::statement lose_;
+  sql::statement give_up_;
+  sql::statement grant_;
+  sql::statement set_returned_;
+  sql::statement set_place_;
+  sql::statement get_exchange_;
+  sql::statement get_waiting_;
+  sql::statement set_waiting_;
+  sql::statement get_order_no_;
+  sql::statement insert_notice_;
+  sql::statement insert_money_;
+  sql::statement insert_closed_day_;
   provider_fold provider_;
   route_fold routes_;
-  sqlite::statement set_applied_;
-  sqlite::statement get_applied_;
-  sqlite::statement get_last_order_no_;
+  sql::statement set_applied_;
+  sql::statement get_applied_;
+  sql::statement get_last_order_no_;
   std::int64_t last_order_no_ = 0;
   std::vector<new_order> new_;  // not written yet
   std::vector<told> notices_;

@@ -16,7 +16,7 @@ struct numbered_order {
   stored_order order;
 };
 
-numbered_order order_in(sqlite::statement const& row) {
+numbered_order order_in(sql::statement const& row) {
   auto found = numbered_order{.order_no = row.integer(0), .order = {}};
   auto& order = found.order;
   order.order = order_of(row.blob(1));
@@ -39,7 +39,7 @@ numbered_order order_in(sqlite::statement const& row) {
   return found;
 }
 
-held_ticket ticket_in(sqlite::statement const& row) {
+held_ticket ticket_in(sql::statement const& row) {
   return {
       .passenger = static_cast<passenger_id>(row.integer(0)),
       .document = static_cast<document_hash>(row.integer(1)),

@@ -7,14 +7,14 @@
 #include <vector>
 
 #include "platform/base/ids.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "sales/read_model/order_store.h"
 #include "sales/read_model/route_reader.h"
 
 namespace chepiao {
 
 // Rows back into orders, on a read-only connection of its own. One thread at a time. Throws
-// sqlite::error.
+// sql::error.
 class order_reader {
  public:
   explicit order_reader(std::filesystem::path const& database);
@@ -37,17 +37,17 @@ class order_reader {
   std::vector<held_ticket> tickets_of(std::int64_t order_no);
   bool is_test(order_id);
 
-  sqlite::connection db_;
-  sqlite::statement find_;
-  sqlite::statement number_of_;
-  sqlite::statement newest_;
-  sqlite::statement tickets_;
-  sqlite::statement funding_;
-  sqlite::statement notices_;
-  sqlite::statement statement_;
-  sqlite::statement closed_days_;
-  sqlite::statement moved_by_;
-  sqlite::statement reversals_;
+  sql::connection db_;
+  sql::statement find_;
+  sql::statement number_of_;
+  sql::statement newest_;
+  sql::statement tickets_;
+  sql::statement funding_;
+  sql::statement notices_;
+  sql::statement statement_;
+  sql::statement closed_days_;
+  sql::statement moved_by_;
+  sql::statement reversals_;
   route_reader routes_;
 };
 

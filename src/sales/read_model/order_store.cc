@@ -56,7 +56,7 @@ struct order_store::impl {
     return *number;
   }
 
-  sqlite::connection writer;
+  sql::connection writer;
   order_fold fold;
   std::atomic<std::uint64_t> applied;
   reader_pool<order_reader> readers;

@@ -49,7 +49,7 @@ struct order_page {
   std::optional<std::string> next;  // opaque cursor
 };
 
-// Writes (apply) come from one thread, reads from any. Failures are sqlite::error; what was
+// Writes (apply) come from one thread, reads from any. Failures are sql::error; what was
 // not committed is undone.
 class order_store {
  public:

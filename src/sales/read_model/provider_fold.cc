@@ -13,7 +13,7 @@ order_key key_of_payment(payment_id id) {
 
 }  // namespace
 
-provider_fold::provider_fold(sqlite::connection& db)
+provider_fold::provider_fold(sql::connection& db)
     : begin_{db.prepare("INSERT INTO provider_moves VALUES (?, 0, NULL, ?, ?, ?, ?)")},
       receive_{db.prepare("UPDATE provider_moves SET at = ? WHERE payment = ? AND payout = 0")},
       settle_{db.prepare("INSERT INTO provider_moves SELECT payment, ?1, ?2, method, ?3, currency,"

@@ -1,16 +1,16 @@
 #pragma once
 
 #include "platform/base/instant.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "sales/event/event.h"
 
 namespace chepiao {
 
 // What providers moved for us, as rows: of use when their bills come. Within the caller's
-// transaction. Throws sqlite::error.
+// transaction. Throws sql::error.
 class provider_fold {
  public:
-  explicit provider_fold(sqlite::connection&);
+  explicit provider_fold(sql::connection&);
 
   void on(payment_begun const&);
   void on(instant, payment_received const&);
@@ -18,11 +18,11 @@ class provider_fold {
   void on(instant, reversal_recorded const&);
 
  private:
-  sqlite::statement begin_;
-  sqlite::statement receive_;
-  sqlite::statement settle_;
-  sqlite::statement reopen_;
-  sqlite::statement reverse_;
+  sql::statement begin_;
+  sql::statement receive_;
+  sql::statement settle_;
+  sql::statement reopen_;
+  sql::statement reverse_;
 };
 
 }  // namespace chepiao

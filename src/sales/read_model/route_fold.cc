@@ -13,7 +13,7 @@ namespace chepiao {
 namespace {
 
 // Runs a statement that returns one number.
-std::int64_t returned_number(sqlite::statement& query) {
+std::int64_t returned_number(sql::statement& query) {
   auto const reset = reset_after{query};
   CHECK(query.step());
   return query.integer(0);
@@ -21,7 +21,7 @@ std::int64_t returned_number(sqlite::statement& query) {
 
 }  // namespace
 
-route_fold::route_fold(sqlite::connection& db)
+route_fold::route_fold(sql::connection& db)
     : find_{db.prepare("SELECT r.route_no, r.run_no, r.itinerary_no IS NOT NULL"
                        " FROM routes r JOIN runs USING (run_no, route_no)"
                        " WHERE service = ? AND day = ? ORDER BY r.route_no DESC LIMIT 1")},

@@ -6,7 +6,7 @@
 #include <optional>
 
 #include "platform/base/ids.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "sales/event/event.h"
 #include "sales/read_model/route_reader.h"
 
@@ -14,10 +14,10 @@ namespace chepiao {
 
 // Folds the routes of departures and tickets into rows, within the caller's transaction. Each
 // change of a route adds a row, so a ticket keeps its history by keeping a route number. Throws
-// sqlite::error.
+// sql::error.
 class route_fold {
  public:
-  explicit route_fold(sqlite::connection&);
+  explicit route_fold(sql::connection&);
 
   // In each transaction before the first event: the last one may have been rolled back.
   void begin() { numbers_.clear(); }
@@ -57,18 +57,18 @@ class route_fold {
   void set_stretch(departure_id, stop_index from, stop_index to);
   void set_status(departure_id, departure_status const&);
 
-  sqlite::statement find_;
-  sqlite::statement find_itinerary_;
-  sqlite::statement add_itinerary_;
-  sqlite::statement add_route_;
-  sqlite::statement put_run_;
-  sqlite::statement describe_;
-  sqlite::statement set_stretch_;
-  sqlite::statement set_status_;
-  sqlite::statement move_ticket_;
-  sqlite::statement set_not_run_;
-  sqlite::statement add_rights_;
-  sqlite::statement end_tickets_;
+  sql::statement find_;
+  sql::statement find_itinerary_;
+  sql::statement add_itinerary_;
+  sql::statement add_route_;
+  sql::statement put_run_;
+  sql::statement describe_;
+  sql::statement set_stretch_;
+  sql::statement set_status_;
+  sql::statement move_ticket_;
+  sql::statement set_not_run_;
+  sql::statement add_rights_;
+  sql::statement end_tickets_;
   route_reader reader_;
   std::map<departure_id, std::int64_t> numbers_;  // spares most tickets a query
 };

@@ -40,7 +40,7 @@ struct route_reader::route_row {
   }
 };
 
-route_reader::route_reader(sqlite::connection& db)
+route_reader::route_reader(sql::connection& db)
     : of_tickets_{db.prepare(
           "SELECT route_no, ifnull(sold_route_no, route_no),"
           " ifnull(sold_from, from_stop), ifnull(sold_to, to_stop), not_run,"

@@ -5,16 +5,16 @@
 #include <span>
 #include <vector>
 
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "sales/command/reply.h"
 
 namespace chepiao {
 
 // Reads the routes of tickets and waitlist wishes back from the rows of route_fold. One thread at a
-// time. Throws sqlite::error, corrupt_bytes.
+// time. Throws sql::error, corrupt_bytes.
 class route_reader {
  public:
-  explicit route_reader(sqlite::connection&);
+  explicit route_reader(sql::connection&);
 
   // One for each ticket of the order. Bit i of `live`: ticket i is held or sold.
   std::vector<ticket_route> routes_of(std::int64_t order_no,
@@ -29,10 +29,10 @@ class route_reader {
   struct route_row;
   route_row read(std::int64_t route_no);
 
-  sqlite::statement of_tickets_;
-  sqlite::statement of_ticket_;
-  sqlite::statement route_;
-  sqlite::statement first_route_;
+  sql::statement of_tickets_;
+  sql::statement of_ticket_;
+  sql::statement route_;
+  sql::statement first_route_;
 };
 
 }  // namespace chepiao

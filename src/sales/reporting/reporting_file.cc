@@ -23,7 +23,7 @@ CREATE TABLE progress (
 INSERT INTO progress VALUES (1, 0, zeroblob(32), '');
 )sql";
 
-sqlite::connection open_with_tables(std::filesystem::path const& file, std::string const& schema) {
+sql::connection open_with_tables(std::filesystem::path const& file, std::string const& schema) {
   auto db = open_database(file, durability::in_order, {{1, kProgressTable}});
   db.execute("PRAGMA cache_size=-131072");
   if (db.query_text("SELECT schema FROM progress").empty()) {
@@ -43,7 +43,7 @@ void erase_reporting_file(std::filesystem::path const& file) {
   }
 }
 
-sqlite::connection open_reporting_file(
+sql::connection open_reporting_file(
     std::filesystem::path const& file,
     std::span<fold_definition const> folds,
     std::function<std::optional<journal::position>(std::uint64_t)> const& row_at) {
@@ -64,7 +64,7 @@ sqlite::connection open_reporting_file(
     }
   } catch (unusable_database const& e) {
     reason = e.what();
-  } catch (sqlite::error const& e) {
+  } catch (sql::error const& e) {
     // Damage to the schema shows as SQL that does not fit it.
     if (e.primary_code() != SQLITE_CORRUPT && e.primary_code() != SQLITE_NOTADB &&
         e.primary_code() != SQLITE_ERROR) {
@@ -77,7 +77,7 @@ sqlite::connection open_reporting_file(
   return open_with_tables(file, schema);
 }
 
-journal::position reported_position(sqlite::connection& db) {
+journal::position reported_position(sql::connection& db) {
   auto query = db.prepare("SELECT seq, hash FROM progress");
   auto out = journal::position{};
   if (!query.step() || query.blob(1).size() != out.hash.size()) {
@@ -88,7 +88,7 @@ journal::position reported_position(sqlite::connection& db) {
   return out;
 }
 
-void save_reported_position(sqlite::connection& db, journal::position const& reached) {
+void save_reported_position(sql::connection& db, journal::position const& reached) {
   run_once(db, "UPDATE progress SET seq = ?1, hash = ?2", reached.seq, reached.hash);
 }
 

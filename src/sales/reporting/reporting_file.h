@@ -6,7 +6,7 @@
 #include <optional>
 #include <span>
 
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "platform/journal/journal.h"
 #include "sales/reporting/reporting_fold.h"
 
@@ -21,13 +21,13 @@ void erase_reporting_file(std::filesystem::path const&);
 
 // Opens it for writing. A file that is unusable, has other tables than these folds define, or
 // followed another journal is replaced with an empty one.
-sqlite::connection open_reporting_file(
+sql::connection open_reporting_file(
     std::filesystem::path const&,
     std::span<fold_definition const>,
     std::function<std::optional<journal::position>(std::uint64_t)> const& row_at);
 
 // Only `seq` and `hash` are kept.
-journal::position reported_position(sqlite::connection&);
-void save_reported_position(sqlite::connection&, journal::position const&);
+journal::position reported_position(sql::connection&);
+void save_reported_position(sql::connection&, journal::position const&);
 
 }  // namespace chepiao

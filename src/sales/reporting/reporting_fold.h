@@ -5,7 +5,7 @@
 #include <memory>
 #include <string>
 
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "sales/event/record.h"
 
 namespace chepiao {
@@ -28,7 +28,7 @@ struct fold_definition {
   // CREATE statements. The store is rebuilt from the journal whenever this text differs from the
   // one it was built with, so a change of meaning alone needs a changed SQL comment.
   std::string schema;
-  std::function<std::unique_ptr<reporting_fold>(sqlite::connection&)> make;
+  std::function<std::unique_ptr<reporting_fold>(sql::connection&)> make;
 };
 
 }  // namespace chepiao

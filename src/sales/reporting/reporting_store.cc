@@ -55,7 +55,7 @@ struct reporting_store::impl {
   journal_source source;
 
   // Of the thread.
-  sqlite::connection writer;
+  sql::connection writer;
   journal::position position;
   std::vector<std::unique_ptr<reporting_fold>> folds;
   std::int64_t records_in_round = 0;
@@ -68,7 +68,7 @@ struct reporting_store::impl {
   std::condition_variable progressed;
   std::uint64_t wanted = 0;
   bool is_running = false;
-  std::vector<std::unique_ptr<sqlite::connection>> idle_readers;
+  std::vector<std::unique_ptr<sql::connection>> idle_readers;
 
   std::jthread thread;
 };
@@ -214,7 +214,7 @@ reporting_store::read_transaction::read_transaction(reporting_store& store) : st
     }
   }
   if (!connection_) {
-    connection_ = std::make_unique<sqlite::connection>(open_reader(own.file));
+    connection_ = std::make_unique<sql::connection>(open_reader(own.file));
   }
   connection_->execute("BEGIN");
 }
@@ -232,7 +232,7 @@ reporting_store::read_transaction::~read_transaction() {
   }
 }
 
-std::uint64_t reported_seq(sqlite::connection& db) {
+std::uint64_t reported_seq(sql::connection& db) {
   return reported_position(db).seq;
 }
 

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "platform/base/instant.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "platform/journal/journal.h"
 #include "sales/reporting/reporting_fold.h"
 
@@ -33,7 +33,7 @@ struct journal_source {
 class reporting_store {
  public:
   // `row_at` finds a row of the journal; it is only used in the constructor. Folds see each record
-  // in the order given here. Throws sqlite::error.
+  // in the order given here. Throws sql::error.
   reporting_store(std::filesystem::path const& data_folder,
                   std::vector<fold_definition>,
                   std::function<std::optional<journal::position>(std::uint64_t)> const& row_at);
@@ -62,11 +62,11 @@ class reporting_store {
     ~read_transaction();
     read_transaction(read_transaction const&) = delete;
     read_transaction& operator=(read_transaction const&) = delete;
-    sqlite::connection& connection() const { return *connection_; }
+    sql::connection& connection() const { return *connection_; }
 
    private:
     reporting_store& store_;
-    std::unique_ptr<sqlite::connection> connection_;
+    std::unique_ptr<sql::connection> connection_;
   };
 
   struct impl;
@@ -74,6 +74,6 @@ class reporting_store {
 };
 
 // The last journal row that a read of the store reflects.
-std::uint64_t reported_seq(sqlite::connection&);
+std::uint64_t reported_seq(sql::connection&);
 
 }  // namespace chepiao

@@ -124,7 +124,7 @@ outcome list(context& with, http::request const& request) {
   auto const query = TRY(read_list_query(with.text.schedule, request));
   auto const is_current = with.catch_up();
   auto const page =
-      with.reporting.read([&](sqlite::connection& db) { return list_orders(db, query); });
+      with.reporting.read([&](sql::connection& db) { return list_orders(db, query); });
   auto out = std::string{"{\"orders\":"};
   append_orders(out, with, page.orders);
   out += ",\"next_cursor\":";

@@ -75,7 +75,7 @@ outcome search(context& with, http::request const& request) {
   auto const people = with.text.people.search().find(text, kPeopleMax);
   auto const keys = keys_of(with, text, people);
   auto found =
-      with.reporting.read([&](sqlite::connection& db) { return find_orders(db, keys, limit + 1); });
+      with.reporting.read([&](sql::connection& db) { return find_orders(db, keys, limit + 1); });
   auto const is_truncated = found.size() > limit || people.is_truncated;
   found.resize(std::min(found.size(), limit));
 

@@ -91,7 +91,7 @@ outcome timeline(context& with, http::request const& request) {
   auto const order = TRY(with.order_in(request));
   auto const is_current = with.reporting.catch_up();
   auto entries = std::vector<timeline_entry>{};
-  auto const indexed = with.reporting.read([&](sqlite::connection& db) {
+  auto const indexed = with.reporting.read([&](sql::connection& db) {
     auto const found = find_indexed_order(db, order.order);
     if (found) {
       entries = timeline_of(db, found->number, kTimelineEntriesMax);

@@ -6,7 +6,7 @@
 
 #include "identity/accounts/api_clients.h"
 #include "identity/accounts/session_book.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "platform/text/ascii.h"
 
 namespace chepiao::api {
@@ -76,7 +76,7 @@ http::principal authenticate(identity const& accounts, http::request const& requ
       caller.session = std::to_underlying(open->session);
       caller.session_expires_at = open->expires_at;
     }
-  } catch (sqlite::error const&) {
+  } catch (sql::error const&) {
     caller.is = state::unavailable;
   }
   return caller;

@@ -12,7 +12,7 @@
 
 namespace chepiao::api {
 
-// An order as JSON: schema Order of openapi/chepiao.json. Throws sqlite::error.
+// An order as JSON: schema Order of openapi/chepiao.json. Throws sql::error.
 struct order_text {
   timetable const& schedule;
   wire_names const& names;
@@ -32,7 +32,7 @@ std::string_view text_of(document_type);
 std::string masked_name(std::string_view);
 
 // Nothing for somebody who was erased. One damaged row must not hide the order it belongs to: that
-// is nothing, too. Throws sqlite::error.
+// is nothing, too. Throws sql::error.
 std::optional<masked_traveller> readable(identity const&, passenger_id);
 
 }  // namespace chepiao::api

@@ -34,7 +34,7 @@ struct ticket_papers {
   // What its barcode says: a text, or bytes, with the present schedule. The rail form is empty if
   // the ticket's route is unknown.
   std::string barcode(order_view const&, std::size_t ticket, barcode_form) const;
-  // All that can be used. Throws sqlite::error.
+  // All that can be used. Throws sql::error.
   paper_order printed(order_view const&, paper_language, barcode_form) const;
 
  private:

@@ -35,7 +35,7 @@ std::string_view letter_of(document_type);
 std::optional<document_type> document_lettered(std::string_view letter);
 
 // The "passengers" of an order of /api/v1. Nothing when somebody is not known to the account. Reads
-// identity's database: throws sqlite::error, corrupt_bytes.
+// identity's database: throws sql::error, corrupt_bytes.
 std::optional<boost::json::array> passengers_of(identity const&,
                                                 account_id,
                                                 std::vector<party_member> const&);

@@ -149,7 +149,7 @@ handler_result get_order_cash(dependencies const& deps, http::request const& req
   auto const due = TRY(cash_due(deps, lineage));
   auto const is_current = deps.services.reporting.catch_up();
   auto const movements = deps.services.reporting.read(
-      [&](sqlite::connection& db) { return cash_movements_of(db, order.order); });
+      [&](sql::connection& db) { return cash_movements_of(db, order.order); });
   auto taken = minor_units{};
   auto net = minor_units{};
   for (auto const& each : movements) {

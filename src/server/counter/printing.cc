@@ -64,7 +64,7 @@ result<cash_receipt> receipt_of(dependencies const& deps,
   }
   auto paid = std::optional<minor_units>{};
   for (auto const& each : deps.services.reporting.read(
-           [&](sqlite::connection& db) { return cash_movements_of(db, order.order); })) {
+           [&](sql::connection& db) { return cash_movements_of(db, order.order); })) {
     auto const is_payout = each.amount < minor_units{};
     out.lines.push_back({.time = printed_time(deps, each.at),
                          .is_payout = is_payout,
@@ -149,7 +149,7 @@ handler_result print_shift_report(dependencies const& deps, http::request const&
   auto report = report_of(deps, view);
   auto const& shift = view.shift;
   if (options.paper == paper_size::a4) {
-    auto const movements = deps.services.reporting.read([&](sqlite::connection& db) {
+    auto const movements = deps.services.reporting.read([&](sql::connection& db) {
       return cash_movements_of(db, shift.clerk, shift.money, shift.range(), kPrintedMovementsMax);
     });
     for (auto const& each : movements | std::views::reverse) {

@@ -116,7 +116,7 @@ handler_result list_shift_movements(dependencies const& deps, http::request cons
     range.through = std::min(range.through, *cursor - 1);
   }
   auto const is_current = deps.services.reporting.catch_up();
-  auto movements = deps.services.reporting.read([&](sqlite::connection& db) {
+  auto movements = deps.services.reporting.read([&](sql::connection& db) {
     return cash_movements_of(db, shift.clerk, shift.money, range, limit + 1);
   });
   auto const next = cut_page(movements, limit, &cash_movement::position);
@@ -134,7 +134,7 @@ handler_result get_reconciliation(dependencies const& deps, http::request const&
     return refuse(refusal_code::invalid_field, "from");
   }
   auto const is_current = deps.services.reporting.catch_up();
-  auto const days = deps.services.reporting.read([&](sqlite::connection& db) {
+  auto const days = deps.services.reporting.read([&](sql::connection& db) {
     return reconcile_cash(db, deps.services.shifts, from, until, day_of);
   });
   auto list = std::string{};

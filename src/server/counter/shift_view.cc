@@ -27,7 +27,7 @@ std::vector<shift_view> with_totals(dependencies const& deps, std::vector<cash_s
     auto const is_covered = is_current || is_final(shift);
     out.push_back({.shift = std::move(shift), .totals = {}, .is_current = is_covered});
   }
-  reporting.read([&](sqlite::connection& db) {
+  reporting.read([&](sql::connection& db) {
     auto sums = cash_sums{db};
     for (auto& each : out) {
       each.totals = sums.within(each.shift.clerk, each.shift.money, each.shift.range());

@@ -23,7 +23,7 @@ constexpr auto kLongestRunDays = 3;
 }  // namespace
 
 void append_departures_part(std::string& out, dashboard_dependencies const& deps, instant now) {
-  auto const next = deps.reporting.read([&](sqlite::connection& db) {
+  auto const next = deps.reporting.read([&](sql::connection& db) {
     return next_departures(db, deps.catalog.schedule(), now, kNextDeparturesShown);
   });
   out += '[';
@@ -36,7 +36,7 @@ void append_departures_part(std::string& out, dashboard_dependencies const& deps
 
 void append_waitlist_part(std::string& out, dashboard_dependencies const& deps, instant now) {
   auto const& schedule = deps.catalog.schedule();
-  deps.reporting.read([&](sqlite::connection& db) {
+  deps.reporting.read([&](sql::connection& db) {
     auto const total = total_waiting(db);
     out += fmt::format(R"({{"orders":{},"passengers":{},"departures":[)", total.orders,
                        total.passengers);

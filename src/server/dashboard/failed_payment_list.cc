@@ -61,7 +61,7 @@ std::string failed_payments_text(dashboard_dependencies const& deps, failed_paym
   auto const& schedule = deps.catalog.schedule();
   auto const is_current = deps.reporting.catch_up();
   auto found = deps.reporting.read(
-      [&](sqlite::connection& db) { return failed_payments(db, page.before, page.limit + 1); });
+      [&](sql::connection& db) { return failed_payments(db, page.before, page.limit + 1); });
   auto cursor = std::string{"null"};
   if (found.size() > page.limit) {
     found.pop_back();

@@ -52,7 +52,7 @@ money_under_way await_money_under_way(pipeline& sales) {
 
 void append_payments_part(std::string& out, dashboard_dependencies const& deps, instant now) {
   auto const& schedule = deps.catalog.schedule();
-  auto const failed = deps.reporting.read([&](sqlite::connection& db) {
+  auto const failed = deps.reporting.read([&](sql::connection& db) {
     return count_failed_payments(db, schedule.day_start(schedule.today(now)), kCountedMax + 1);
   });
   out += fmt::format(R"({{"failed_today":{},"retrying":{}}})", bounded_count(failed),
@@ -62,7 +62,7 @@ void append_payments_part(std::string& out, dashboard_dependencies const& deps, 
 void append_refunds_part(std::string& out, dashboard_dependencies const& deps, instant) {
   auto const money = await_money_under_way(deps.sales);
   auto const disputes = deps.reporting.read(
-      [](sqlite::connection& db) { return count_open_disputes(db, kCountedMax + 1); });
+      [](sql::connection& db) { return count_open_disputes(db, kCountedMax + 1); });
   out += fmt::format(R"({{"due":{},"failing":{},"open_disputes":{}}})",
                      bounded_count(money.due.size(), money.next.has_value()),
                      bounded_count(count_retried(deps.payments, true)), bounded_count(disputes));

@@ -31,7 +31,7 @@ void accumulate(reports::sales_sum& total, reports::sales_sum const& part) {
   total.refunded += part.refunded;
 }
 
-sales_of_day read_sales_of_day(sqlite::connection& db,
+sales_of_day read_sales_of_day(sql::connection& db,
                                timetable const& schedule,
                                service_day day,
                                instant until) {
@@ -77,7 +77,7 @@ void append_sales_part(std::string& out, dashboard_dependencies const& deps, ins
   auto const today = schedule.today(now);
   // The sums are kept by quarter hour, so both days are counted to the end of the current one.
   auto const until = now - now.time_since_epoch() % reports::kQuarterHour + reports::kQuarterHour;
-  deps.reporting.read([&](sqlite::connection& db) {
+  deps.reporting.read([&](sql::connection& db) {
     out += R"({"today":)";
     append_sales_of_day(out, schedule, read_sales_of_day(db, schedule, today, until));
     out += R"(,"last_week":)";

@@ -49,7 +49,7 @@ class board_handlers {
     TRY(record_view(request));
     auto const is_up_to_date = deps_.reporting.catch_up();
     auto const page = deps_.reporting.read(
-        [&](sqlite::connection& db) { return read_board(db, deps_.schedule, *query); });
+        [&](sql::connection& db) { return read_board(db, deps_.schedule, *query); });
     auto out = fmt::format(R"({{"date":"{}","total":{},"up_to_date":{},"departures":[)",
                            to_text(query->first_day), page.total, is_up_to_date);
     for (auto const& each : page.entries) {
@@ -124,7 +124,7 @@ class board_handlers {
   result<departure_chart> read_chart(http::request const& request) const {
     auto const id = parse_departure_id(request.captures.at(0));
     if (!id) return refuse(refusal_code::unknown_departure, "id");
-    auto chart = deps_.reporting.read([&](sqlite::connection& db) {
+    auto chart = deps_.reporting.read([&](sql::connection& db) {
       return read_departure_chart(db, history_.kept, deps_.schedule, *id);
     });
     if (!chart) return refuse(refusal_code::unknown_departure, "id");

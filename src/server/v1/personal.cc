@@ -10,7 +10,7 @@
 #include "identity/accounts/personal_data.h"
 #include "identity/accounts/personal_text.h"
 #include "notify/outbox/outbox.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "platform/text/json_text.h"
 #include "retail/documents/invoice_ubl.h"
 #include "retail/watch/watchman.h"
@@ -194,7 +194,7 @@ void erase_identity(erase_account const& with,
     }
     try {
       with.watch.forget(account);
-    } catch (sqlite::error const&) {
+    } catch (sql::error const&) {
       // They are forgotten at the next start, since nobody has the account any more.
     }
     if (with.letters == nullptr || address.empty()) {

@@ -9,7 +9,7 @@
 
 #include <fmt/format.h>
 
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 namespace chepiao::app {
 
@@ -46,7 +46,7 @@ std::optional<database_header> read_header(std::filesystem::path const& file) {
 void stamp_database(std::filesystem::path const& file, std::int32_t folder_id) {
   using std::filesystem::perms;
   std::filesystem::create_directories(file.parent_path());
-  auto db = sqlite::connection{file};
+  auto db = sql::connection{file};
   std::filesystem::permissions(file, perms::owner_read | perms::owner_write);
   db.execute(fmt::format("PRAGMA synchronous = EXTRA; PRAGMA application_id = {}", folder_id));
   if (db.query_text("PRAGMA wal_checkpoint(TRUNCATE)") != "0") {

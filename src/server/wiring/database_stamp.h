@@ -19,7 +19,7 @@ struct database_header {
 std::optional<database_header> read_header(std::filesystem::path const&);
 
 // Creates the file if needed. Durable, and visible to read_header, when it returns. Throws
-// sqlite::error, std::runtime_error.
+// sql::error, std::runtime_error.
 void stamp_database(std::filesystem::path const&, std::int32_t folder_id);
 
 // False for an absent or zero-length file.

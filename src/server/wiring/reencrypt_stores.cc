@@ -14,7 +14,7 @@
 #include "platform/base/bytes.h"
 #include "platform/crypto/cipher.h"
 #include "platform/crypto/rotated_keys.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "platform/text/byte_view.h"
 #include "retail/order_notes/staff_note_keys.h"
 
@@ -50,7 +50,7 @@ void reencrypt_value(sqlite3_context* context, int /*count*/, sqlite3_value** ar
   }
 }
 
-void reencrypt_column(sqlite::connection& db, encrypted_column const& c) {
+void reencrypt_column(sql::connection& db, encrypted_column const& c) {
   if (db.query_text(fmt::format("SELECT 1 FROM sqlite_schema WHERE name = '{}'", c.table))
           .empty()) {
     return;
@@ -86,14 +86,14 @@ void reencrypt_database(std::filesystem::path const& file,
     return;
   }
   try {
-    auto db = sqlite::connection{file};
+    auto db = sql::connection{file};
     db.execute("PRAGMA secure_delete = ON");
     sqlite3_create_function(db.raw(), "reencrypt", 3, SQLITE_UTF8, &keys, reencrypt_value, nullptr,
                             nullptr);
     for (auto const& column : columns) {
       reencrypt_column(db, column);
     }
-  } catch (sqlite::error const& e) {
+  } catch (sql::error const& e) {
     if (e.primary_code() != SQLITE_CORRUPT && e.primary_code() != SQLITE_NOTADB) {
       throw;
     }

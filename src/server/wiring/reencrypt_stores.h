@@ -11,7 +11,7 @@ namespace chepiao::app {
 
 // Re-encrypts the outbox and the agency databases with the newest rotated key. Call it before they
 // are opened. It continues after an interruption, and reads one row of each column when there is
-// nothing to do. Throws sqlite::error.
+// nothing to do. Throws sql::error.
 void reencrypt_stores(std::filesystem::path const& folder, identity const&, rng&);
 
 }  // namespace chepiao::app

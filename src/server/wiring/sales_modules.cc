@@ -23,7 +23,7 @@ std::unique_ptr<order_store> open_order_store(std::filesystem::path const& folde
     }
   } catch (unusable_database const& e) {
     reason = e.what();
-  } catch (sqlite::error const& e) {
+  } catch (sql::error const& e) {
     if (e.primary_code() != SQLITE_CORRUPT && e.primary_code() != SQLITE_NOTADB) {
       throw;
     }

@@ -13,7 +13,7 @@
 #include "platform/base/io.h"
 #include "platform/crypto/hash.h"
 #include "platform/crypto/key_ring.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "platform/journal/mark_file.h"
 #include "platform/journal/sqlite_log.h"
 #include "platform/text/byte_view.h"
@@ -110,7 +110,7 @@ std::string key_of_accounts(std::filesystem::path const& folder) {
   if (!header || header->is_blank) {
     return {};
   }
-  return sqlite::connection{folder / "identity.db"}.query_text("SELECT keys FROM installation");
+  return sql::connection{folder / "identity.db"}.query_text("SELECT keys FROM installation");
 }
 
 std::optional<store_problem> check_master_key(std::filesystem::path const& folder,

@@ -8,7 +8,7 @@
 
 #include "platform/base/io.h"
 #include "platform/crypto/key_generations.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "platform/journal/backup.h"
 #include "server/wiring/store_list.h"
 #include "server/wiring/store_manifest.h"
@@ -72,10 +72,10 @@ void copy_database(std::filesystem::path const& from, std::filesystem::path cons
     create_directories(to.parent_path());
     // A second connection must not checkpoint (see open_reader), but a reader that is alone would
     // leave a WAL behind.
-    using mode = sqlite::connection::mode;
+    using mode = sql::connection::mode;
     auto const has_wal = std::filesystem::exists(from.string() + "-wal");
-    auto source = sqlite::connection{from, has_wal ? mode::read_only : mode::read_write_create};
-    sqlite::backup(source, to);
+    auto source = sql::connection{from, has_wal ? mode::read_only : mode::read_write_create};
+    sql::backup(source, to);
   }
 }
 

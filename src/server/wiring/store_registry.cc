@@ -11,7 +11,7 @@
 #include "platform/base/rng.h"
 #include "platform/crypto/hash.h"
 #include "platform/crypto/key_ring.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "sales/read_model/order_store.h"
 #include "server/wiring/database_stamp.h"
 #include "server/wiring/store_check.h"
@@ -43,7 +43,7 @@ void stamp_store(std::filesystem::path const& folder,
   }
   try {
     stamp_database(file, manifest.folder_id);
-  } catch (sqlite::error const& e) {
+  } catch (sql::error const& e) {
     auto const is_damage = e.primary_code() == SQLITE_CORRUPT || e.primary_code() == SQLITE_NOTADB;
     if (!is_damage || s.kind == store_kind::database) {  // the others are replaced when opened
       throw std::runtime_error{file.string() + ": " + e.what()};

@@ -77,7 +77,7 @@ TEST(the_file, belongs_to_one_key) {
 
 // Of a release that did not count what terminals type.
 // Takes back the steps that came after version 2, which is that of release 003bb6a.
-void make_second_version(sqlite::connection& db) {
+void make_second_version(sql::connection& db) {
   db.execute(
       "DROP TABLE member_flags; DROP TABLE former_members; ALTER TABLE offices DROP COLUMN kind;"
       "DROP TABLE api_config_callbacks; ALTER TABLE terminals DROP COLUMN is_simple;"
@@ -88,7 +88,7 @@ TEST(the_file, of_the_second_version_has_rail_offices) {
   auto all = agencies{};
   auto const before = all->now()->offices->offices;
   all->file
-      .write([](sqlite::connection& db, records&) -> result<void> {
+      .write([](sql::connection& db, records&) -> result<void> {
         make_second_version(db);
         return {};
       })
@@ -113,7 +113,7 @@ TEST(the_file, of_the_first_version_is_brought_up_to_date) {
   all->watch.report(id, {.version = "1.2"}, all.time.now()).value();
   all->watch.write_down().value();
   all->file
-      .write([](sqlite::connection& db, records&) -> result<void> {
+      .write([](sql::connection& db, records&) -> result<void> {
         make_second_version(db);
         db.execute("ALTER TABLE terminal_facts DROP COLUMN commands");
         db.execute("ALTER TABLE terminal_facts DROP COLUMN commands_told");
@@ -133,10 +133,10 @@ TEST(the_file, of_the_first_version_is_brought_up_to_date) {
 TEST(a_write, that_fails_half_way_changes_nothing) {
   auto all = agencies{};
   auto const before = all->now();
-  auto const outcome = all->file.write([&](sqlite::connection& db, records& next) -> result<void> {
+  auto const outcome = all->file.write([&](sql::connection& db, records& next) -> result<void> {
     db.execute("DELETE FROM members");
     edit(next.members, [](member_book& book) { book.members.clear(); });
-    throw sqlite::error{13, "database or disk is full"};
+    throw sql::error{13, "database or disk is full"};
   });
   EXPECT_EQ(why_not(outcome), "storage_full");
   EXPECT_EQ(all->now(), before);

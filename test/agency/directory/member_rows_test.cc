@@ -20,7 +20,7 @@ TEST(member_flags, are_stored_and_unset_by_default) {
   ASSERT_TRUE(all->members.add(added, test::anna()));
   all.close();
   // Members from before the table have no row in it.
-  sqlite::connection{all.folder() / "agency.db"}.execute(
+  sql::connection{all.folder() / "agency.db"}.execute(
       "DELETE FROM member_flags WHERE account != 77");
   all.open();
   EXPECT_EQ(*all->now()->members->find(added.account), added);

@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "agency/tasks/books_gate.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "test/agency/tasks/house.h"
 
 // In a rush the books are behind the journal, and nobody can tell.
@@ -35,7 +35,7 @@ class rush : public ::testing::Test {
   }
   int tasks_in_the_file() const {
     auto db =
-        sqlite::connection{home_.folder.path() / "bureau.db", sqlite::connection::mode::read_only};
+        sql::connection{home_.folder.path() / "bureau.db", sql::connection::mode::read_only};
     return std::stoi(db.query_text("SELECT count(*) FROM tasks"));
   }
 

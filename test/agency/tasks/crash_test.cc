@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "platform/journal/journal.h"
 #include "test/agency/tasks/house.h"
 
@@ -235,7 +235,7 @@ TEST(bureau, goes_on_when_papers_are_damaged) {
   home.settle();
   home.close();
   {
-    auto db = sqlite::connection{home.folder.path() / "bureau.db"};
+    auto db = sql::connection{home.folder.path() / "bureau.db"};
     db.execute("UPDATE papers SET sealed = zeroblob(64); UPDATE schedules SET sealed = x'00'");
   }
   home.open();
@@ -263,7 +263,7 @@ TEST(bureau, asks_a_person_when_nobody_can_read_what_may_have_been_done) {
   EXPECT_TRUE(home.report(1, taken, outcome::cannot_tell));
   home.close();
   {
-    auto db = sqlite::connection{home.folder.path() / "bureau.db"};
+    auto db = sql::connection{home.folder.path() / "bureau.db"};
     db.execute("UPDATE papers SET sealed = zeroblob(64) WHERE kind = 1");
   }
   home.open();
@@ -315,7 +315,7 @@ TEST(bureau, writes_what_many_requests_for_many_terminals_lead_to_in_several_row
 
 // All books, line by line.
 std::vector<std::string> lines_of(std::filesystem::path const& folder) {
-  auto db = sqlite::connection{folder / "bureau.db"};
+  auto db = sql::connection{folder / "bureau.db"};
   auto out = std::vector<std::string>{};
   for (std::string const table :
        {"tasks", "timeline", "attempts", "entries", "funds_changes", "balances", "days",

@@ -10,7 +10,7 @@
 #include "agency/tasks/snapshots.h"
 #include "platform/base/bytes.h"
 #include "platform/crypto/hash.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "test/agency/tasks/house.h"
 
 namespace chepiao::bureau::test {
@@ -165,7 +165,7 @@ TEST(bureau, replays_a_journal_that_is_long_enough_to_be_read_ahead) {
 TEST(checkpoints, keep_the_log_short_unless_somebody_reads_it) {
   auto const folder = temporary_folder{};
   auto const file = folder.path() / "some.db";
-  auto db = sqlite::connection{file};
+  auto db = sql::connection{file};
   db.query_text("PRAGMA journal_mode = WAL");
   db.execute("CREATE TABLE blobs (one BLOB)");
   auto due = checkpoints{db, 50};
@@ -180,7 +180,7 @@ TEST(checkpoints, keep_the_log_short_unless_somebody_reads_it) {
   };
   EXPECT_LT(fill(), 110U);
   {
-    auto reader = sqlite::connection{file, sqlite::connection::mode::read_only};
+    auto reader = sql::connection{file, sql::connection::mode::read_only};
     reader.execute("BEGIN");
     EXPECT_EQ(reader.query_text("SELECT count(*) FROM blobs"), "40");
     EXPECT_GT(fill(), 900U);

@@ -6,7 +6,7 @@
 
 #include <gtest/gtest.h>
 
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "test/identity/accounts/people.h"
 #include "test/identity/accounts/post_box.h"
 
@@ -62,7 +62,7 @@ class desk : public ::testing::Test {
     return post_.letters();
   }
   std::string rows_of(std::string const& table) {
-    return sqlite::connection{who_.folder() / "identity.db"}.query_text("SELECT count(*) FROM " +
+    return sql::connection{who_.folder() / "identity.db"}.query_text("SELECT count(*) FROM " +
                                                                         table);
   }
 

@@ -9,7 +9,7 @@
 #include "identity/accounts/guest_accounts.h"
 #include "identity/accounts/key_keeper.h"
 #include "identity/accounts/personal_data.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "test/identity/accounts/people.h"
 
 namespace chepiao {
@@ -135,7 +135,7 @@ TEST_F(customer_lookup, indexes_the_travellers_of_version_4) {
     }
   }
   world.close();
-  sqlite::connection{world.folder() / "identity.db"}.execute(
+  sql::connection{world.folder() / "identity.db"}.execute(
       R"sql(
       DROP INDEX travellers_by_name; DROP INDEX travellers_by_number; DROP INDEX accounts_disabled;
       DROP INDEX accounts_by_kind; DROP INDEX accounts_by_kind_and_name;

@@ -14,7 +14,7 @@ namespace {
 class last_sign_ins : public testing::Test {
  protected:
   last_sign_in last() { return world->customers().last_sign_in_of(wei).value(); }
-  sqlite::connection database() const { return sqlite::connection{world.folder() / "identity.db"}; }
+  sql::connection database() const { return sql::connection{world.folder() / "identity.db"}; }
 
   test::people world;
   account_id wei = world.sign_up("wei").value();

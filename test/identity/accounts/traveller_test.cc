@@ -6,7 +6,7 @@
 
 #include "identity/accounts/field_reasons.h"
 #include "identity/accounts/recent_travellers.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "test/identity/accounts/people.h"
 
 namespace chepiao {
@@ -136,7 +136,7 @@ TEST(travellers, of_many_orders_are_all_stored) {
   answered.wait();
   EXPECT_EQ(refused, 0);
   who.close();
-  auto db = sqlite::connection{who.folder() / "identity.db"};
+  auto db = sql::connection{who.folder() / "identity.db"};
   EXPECT_EQ(db.query_text("SELECT count(*) FROM travellers"), "500");
 }
 

@@ -2,7 +2,7 @@
 
 #include "identity/accounts/identity_db.h"
 #include "platform/crypto/hash.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "platform/text/hex.h"
 #include "test/support/temporary_folder.h"
 
@@ -51,7 +51,7 @@ PRAGMA user_version = 2;
 )sql";
 
 std::string shape_of(std::filesystem::path const& file) {
-  return sqlite::connection{file}.query_text(
+  return sql::connection{file}.query_text(
       "SELECT group_concat(sql, ';') FROM (SELECT sql FROM sqlite_schema ORDER BY name)");
 }
 
@@ -59,7 +59,7 @@ TEST(identity_db, of_version_2_goes_on_with_its_sessions_and_staff) {
   auto const folder = test::temporary_folder{};
   auto const old = folder.path() / "identity.db";
   {
-    auto db = sqlite::connection{old};
+    auto db = sql::connection{old};
     db.execute(kVersion2);
     db.execute("INSERT INTO installation VALUES (1, '" + to_hex(digest256{}) + "')");
   }

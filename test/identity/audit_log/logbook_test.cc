@@ -9,7 +9,7 @@
 #include <gtest/gtest.h>
 
 #include "identity/audit_log/checkpoint.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "test/support/temporary_folder.h"
 
 namespace chepiao {
@@ -33,7 +33,7 @@ class logbook_of_staff : public testing::Test {
     }
   }
   void tamper(std::string const& sql) {
-    sqlite::connection{folder.path() / "logbook.db"}.execute(sql);
+    sql::connection{folder.path() / "logbook.db"}.execute(sql);
   }
   std::string flaw() { return flaw_of_logbook(folder.path(), key).value_or("none"); }
 
@@ -150,7 +150,7 @@ TEST_F(logbook_of_staff, goes_on_after_a_write_that_failed) {
   auto book = logbook{folder.path(), key};
   auto const entry = logbook_entry{.peer = {}, .what = "fifth", .asked = {}, .outcome = {}};
   tamper("CREATE TRIGGER full BEFORE INSERT ON entries BEGIN SELECT RAISE(ABORT, 'full'); END");
-  EXPECT_THROW(book.write(entry), sqlite::error);
+  EXPECT_THROW(book.write(entry), sql::error);
   tamper("DROP TRIGGER full");
   book.write(entry);
   EXPECT_EQ(book.read(kAll, 1)[0].number, 5U);

@@ -8,7 +8,7 @@
 #include <memory>
 #include <string>
 
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "test/notify/outbox/letters.h"
 #include "test/support/manual_clock.h"
 #include "test/support/temporary_folder.h"
@@ -237,7 +237,7 @@ TEST_F(letters_that_wait, are_refused_when_they_cannot_be_sent) {
 
 TEST_F(letters_that_wait, are_not_promised_by_a_full_disk) {
   settle(*box);  // it begins by tidying, and holds the lock for that
-  auto other = sqlite::connection{folder.path() / "outbox.db"};
+  auto other = sql::connection{folder.path() / "outbox.db"};
   other.execute(
       "CREATE TRIGGER full BEFORE INSERT ON letters BEGIN SELECT RAISE(ABORT, 'full'); END");
   EXPECT_EQ(post(*box, some_letter(letter_kind::confirm_email)).error().code,
@@ -252,7 +252,7 @@ TEST_F(letters_that_wait, go_on_beside_one_that_cannot_be_read) {
   ASSERT_TRUE(post(*box, some_letter(letter_kind::order_ticketed)));
   way.next(kLater);
   settle(*box);
-  auto other = sqlite::connection{folder.path() / "outbox.db"};
+  auto other = sql::connection{folder.path() / "outbox.db"};
   other.execute("UPDATE letters SET content = x'00', trace = x'00'");
   pass(15s);
   settle(*box);

@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "notify/outbox/outbox.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "test/notify/outbox/letters.h"
 #include "test/support/manual_clock.h"
 #include "test/support/temporary_folder.h"
@@ -16,7 +16,7 @@ using namespace std::string_view_literals;
 
 // An outbox.db of release 003bb6a with one pending message: seats_seen, in English, to channel 3.
 void write_version_1(std::filesystem::path const& file) {
-  auto db = sqlite::connection{file};
+  auto db = sql::connection{file};
   db.execute(R"sql(
 CREATE TABLE letters (
   id INTEGER PRIMARY KEY, kind INTEGER NOT NULL, state INTEGER NOT NULL, rank INTEGER NOT NULL,

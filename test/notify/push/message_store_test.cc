@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "test/notify/push/world.h"
 
 namespace chepiao::channels::message_store_tests {
@@ -17,7 +17,7 @@ using namespace std::chrono_literals;
 // A messages.db of release 003bb6a. Message 7 was sent. Message 8, with the fact order = "E4711",
 // has failed twice and is due in a minute.
 void write_version_1(test::world const& here) {
-  auto db = sqlite::connection{here.folder.path() / "messages.db"};
+  auto db = sql::connection{here.folder.path() / "messages.db"};
   db.execute(fmt::format(R"sql(
 CREATE TABLE messages (
   id INTEGER PRIMARY KEY, channel TEXT NOT NULL, event TEXT NOT NULL, title TEXT NOT NULL,
@@ -76,8 +76,8 @@ TEST(message_store, delivers_a_pending_message_of_version_1_on_schedule_and_once
 TEST(message_store, finishes_an_interrupted_conversion) {
   auto here = test::world{};
   write_version_1(here);
-  sqlite::connection{here.folder.path() / "messages.db"}.execute(outbound::letter_tables() +
-                                                                 "PRAGMA user_version = 2;");
+  sql::connection{here.folder.path() / "messages.db"}.execute(outbound::letter_tables() +
+                                                              "PRAGMA user_version = 2;");
   auto reopened = notifier{here.parts(), {hook()}};
   reopened.tell(test::some_order());
   auto const all = reopened.latest(10);

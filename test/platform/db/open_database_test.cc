@@ -13,12 +13,10 @@ namespace {
 
 class migrations : public ::testing::Test {
  protected:
-  sqlite::connection open(std::vector<migration> const& steps) const {
+  sql::connection open(std::vector<migration> const& steps) const {
     return open_database(file_, durability::every_commit, steps);
   }
-  std::string query(std::string const& sql) const {
-    return sqlite::connection{file_}.query_text(sql);
-  }
+  std::string query(std::string const& sql) const { return sql::connection{file_}.query_text(sql); }
   std::string version() const { return query("PRAGMA user_version"); }
   std::string applied() const { return query("SELECT group_concat(n) FROM steps"); }
 
@@ -50,7 +48,7 @@ TEST_F(migrations, only_the_missing_ones_run) {
 
 TEST_F(migrations, one_that_fails_half_way_is_undone_and_earlier_ones_stay) {
   auto const broken = migration{3, third_.sql + "; INSERT INTO missing VALUES (0)"};
-  EXPECT_THROW(open({first_, second_, broken}), sqlite::error);
+  EXPECT_THROW(open({first_, second_, broken}), sql::error);
   EXPECT_EQ(applied(), "1,2");
   EXPECT_EQ(version(), "2");
   open({first_, second_, third_});
@@ -74,7 +72,7 @@ TEST_F(migrations, a_list_that_starts_later_refuses_older_files) {
 }
 
 TEST_F(migrations, an_unversioned_file_is_accepted_only_by_a_list_from_zero) {
-  sqlite::connection{file_}.execute("CREATE TABLE steps (n INTEGER)");
+  sql::connection{file_}.execute("CREATE TABLE steps (n INTEGER)");
   auto const step = migration{1, "INSERT INTO steps VALUES (1)"};
   EXPECT_THROW(open({step}), unusable_database);
   EXPECT_EQ(query("PRAGMA journal_mode"), "delete");

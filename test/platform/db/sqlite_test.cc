@@ -1,4 +1,4 @@
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -17,7 +17,7 @@ class sqlite_file : public testing::Test {
 };
 
 TEST_F(sqlite_file, keeps_numbers_texts_and_blobs) {
-  auto db = sqlite::connection{folder_ / "a.db"};
+  auto db = sql::connection{folder_ / "a.db"};
   db.execute("CREATE TABLE t(n INTEGER, s TEXT, b BLOB, e BLOB) STRICT");
   auto const blob = std::vector{std::byte{0}, std::byte{255}};
   db.prepare("INSERT INTO t VALUES(?, ?, ?, ?)")
@@ -37,26 +37,26 @@ TEST_F(sqlite_file, keeps_numbers_texts_and_blobs) {
 }
 
 TEST_F(sqlite_file, reports_failures_with_their_code) {
-  auto db = sqlite::connection{folder_ / "a.db"};
+  auto db = sql::connection{folder_ / "a.db"};
   db.execute("CREATE TABLE t(n INTEGER PRIMARY KEY) STRICT");
   db.execute("INSERT INTO t VALUES(1)");
   try {
     db.execute("INSERT INTO t VALUES(1)");
     FAIL() << "a second row with the same key was accepted";
-  } catch (sqlite::error const& e) {
+  } catch (sql::error const& e) {
     EXPECT_EQ(e.primary_code(), 19);  // SQLITE_CONSTRAINT
   }
 }
 
 TEST_F(sqlite_file, is_opened_with_patience_for_another_writer) {
-  EXPECT_EQ(sqlite::connection{folder_ / "a.db"}.query_text("PRAGMA busy_timeout"), "5000");
+  EXPECT_EQ(sql::connection{folder_ / "a.db"}.query_text("PRAGMA busy_timeout"), "5000");
 }
 
 TEST_F(sqlite_file, is_copied_while_open) {
-  auto db = sqlite::connection{folder_ / "a.db"};
+  auto db = sql::connection{folder_ / "a.db"};
   db.execute("CREATE TABLE t(n INTEGER) STRICT; INSERT INTO t VALUES(42)");
-  sqlite::backup(db, folder_ / "copy.db");
-  auto copy = sqlite::connection{folder_ / "copy.db", sqlite::connection::mode::read_only};
+  sql::backup(db, folder_ / "copy.db");
+  auto copy = sql::connection{folder_ / "copy.db", sql::connection::mode::read_only};
   EXPECT_EQ(copy.query_text("SELECT n FROM t"), "42");
 }
 

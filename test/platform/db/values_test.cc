@@ -8,7 +8,7 @@ namespace chepiao {
 namespace {
 
 TEST(sql_values, are_read_as_they_were_bound) {
-  auto db = sqlite::connection{":memory:"};
+  auto db = sql::connection{":memory:"};
   auto const time = instant{milliseconds{-5}};
   auto const bytes = std::vector{std::byte{0}, std::byte{255}};
   auto query = db.prepare("SELECT ?, ?, ?, ?, ?");
@@ -22,7 +22,7 @@ TEST(sql_values, are_read_as_they_were_bound) {
 }
 
 TEST(sql_values, empty_text_and_empty_blobs_are_not_null) {
-  auto db = sqlite::connection{":memory:"};
+  auto db = sql::connection{":memory:"};
   auto query = db.prepare("SELECT typeof(?) || ' ' || typeof(?)");
   ASSERT_TRUE(fill(query, std::string_view{}, std::span<std::byte const>{}).step());
   EXPECT_EQ(query.text(0), "text blob");

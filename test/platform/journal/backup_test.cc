@@ -5,7 +5,7 @@
 #include <gtest/gtest.h>
 #include <sys/resource.h>
 
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "platform/journal/sqlite_log.h"
 #include "samples.h"
 #include "test/support/temporary_folder.h"
@@ -102,7 +102,7 @@ TEST(backup, never_overwrites) {
 TEST(backup, does_not_restore_a_damaged_copy) {
   auto const folder = temporary_folder{};
   fill(folder.path(), 3);
-  sqlite::connection{folder.path() / "journal.db"}.execute(
+  sql::connection{folder.path() / "journal.db"}.execute(
       "UPDATE journal SET payload = x'00' WHERE seq = 2");
   auto const target = temporary_folder{};
   EXPECT_THROW(restore(folder.path(), target.path() / "fresh"), corrupt_journal);

@@ -6,7 +6,7 @@
 #include <gtest/gtest.h>
 
 #include "memory_vfs.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "platform/journal/chain.h"
 #include "platform/journal/file_system.h"
 #include "platform/journal/sqlite_log.h"
@@ -47,7 +47,7 @@ struct sample {
       return std::nullopt;
     } catch (corrupt_journal const& e) {
       return e.what();
-    } catch (sqlite::error const& e) {
+    } catch (sql::error const& e) {
       return e.what();
     } catch (unusable_storage const& e) {
       return e.what();
@@ -152,7 +152,7 @@ TEST(damage, an_edited_row_is_named) {
     auto s = sample{};
     {
       auto db =
-          sqlite::connection{s.db, sqlite::connection::mode::read_write_create, s.disk.name()};
+          sql::connection{s.db, sql::connection::mode::read_write_create, s.disk.name()};
       db.execute("PRAGMA locking_mode=EXCLUSIVE");
       db.execute(std::string{"UPDATE journal SET "} + edit + " WHERE seq = 3");
     }
@@ -169,7 +169,7 @@ TEST(damage, an_edited_row_is_named) {
 TEST(damage, a_removed_row_is_named) {
   auto s = sample{};
   {
-    auto db = sqlite::connection{s.db, sqlite::connection::mode::read_write_create, s.disk.name()};
+    auto db = sql::connection{s.db, sql::connection::mode::read_write_create, s.disk.name()};
     db.execute("PRAGMA locking_mode=EXCLUSIVE");
     db.execute("DELETE FROM journal WHERE seq = 3");
   }

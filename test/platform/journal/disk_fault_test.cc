@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "memory_vfs.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "platform/journal/sqlite_log.h"
 #include "samples.h"
 #include "test/support/seeded_rng.h"
@@ -42,7 +42,7 @@ outcome live(std::filesystem::path const& folder,
     return outcome::full;
   } catch (append_failed const&) {
     return outcome::broken;
-  } catch (sqlite::error const&) {
+  } catch (sql::error const&) {
     return outcome::broken;  // while opening: nothing was acknowledged in this life
   }
 }

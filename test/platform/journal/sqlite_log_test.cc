@@ -7,7 +7,7 @@
 #include <gtest/gtest.h>
 #include <sqlite3.h>
 
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "samples.h"
 #include "test/support/temporary_folder.h"
 
@@ -85,7 +85,7 @@ TEST(sqlite_log, needs_no_shared_memory_and_writes_the_documented_header) {
   {
     auto const log = sqlite_log{folder.path()};
   }
-  auto db = sqlite::connection{folder.path() / "journal.db"};
+  auto db = sql::connection{folder.path() / "journal.db"};
   EXPECT_EQ(db.query_text("PRAGMA journal_mode"), "wal");
   EXPECT_EQ(db.query_text("PRAGMA application_id"), std::to_string(0x6368706A));
   EXPECT_EQ(db.query_text("PRAGMA page_size"), "8192");
@@ -96,9 +96,9 @@ TEST(sqlite_log, refuses_another_format) {
   {
     auto const log = sqlite_log{folder.path()};
   }
-  sqlite::connection{folder.path() / "journal.db"}.execute("PRAGMA user_version=2");
+  sql::connection{folder.path() / "journal.db"}.execute("PRAGMA user_version=2");
   EXPECT_THROW(sqlite_log{folder.path()}, corrupt_journal);
-  sqlite::connection{folder.path() / "journal.db"}.execute(
+  sql::connection{folder.path() / "journal.db"}.execute(
       "PRAGMA user_version=1; PRAGMA application_id=5");
   EXPECT_THROW(sqlite_log{folder.path()}, corrupt_journal);
 }
@@ -111,7 +111,7 @@ TEST(sqlite_log, tells_that_acknowledged_rows_are_missing) {
     append_sample(log, 1);
     append_sample(log, 2);
   }
-  sqlite::connection{folder.path() / "journal.db"}.execute("DELETE FROM journal WHERE seq = 3");
+  sql::connection{folder.path() / "journal.db"}.execute("DELETE FROM journal WHERE seq = 3");
   try {
     auto const log = sqlite_log{folder.path()};
     FAIL() << "the missing row was not noticed";

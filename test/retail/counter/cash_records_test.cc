@@ -70,7 +70,7 @@ class cash_records : public testing::Test {
   cipher notes{secret_key{}, random};
   back_office_db records{folder.path()};
   cash_shifts shifts{records, notes};
-  sqlite::connection reporting{":memory:"};
+  sql::connection reporting{":memory:"};
   fold_definition definition = cash_fold_definition();
 };
 

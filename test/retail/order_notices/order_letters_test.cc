@@ -12,7 +12,7 @@
 #include "notify/outbox/letter_text.h"
 
 #include "notify/outbox/letter_bytes.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "retail/watch/watch_order.h"
 #include "test/notify/outbox/letters.h"
 #include "test/retail/order_notices/a_journey.h"
@@ -233,7 +233,7 @@ TEST_F(letters_about_orders, are_not_given_up_while_the_seats_are_held) {
                           .money = {},
                           .expires_at = until,
                           .tickets = {test::ticket_from_to(0, 0, 1)}}});
-  auto kept = sqlite::connection{folder_.path() / "outbox.db", sqlite::connection::mode::read_only};
+  auto kept = sql::connection{folder_.path() / "outbox.db", sql::connection::mode::read_only};
   EXPECT_EQ(kept.query_text("SELECT give_up_at FROM letters"),
             std::to_string(until.time_since_epoch().count()));
 }

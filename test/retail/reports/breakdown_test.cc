@@ -32,7 +32,7 @@ ranked_rows naive_ranking(sums_by_day const& days, breakdown_query const& query)
 }
 
 TEST(breakdown_ranking, equals_a_naive_one_while_batches_arrive_and_are_merged) {
-  auto db = sqlite::connection{":memory:"};
+  auto db = sql::connection{":memory:"};
   db.execute(kBreakdownSchema);
   auto writer = breakdown_writer{db};
   auto cache = breakdown_cache{};

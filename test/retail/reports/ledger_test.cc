@@ -222,7 +222,7 @@ void expect_every_view_to_add_up(test::reported_history& sums, day_closed const&
   }
   EXPECT_EQ(column_sum(waitlist.totals, "waiting"), 0);
   auto by_quarter = minor_units{};
-  for (auto const& quarter : sums.store->read([](sqlite::connection& db) {
+  for (auto const& quarter : sums.store->read([](sql::connection& db) {
          return sales_by_quarter(db, {}, instant{}, instant::max());
        })) {
     by_quarter += quarter.sum.revenue;

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "retail/waiting_room/hall_records.h"
 #include "test/support/temporary_folder.h"
 
@@ -16,7 +16,7 @@ TEST(hall_database, keeps_the_pages_of_each_sale_apart) {
     records.append(sale_id{1}, 1, "one\n");
     records.append(sale_id{2}, 1, "other\n");
     records.append(sale_id{1}, 2, "two\n");
-    EXPECT_THROW(records.append(sale_id{1}, 2, "again\n"), sqlite::error);
+    EXPECT_THROW(records.append(sale_id{1}, 2, "again\n"), sql::error);
     records.append(sale_id{1}, 3, "three\n");
   }
   auto const records = hall_database{folder.path()};

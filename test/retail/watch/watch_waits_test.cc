@@ -5,7 +5,7 @@
 
 #include <gtest/gtest.h>
 
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "retail/watch/watch_order.h"
 #include "test/retail/watch/watched_sale.h"
 
@@ -289,7 +289,7 @@ TEST(watch_records, of_the_release_before_are_read) {
     auto const kept = watch_records{folder.path()};
   }
   {
-    auto old = sqlite::connection{folder.path() / "watch.db"};
+    auto old = sql::connection{folder.path() / "watch.db"};
     old.execute(
         "ALTER TABLE jobs DROP COLUMN waits_order; ALTER TABLE jobs DROP COLUMN waits_last;"
         "ALTER TABLE jobs DROP COLUMN waits_not_before; PRAGMA user_version = 1;"

@@ -30,7 +30,7 @@ class folded_tables {
     one->flush();
   }
 
-  sqlite::connection db{":memory:"};
+  sql::connection db{":memory:"};
 
  private:
   fold_definition definition_;

@@ -187,7 +187,7 @@ class departure_board : public testing::Test {
   std::shared_ptr<timetable const> schedule = std::make_shared<timetable>(world.schedule);
   test::desk d{world};
   test::seeded_rng random{24};
-  sqlite::connection db{":memory:"};
+  sql::connection db{":memory:"};
   fold_definition definition = departure_fold_definition();
   std::size_t folded = 0;
   std::vector<order_id> orders;

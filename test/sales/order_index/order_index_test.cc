@@ -61,7 +61,7 @@ class order_index : public testing::TestWithParam<bool> {
       fold = definition.make(db);
     }
   }
-  sqlite::connection& index() {
+  sql::connection& index() {
     fold->flush();
     return db;
   }
@@ -80,7 +80,7 @@ class order_index : public testing::TestWithParam<bool> {
   }
 
   fold_definition definition = order_index_fold();
-  sqlite::connection db{":memory:"};
+  sql::connection db{":memory:"};
   std::unique_ptr<reporting_fold> fold;
   instant now{};
 };

@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "platform/db/open_database.h"
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "test/sales/read_model/some_orders.h"
 #include "test/support/temporary_folder.h"
 
@@ -35,7 +35,7 @@ TEST(store_of_another_release, is_refused) {
     auto const store = order_store{folder.path()};
   }
   {
-    auto db = sqlite::connection{folder.path() / "store.db"};
+    auto db = sql::connection{folder.path() / "store.db"};
     db.execute("PRAGMA user_version = 99");
   }
   EXPECT_THROW(order_store{folder.path()}, unusable_database);
@@ -43,7 +43,7 @@ TEST(store_of_another_release, is_refused) {
 
 TEST(database_of_somebody_else, is_refused_and_left_as_it_is) {
   auto const folder = test::temporary_folder{};
-  auto db = sqlite::connection{folder.path() / "store.db"};
+  auto db = sql::connection{folder.path() / "store.db"};
   db.execute("CREATE TABLE recipes (name TEXT)");
   EXPECT_THROW(order_store{folder.path()}, unusable_database);
   EXPECT_EQ(db.query_text("SELECT count(*) FROM sqlite_schema"), "1");
@@ -68,7 +68,7 @@ TEST(failed_transaction, leaves_the_store_as_it_was) {
   // The same order twice breaks a constraint in the middle of the transaction, as a full disk
   // would.
   EXPECT_THROW(test::apply(store, 2, {reservation(2, kAlice, 1), reservation(1, kAlice, 1)}),
-               sqlite::error);
+               sql::error);
   EXPECT_FALSE(store.find(order_number(2)));
   EXPECT_EQ(store.applied_seq(), 1U);
 }

@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "test/sales/read_model/some_orders.h"
 #include "test/support/temporary_folder.h"
 
@@ -33,7 +33,7 @@ class projection : public ::testing::Test {
 
   test::temporary_folder folder_;
   order_store store_{folder_.path()};
-  sqlite::connection side_door_{folder_.path() / "store.db"};
+  sql::connection side_door_{folder_.path() / "store.db"};
 };
 
 TEST_F(projection, can_be_read_once_it_was_waited_for) {

@@ -20,7 +20,7 @@ constexpr auto kAmpleTime = milliseconds{60'000};
 // Sums balance changes, in memory until the flush.
 class sum_fold final : public reporting_fold {
  public:
-  sum_fold(sqlite::connection& db, std::function<void()> const& before_flush)
+  sum_fold(sql::connection& db, std::function<void()> const& before_flush)
       : db_{db}, before_flush_{before_flush} {}
 
   void apply(std::uint64_t /*seq*/, record const& r) override {
@@ -33,7 +33,7 @@ class sum_fold final : public reporting_fold {
   }
 
  private:
-  sqlite::connection& db_;
+  sql::connection& db_;
   std::function<void()> const& before_flush_;
   std::int64_t pending_ = 0;
 };
@@ -62,7 +62,7 @@ class reporting : public testing::Test {
     rows_read = 0;
     auto fold = fold_definition{
         .schema = "CREATE TABLE total (amount INTEGER); INSERT INTO total VALUES (0);" + comment,
-        .make = [this](sqlite::connection& db) {
+        .make = [this](sql::connection& db) {
           return std::make_unique<sum_fold>(db, before_flush);
         }};
     store = std::make_unique<reporting_store>(folder.path(), std::vector{std::move(fold)},

@@ -5,7 +5,7 @@
 
 #include <gtest/gtest.h>
 
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "platform/journal/backup.h"
 #include "test/server/api/agency_house.h"
 #include "test/server/api/contract.h"
@@ -280,7 +280,7 @@ TEST_F(pages, can_be_copied_while_everything_goes_on) {
     EXPECT_TRUE(std::filesystem::exists(target / file)) << file;
   }
   auto const end = journal::verify_copy(target / "agency");
-  auto copy = sqlite::connection{target / "agency" / "bureau.db"};
+  auto copy = sql::connection{target / "agency" / "bureau.db"};
   EXPECT_LE(std::stoull(copy.query_text("SELECT value FROM marks WHERE name = 'books'")), end.seq);
   EXPECT_EQ(copy.query_text("SELECT count(*) FROM tasks WHERE id NOT IN (SELECT task FROM papers)"),
             "0");
@@ -294,8 +294,8 @@ TEST_F(pages, are_copied_with_what_was_accepted_a_moment_before) {
   }
   h.world.agencies().backup_to(target);
   ASSERT_EQ(h.told("GET", "/api/v1/tasks", "", h.wei).at("tasks").as_array().size(), 3U);
-  auto books = sqlite::connection{h.world.folder() / "agency" / "bureau.db",
-                                  sqlite::connection::mode::read_only};
+  auto books = sql::connection{h.world.folder() / "agency" / "bureau.db",
+                                  sql::connection::mode::read_only};
   EXPECT_EQ(books.query_text("SELECT value FROM marks WHERE name = 'books'"),
             std::to_string(journal::verify_copy(target / "agency").seq));
 }

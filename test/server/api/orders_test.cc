@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "platform/db/sqlite.h"
+#include "platform/db/sql.h"
 #include "test/server/api/shop.h"
 
 namespace chepiao::test::orders_tests {
@@ -139,7 +139,7 @@ TEST(orders, of_several_legs_are_one) {
 }
 
 void run_on_identity(shop const& world, char const* statement) {
-  auto db = sqlite::connection{world.folder() / "identity.db"};
+  auto db = sql::connection{world.folder() / "identity.db"};
   db.execute(statement);
 }
 

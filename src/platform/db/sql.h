@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <filesystem>
+#include <memory>
 #include <optional>
 #include <span>
 #include <stdexcept>
@@ -11,11 +12,14 @@
 #include <vector>
 
 struct sqlite3;
-struct sqlite3_stmt;
 
-namespace chepiao::sqlite {
+// Connections and prepared statements, on SQLite or PostgreSQL. Statements are written once, in the
+// subset that docs/internals/sql.md describes.
 
-// Any SQLite failure, with its extended result code (SQLITE_FULL, SQLITE_IOERR_FSYNC ...).
+namespace chepiao::sql {
+
+// Any database failure, with SQLite's extended result code (SQLITE_FULL, SQLITE_IOERR_FSYNC ...).
+// The PostgreSQL back end reports the nearest of those codes.
 class error : public std::runtime_error {
  public:
   error(int code, std::string const& what) : std::runtime_error{what}, code_{code} {}
@@ -26,17 +30,23 @@ class error : public std::runtime_error {
   int code_;
 };
 
+enum class dialect : std::uint8_t { sqlite, postgres };
+
+class connection_backend;  // backend.h
+class statement_backend;
 class statement;
 
-// One connection, used by one thread at a time. Opens (or creates) the file; throws error.
-// Waits up to five seconds for a lock that another connection holds, then fails with SQLITE_BUSY.
+// One connection, used by one thread at a time.
 class connection {
  public:
   enum class mode : std::uint8_t { read_write_create, read_only };
+  // Opens or creates a SQLite file; throws error. Waits up to five seconds for a lock that another
+  // connection holds, then fails with SQLITE_BUSY.
   // `vfs` empty: SQLite's default. A test may name a VFS of its own that injects faults.
   explicit connection(std::filesystem::path const&,
                       mode = mode::read_write_create,
                       std::string const& vfs = {});
+  explicit connection(std::unique_ptr<connection_backend>);
   ~connection();
   connection(connection&&) noexcept;
   connection& operator=(connection&&) noexcept;
@@ -50,10 +60,13 @@ class connection {
   std::string query_text(std::string const& sql);
   statement prepare(std::string_view sql);
   std::int64_t changes() const;
-  sqlite3* raw() const { return handle_; }
+
+  dialect speaks() const;
+  connection_backend& backend() const { return *backend_; }
+  sqlite3* raw() const;  // null on PostgreSQL
 
  private:
-  sqlite3* handle_ = nullptr;
+  std::unique_ptr<connection_backend> backend_;
 };
 
 // A prepared statement. Bind by position from 1, step through the rows, reset to use again.
@@ -85,14 +98,12 @@ class statement {
 
  private:
   friend class connection;
-  statement(sqlite3*, std::string_view sql);
-  void check(int code) const;
+  explicit statement(std::unique_ptr<statement_backend>);
 
-  sqlite3* connection_ = nullptr;
-  sqlite3_stmt* handle_ = nullptr;
+  std::unique_ptr<statement_backend> backend_;
 };
 
-// Copies a live database page by page into a new file (SQLite's backup API). Throws error.
+// Copies a live SQLite database page by page into a new file. Throws error.
 void backup(connection& source, std::filesystem::path const& target);
 
-}  // namespace chepiao::sqlite
+}  // namespace chepiao::sql

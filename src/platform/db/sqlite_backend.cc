@@ -1,0 +1,160 @@
+#include <memory>
+#include <utility>
+
+#include <sqlite3.h>
+
+#include "platform/db/backend.h"
+#include "platform/db/sql.h"
+
+namespace chepiao::sql {
+namespace {
+
+constexpr auto kBusyMilliseconds = 5000;
+
+[[noreturn]] void fail(sqlite3* handle, int code, std::string const& context) {
+  auto const reason = handle != nullptr ? sqlite3_errmsg(handle) : sqlite3_errstr(code);
+  auto const extended = handle != nullptr ? sqlite3_extended_errcode(handle) : code;
+  throw error{extended, context + ": " + reason};
+}
+
+// Nobody asks SQLite how much memory it has; counting takes a lock at each allocation.
+void count_no_memory() {
+  static auto const done = sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
+  static_cast<void>(done);
+}
+
+class sqlite_statement final : public statement_backend {
+ public:
+  sqlite_statement(sqlite3* connection, std::string_view sql) : connection_{connection} {
+    auto const code = sqlite3_prepare_v3(connection, sql.data(), static_cast<int>(sql.size()),
+                                         SQLITE_PREPARE_PERSISTENT, &handle_, nullptr);
+    if (code != SQLITE_OK) {
+      fail(connection, code, std::string{sql});
+    }
+  }
+  ~sqlite_statement() override { sqlite3_finalize(handle_); }
+
+  void bind_integer(int position, std::int64_t value) override {
+    check(sqlite3_bind_int64(handle_, position, value));
+  }
+
+  void bind_text(int position, std::string_view text, bool must_copy) override {
+    // A null pointer binds NULL. Callers of the copying form rely on that.
+    auto const* data = text.empty() && !must_copy ? "" : text.data();
+    check(sqlite3_bind_text64(handle_, position, data, text.size(),
+                              must_copy ? SQLITE_TRANSIENT : SQLITE_STATIC, SQLITE_UTF8));
+  }
+
+  void bind_blob(int position, std::span<std::byte const> bytes) override {
+    // A null pointer would bind NULL instead of an empty blob.
+    auto const* data = bytes.empty() ? reinterpret_cast<std::byte const*>("") : bytes.data();
+    check(sqlite3_bind_blob64(handle_, position, data, bytes.size(), SQLITE_STATIC));
+  }
+
+  void bind_null(int position) override { check(sqlite3_bind_null(handle_, position)); }
+
+  bool step() override {
+    auto const code = sqlite3_step(handle_);
+    if (code == SQLITE_ROW || code == SQLITE_DONE) {
+      return code == SQLITE_ROW;
+    }
+    auto const extended = sqlite3_extended_errcode(connection_);
+    auto const what = std::string{sqlite3_sql(handle_)} + ": " + sqlite3_errmsg(connection_);
+    sqlite3_reset(handle_);
+    throw error{extended, what};
+  }
+
+  void reset() override {
+    sqlite3_reset(handle_);
+    sqlite3_clear_bindings(handle_);
+  }
+
+  std::int64_t integer(int column) const override { return sqlite3_column_int64(handle_, column); }
+
+  std::string_view text(int column) const override {
+    auto const* data = sqlite3_column_text(handle_, column);
+    auto const size = sqlite3_column_bytes(handle_, column);
+    return {reinterpret_cast<char const*>(data), static_cast<std::size_t>(size)};
+  }
+
+  std::span<std::byte const> blob(int column) const override {
+    auto const* data = static_cast<std::byte const*>(sqlite3_column_blob(handle_, column));
+    auto const size = sqlite3_column_bytes(handle_, column);
+    return {data, static_cast<std::size_t>(size)};
+  }
+
+  bool is_null(int column) const override {
+    return sqlite3_column_type(handle_, column) == SQLITE_NULL;
+  }
+
+ private:
+  void check(int code) const {
+    if (code != SQLITE_OK) {
+      fail(connection_, code, sqlite3_sql(handle_));
+    }
+  }
+
+  sqlite3* connection_;
+  sqlite3_stmt* handle_ = nullptr;
+};
+
+class sqlite_connection final : public connection_backend {
+ public:
+  sqlite_connection(std::filesystem::path const& path, connection::mode m, std::string const& vfs) {
+    count_no_memory();
+    auto const flags =
+        (m == connection::mode::read_only ? SQLITE_OPEN_READONLY
+                                          : SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE) |
+        SQLITE_OPEN_NOMUTEX | SQLITE_OPEN_EXRESCODE;
+    auto const code =
+        sqlite3_open_v2(path.c_str(), &handle_, flags, vfs.empty() ? nullptr : vfs.c_str());
+    if (code != SQLITE_OK) {
+      auto const reason = std::string{handle_ != nullptr ? sqlite3_errmsg(handle_) : "no memory"};
+      sqlite3_close_v2(handle_);
+      throw error{code, "open " + path.string() + ": " + reason};
+    }
+    sqlite3_busy_timeout(handle_, kBusyMilliseconds);
+  }
+  ~sqlite_connection() override { sqlite3_close_v2(handle_); }
+
+  dialect speaks() const override { return dialect::sqlite; }
+
+  void execute(std::string const& sql) override {
+    auto const code = sqlite3_exec(handle_, sql.c_str(), nullptr, nullptr, nullptr);
+    if (code != SQLITE_OK) {
+      fail(handle_, code, sql);
+    }
+  }
+
+  std::unique_ptr<statement_backend> prepare(std::string_view sql) override {
+    return std::make_unique<sqlite_statement>(handle_, sql);
+  }
+
+  std::int64_t changes() const override { return sqlite3_changes64(handle_); }
+  sqlite3* raw() const override { return handle_; }
+
+ private:
+  sqlite3* handle_ = nullptr;
+};
+
+}  // namespace
+
+connection::connection(std::filesystem::path const& path, mode m, std::string const& vfs)
+    : backend_{std::make_unique<sqlite_connection>(path, m, vfs)} {}
+
+void backup(connection& source, std::filesystem::path const& target) {
+  using std::filesystem::perms;
+  auto copy = connection{target};
+  std::filesystem::permissions(target, perms::owner_read | perms::owner_write);
+  auto* const job = sqlite3_backup_init(copy.raw(), "main", source.raw(), "main");
+  if (job == nullptr) {
+    fail(copy.raw(), SQLITE_ERROR, "backup to " + target.string());
+  }
+  auto const code = sqlite3_backup_step(job, -1);
+  sqlite3_backup_finish(job);
+  if (code != SQLITE_DONE) {
+    fail(copy.raw(), code, "backup to " + target.string());
+  }
+}
+
+}  // namespace chepiao::sql
