@@ -1,0 +1,70 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "platform/base/instant.h"
+#include "platform/db/sql.h"
+
+// The PostgreSQL back end of sql::connection.
+
+namespace chepiao::postgres {
+
+// Where one installation keeps its data.
+struct database {
+  // A libpq connection string; it may name several hosts. It may hold a password: never log it.
+  std::string url;
+  // The name of the schema with the cluster's own tables, and the start of every other schema's.
+  std::string prefix = "chepiao";
+};
+
+// The connection was lost, timed out, or had a warning at commit. The connection is of no more use.
+class connection_lost : public sql::error {
+ public:
+  explicit connection_lost(std::string const& what);
+};
+
+// Another node leads now. Nothing was written.
+class deposed : public sql::error {
+ public:
+  explicit deposed(std::string const& what);
+};
+
+// What happens in place of those two exceptions.
+enum class on_doubt : std::uint8_t {
+  throw_error,
+  // Exit code 70. Callers take an exception to mean that nothing was stored, which may be untrue.
+  end_process,
+};
+
+// The row of PREFIX.fence that every write transaction must update first.
+struct fence {
+  std::string store;
+  std::uint64_t epoch = 0;
+};
+
+struct connect_options {
+  std::string schema = {};  // the search path; empty: the database's prefix
+  std::optional<fence> fenced = {};
+  bool is_read_only = false;
+  on_doubt doubt = on_doubt::throw_error;
+  // For connecting and for each answer. The socket is closed then; a query is never cancelled.
+  milliseconds timeout{10'000};
+};
+
+// Connects to the primary. Throws connection_lost, whatever `doubt` says.
+sql::connection connect(database const&, connect_options const& = {});
+
+// Logs the reason and exits with code 70 at once, without running destructors.
+[[noreturn]] void end_process(std::string_view why);
+
+// Creates the schema PREFIX and its table fence(store, epoch, commits), with a row at epoch 0 for
+// each of kPostgresStores and for "files". Several processes may call it at once.
+void create_fences(sql::connection&, database const&);
+
+// Raises every fence to `epoch`, inside the caller's transaction. It waits for writes under way.
+void raise_fences(sql::connection&, std::uint64_t epoch);
+
+}  // namespace chepiao::postgres
