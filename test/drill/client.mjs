@@ -1,6 +1,7 @@
 // A buyer's HTTP client: JSON, keep-alive, a key for each action, and nothing of the server's code.
 import http from 'node:http'
 import { randomUUID } from 'node:crypto'
+import { isOverloaded, retryOverloaded } from './retry-overloaded.mjs'
 
 export class Client {
   // `localAddress`: as somebody at another one of this machine's, 127.x.y.z.
@@ -10,7 +11,14 @@ export class Client {
   }
 
   // {status, headers, bytes, text, body}; throws when the connection breaks.
-  call(method, path, { body, token, key, headers = {}, timeout = 30_000 } = {}) {
+  call(method, path, options) {
+    return retryOverloaded(
+      () => this.callOnce(method, path, options),
+      ({ status, text, headers }) => isOverloaded(status, text) && headers['retry-after'],
+    )
+  }
+
+  callOnce(method, path, { body, token, key, headers = {}, timeout = 30_000 } = {}) {
     const payload = body === undefined ? undefined : typeof body === 'string' ? body : JSON.stringify(body)
     return new Promise((resolve, reject) => {
       const request = http.request({

@@ -1,4 +1,5 @@
 // Counts of passed and failed tests, read from what suites print.
+import { appendFileSync } from 'node:fs'
 
 /**
  * A suite that exits with an error, or counts nothing, has at least one failure.
@@ -23,7 +24,7 @@ const sentence = ({ passed, failed, skipped }) => `${passed} passed, ${failed} f
 function excerpt(output) {
   const lines = output.trimEnd().split('\n')
   const found = lines.flatMap((line, at) =>
-    /Failure$|CHECK failed|ERROR: |SUMMARY: |FAILED|^not ok/.test(line) ? lines.slice(at, at + 7) : [])
+    /Failure$|CHECK failed|ERROR: |SUMMARY: |FAILED|^not ok|^ *FAIL (?!.*not reached)/.test(line) ? lines.slice(at, at + 7) : [])
   return [...found.slice(0, 80), '...', ...lines.slice(-25)].map((line) => `      | ${line}`).join('\n')
 }
 
@@ -35,7 +36,11 @@ export class Tally {
     const counts = countTests(output, status)
     for (const key of Object.keys(counts)) this.total[key] += counts[key]
     console.log(`  ${name.padEnd(34)} ${sentence(counts)}`)
-    if (counts.failed > 0) console.log(excerpt(output))
+    if (counts.failed > 0) {
+      console.log(excerpt(output))
+      // CI repeats these at its end, because the middle of a long log may be cut off.
+      if (process.env.CHEPIAO_FAILURES) appendFileSync(process.env.CHEPIAO_FAILURES, `${name}\n${excerpt(output)}\n`)
+    }
     return counts.failed === 0
   }
 

@@ -2,6 +2,7 @@
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { chromium } from 'playwright-core'
+import { isOverloaded } from '../../test/drill/retry-overloaded.mjs'
 
 const pictures = process.env.SCREENSHOT_DIR
 if (pictures) mkdirSync(pictures, { recursive: true })
@@ -23,9 +24,15 @@ export const launch = (flags = []) =>
 export async function open(browser, name, device) {
   const context = await browser.newContext(device)
   const page = await context.newPage()
-  page.setDefaultTimeout(15_000)
+  page.setDefaultTimeout(45_000)
   const complaints = []
-  page.on('console', (message) => message.type() === 'error' && complaints.push(message.text()))
+  // After a stall of the machine the server sheds a request, and the page sends it again. If that fails too, its step does.
+  // The console does not say why a request got 503, so those are judged by their responses.
+  page.on('console', (message) => message.type() === 'error' && !/status of 503/.test(message.text()) && complaints.push(message.text()))
+  page.on('response', async (response) => {
+    const text = response.status() === 503 && (await response.text().catch(() => ''))
+    if (text && !isOverloaded(503, text)) complaints.push(`Failed to load resource: 503 ${text}`)
+  })
   page.on('pageerror', (error) => complaints.push(String(error)))
 
   let pictureCount = 0

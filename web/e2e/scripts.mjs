@@ -1,4 +1,5 @@
 // Names that are scripts: whatever people call themselves, pages show it and never run it. BASE_URL names the running program.
+import { fetchWithRetry } from '../../test/drill/retry-overloaded.mjs'
 import { base, devices, launch, open } from './browser.mjs'
 import { Checks } from './checks.mjs'
 
@@ -43,7 +44,7 @@ const perOrder = 5
 const ordersPerAccount = 60  // fewer than an account may have
 
 async function ask(path, { token, body, key }) {
-  const answer = await fetch(`${base}/api/v1${path}`, {
+  const answer = await fetchWithRetry(`${base}/api/v1${path}`, {
     method: body ? 'POST' : 'GET',
     body: body && JSON.stringify(body),
     headers: { 'content-type': 'application/json', ...(token && { authorization: `Bearer ${token}` }), ...(key && { 'idempotency-key': key }) },

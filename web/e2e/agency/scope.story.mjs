@@ -4,6 +4,7 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { once } from 'node:events'
 import { createServer } from 'node:http'
+import { fetchWithRetry } from '../../../test/drill/retry-overloaded.mjs'
 import { signInToApi } from '../console/harness.mjs'
 import { inDays } from './fixture.mjs'
 
@@ -38,7 +39,7 @@ export default async function ({ open, step, t, server: { url, staff, north, sou
   let contract
   const ask = async (username, method, path, body) => {
     const headers = { authorization: `Bearer ${tokens[username]}`, 'idempotency-key': randomUUID(), 'content-type': 'application/json' }
-    const response = await fetch(url + path, { method, headers, body: body && JSON.stringify(body) })
+    const response = await fetchWithRetry(url + path, { method, headers, body: body && JSON.stringify(body) })
     return { status: response.status, text: await response.text() }
   }
   const resolved = (node) => (node?.$ref ? node.$ref.split('/').slice(1).reduce((at, name) => at[name], contract) : node)

@@ -7,7 +7,6 @@ export const variants = ['en-desktop']
 
 export default async function ({ open, step, server }) {
   const { page, context, api, inspect } = await open({ username: 'staff' })
-  page.setDefaultTimeout(40_000)
   const origins = new Set()
   context.on('request', (request) => /^(data|blob):/.test(request.url()) || origins.add(new URL(request.url()).origin))
   // Not by role: that would examine every element of the long plain page while the scripts start.

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import axe from 'axe-core'
+import { fetchWithRetry } from '../../../test/drill/retry-overloaded.mjs'
 import { devices, fitWidth, open } from '../browser.mjs'
 
 export const demoPassword = 'demo-password'
@@ -11,7 +12,7 @@ export function apiClient(url, token) {
   return async (method, path, body) => {
     const headers = { ...(token && { authorization: `Bearer ${token}` }), ...(body && { 'content-type': 'application/json' }) }
     if (method === 'POST') headers['idempotency-key'] = randomUUID()
-    const response = await fetch(`${url}/api/v1${path}`, { method, headers, body: body && JSON.stringify(body) })
+    const response = await fetchWithRetry(`${url}/api/v1${path}`, { method, headers, body: body && JSON.stringify(body) })
     const text = await response.text()
     assert(response.ok, `${method} ${path}: ${response.status} ${text}`)
     return text && JSON.parse(text)
@@ -35,7 +36,6 @@ async function checkAccessibility(page) {
 export async function openPerson({ application, browser, url, name, language, device, t }, { username, password, options } = {}) {
   const locale = language === 'zh' ? 'zh-CN' : 'en-GB'
   const { context, page, complaints, picture } = await open(browser, name, { ...devices[device], deviceScaleFactor: 1, locale, ...options })
-  if (process.env.VITE_URL) page.setDefaultTimeout(40_000)
 
   const person = {
     context, page, picture, t, language, url,
