@@ -9,8 +9,8 @@ as_root() {
   if [[ $(id -u) == 0 ]]; then "$@"; else sudo "$@"; fi
 }
 
-# The benchmark's rivals are run from temporary folders: their packages must not start a service
-# or create a database cluster.
+# The benchmark's rivals and the cluster's services are run from temporary folders: their packages
+# must not start a service or create a database cluster.
 install_without_services() { # PACKAGE...
   local made=() status=0 file package
   local -A guards=(
@@ -27,10 +27,11 @@ install_without_services() { # PACKAGE...
   as_root rm -f "${made[@]}"
   for package in "$@"; do
     case $package in
-      nginx-light | redis-server | postgresql-15)
+      nginx-light | redis-server | postgresql-15 | patroni | haproxy | prometheus)
         package=${package%-light}
         as_root systemctl disable "${package%-15}" >/dev/null 2>&1 || true
         ;;
+      etcd-server) as_root systemctl disable etcd >/dev/null 2>&1 || true ;;
     esac
   done
   return "$status"

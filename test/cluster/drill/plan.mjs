@@ -1,0 +1,24 @@
+// The sequence of faults for the given counts.
+import { killPrimary } from './database-faults.mjs'
+import { killBroker } from './event-stream.mjs'
+import { freezeLeader, killLeader, killLeaderDuringRefund, loseDisk, restartInTurn } from './node-faults.mjs'
+import * as cuts from './partitions.mjs'
+
+// Each option takes its faults in turn.
+const FAULTS = {
+  'leader-faults': [killLeader, freezeLeader, killLeaderDuringRefund, freezeLeader, killLeader, freezeLeader],
+  'primary-kills': [killPrimary],
+  partitions: [
+    cuts.delayLeadersWrites, cuts.cutLeaderFromFollowers, cuts.cutPrimaryFromStandbys, cuts.isolatePrimary,
+    cuts.cutLeaderFromDatabase, cuts.cutPrimaryFromEtcd, cuts.cutFollowerFromDatabase,
+  ],
+  'disk-losses': [loseDisk],
+  'broker-kills': [killBroker],
+  'rolling-restarts': [restartInTurn],
+}
+
+/** A shuffled list of {fault, round}. */
+export function planFaults(counts, random) {
+  return random.shuffled(Object.entries(FAULTS).flatMap(([name, faults]) =>
+    Array.from({ length: counts[name] }, (_, round) => ({ fault: faults[round % faults.length], round }))))
+}

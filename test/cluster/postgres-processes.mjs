@@ -1,0 +1,43 @@
+// Killing a PostgreSQL server as a power failure would. Patroni detaches it, so it is in no process group of ours.
+import { spawnSync } from 'node:child_process'
+import { readdirSync, readFileSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
+
+export const POSTGRES_BIN = '/usr/lib/postgresql/15/bin'
+
+export function signal(pid, name) {
+  try {
+    process.kill(pid, name)
+  } catch (error) {
+    if (error.code !== 'ESRCH') throw error
+  }
+}
+
+function readOrEmpty(file) {
+  try {
+    return readFileSync(file, 'utf8')
+  } catch {
+    return ''
+  }
+}
+
+const allPids = () => readdirSync('/proc').map(Number).filter(Boolean)
+const parentOf = (pid) => Number(readOrEmpty(`/proc/${pid}/status`).match(/^PPid:\s*(\d+)/m)?.[1])
+
+/** Kills the server of this data folder and its backends. It is found by its arguments, because it writes its pid file late. */
+export function killPostgres(data) {
+  const servers = allPids().filter((pid) => {
+    const [program, ...words] = readOrEmpty(`/proc/${pid}/cmdline`).split('\0')
+    return program === join(POSTGRES_BIN, 'postgres') && words.includes(data)
+  })
+  // Stopped first, so that it neither forks nor reacts to the death of its backends.
+  for (const pid of servers) signal(pid, 'SIGSTOP')
+  const backends = allPids().filter((pid) => servers.includes(parentOf(pid)))
+  for (const pid of [...backends, ...servers]) signal(pid, 'SIGKILL')
+
+  // A reboot would also free the shared memory and invalidate the pid file.
+  const pidFile = join(data, 'postmaster.pid')
+  const segment = readOrEmpty(pidFile).split('\n')[6]?.trim().split(/\s+/)[1]
+  if (segment) spawnSync('ipcrm', ['-m', segment])
+  rmSync(pidFile, { force: true })
+}
