@@ -1,19 +1,19 @@
+#include <chrono>
 #include <cstdint>
 #include <limits>
 #include <map>
-#include <sstream>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include <prometheus/metric_family.h>
-#include <prometheus/text_serializer.h>
 
 #include "agency/service/figures.h"
 #include "identity/oidc/provider_errors.h"
 #include "retail/payment/provider.h"
 #include "sales/reporting/reporting_store.h"
 #include "server/common/answers.h"
+#include "server/ops/http_metrics.h"
 #include "server/ops/ops_endpoints.h"
 
 namespace chepiao::api::ops {
@@ -22,40 +22,7 @@ namespace {
 using prometheus::ClientMetric;
 using prometheus::MetricFamily;
 using prometheus::MetricType;
-
-class metric_list {
- public:
-  void counter(std::string name, std::string help, double value) {
-    auto metric = ClientMetric{};
-    metric.counter.value = value;
-    add(std::move(name), std::move(help), MetricType::Counter, std::move(metric));
-  }
-  void counter(std::string name, std::string help, std::uint64_t value) {
-    counter(std::move(name), std::move(help), static_cast<double>(value));
-  }
-  void gauge(std::string name, std::string help, double value) {
-    auto metric = ClientMetric{};
-    metric.gauge.value = value;
-    add(std::move(name), std::move(help), MetricType::Gauge, std::move(metric));
-  }
-  void gauge(std::string name, std::string help, std::uint64_t value) {
-    gauge(std::move(name), std::move(help), static_cast<double>(value));
-  }
-  void family(MetricFamily f) { families_.push_back(std::move(f)); }
-
-  std::string text() const {
-    auto out = std::ostringstream{};
-    prometheus::TextSerializer{}.Serialize(out, families_);
-    return std::move(out).str();
-  }
-
- private:
-  void add(std::string name, std::string help, MetricType type, ClientMetric metric) {
-    families_.push_back({std::move(name), std::move(help), type, {std::move(metric)}});
-  }
-
-  std::vector<MetricFamily> families_;
-};
+using telemetry::metric_list;
 
 void add_pipeline(metric_list& list, pipeline const& sales) {
   auto const f = sales.figures();
@@ -113,19 +80,6 @@ void add_letters(metric_list& list, outbound::outbox_figures const& f) {
   list.counter("chepiao_letters_postponed_total", "Attempts that are made again later.",
                f.postponed);
   list.counter("chepiao_letters_failed_total", "Letters given up.", f.failed);
-}
-
-void add_server(metric_list& list, http::server_figures const& f) {
-  list.gauge("chepiao_http_connections_open", "Open connections.", f.connections_open);
-  list.counter("chepiao_http_connections_total", "Connections accepted.", f.connections_total);
-  list.counter("chepiao_http_connections_refused_total", "Connections turned away.",
-               f.connections_refused);
-  list.counter("chepiao_http_requests_received_total", "Requests read.", f.requests_total);
-  list.gauge("chepiao_http_requests_in_flight", "Requests being answered.", f.requests_in_flight);
-  list.counter("chepiao_http_gate_refusals_total", "Requests refused by the header gate.",
-               f.gate_refusals);
-  list.gauge("chepiao_http_streams_open", "Open event streams.", f.streams_open);
-  list.counter("chepiao_http_handler_failures_total", "Requests answered 500.", f.handler_failures);
 }
 
 void add_hall(metric_list& list, waiting_hall const& hall) {
@@ -272,7 +226,45 @@ void add_latencies(metric_list& list, request_metrics const& seen) {
   list.family(std::move(family));
 }
 
+// A job that never ran has no time, so that its age raises no alert on a new installation.
+void add_jobs(metric_list& list, job_board const& jobs) {
+  auto ended = metric_list::series{};
+  auto failed = metric_list::series{};
+  for (auto const& job : jobs.list()) {
+    if (job.history.outcome != job_outcome::never_ran) {
+      ended.emplace_back(job.name, std::chrono::duration<double>{job.history.ended_at.time_since_epoch()}.count());
+    }
+    failed.emplace_back(job.name, job.history.outcome == job_outcome::failed ? 1 : 0);
+  }
+  list.gauge("chepiao_job_last_run_timestamp_seconds", "When a daily job last ended, in Unix time.", "name", ended);
+  list.gauge("chepiao_job_failed", "1 if the last run of a daily job failed.", "name", failed);
+}
+
 }  // namespace
+
+void add_listener_metrics(metric_list& list, http::server_figures const& f) {
+  list.gauge("chepiao_http_connections_open", "Open connections.", f.connections_open);
+  list.counter("chepiao_http_connections_total", "Connections accepted.", f.connections_total);
+  list.counter("chepiao_http_connections_refused_total", "Connections turned away.",
+               f.connections_refused);
+  list.counter("chepiao_http_requests_received_total", "Requests read.", f.requests_total);
+  list.gauge("chepiao_http_requests_in_flight", "Requests being answered.", f.requests_in_flight);
+  list.counter("chepiao_http_gate_refusals_total", "Requests refused by the header gate.",
+               f.gate_refusals);
+  list.gauge("chepiao_http_streams_open", "Open event streams.", f.streams_open);
+  list.counter("chepiao_http_handler_failures_total", "Requests answered 500.", f.handler_failures);
+}
+
+void add_route_metrics(metric_list& list, request_metrics const& seen) {
+  add_answers(list, seen);
+  add_latencies(list, seen);
+}
+
+http::response metrics_response(metric_list const& list) {
+  auto response = private_json(200, list.text());
+  response.content_type = "text/plain; version=0.0.4; charset=utf-8";
+  return response;
+}
 
 outcome get_metrics::operator()(http::request const&) const {
   auto list = metric_list{};
@@ -294,13 +286,14 @@ outcome get_metrics::operator()(http::request const&) const {
     add_agencies(list, figures_of(*agencies));
   }
   if (server_figures) {
-    add_server(list, server_figures());
+    add_listener_metrics(list, server_figures());
   }
-  add_answers(list, seen);
-  add_latencies(list, seen);
-  auto told = private_json(200, list.text());
-  told.content_type = "text/plain; version=0.0.4; charset=utf-8";
-  return told;
+  add_route_metrics(list, seen);
+  add_jobs(list, jobs);
+  if (more) {
+    more(list);
+  }
+  return metrics_response(list);
 }
 
 }  // namespace chepiao::api::ops

@@ -9,6 +9,7 @@
 #include "platform/base/clock.h"
 #include "platform/base/result.h"
 #include "platform/http_server/server.h"
+#include "platform/runtime/job_board.h"
 #include "platform/runtime/service_failures.h"
 #include "platform/runtime/worker_pool.h"
 #include "retail/waiting_room/waiting_hall.h"
@@ -18,6 +19,7 @@
 #include "server/middleware/load_shedder.h"
 #include "server/middleware/request_metrics.h"
 #include "server/middleware/route.h"
+#include "server/telemetry/metric_list.h"
 
 // What operators and developers ask, outside /api/v1.
 
@@ -48,6 +50,8 @@ struct get_metrics {
   service_failures const& failures;
   live_catalog const& catalog;
   reporting_store const& reporting;
+  job_board const& jobs;
+  telemetry::metric_source more = {};  // of modules that this library does not know
   outcome operator()(http::request const&) const;
 };
 

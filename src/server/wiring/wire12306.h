@@ -7,6 +7,7 @@
 
 #include "platform/http_server/server.h"
 #include "server/wiring/commands.h"
+#include "server/wiring/monitoring.h"
 #include "server/wiring/routes.h"
 
 namespace chepiao::app {
@@ -17,6 +18,7 @@ std::unique_ptr<http::server> open_wire12306(serve_arguments const&,
                                              std::filesystem::path const& data_folder,
                                              server&,
                                              std::vector<http::route> const& api,
-                                             std::string const& site);
+                                             std::string const& site,
+                                             monitoring&);
 
 }  // namespace chepiao::app
