@@ -20,6 +20,7 @@ if (process.argv.includes('--list')) {
   const cpp = files.filter((file) => /\.(cc|h)$/.test(file))
   const scripts = files.filter((file) => /\.(js|mjs|ts|vue)$/.test(file))
   const python = files.filter((file) => file.endsWith('.py'))
+  const containers = files.filter((file) => /(^|\/)Containerfile$/.test(file))
   // These two were rewritten under their old names.
   const shell = [...files, 'dev', '.ci/run'].filter((file) => file.endsWith('.sh') || /^#!.*\b(ba)?sh\b/.test(readFileSync(file, 'latin1')))
 
@@ -41,6 +42,8 @@ if (process.argv.includes('--list')) {
   report(`ruff check, ${python.length} files`, pythonTool('ruff', 'check', ...python))
   report(`ruff format, ${python.length} files`, pythonTool('ruff', 'format', '--diff', ...python))
   report('mypy', pythonTool('mypy', '--config-file', 'clients/python/pyproject.toml', '--cache-dir', 'build/mypy-cache', 'clients/python/src'))
+  // mypy's step has installed it.
+  report(`hadolint, ${containers.length} files`, run('build/lint-python/bin/hadolint', ...containers))
   report('vue-tsc', withPackages('web', 'npm', '--prefix', 'web', 'run', '--silent', 'check:types'))
   report(`clang-tidy, ${cpp.length} files`, await runClangTidy(cpp))
   tally.finish()

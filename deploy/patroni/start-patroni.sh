@@ -1,0 +1,15 @@
+#!/bin/sh
+# Starts Patroni with this container's name and the stack's secrets. The arguments go to Patroni.
+set -eu
+secrets=${SECRETS_DIR:-/run/secrets}
+PATRONI_NAME=${PATRONI_NAME:-$(hostname)}
+PATRONI_SUPERUSER_PASSWORD=$(cat "$secrets/superuser_password")
+PATRONI_REPLICATION_PASSWORD=$(cat "$secrets/replication_password")
+PATRONI_RESTAPI_PASSWORD=$(cat "$secrets/patroni_api_password")
+export PATRONI_NAME PATRONI_SUPERUSER_PASSWORD PATRONI_REPLICATION_PASSWORD PATRONI_RESTAPI_PASSWORD
+# The superuser also runs pg_rewind.
+export PATRONI_REWIND_USERNAME=postgres PATRONI_REWIND_PASSWORD="$PATRONI_SUPERUSER_PASSWORD"
+export PATRONI_SUPERUSER_USERNAME=postgres PATRONI_REPLICATION_USERNAME=replicator PATRONI_RESTAPI_USERNAME=patroni
+export PATRONI_RESTAPI_CONNECT_ADDRESS="${PATRONI_RESTAPI_CONNECT_ADDRESS:-$PATRONI_NAME:8008}"
+export PATRONI_POSTGRESQL_CONNECT_ADDRESS="${PATRONI_POSTGRESQL_CONNECT_ADDRESS:-$PATRONI_NAME:5432}"
+exec patroni "$@"
