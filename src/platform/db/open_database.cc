@@ -1,15 +1,32 @@
 #include "platform/db/open_database.h"
 
+#include <chrono>
 #include <cstddef>
+#include <span>
 
 #include <fmt/format.h>
 #include <sqlite3.h>
 
 #include "platform/base/check.h"
+#include "platform/db/mount.h"
 #include "platform/db/transaction.h"
 
 namespace chepiao {
 namespace {
+
+// Building an index on a large table takes far longer than an ordinary statement.
+constexpr auto kMigrationTimeout = std::chrono::minutes{30};
+
+// The index of the migration that follows `version`.
+std::size_t next_after(std::int64_t version,
+                       std::string const& store,
+                       std::vector<migration> const& migrations) {
+  if (version < migrations.front().version || version > migrations.back().version) {
+    throw unusable_database{fmt::format("{} has schema version {}, this release reads version {}",
+                                        store, version, migrations.back().version)};
+  }
+  return static_cast<std::size_t>(version - migrations.front().version) + 1;
+}
 
 // The index of the first migration that the file lacks.
 std::size_t first_missing(sql::connection& db,
@@ -23,11 +40,7 @@ std::size_t first_missing(sql::connection& db,
   if (version == 0 && query.integer(1) == 0) {
     return 0;
   }
-  if (version < migrations.front().version || version > migrations.back().version) {
-    throw unusable_database{fmt::format("{} has schema version {}, this release reads version {}",
-                                        path.string(), version, migrations.back().version)};
-  }
-  return static_cast<std::size_t>(version - migrations.front().version) + 1;
+  return next_after(version, path.string(), migrations);
 }
 
 void migrate(sql::connection& db,
@@ -67,6 +80,49 @@ bool says_damage(sql::error const& e) {
   return e.primary_code() == SQLITE_NOTADB || e.primary_code() == SQLITE_CORRUPT;
 }
 
+std::size_t first_missing(sql::connection& db,
+                          postgres::mounted_store const& store,
+                          std::vector<migration> const& migrations) {
+  auto const version = postgres::schema_version(db);
+  return version ? next_after(*version, store.schema, migrations) : 0;
+}
+
+// In one transaction, behind the fence, which also keeps out a second process that migrates.
+void migrate(sql::connection& db,
+             postgres::mounted_store const& store,
+             std::vector<migration> const& migrations) {
+  auto work = transaction{db};
+  auto const from = first_missing(db, store, migrations);
+  auto const usual_timeout = postgres::set_timeout(db, kMigrationTimeout);
+  if (from == 0) {
+    db.execute(fmt::format(R"(CREATE SCHEMA IF NOT EXISTS "{}";
+                              CREATE TABLE schema_version (version INTEGER NOT NULL);
+                              INSERT INTO schema_version VALUES (0))",
+                           store.schema));
+  }
+  for (auto const& step : std::span{migrations}.subspan(from)) {
+    db.execute(step.postgres_sql.empty() ? step.sql : step.postgres_sql);
+  }
+  db.execute(fmt::format("UPDATE schema_version SET version = {}", migrations.back().version));
+  postgres::set_timeout(db, usual_timeout);
+  work.commit();
+}
+
+sql::connection open_schema(postgres::mounted_store const& store,
+                            std::vector<migration> const& migrations) {
+  auto const may_write = store.options.epoch.has_value();
+  auto db = may_write ? postgres::connect_writer(store) : postgres::connect_reader(store);
+  if (first_missing(db, store, migrations) < migrations.size()) {
+    if (!may_write) {
+      throw unusable_database{
+          fmt::format("{} is not at schema version {} yet; the leader upgrades it when it starts",
+                      store.schema, migrations.back().version)};
+    }
+    migrate(db, store, migrations);
+  }
+  return db;
+}
+
 }  // namespace
 
 sql::connection open_database(std::filesystem::path const& path,
@@ -75,6 +131,9 @@ sql::connection open_database(std::filesystem::path const& path,
   CHECK(!migrations.empty());
   for (auto i = std::size_t{1}; i < migrations.size(); ++i) {
     CHECK(migrations[i].version == migrations[i - 1].version + 1);
+  }
+  if (auto const store = postgres::find_store(path)) {
+    return open_schema(*store, migrations);
   }
   try {
     auto db = sql::connection{path};
@@ -95,9 +154,21 @@ sql::connection open_database(std::filesystem::path const& path,
 }
 
 sql::connection open_reader(std::filesystem::path const& path) {
+  if (auto const store = postgres::find_store(path)) {
+    return postgres::connect_reader(*store);
+  }
   auto db = sql::connection{path, sql::connection::mode::read_only};
   db.query_text("PRAGMA wal_autocheckpoint = 0");
   return db;
+}
+
+bool store_exists(std::filesystem::path const& path) {
+  auto const store = postgres::find_store(path);
+  if (!store) {
+    return std::filesystem::exists(path);
+  }
+  // Null unless a schema of the search path exists.
+  return !postgres::connect_reader(*store).query_text("SELECT current_schema()").empty();
 }
 
 }  // namespace chepiao

@@ -57,6 +57,12 @@ struct connect_options {
 // Connects to the primary. Throws connection_lost, whatever `doubt` says.
 sql::connection connect(database const&, connect_options const& = {});
 
+// Changes connect_options::timeout, for work that is known to be slow. Returns the previous value.
+milliseconds set_timeout(sql::connection&, milliseconds);
+
+// The last migration applied to the connection's schema; nothing if there was none.
+std::optional<int> schema_version(sql::connection&);
+
 // Logs the reason and exits with code 70 at once, without running destructors.
 [[noreturn]] void end_process(std::string_view why);
 
@@ -65,6 +71,7 @@ sql::connection connect(database const&, connect_options const& = {});
 void create_fences(sql::connection&, database const&);
 
 // Raises every fence to `epoch`, inside the caller's transaction. It waits for writes under way.
+// The connection's search path must be the prefix.
 void raise_fences(sql::connection&, std::uint64_t epoch);
 
 }  // namespace chepiao::postgres

@@ -144,6 +144,10 @@ connection::connection(std::filesystem::path const& path, mode m, std::string co
 
 void backup(connection& source, std::filesystem::path const& target) {
   using std::filesystem::perms;
+  if (source.speaks() != dialect::sqlite) {
+    throw error{SQLITE_MISUSE,
+                "backup to " + target.string() + ": the source is not a SQLite file"};
+  }
   auto copy = connection{target};
   std::filesystem::permissions(target, perms::owner_read | perms::owner_write);
   auto* const job = sqlite3_backup_init(copy.raw(), "main", source.raw(), "main");

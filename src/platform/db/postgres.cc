@@ -1,0 +1,42 @@
+#include "platform/db/postgres.h"
+
+#include <cstdlib>
+#include <memory>
+
+#include <spdlog/spdlog.h>
+#include <sqlite3.h>
+
+#include "platform/base/check.h"
+#include "platform/db/postgres_connection.h"
+
+namespace chepiao::postgres {
+
+connection_lost::connection_lost(std::string const& what) : sql::error{SQLITE_IOERR, what} {}
+
+deposed::deposed(std::string const& what) : sql::error{SQLITE_READONLY, what} {}
+
+sql::connection connect(database const& where, connect_options const& options) {
+  return sql::connection{std::make_unique<postgres_connection>(where, options)};
+}
+
+milliseconds set_timeout(sql::connection& db, milliseconds timeout) {
+  CHECK(db.speaks() == sql::dialect::postgres);
+  return static_cast<postgres_connection&>(db.backend()).set_timeout(timeout);
+}
+
+std::optional<int> schema_version(sql::connection& db) {
+  if (db.query_text("SELECT to_regclass('schema_version')::text").empty()) {
+    return std::nullopt;
+  }
+  auto query = db.prepare("SELECT version FROM schema_version");
+  return query.step() ? std::optional{static_cast<int>(query.integer(0))} : std::nullopt;
+}
+
+void end_process(std::string_view why) {
+  constexpr auto kExitInDoubt = 70;
+  spdlog::critical("exiting so that no write is acknowledged in error: {}", why);
+  spdlog::default_logger_raw()->flush();
+  std::_Exit(kExitInDoubt);
+}
+
+}  // namespace chepiao::postgres

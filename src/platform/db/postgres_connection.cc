@@ -1,0 +1,331 @@
+#include "platform/db/postgres_connection.h"
+
+#include <algorithm>
+#include <array>
+#include <iterator>
+#include <numeric>
+#include <stdexcept>
+#include <utility>
+
+#include <fmt/format.h>
+#include <sqlite3.h>
+
+#include "platform/db/postgres_errors.h"
+#include "platform/db/postgres_statement.h"
+
+namespace chepiao::postgres {
+namespace {
+
+constexpr auto kCachedStatementsMax = std::size_t{512};
+// libpq sends a pipeline of more than 8 KiB in several writes.
+constexpr auto kSingleWriteBytes = std::int64_t{4096};
+
+constexpr auto kBeginWrite = command{.sql = "BEGIN READ WRITE"};
+constexpr auto kCommit = command{.sql = "COMMIT"};
+constexpr auto kSync = command{.what = command::action::sync};
+constexpr auto kSavepoint = command{.sql = "SAVEPOINT statement"};
+constexpr auto kRelease = command{.sql = "RELEASE statement"};
+constexpr auto kUndoTransaction = std::array{command{.sql = "ROLLBACK"}};
+constexpr auto kUndoStatement = std::array{command{.sql = "ROLLBACK TO statement"}, kRelease};
+
+// The TCP settings let the server drop the locks of a client that has vanished. Queries are written
+// for their indexes; without enable_seqscan, a plan made for a small table stays good as it grows.
+constexpr auto kSessionSettings = R"sql(
+SELECT set_config(name, value, false) FROM (VALUES
+  ('search_path', '"{}"'),
+  ('default_transaction_read_only', '{}'),
+  ('default_transaction_isolation', 'read committed'),
+  ('synchronous_commit', 'on'),
+  ('client_min_messages', 'warning'),
+  ('standard_conforming_strings', 'on'),
+  ('idle_in_transaction_session_timeout', '2s'),
+  ('idle_session_timeout', '0'),
+  ('statement_timeout', '0'),
+  ('tcp_keepalives_idle', '2'),
+  ('tcp_keepalives_interval', '1'),
+  ('tcp_user_timeout', '10s'),
+  ('log_parameter_max_length_on_error', '0'),
+  ('enable_seqscan', 'off'),
+  ('jit', 'off')) AS settings (name, value))sql";
+
+// Columns that the INSERT does not name get their defaults, as in SQLite.
+constexpr auto kConflictClauseQuery = R"sql(
+SELECT ' ON CONFLICT ON CONSTRAINT ' || quote_ident(conname) || ' DO UPDATE SET ' ||
+       string_agg(format('%1$I = excluded.%1$I', attname), ', ' ORDER BY attnum)
+FROM pg_constraint JOIN pg_attribute ON attrelid = conrelid
+WHERE conrelid = to_regclass('{}') AND contype = 'p' AND attnum > 0 AND NOT attisdropped
+  AND (attnum <> ALL (conkey) OR attnum = conkey[1])
+GROUP BY conname)sql";
+
+bool changes_data(statement_kind kind) {
+  return kind == statement_kind::write || kind == statement_kind::schema_change;
+}
+
+bool is_large(std::span<command const> body) {
+  auto const& last = body.back();
+  return last.parameters != nullptr &&
+         std::reduce(last.parameters->lengths.begin(), last.parameters->lengths.end(),
+                     std::int64_t{0}) > kSingleWriteBytes;
+}
+
+std::string cache_key(std::string_view source, wire_parameters const& parameters) {
+  auto key = std::string{source};
+  key += '\0';
+  for (auto i = std::size_t{0}; i < parameters.types.size(); ++i) {
+    key += parameters.values[i] == nullptr ? '\0' : static_cast<char>(parameters.types[i]);
+  }
+  return key;
+}
+
+}  // namespace
+
+std::string const& checked_name(std::string const& name) {
+  constexpr auto kNameMax = std::size_t{63};
+  if (name.empty() || name.size() > kNameMax ||
+      name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789_") != std::string::npos) {
+    throw std::invalid_argument{
+        "a schema name has at most 63 lower-case letters, digits and underscores"};
+  }
+  return name;
+}
+
+postgres_connection::postgres_connection(database const& where, connect_options const& options)
+    : session_{where.url, options.timeout},
+      doubt_{options.doubt},
+      is_read_only_{options.is_read_only} {
+  if (options.fenced) {
+    pass_fence_ = fmt::format(R"(SELECT "{}".pass_fence('{}', {}))", checked_name(where.prefix),
+                              checked_name(options.fenced->store), options.fenced->epoch);
+  }
+  // A fenced connection is read-only by default, so that a write that was taken for a read fails
+  // instead of bypassing the fence.
+  configure(options.schema.empty() ? where.prefix : options.schema,
+            options.is_read_only || options.fenced.has_value());
+  session_.set_doubt(options.doubt);
+}
+
+void postgres_connection::configure(std::string const& schema, bool is_read_only) {
+  auto const sql = fmt::format(kSessionSettings, checked_name(schema), is_read_only);
+  auto const results = session_.exchange(std::array{command{.sql = sql.c_str()}});
+  if (!results.front().is_ok()) {
+    session_.give_up(fmt::format("cannot set up the session; PostgreSQL 14 or newer is needed: {}",
+                                 describe(results.front())));
+  }
+}
+
+void postgres_connection::execute(std::string const& sql) {
+  for (auto const& next : translate(sql)) {
+    run_once(next, {});
+  }
+}
+
+std::unique_ptr<sql::statement_backend> postgres_connection::prepare(std::string_view sql) {
+  auto known = translations_.find(sql);
+  if (known == translations_.end()) {
+    auto statements = translate(sql);
+    if (statements.size() != 1) {
+      throw sql::error{SQLITE_MISUSE, fmt::format("{}: expected one statement", sql)};
+    }
+    if (translations_.size() >= kCachedStatementsMax) {
+      translations_.clear();
+    }
+    auto translated = std::make_shared<translated_statement const>(std::move(statements.front()));
+    known = translations_.emplace(sql, std::move(translated)).first;
+  }
+  return make_statement(*this, known->first, known->second);
+}
+
+std::string postgres_connection::final_text(translated_statement const& statement,
+                                            wire_parameters const& parameters) {
+  auto is_null = std::vector<bool>{};
+  std::ranges::transform(parameters.values, std::back_inserter(is_null),
+                         [](char const* value) { return value == nullptr; });
+  if (statement.replaced_table.empty()) {
+    return statement.text(is_null);
+  }
+  auto upsert = statement;
+  upsert.pieces[upsert.conflict_piece].text += conflict_clause(statement.replaced_table);
+  return upsert.text(is_null);
+}
+
+std::string postgres_connection::conflict_clause(std::string const& table) {
+  auto const sql = fmt::format(kConflictClauseQuery, table);
+  auto const results =
+      send_guarded(statement_kind::read, std::array{command{.sql = sql.c_str()}}, sql);
+  if (results.back().rows() == 0) {
+    throw sql::error{SQLITE_ERROR,
+                     fmt::format("INSERT OR REPLACE: no table {} with a primary key", table)};
+  }
+  auto unused = std::string{};
+  return std::string{results.back().bytes(0, 0, unused)};
+}
+
+void postgres_connection::forget_prepared() {
+  if (!prepared_.empty()) {
+    prepared_.clear();
+    check(session_.exchange(std::array{command{.sql = "DEALLOCATE ALL"}}), "DEALLOCATE ALL", {});
+  }
+}
+
+result postgres_connection::run_prepared(std::string_view source,
+                                         translated_statement const& statement,
+                                         wire_parameters const& parameters) {
+  if (statement.kind != statement_kind::read && statement.kind != statement_kind::write) {
+    return run_once(statement, parameters);
+  }
+  auto key = cache_key(source, parameters);
+  auto known = prepared_.find(key);
+  if (known == prepared_.end()) {
+    if (prepared_.size() >= kCachedStatementsMax) {
+      forget_prepared();
+    }
+    // In a round trip of its own, so that a statement that then fails is still known as prepared.
+    auto const text = final_text(statement, parameters);
+    auto name = fmt::format("s{}", ++names_used_);
+    send_guarded(
+        statement_kind::read,
+        std::array{command{command::action::prepare, text.c_str(), name.c_str(), &parameters}},
+        source);
+    known = prepared_.emplace(std::move(key), std::move(name)).first;
+  }
+  auto const body =
+      std::array{command{command::action::execute, nullptr, known->second.c_str(), &parameters}};
+  return note_changes(std::move(send_guarded(statement.kind, body, source).back()));
+}
+
+result postgres_connection::run_once(translated_statement const& statement,
+                                     wire_parameters const& parameters) {
+  session_.check_usable();
+  switch (statement.kind) {
+    case statement_kind::ignored:
+      return {};
+    case statement_kind::begin_write:
+    case statement_kind::begin_snapshot:
+      begin(statement);
+      return {};
+    case statement_kind::commit:
+    case statement_kind::rollback:
+      finish(statement.kind);
+      return {};
+    case statement_kind::schema_change:
+      forget_prepared();  // their result columns and conflict clauses may change
+      break;
+    default:
+      break;
+  }
+  auto const text = final_text(statement, parameters);
+  auto const body = std::array{command{.sql = text.c_str(), .parameters = &parameters}};
+  return note_changes(std::move(send_guarded(statement.kind, body, text).back()));
+}
+
+void postgres_connection::begin(translated_statement const& statement) {
+  if (session_.state() != transaction_state::none) {
+    throw sql::error{SQLITE_ERROR, "BEGIN: cannot start a transaction within a transaction"};
+  }
+  auto pipeline = std::vector<command>{};
+  auto const text = statement.text();
+  if (statement.kind == statement_kind::begin_snapshot) {
+    // A snapshot holds no lock that a takeover waits for, so its reader may take its time.
+    pipeline = {{.sql = "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY"},
+                {.sql = "SET LOCAL idle_in_transaction_session_timeout = '1h'"}};
+  } else if (is_read_only_) {
+    throw sql::error{SQLITE_READONLY, "BEGIN IMMEDIATE: the connection is read-only"};
+  } else {
+    session_.keep_transactions_alive();
+    pipeline = {text.contains("ISOLATION") ? command{.sql = text.c_str()} : kBeginWrite};
+    if (!pass_fence_.empty()) {
+      pipeline.push_back({.sql = pass_fence_.c_str()});
+    }
+  }
+  check(session_.exchange(pipeline), text, kUndoTransaction);
+}
+
+void postgres_connection::finish(statement_kind kind) {
+  auto const* const sql = kind == statement_kind::commit ? "COMMIT" : "ROLLBACK";
+  if (session_.state() == transaction_state::none) {
+    throw sql::error{SQLITE_ERROR, fmt::format("{}: no transaction is active", sql)};
+  }
+  auto const results = session_.exchange(std::array{command{.sql = sql}});
+  if (kind == statement_kind::commit) {
+    check_commit();
+  }
+  check(results, sql, kUndoTransaction);
+  if (results.front().command_tag() != sql) {
+    throw sql::error{SQLITE_ABORT, "COMMIT: the transaction had failed and was rolled back"};
+  }
+}
+
+std::vector<result> postgres_connection::send_guarded(statement_kind kind,
+                                                      std::span<command const> body,
+                                                      std::string_view sql) {
+  auto const is_alone = session_.state() == transaction_state::none;
+  auto const needs_fence = is_alone && changes_data(kind) && !pass_fence_.empty() && !is_read_only_;
+  auto const needs_savepoint =
+      session_.state() == transaction_state::open && kind != statement_kind::control;
+  auto pipeline = std::vector<command>{};
+  auto recovery = std::span<command const>{};
+  if (needs_fence) {
+    pipeline = {kBeginWrite, {.sql = pass_fence_.c_str()}};
+    recovery = kUndoTransaction;
+  } else if (needs_savepoint) {
+    pipeline = {kSavepoint};
+    recovery = kUndoStatement;
+  }
+  auto const leading = std::ssize(pipeline);
+  if (leading > 0 && is_large(body)) {
+    // The server's idle timeout runs only after a sync. Without one, a process that froze between
+    // two writes to the socket would hold the fence for ever.
+    pipeline.push_back(kSync);
+  }
+  pipeline.insert(pipeline.end(), body.begin(), body.end());
+  if (leading > 0) {
+    pipeline.push_back(needs_fence ? kCommit : kRelease);
+  }
+
+  auto results = session_.exchange(pipeline);
+  if (is_alone && changes_data(kind)) {
+    check_commit();
+  }
+  check(results, sql, recovery);
+  results.erase(results.begin(), results.begin() + leading);
+  results.resize(body.size());
+  return results;
+}
+
+void postgres_connection::check(std::vector<result> const& results,
+                                std::string_view sql,
+                                std::span<command const> recovery) {
+  auto const failure = std::ranges::find_if(results, &result::has_failed);
+  if (failure == results.end()) {
+    return;
+  }
+  auto const is_deposed = failure->sqlstate() == kDeposedState;
+  if (is_deposed && doubt_ == on_doubt::end_process) {
+    end_process(describe(*failure));
+  }
+  if (session_.state() == transaction_state::failed && !recovery.empty()) {
+    session_.exchange(recovery);  // if this fails too, so does COMMIT
+  }
+  if (is_deposed) {
+    throw deposed{describe(*failure)};
+  }
+  throw to_error(*failure, sql);
+}
+
+// When the wait for the standby is cancelled, the server only warns and then reports success.
+void postgres_connection::check_commit() {
+  if (!session_.warning().empty()) {
+    session_.give_up(fmt::format(
+        "PostgreSQL warned at a commit (SQLSTATE {}); it may not be durable", session_.warning()));
+  }
+}
+
+result postgres_connection::note_changes(result done) {
+  auto const tag = done.command_tag();
+  if (tag.starts_with("INSERT") || tag.starts_with("UPDATE") || tag.starts_with("DELETE")) {
+    changes_ = done.affected_rows();
+  }
+  return done;
+}
+
+}  // namespace chepiao::postgres

@@ -1,0 +1,67 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "platform/db/backend.h"
+#include "platform/db/postgres.h"
+#include "platform/db/postgres_dialect.h"
+#include "platform/db/postgres_session.h"
+
+namespace chepiao::postgres {
+
+// A PostgreSQL connection with SQLite's transaction behaviour. It passes the fence before each
+// write, and runs each statement of a transaction in a savepoint, so that a failure undoes only
+// that statement. Once prepared, a statement takes one round trip.
+class postgres_connection final : public sql::connection_backend {
+ public:
+  postgres_connection(database const&, connect_options const&);
+
+  sql::dialect speaks() const override { return sql::dialect::postgres; }
+  void execute(std::string const& sql) override;
+  std::unique_ptr<sql::statement_backend> prepare(std::string_view sql) override;
+  std::int64_t changes() const override { return changes_; }
+
+  // Runs a statement that is likely to run again. `source` is its text before translation.
+  result run_prepared(std::string_view source, translated_statement const&, wire_parameters const&);
+
+  milliseconds set_timeout(milliseconds timeout) { return session_.set_timeout(timeout); }
+
+ private:
+  void configure(std::string const& schema, bool is_read_only);
+  std::string final_text(translated_statement const&, wire_parameters const&);
+  std::string conflict_clause(std::string const& table);
+  void forget_prepared();
+
+  result run_once(translated_statement const&, wire_parameters const&);
+  void begin(translated_statement const&);
+  void finish(statement_kind);
+  // Sends `body` with the fence or savepoint that it needs. Returns the results of `body`.
+  std::vector<result> send_guarded(statement_kind,
+                                   std::span<command const> body,
+                                   std::string_view sql);
+  // Throws the first failure, after it has made the connection usable again.
+  void check(std::vector<result> const&, std::string_view sql, std::span<command const> recovery);
+  void check_commit();
+  result note_changes(result);
+
+  session session_;
+  on_doubt doubt_;
+  std::string pass_fence_;  // the statement; empty on an unfenced connection
+  bool is_read_only_;
+  std::int64_t changes_ = 0;
+  std::map<std::string, std::shared_ptr<translated_statement const>, std::less<>> translations_;
+  std::map<std::string, std::string> prepared_;  // names, by parameter types and source
+  std::uint64_t names_used_ = 0;
+};
+
+// Throws std::invalid_argument unless the name can stand in SQL between double quotes and as a
+// string literal, unchanged.
+std::string const& checked_name(std::string const& name);
+
+}  // namespace chepiao::postgres
