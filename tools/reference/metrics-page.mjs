@@ -1,37 +1,10 @@
-// The metrics reference, from /metrics of a running server.
-import { join } from 'node:path'
-import { Client } from '../../test/drill/client.mjs'
-import { importLine, newFolder, removeFolder, Server } from '../../test/drill/server.mjs'
+// The metrics reference, from /metrics of a running leader and follower.
+import { execFileSync } from 'node:child_process'
 import { code, page, table } from './markdown.mjs'
-import { productSource } from './repository.mjs'
+import { files, read, root } from './repository.mjs'
 
-async function scrape(port) {
-  const client = new Client(port)
-  try {
-    // Labels appear only with a first sample: one answered request, and one agency request with an unknown key.
-    await client.call('GET', '/healthz')
-    const unknown = { username: 'nobody', api_key: 'unknown', requestId: 'reference', timestamp: 1, sign: '0' }
-    await client.call('POST', '/api/query_av', { body: unknown })
-    return (await client.call('GET', '/metrics')).text
-  } finally {
-    client.close()
-  }
-}
-
-export async function metricsText() {
-  const folder = newFolder('reference')
-  // The email metrics exist only with a mail server; a folder serves as one.
-  const mail = ['--mail-server', join(folder, 'mail'), '--mail-from', 'Reference <reference@example.org>']
-  const server = new Server(join(folder, 'data'), ...mail)
-  try {
-    importLine(folder, { seats: 100 })
-    await server.start()
-    return await scrape(server.port)
-  } finally {
-    if (server.process) await server.stop()
-    removeFolder(folder)
-  }
-}
+export const metricsText = () =>
+  execFileSync('bash', ['tools/with-postgres.sh', process.execPath, 'test/monitoring/print-metrics.mjs'], { cwd: root, encoding: 'utf8', maxBuffer: 1 << 26 })
 
 function familiesOf(text) {
   return [...text.matchAll(/^# HELP (\S+) (.*)\n# TYPE \1 (\w+)\n((?:[^#].*\n)*)/gm)].map(
@@ -44,15 +17,25 @@ function familiesOf(text) {
   )
 }
 
-export async function metricsPage() {
-  const families = familiesOf(await metricsText()).sort((a, b) => (a.name < b.name ? -1 : 1))
-  const inSource = productSource('metrics.cc', 'MetricFamily').match(/(?<=")chepiao_\w+(?=")/g)
+export function metricsPage() {
+  const families = familiesOf(metricsText()).sort((a, b) => (a.name < b.name ? -1 : 1))
+  const sources = files.filter((file) => file.startsWith('src/')).map(read).filter((text) => text.includes('metric_list'))
+  const inSource = sources.flatMap((text) => text.match(/(?<=")chepiao_\w+(?=")/g) ?? [])
   const missing = inSource.filter((name) => !families.some((family) => family.name === name))
   if (missing.length > 0) throw new Error(`the server did not report ${missing.join(', ')}`)
   return page(
     '# Metrics',
-    '`GET /metrics` returns these in the Prometheus text format. The `chepiao_letters_*` metrics exist only\n' +
-      'with `--mail-server`. [Monitoring](../operations/monitoring-and-overload.md#alerts) suggests alerts.',
+    '`GET /metrics` returns these in the Prometheus text format. [Monitoring](../operations/monitoring-and-overload.md#alerts)\n' +
+      'has alert rules and dashboards for them. Some exist only in some set-ups:',
+    table(
+      ['metrics', 'reported'],
+      [
+        ['`chepiao_letters_*`', 'with `--mail-server`'],
+        ['`chepiao_event_relay_*`', 'with `--kafka` or `--webhooks`'],
+        ['`chepiao_cluster_*`', 'with `--database`'],
+        ['`chepiao_follower_*`, `chepiao_forwarded_*`', 'by followers, which have none of the metrics of selling'],
+      ],
+    ),
     table(
       ['name', 'type', 'labels', 'description'],
       families.map(({ name, type, labels, help }) => [code(name), type, labels.map(code).join(', '), help]),

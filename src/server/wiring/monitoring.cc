@@ -1,12 +1,10 @@
 #include "server/wiring/monitoring.h"
 
-#include <array>
 #include <optional>
 #include <utility>
 
 #include <spdlog/sinks/stdout_sinks.h>
 #include <spdlog/spdlog.h>
-#include <unistd.h>
 
 #include "platform/base/rng.h"
 #include "platform/http_client/dialer.h"
@@ -14,6 +12,7 @@
 #include "server/telemetry/process_metrics.h"
 #include "server/telemetry/request_tracer.h"
 #include "server/telemetry/span_exporter.h"
+#include "server/wiring/host_name.h"
 #include "server/wiring/listen_address.h"
 
 namespace chepiao::app {
@@ -31,11 +30,6 @@ std::string traces_endpoint(std::string url) {
     url.pop_back();
   }
   return url.ends_with("/v1/traces") ? url : url.append("/v1/traces");
-}
-
-std::string own_host_name() {
-  auto name = std::array<char, 256>{};
-  return ::gethostname(name.data(), name.size() - 1) == 0 ? name.data() : "";
 }
 
 // Appends more metrics to a successful response of /metrics.
@@ -105,7 +99,7 @@ monitoring::monitoring(serve_arguments const& arguments, std::string node)
         telemetry::exporter_options{
             .url = traces_endpoint(settings.otlp),
             .resource = {.version = CHEPIAO_VERSION,
-                         .instance = node.empty() ? own_host_name() : std::move(node)}},
+                         .instance = node.empty() ? host_name() : std::move(node)}},
         *impl_->client);
     tracing.on_sampled = [&exporter = *impl_->exporter](telemetry::span finished) {
       exporter.add(std::move(finished));
