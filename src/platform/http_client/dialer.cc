@@ -15,6 +15,7 @@
 #include <pthread.h>
 
 #include "platform/base/check.h"
+#include "platform/base/lease_deadline.h"
 #include "platform/http_client/http_transfer.h"
 #include "platform/http_client/trip.h"
 #include "platform/runtime/worker_pool.h"
@@ -170,6 +171,7 @@ void dialer::impl::connect(found_name const& name) {
   } else if (!allows(options.rules, name.addresses)) {
     end(name.trip, std::unexpected{no_answer::not_allowed});
   } else {
+    require_lease();
     set_up(*at->second, name.trip, name.addresses, options.trusted);
     CHECK(curl_multi_add_handle(multi.get(), at->second->handle.get()) == CURLM_OK);
   }

@@ -4,6 +4,7 @@
 
 #include <boost/asio/write.hpp>
 
+#include "platform/base/lease_deadline.h"
 #include "platform/http_server/line_wire.h"
 #include "platform/http_server/web_socket.h"
 
@@ -30,6 +31,7 @@ void tls_session::read_some(boost::asio::mutable_buffer into) {
 }
 
 void tls_session::write_all(write_buffers const& bytes) {
+  require_lease();
   boost::asio::async_write(stream_, bytes,
                            [self = self()](error_code ec, std::size_t) { self->on_written(ec); });
 }

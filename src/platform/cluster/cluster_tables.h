@@ -1,0 +1,65 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "platform/base/instant.h"
+#include "platform/db/postgres.h"
+
+// The tables through which a cluster's nodes know of each other: `leader`, which has one row, and
+// `node`. All functions throw sql::error.
+
+namespace chepiao::cluster {
+
+// Raised by a release that stores something which earlier ones cannot read.
+inline constexpr auto kClusterFormat = std::int64_t{1};
+
+// Creates what is missing, with the fences. Several processes may call it at once.
+void create_cluster_tables(sql::connection&, postgres::database const&);
+bool has_cluster_tables(sql::connection&);
+
+struct lease_row {
+  std::uint64_t epoch = 0;
+  std::string node;     // empty: nobody holds the lease
+  std::string address;  // for other nodes; empty while the leader starts or stops
+  std::int64_t renewals = 0;
+  milliseconds length{0};  // as its holder counts it
+  milliseconds age{0};     // of the last renewal by the database's clock; only for display
+  std::int64_t format = 0;
+
+  bool seems_held() const { return !node.empty() && age < length; }
+};
+
+lease_row read_lease(sql::connection&);
+
+// What a node says about itself, once a second.
+struct node_report {
+  std::string name;
+  std::string release;
+  std::string address;
+  std::string key_fingerprints;  // of the keys that it was given, separated by spaces
+  std::uint64_t applied_seq = 0;
+  std::uint64_t catalog_version = 0;
+  bool is_ready = false;
+  milliseconds age{0};  // set when it is read
+};
+
+void write_report(sql::connection&, node_report const&);
+// By name. Nodes that were silent for a day are left out.
+std::vector<node_report> read_reports(sql::connection&);
+void remove_report(sql::connection&, std::string const& name);
+void remove_old_reports(sql::connection&);
+
+struct replication_state {
+  bool is_required = false;  // commits wait for a standby
+  int synchronous_standbys = 0;
+};
+
+replication_state read_replication(sql::connection&);
+
+// The last row of the sales journal; 0 if there is none.
+std::uint64_t read_journal_end(sql::connection&, postgres::database const&);
+
+}  // namespace chepiao::cluster
