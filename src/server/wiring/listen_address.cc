@@ -3,6 +3,8 @@
 #include <charconv>
 #include <stdexcept>
 
+#include <fmt/format.h>
+
 namespace chepiao::app {
 
 listen_address parse_listen_address(std::string_view text) {
@@ -24,6 +26,15 @@ listen_address parse_listen_address(std::string_view text) {
     throw bad();
   }
   return {.host = std::string{host}, .port = port};
+}
+
+std::string text_of(listen_address const& address) {
+  return address.host.contains(':') ? fmt::format("[{}]:{}", address.host, address.port)
+                                    : fmt::format("{}:{}", address.host, address.port);
+}
+
+std::string url_of(listen_address const& address, bool has_tls) {
+  return fmt::format("{}://{}", has_tls ? "https" : "http", text_of(address));
 }
 
 }  // namespace chepiao::app

@@ -23,8 +23,9 @@ class stop_signals {
     return signal;
   }
   // False: none came.
-  bool wait_for(seconds time) const {
-    auto const limit = timespec{.tv_sec = time.count(), .tv_nsec = 0};
+  bool wait_for(milliseconds time) const {
+    auto const limit =
+        timespec{.tv_sec = time.count() / 1000, .tv_nsec = time.count() % 1000 * 1'000'000};
     return sigtimedwait(&set_, nullptr, &limit) > 0;
   }
 

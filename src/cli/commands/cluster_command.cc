@@ -1,0 +1,89 @@
+#include "cli/commands/cluster_command.h"
+
+#include <memory>
+#include <stdexcept>
+#include <string>
+
+#include <fmt/format.h>
+#include <CLI/CLI.hpp>
+
+#include "platform/cluster/cluster_status.h"
+#include "server/wiring/exit_code.h"
+
+namespace chepiao::app {
+namespace {
+
+struct cluster_status_arguments {
+  std::string database;
+  bool is_json = false;
+};
+
+void print_cluster(cluster::cluster_status const& status) {
+  fmt::print("leader    {}\nepoch     {}\njournal   {} rows\n",
+             status.lease.seems_held() ? status.lease.node : "none", status.lease.epoch,
+             status.journal_end);
+  fmt::print("standbys  {}\n\n",
+             status.replication.is_required
+                 ? fmt::format("{} synchronous", status.replication.synchronous_standbys)
+                 : "none required: losing the database's machine loses data");
+  constexpr auto kRow = "{:<24} {:<9} {:<22} {:<8} {:>8} {:>8} {:>7}\n";
+  fmt::print(kRow, "NODE", "ROLE", "ADDRESS", "RELEASE", "LAG", "CATALOG", "SEEN");
+  for (auto const& node : status.nodes) {
+    fmt::print(kRow, node.name, name_of(status.role_of(node)), node.address, node.release,
+               status.lag_of(node), node.catalog_version,
+               fmt::format("{} s", node.age.count() / 1000));
+  }
+}
+
+int show_cluster_status(cluster_status_arguments const& arguments) {
+  auto const where = postgres::database{.url = arguments.database};
+  auto db = postgres::connect(where, {.is_read_only = true});
+  if (!cluster::has_cluster_tables(db)) {
+    throw std::runtime_error{
+        "no node has served from this database yet (还没有节点使用过这个数据库)"};
+  }
+  auto const status = cluster::read_status(db, where);
+  if (arguments.is_json) {
+    fmt::print("{}\n", to_json(status));
+  } else {
+    print_cluster(status);
+  }
+  return kDone;
+}
+
+CLI::Option* add_cluster_database(CLI::App& command, std::string& url) {
+  return command
+      .add_option("--database", url, "PostgreSQL URL of the cluster: docs/operations/cluster.md")
+      ->envname("CHEPIAO_DATABASE");
+}
+
+}  // namespace
+
+void add_cluster_settings(CLI::App& serve, cluster_settings& a) {
+  add_cluster_database(serve, a.database);
+  serve.add_option("--key-file", a.key_file,
+                   "the cluster's master key, the same file on every node");
+  serve.add_flag("--allow-no-standby", a.allows_no_standby,
+                 "lead although the database has no synchronous standby");
+  serve.add_option("--node", a.node, "this node's name; else the host's name and the port");
+  serve.add_option("--peer-listen", a.peer_listen,
+                   "HOST:PORT for other nodes; else any free port on the host of --listen");
+  serve.add_option("--peer-address", a.peer_address,
+                   "HOST:PORT at which other nodes reach that port, if it differs");
+  serve.add_option("--lease-seconds", a.lease_seconds, "how long a silent leader keeps its place")
+      ->check(CLI::Range(1, 600))
+      ->capture_default_str();
+}
+
+void add_cluster(CLI::App& app, std::function<int()>& run) {
+  auto const arguments = std::make_shared<cluster_status_arguments>();
+  auto& group = *app.add_subcommand("cluster", "several nodes on one PostgreSQL database");
+  group.require_subcommand(1);
+  auto& status = *group.add_subcommand("status", "the leader, the nodes and the standbys");
+  add_cluster_database(status, arguments->database)->required();
+  status.add_flag("--json", arguments->is_json, "print the result as JSON");
+  status.callback(
+      [arguments, &run] { run = [arguments] { return show_cluster_status(*arguments); }; });
+}
+
+}  // namespace chepiao::app
