@@ -40,7 +40,8 @@ access_rows::access_rows(sql::connection& db)
       drop_role_{db.prepare("DELETE FROM roles WHERE name = ?")},
       grants_{db.prepare("SELECT number, account, role, scope, until FROM grants ORDER BY number")},
       give_{db.prepare("INSERT INTO grants (account, role, scope, until) VALUES (?, ?, ?, ?)"
-                       " ON CONFLICT DO UPDATE SET until = excluded.until RETURNING number")},
+                       " ON CONFLICT (account, role, scope)"
+                       " DO UPDATE SET until = excluded.until RETURNING number")},
       take_{db.prepare("DELETE FROM grants WHERE number = ?")},
       take_role_from_all_{db.prepare("DELETE FROM grants WHERE role = ?")},
       take_all_from_{db.prepare("DELETE FROM grants WHERE account = ?")} {}

@@ -84,7 +84,7 @@ customer_rows::customer_rows(sql::connection& db)
     : db_{db},
       find_{db.prepare(fmt::format("{} WHERE id = ?", kCustomerSelect))},
       is_disabled_{db.prepare("SELECT 1 FROM accounts WHERE id = ? AND disabled_at IS NOT NULL")},
-      is_guest_{db.prepare("SELECT 1 FROM accounts WHERE id = ? AND is_guest")},
+      is_guest_{db.prepare("SELECT 1 FROM accounts WHERE id = ? AND is_guest <> 0")},
       mark_guest_{db.prepare("UPDATE accounts SET is_guest = 1 WHERE id = ?")},
       set_disabled_at_{db.prepare("UPDATE accounts SET disabled_at = ? WHERE id = ?")} {}
 

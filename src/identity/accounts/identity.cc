@@ -62,7 +62,7 @@ key_ring keys_in(std::filesystem::path const& folder, io& files, rng& random) {
   if (files.read(file, 4096)) {
     return load_keys(files, file);
   }
-  if (std::filesystem::exists(database_in(folder))) {
+  if (store_exists(database_in(folder))) {
     throw std::runtime_error{file.string() + " is missing: identity.db cannot be read without it"};
   }
   return create_keys(files, random, file);

@@ -1,6 +1,7 @@
 #include "identity/audit_log/logbook.h"
 
 #include <algorithm>
+#include <limits>
 #include <mutex>
 #include <span>
 #include <stdexcept>
@@ -12,10 +13,11 @@
 #include "platform/base/bytes.h"
 #include "platform/base/io.h"
 #include "platform/crypto/hash.h"
+#include "platform/db/mount.h"
 #include "platform/db/open_database.h"
 #include "platform/db/sql.h"
 #include "platform/db/transaction.h"
-#include "platform/text/hex.h"
+#include "platform/db/values.h"
 
 namespace chepiao {
 namespace {
@@ -39,6 +41,19 @@ CREATE TABLE entries (
 )sql";
 
 constexpr auto kActorIndex = "CREATE INDEX entries_of ON entries (who);";
+
+// On PostgreSQL, in place of logbook.end.
+constexpr auto kEndTable =
+    "CREATE TABLE chain_end (one INTEGER PRIMARY KEY CHECK (one = 1), checkpoint TEXT NOT NULL);";
+
+sql::connection open_logbook(std::filesystem::path const& folder) {
+  return open_database(folder / kDatabase, durability::every_commit,
+                       {{1, kTables}, {2, kActorIndex, std::string{kActorIndex} + kEndTable}});
+}
+
+void write_end_row(sql::connection& db, std::string const& content) {
+  run_once(db, "INSERT OR REPLACE INTO chain_end VALUES (1, ?)", content);
+}
 
 constexpr auto kColumns = "number, at, who, peer, what, asked, status, outcome, seal";
 
@@ -72,7 +87,10 @@ logbook_entry entry_in(sql::statement const& row) {
 
 // Walks the whole chain; `end` is where it leads.
 std::optional<std::string> flaw_in(sql::connection& db, digest256 const& key, book_end& end) {
-  auto rows = db.prepare(fmt::format("SELECT {} FROM entries ORDER BY number", kColumns));
+  constexpr auto kBatchRows = std::uint64_t{1000};  // PostgreSQL sends a whole result at once
+  auto rows = db.prepare(fmt::format(
+      "SELECT {} FROM entries WHERE number >= ? ORDER BY number LIMIT {}", kColumns, kBatchRows));
+  fill(rows, std::numeric_limits<std::int64_t>::min());
   while (rows.step()) {
     auto const entry = entry_in(rows);
     if (entry.number != end.number + 1) {
@@ -83,6 +101,10 @@ std::optional<std::string> flaw_in(sql::connection& db, digest256 const& key, bo
       return fmt::format("entry {} was changed", entry.number);
     }
     end = {.number = entry.number, .seal = seal};
+    if (end.number % kBatchRows == 0) {
+      rows.reset();
+      fill(rows, end.number + 1);
+    }
   }
   return std::nullopt;
 }
@@ -99,9 +121,10 @@ std::optional<std::string> flaw_since(std::string_view checkpoint,
   if (then->number > end.number) {
     return fmt::format("entries {} to {} were taken away", end.number + 1, then->number);
   }
-  auto const sealed = db.query_text(
-      fmt::format("SELECT lower(hex(seal)) FROM entries WHERE number = {}", then->number));
-  return then->number == 0 || sealed == to_hex(then->seal)
+  auto sealed = db.prepare("SELECT seal FROM entries WHERE number = ?");
+  return then->number == 0 ||
+                 (fill(sealed, then->number).step() &&
+                  std::ranges::equal(sealed.blob(0), then->seal))
              ? std::nullopt
              : std::optional{fmt::format("entries 1 to {} were written anew", then->number)};
 }
@@ -123,19 +146,22 @@ struct logbook::impl {
   impl(std::filesystem::path const& folder, digest256 const& k)
       : key{k},
         end_file{folder / kEnd},
-        db{open_database(
-            folder / kDatabase, durability::every_commit, {{1, kTables}, {2, kActorIndex}})},
+        db{open_logbook(folder)},
         insert{db.prepare(
             fmt::format("INSERT INTO entries ({}) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)", kColumns))},
         select{db.prepare(fmt::format(
             "SELECT {} FROM entries WHERE number < ? ORDER BY number DESC LIMIT ?", kColumns))} {
     auto flaw = flaw_in(db, key, end);
-    flaw = flaw ? flaw : flaw_at_end(read_end(files, end_file), key, end, db);
+    flaw = flaw ? flaw : flaw_at_end(read_logbook_end(folder), key, end, db);
     if (flaw) {
       throw std::runtime_error{"the logbook of staff is not whole: " + *flaw};
     }
-    files.write_atomic(end_file, file_of(key, end));
+    if (has_end_file()) {
+      files.write_atomic(end_file, file_of(key, end));
+    }
   }
+
+  bool has_end_file() const { return db.speaks() == sql::dialect::sqlite; }
 
   std::mutex mutex;
   digest256 const key;
@@ -156,6 +182,12 @@ void logbook::write(logbook_entry entry) {
   auto const lock = std::lock_guard{impl_->mutex};
   entry.number = impl_->end.number + 1;
   auto const seal = seal_of(impl_->key, impl_->end.seal, entry);
+  auto const end = book_end{.number = entry.number, .seal = seal};
+  auto with_end = std::optional<transaction>{};
+  if (!impl_->has_end_file()) {
+    with_end.emplace(impl_->db);
+    write_end_row(impl_->db, checkpoint_of(impl_->key, end) + '\n');
+  }
   impl_->insert.bind(1, static_cast<std::int64_t>(entry.number))
       .bind(2, std::int64_t{entry.at.time_since_epoch().count()})
       .bind(3, static_cast<std::int64_t>(entry.who))
@@ -166,8 +198,13 @@ void logbook::write(logbook_entry entry) {
       .bind(8, entry.outcome)
       .bind_blob(9, seal)
       .run();
-  impl_->end = {.number = entry.number, .seal = seal};
-  impl_->files.write_atomic(impl_->end_file, file_of(impl_->key, impl_->end));
+  if (with_end) {
+    with_end->commit();
+  }
+  impl_->end = end;
+  if (impl_->has_end_file()) {
+    impl_->files.write_atomic(impl_->end_file, file_of(impl_->key, impl_->end));
+  }
 }
 
 std::string logbook::checkpoint() {
@@ -182,7 +219,7 @@ void logbook::backup_to(std::filesystem::path const& folder) {
 
 void copy_logbook(std::filesystem::path const& from, std::filesystem::path const& to) {
   using std::filesystem::perms;
-  if (!std::filesystem::exists(from / kDatabase)) {
+  if (!store_exists(from / kDatabase)) {
     return;
   }
   auto source = open_reader(from / kDatabase);
@@ -206,12 +243,30 @@ std::vector<logbook_entry> logbook::read(std::uint64_t before, std::size_t limit
   return out;
 }
 
+std::string read_logbook_end(std::filesystem::path const& data_folder) {
+  auto const file = data_folder / kDatabase;
+  if (postgres::find_store(file)) {
+    return store_exists(file) ? open_reader(file).query_text("SELECT checkpoint FROM chain_end")
+                              : std::string{};
+  }
+  auto files = system_io{};
+  return read_end(files, data_folder / kEnd);
+}
+
+void write_logbook_end(std::filesystem::path const& data_folder, std::string const& content) {
+  if (postgres::find_store(data_folder / kDatabase)) {
+    auto db = open_logbook(data_folder);
+    write_end_row(db, content);
+  } else {
+    system_io{}.write_atomic(data_folder / kEnd, std::as_bytes(std::span{content}));
+  }
+}
+
 std::optional<std::string> flaw_of_logbook(std::filesystem::path const& data_folder,
                                            digest256 const& key,
                                            std::span<std::string const> kept) {
-  auto files = system_io{};
-  auto const told = read_end(files, data_folder / kEnd);
-  if (!std::filesystem::exists(data_folder / kDatabase)) {
+  auto const told = read_logbook_end(data_folder);
+  if (!store_exists(data_folder / kDatabase)) {
     auto const had_entries = [&](std::string const& line) {
       auto const end = read_checkpoint(checkpoint_key(key), line);
       return end && end->number > 0;

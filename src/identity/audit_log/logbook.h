@@ -18,7 +18,7 @@ namespace chepiao {
 // DIR/logbook.end holds a checkpoint of the newest, so that an entry that was changed, taken out or
 // cut off at the end is noticed. Both files put back as they once were, and what is made anew by
 // whoever has the key, is noticed with a checkpoint that was kept elsewhere. Any thread; durable
-// when write() returns.
+// when write() returns. On PostgreSQL the checkpoint is a row, committed with the entry.
 class logbook {
  public:
   // Creates both. Throws sql::error, std::system_error, std::runtime_error when it is not whole:
@@ -44,6 +44,12 @@ class logbook {
 // Copies the logbook of a folder nobody writes to, whole or not; nothing when there is none. Throws
 // sql::error, std::system_error.
 void copy_logbook(std::filesystem::path const& from, std::filesystem::path const& to);
+
+// The content of logbook.end, or of the row that replaces it in a mounted folder; empty if there is
+// none. For moving the log between back ends. Both throw sql::error, std::system_error.
+std::string read_logbook_end(std::filesystem::path const& data_folder);
+// The log's tables must exist.
+void write_logbook_end(std::filesystem::path const& data_folder, std::string const& content);
 
 // What is wrong with the logbook of a folder, with the number of the entry; nothing when all is
 // well or there is none. `kept`: checkpoints that lay elsewhere. Changes nothing.

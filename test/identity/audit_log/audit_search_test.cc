@@ -34,5 +34,20 @@ TEST(audit_search, examines_a_limited_number_of_entries_and_says_where_to_go_on)
   EXPECT_EQ(search_audit_log(folder.path(), query).entries.size(), 1U);
 }
 
+TEST(audit_search, and_the_chain_check_read_past_one_batch_of_rows) {
+  auto const folder = temporary_folder{};
+  auto log = logbook{folder.path(), digest256{}};
+  for (auto i = 1; i <= 1002; ++i) {
+    auto entry = logbook_entry{};
+    entry.status = i <= 3 ? 403 : 200;
+    log.write(entry);
+  }
+  auto const refused = search_audit_log(
+      folder.path(), {.is_refused = true, .accepts = [](auto const&) { return true; }});
+  ASSERT_EQ(refused.entries.size(), 3U);
+  EXPECT_EQ(refused.entries[2].number, 1U);
+  EXPECT_EQ(flaw_of_logbook(folder.path(), digest256{}), std::nullopt);
+}
+
 }  // namespace
 }  // namespace chepiao::test

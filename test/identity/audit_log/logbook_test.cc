@@ -9,8 +9,8 @@
 #include <gtest/gtest.h>
 
 #include "identity/audit_log/checkpoint.h"
-#include "platform/db/sql.h"
 #include "test/support/temporary_folder.h"
+#include "test/support/test_postgres.h"
 
 namespace chepiao {
 namespace {
@@ -33,7 +33,7 @@ class logbook_of_staff : public testing::Test {
     }
   }
   void tamper(std::string const& sql) {
-    sql::connection{folder.path() / "logbook.db"}.execute(sql);
+    test::connect_to_store(folder.path() / "logbook.db").execute(sql);
   }
   std::string flaw() { return flaw_of_logbook(folder.path(), key).value_or("none"); }
 
@@ -67,6 +67,23 @@ TEST_F(logbook_of_staff, shows_what_was_taken_out) {
 TEST_F(logbook_of_staff, shows_what_was_renumbered) {
   tamper("DELETE FROM entries WHERE number = 3; UPDATE entries SET number = 3 WHERE number = 4");
   EXPECT_EQ(flaw(), "entry 3 was changed");
+}
+
+TEST_F(logbook_of_staff, checks_its_end_on_every_back_end) {
+  auto const end = read_logbook_end(folder.path());
+  EXPECT_EQ(end, logbook(folder.path(), key).checkpoint() + '\n');
+  write_logbook_end(folder.path(), "");
+  EXPECT_EQ(flaw(), "the end was taken away");
+  write_logbook_end(folder.path(), end);
+  tamper("DELETE FROM entries WHERE number > 2");
+  EXPECT_EQ(flaw(), "entries 3 to 4 were taken away");
+}
+
+TEST_F(logbook_of_staff, keeps_its_end_when_an_entry_is_refused) {
+  auto book = logbook{folder.path(), key};
+  tamper("CREATE UNIQUE INDEX once ON entries (what)");
+  EXPECT_THROW(book.write({.peer = {}, .what = "first", .asked = {}, .outcome = {}}), sql::error);
+  EXPECT_EQ(flaw(), "none");
 }
 
 TEST_F(logbook_of_staff, shows_what_was_cut_off) {
