@@ -3,7 +3,9 @@
 #include <exception>
 #include <initializer_list>
 #include <limits>
+#include <optional>
 #include <string_view>
+#include <vector>
 
 #include <fmt/format.h>
 #include <spdlog/spdlog.h>
@@ -14,7 +16,10 @@
 #include "platform/base/bytes.h"
 #include "platform/crypto/cipher.h"
 #include "platform/crypto/rotated_keys.h"
-#include "platform/db/sql.h"
+#include "platform/db/mount.h"
+#include "platform/db/open_database.h"
+#include "platform/db/transaction.h"
+#include "platform/db/values.h"
 #include "platform/text/byte_view.h"
 #include "retail/order_notes/staff_note_keys.h"
 
@@ -26,8 +31,8 @@ struct encrypted_column {
   std::string_view table;
   std::string_view column;
   std::string cell_column;  // with cell_row, the cell that its owner encrypts a value for
-  std::string cell_row = "rowid";
-  std::string order = "rowid";  // an integer by which rows are taken in batches
+  std::string cell_row;
+  std::string order = cell_row;  // an integer by which rows are taken in batches
 };
 
 // The SQL function reencrypt(value, cell column, cell row): NULL if the value has the newest key.
@@ -79,10 +84,68 @@ void reencrypt_column(sql::connection& db, encrypted_column const& c) {
   }
 }
 
+// Nothing if the value has the newest key or is damaged. `row` has the value and then its cell.
+std::optional<std::vector<std::byte>> renewed_value(cipher const& keys, sql::statement const& row) {
+  try {
+    return keys.renewed(row.blob(0), {row.text(1), value_at<std::uint64_t>(row, 2)});
+  } catch (corrupt_bytes const&) {
+    return std::nullopt;
+  }
+}
+
+bool has_newest_key(cipher const& keys, sql::statement const& row) {
+  try {
+    return !keys.renewed(row.blob(0), {row.text(1), value_at<std::uint64_t>(row, 2)});
+  } catch (corrupt_bytes const&) {
+    return false;
+  }
+}
+
+// As reencrypt_column. PostgreSQL cannot call our cipher, so the values come here and go back.
+void reencrypt_on_postgres(sql::connection& db, cipher const& keys, encrypted_column const& c) {
+  if (db.query_text(fmt::format("SELECT to_regclass('{}')::text", c.table)).empty()) {
+    return;
+  }
+  auto const select = fmt::format("SELECT {0}, {1}, {2}, ctid::text FROM {3} WHERE length({0}) > 0",
+                                  c.column, c.cell_column, c.cell_row, c.table);
+  auto last_value = db.prepare(fmt::format("{} ORDER BY {} DESC LIMIT 1", select, c.order));
+  if (!last_value.step() || has_newest_key(keys, last_value)) {
+    return;
+  }
+  spdlog::info("re-encrypting {}.{} with the newest key", c.table, c.column);
+  auto batch_end = db.prepare(fmt::format(
+      "SELECT max(k) FROM (SELECT {0} AS k FROM {1} WHERE {0} > ? ORDER BY k LIMIT 100)", c.order,
+      c.table));
+  auto batch = db.prepare(fmt::format("{0} AND {1} > ? AND {1} <= ?", select, c.order));
+  auto update =
+      db.prepare(fmt::format("UPDATE {} SET {} = ? WHERE ctid = ?::tid", c.table, c.column));
+  auto after = std::numeric_limits<std::int64_t>::min();
+  while (batch_end.bind(1, after).step() && !batch_end.is_null(0)) {
+    auto const last = batch_end.integer(0);
+    batch_end.reset();
+    auto work = transaction{db};  // a row keeps its ctid until it ends
+    fill(batch, after, last);
+    while (batch.step()) {
+      if (auto const next = renewed_value(keys, batch)) {
+        fill(update, *next, batch.text(3)).run();
+      }
+    }
+    work.commit();
+    after = last;
+  }
+}
+
 void reencrypt_database(std::filesystem::path const& file,
                         cipher keys,
                         std::initializer_list<encrypted_column> columns) {
-  if (!exists(file)) {
+  if (!store_exists(file)) {
+    return;
+  }
+  if (auto const store = postgres::find_store(file)) {
+    auto db = postgres::connect_writer(*store);
+    for (auto const& column : columns) {
+      reencrypt_on_postgres(db, keys, column);
+    }
     return;
   }
   try {
@@ -124,34 +187,41 @@ void reencrypt_stores(std::filesystem::path const& folder, identity const& accou
   auto const agency_key = [&](std::string_view purpose) {
     return hmac_sha256(accounts.agency_key(), bytes_of(purpose));
   };
-  reencrypt_database(folder / "outbox.db", keys(accounts.outbox_key()),
-                     {{"letters", "content", "'outbox'"}, {"letters", "trace", "'outbox'"}});
+  reencrypt_database(
+      folder / "outbox.db", keys(accounts.outbox_key()),
+      {{"letters", "content", "'outbox'", "id"}, {"letters", "trace", "'outbox'", "id"}});
   reencrypt_database(folder / "back_office.db", cipher{staff_note_keys(accounts), random},
-                     {{"order_notes", "text", "'order_notes.text'"},
-                      {"cash_shifts", "note", "'cash_shifts.note'"},
-                      {"report_schedules", "details", "'report_schedules.details'"}});
+                     {{"order_notes", "text", "'order_notes.text'", "note_no"},
+                      {"cash_shifts", "note", "'cash_shifts.note'", "id"},
+                      {"report_schedules", "details", "'report_schedules.details'", "schedule_no"},
+                      {"pending_erasures", "email", "'pending_erasures.email'", "account"}});
   auto const office = office_as_integer("number");
   auto const account_xor_office =
       fmt::format("(account | {0}) - (account & {0})", office_as_integer("office"));
   reencrypt_database(
       folder / "agency.db", keys(hmac_sha256(agency_key("offices"), bytes_of("cipher"))),
-      {{"offices", "contact", "'offices.contact'", office, office},
+      {{"offices", "contact", "'offices.contact'", office},
        {"office_grants", "remark", "'office_grants.remark'", account_xor_office, "account"},
-       {"members", "username", "'members.username'"},
-       {"terminals", "remark", "'terminals.remark'"},
-       {"terminals", "secret", "'terminals.secret'"},
-       {"terminals", "old_secret", "'terminals.secret'"},
-       {"api_configs", "secret", "'api_configs.secret'"},
-       {"api_configs", "old_secret", "'api_configs.secret'"},
-       {"api_configs", "callback", "'api_configs.callback'"},
-       {"api_configs", "old_callback", "'api_configs.callback'"}});
+       {"members", "username", "'members.username'", "account"},
+       {"terminals", "remark", "'terminals.remark'", "id"},
+       {"terminals", "secret", "'terminals.secret'", "id"},
+       {"terminals", "old_secret", "'terminals.secret'", "id"},
+       {"api_configs", "secret", "'api_configs.secret'", "number"},
+       {"api_configs", "old_secret", "'api_configs.secret'", "number"},
+       {"api_configs", "callback", "'api_configs.callback'", "number"},
+       {"api_configs", "old_callback", "'api_configs.callback'", "number"},
+       {"api_config_callbacks", "url", "'api_config_callbacks.url'", "config"}});
   reencrypt_database(folder / "host.db", keys(agency_key("host.db")),
-                     {{"pnrs", "sealed", "'pnrs.sealed'"}});
+                     {{"pnrs", "sealed", "'pnrs.sealed'", "number"}});
   reencrypt_database(folder / "agency" / "bureau.db", keys(agency_key("papers")),
-                     {{"papers", "sealed", "printf('papers.%d.%d.%d', kind, lease, start)", "task"},
-                      {"schedules", "sealed", "'schedules.order'", "user"}});
-  reencrypt_database(folder / "agency" / "traces.db", keys(agency_key("papers")),
-                     {{"calls", "sealed", "'calls'"}, {"screens", "sealed", "'screens'"}});
+                     {{"papers", "sealed", "'papers.' || kind || '.' || lease || '.' || start",
+                       "task", postgres::find_mount(folder) ? "task" : "rowid"},
+                      {"schedules", "sealed", "'schedules.order'", "user", "id"},
+                      {"announcements", "title", "'announcements.title'", "id"},
+                      {"announcements", "text", "'announcements.text'", "id"}});
+  reencrypt_database(
+      folder / "agency" / "traces.db", keys(agency_key("papers")),
+      {{"calls", "sealed", "'calls'", "number"}, {"screens", "sealed", "'screens'", "number"}});
 }
 
 }  // namespace chepiao::app
