@@ -3,10 +3,14 @@
 #include <cerrno>
 #include <cstdlib>
 #include <filesystem>
+#include <memory>
 #include <string>
 #include <system_error>
 
 namespace chepiao::test {
+
+// Called for each new folder; the result lives as long as the folder. See postgres_folders.cc.
+inline std::shared_ptr<void> (*on_new_folder)(std::filesystem::path const&) = nullptr;
 
 // A new folder under the system's temporary one, removed with all it holds.
 class temporary_folder {
@@ -17,6 +21,9 @@ class temporary_folder {
       throw std::system_error{errno, std::generic_category(), "mkdtemp"};
     }
     path_ = name;
+    if (on_new_folder != nullptr) {
+      attachment_ = on_new_folder(path_);
+    }
   }
   ~temporary_folder() {
     auto ignored = std::error_code{};
@@ -29,6 +36,7 @@ class temporary_folder {
 
  private:
   std::filesystem::path path_;
+  std::shared_ptr<void> attachment_;
 };
 
 }  // namespace chepiao::test

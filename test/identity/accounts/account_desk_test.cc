@@ -6,9 +6,9 @@
 
 #include <gtest/gtest.h>
 
-#include "platform/db/sql.h"
 #include "test/identity/accounts/people.h"
 #include "test/identity/accounts/post_box.h"
+#include "test/support/test_postgres.h"
 
 // Changing a password, getting back in without one, and what others make of it.
 
@@ -62,8 +62,8 @@ class desk : public ::testing::Test {
     return post_.letters();
   }
   std::string rows_of(std::string const& table) {
-    return sql::connection{who_.folder() / "identity.db"}.query_text("SELECT count(*) FROM " +
-                                                                        table);
+    return test::connect_to_store(who_.folder() / "identity.db")
+        .query_text("SELECT count(*) FROM " + table);
   }
 
   post_box post_;

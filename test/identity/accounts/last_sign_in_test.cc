@@ -7,6 +7,7 @@
 #include "identity/accounts/customer_directory.h"
 #include "identity/accounts/personal_data.h"
 #include "test/identity/accounts/people.h"
+#include "test/support/test_postgres.h"
 
 namespace chepiao {
 namespace {
@@ -14,7 +15,9 @@ namespace {
 class last_sign_ins : public testing::Test {
  protected:
   last_sign_in last() { return world->customers().last_sign_in_of(wei).value(); }
-  sql::connection database() const { return sql::connection{world.folder() / "identity.db"}; }
+  sql::connection database() const {
+    return test::connect_to_store(world.folder() / "identity.db");
+  }
 
   test::people world;
   account_id wei = world.sign_up("wei").value();

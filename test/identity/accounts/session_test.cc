@@ -5,8 +5,8 @@
 
 #include "identity/accounts/rejected_tokens.h"
 #include "identity/accounts/session_cache.h"
-#include "platform/db/sql.h"
 #include "test/identity/accounts/people.h"
+#include "test/support/test_postgres.h"
 
 namespace chepiao {
 namespace {
@@ -96,7 +96,7 @@ TEST(rejected_tokens, are_remembered_until_as_many_came_after_them) {
 TEST_F(signed_in, token_that_was_rejected_costs_no_query) {
   ASSERT_TRUE(who_.sign_out(token_));
   EXPECT_FALSE(who_->account_of(token_));
-  auto db = sql::connection{who_.folder() / "identity.db"};
+  auto db = test::connect_to_store(who_.folder() / "identity.db");
   db.execute("ALTER TABLE tokens RENAME TO gone");
   EXPECT_FALSE(who_->account_of(token_));
   EXPECT_THROW(who_->account_of(std::string(43, 'A')), sql::error);

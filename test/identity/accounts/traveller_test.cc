@@ -6,8 +6,8 @@
 
 #include "identity/accounts/field_reasons.h"
 #include "identity/accounts/recent_travellers.h"
-#include "platform/db/sql.h"
 #include "test/identity/accounts/people.h"
+#include "test/support/test_postgres.h"
 
 namespace chepiao {
 namespace {
@@ -136,7 +136,7 @@ TEST(travellers, of_many_orders_are_all_stored) {
   answered.wait();
   EXPECT_EQ(refused, 0);
   who.close();
-  auto db = sql::connection{who.folder() / "identity.db"};
+  auto db = test::connect_to_store(who.folder() / "identity.db");
   EXPECT_EQ(db.query_text("SELECT count(*) FROM travellers"), "500");
 }
 

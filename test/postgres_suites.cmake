@@ -1,0 +1,25 @@
+# The suites postgres/NAME: GoogleTest programs run again, with a temporary PostgreSQL server.
+
+function(chepiao_postgres_suite name)
+  string(REPLACE "/" "_" target "${name}_test")
+  chepiao_suite(postgres/${name} PROGRAMS ${target} SECONDS 20
+                COMMAND bash tools/with-postgres.sh $<TARGET_FILE:${target}> --gtest_color=no ${ARGN})
+endfunction()
+
+# These programs have tests of their own for PostgreSQL, which are skipped without a server.
+chepiao_postgres_suite(platform/db --gtest_filter=postgres*)
+chepiao_postgres_suite(platform/journal --gtest_filter=postgres*)
+chepiao_postgres_suite(server/wiring --gtest_filter=postgres*)
+
+# In these, the stores of every temporary folder are on PostgreSQL.
+add_library(postgres_folders OBJECT support/postgres_folders.cc)
+target_link_libraries(postgres_folders PRIVATE GTest::gtest platform_db strict)
+target_include_directories(postgres_folders PRIVATE "${PROJECT_SOURCE_DIR}")
+target_compile_options(postgres_folders PRIVATE -O0)
+foreach(name IN ITEMS
+    agency/directory agency/host agency/reports agency/service agency/tasks identity/accounts identity/audit_log
+    notify/outbox retail/counter retail/order_notices retail/reports retail/waiting_room retail/watch)
+  string(REPLACE "/" "_" target "${name}_test")
+  target_link_libraries(${target} PRIVATE postgres_folders)
+  chepiao_postgres_suite(${name})
+endforeach()
