@@ -1,0 +1,54 @@
+#include <string>
+#include <utility>
+
+#include "identity/accounts/customer.h"
+#include "platform/text/hex.h"
+#include "server/event_schema/event_fields.h"
+#include "server/event_schema/event_writer.h"
+
+namespace chepiao::event_stream {
+namespace {
+
+// By LedgerAccount in proto/event.proto.
+constexpr auto kLedgerAccountNames = std::to_array<std::string_view>(
+    {"sandbox", "customer_funds", "revenue", "fees", "alipay", "wechat_pay", "stripe", "counter",
+     "balances", "payouts", "reversals"});
+
+}  // namespace
+
+void event_writer::operator()(balance_changed const& e) const {
+  out.add_operation("account", customer_id_text(e.account), "balance_adjusted",
+                    {{"account_id", customer_id_text(e.account)},
+                     {"currency", e.money.text()},
+                     {"amount", count(e.amount)}});
+}
+
+void event_writer::operator()(day_closed const& e) const {
+  auto balances = array_of(e.balances, [](day_closed::line const& line) {
+    return boost::json::object{{"account", kLedgerAccountNames.at(line.account)},
+                               {"currency", line.money.text()},
+                               {"balance", count(line.balance)}};
+  });
+  out.add_operation("ledger", "ledger", "day_closed",
+                    {{"day", to_text(e.day)}, {"balances", std::move(balances)}});
+}
+
+void event_writer::operator()(catalog_activated const& e) const {
+  out.add_operation("catalog", "catalog", "activated",
+                    {{"version", std::to_underlying(e.version)}, {"digest", to_hex(e.digest)}});
+}
+
+void event_writer::operator()(hall_opened const& e) const {
+  out.add_operation("waiting_room", "waiting_room", "opened",
+                    {{"sale_id", std::to_string(e.sale)},
+                     {"first_day", to_text(e.first_day)},
+                     {"last_day", to_text(e.last_day)},
+                     {"ends_at", to_rfc3339_utc(e.ends_at)}});
+}
+
+void event_writer::operator()(hall_closed const& e) const {
+  out.add_operation("waiting_room", "waiting_room", "closed",
+                    {{"sale_id", std::to_string(e.sale)}});
+}
+
+}  // namespace chepiao::event_stream

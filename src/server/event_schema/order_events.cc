@@ -1,0 +1,208 @@
+#include <functional>
+#include <map>
+#include <numeric>
+#include <utility>
+
+#include "identity/accounts/customer.h"
+#include "platform/base/order_reference.h"
+#include "server/common/payment_names.h"
+#include "server/common/wire_names.h"
+#include "server/event_schema/event_fields.h"
+#include "server/event_schema/event_writer.h"
+
+namespace chepiao::event_stream {
+namespace {
+
+constexpr auto kChannelNames = std::to_array<std::string_view>({"web", "counter", "agency"});
+constexpr auto kCauseNames = std::to_array<std::string_view>({"requested", "waived", "disruption"});
+constexpr auto kChangeNames = std::to_array<std::string_view>(
+    {"schedule_changed", "delayed", "platform_changed", "connection_missed"});
+
+std::int64_t total_price(std::vector<held_ticket> const& tickets) {
+  return count(std::transform_reduce(tickets.begin(), tickets.end(), minor_units{}, std::plus{},
+                                     std::mem_fn(&held_ticket::price)));
+}
+
+boost::json::array tickets_json(std::vector<held_ticket> const& tickets,
+                                timetable const& schedule) {
+  auto number = 0;
+  return array_of(tickets, [&](held_ticket const& t) {
+    return boost::json::object{{"number", ++number},
+                               {"leg", t.leg + 1},
+                               {"passenger_type", api::text_of(t.type)},
+                               {"departure_id", to_text(t.departure)},
+                               {"from_stop", std::to_underlying(t.from)},
+                               {"to_stop", std::to_underlying(t.to)},
+                               {"class", class_code(schedule, t.place_class)},
+                               {"place", api::text_of(t.place)},
+                               {"coach", t.coach},
+                               {"seat", t.label},
+                               {"price", count(t.price)}};
+  });
+}
+
+boost::json::object wish_json(waiting_wish const& wish, timetable const& schedule) {
+  return {{"departure_id", to_text(wish.departure)},
+          {"from_stop", std::to_underlying(wish.from)},
+          {"to_stop", std::to_underlying(wish.to)},
+          {"class", class_code(schedule, wish.place_class)},
+          {"standing", wish.standing},
+          {"price", count(std::reduce(wish.prices.begin(), wish.prices.end()))},
+          {"ends_at", to_rfc3339_utc(wish.closes_at)},
+          {"train", wish.leg ? boost::json::value(leg_json(*wish.leg)) : boost::json::value()}};
+}
+
+boost::json::array wishes_json(std::vector<waiting_wish> const& wishes, timetable const& schedule) {
+  return array_of(wishes, [&](waiting_wish const& wish) { return wish_json(wish, schedule); });
+}
+
+template <typename Update>
+boost::json::object new_place_json(Update const& update) {
+  return {{"number", update.ticket + 1},
+          {"place", api::text_of(update.place)},
+          {"coach", update.coach},
+          {"seat", update.label}};
+}
+
+// Adds one event for each order that `updates` name, with that order's items in `field`.
+template <typename Update, typename Convert>
+void add_by_order(event_list& out,
+                  std::string_view type,
+                  std::string_view field,
+                  std::vector<Update> const& updates,
+                  Convert const& convert) {
+  auto by_order = std::map<order_id, boost::json::array>{};
+  for (auto const& each : updates) {
+    by_order[each.order].emplace_back(convert(each));
+  }
+  for (auto& [order, items] : by_order) {
+    auto data = boost::json::object{};
+    data[field] = std::move(items);
+    out.add(order, type, std::move(data));
+  }
+}
+
+}  // namespace
+
+// A change names the old tickets only here. They are repeated under the old order's key, so that
+// its state follows from its own events.
+void event_writer::operator()(order_reserved const& e) const {
+  auto replaces = boost::json::value();
+  if (e.replaces) {
+    replaces = boost::json::object{{"order_id", to_text(e.replaces->order)},
+                                   {"tickets", ticket_numbers(e.replaces->tickets)},
+                                   {"fee", count(e.replaces->fee + e.replaces->difference_fee)}};
+  }
+  out.add(e.order, "reserved",
+          {{"reference", to_text(reference_of(e.order))},
+           {"account_id", customer_id_text(e.account)},
+           {"channel", enum_name(e.channel, kChannelNames)},
+           {"currency", e.money.text()},
+           {"total", total_price(e.tickets)},
+           {"expires_at", to_rfc3339_utc(e.expires_at)},
+           {"tickets", tickets_json(e.tickets, schedule)},
+           {"replaces", std::move(replaces)}});
+  if (e.replaces) {
+    out.add(e.replaces->order, "change_started",
+            {{"new_order_id", to_text(e.order)}, {"tickets", ticket_numbers(e.replaces->tickets)}});
+  }
+}
+
+void event_writer::operator()(order_cancelled const& e) const {
+  out.add(e.order, "cancelled", {{"cause", enum_name(e.cause, kCauseNames)}});
+}
+
+void event_writer::operator()(order_expired const& e) const {
+  out.add(e.order, "expired", {});
+}
+
+void event_writer::operator()(payment_captured const& e) const {
+  out.add(e.order, "paid", {{"method", api::name_of(e.method)}, {"amount", count(e.amount)}});
+}
+
+void event_writer::operator()(order_ticketed const& e) const {
+  out.add(e.order, "ticketed", {});
+}
+
+void event_writer::operator()(tickets_refunded const& e) const {
+  out.add(e.order, "tickets_refunded",
+          {{"tickets", ticket_numbers(e.tickets)},
+           {"refunded", count(e.amount)},
+           {"fee", count(e.fee)},
+           {"cause", enum_name(e.cause, kCauseNames)}});
+}
+
+void event_writer::operator()(tickets_changed const& e) const {
+  out.add(e.old_order, "tickets_changed",
+          {{"new_order_id", to_text(e.order)}, {"cause", enum_name(e.cause, kCauseNames)}});
+  out.add(e.order, "credited",
+          {{"old_order_id", to_text(e.old_order)},
+           {"credit", count(e.credit)},
+           {"refunded", count(e.returned)}});
+}
+
+void event_writer::operator()(order_waitlisted const& e) const {
+  out.add(e.order, "waitlisted",
+          {{"reference", to_text(reference_of(e.order))},
+           {"account_id", customer_id_text(e.account)},
+           {"currency", e.money.text()},
+           {"total", count(e.deposit)},
+           {"expires_at", to_rfc3339_utc(e.pay_by)},
+           {"passengers", e.passengers.size()},
+           {"choices", wishes_json(e.wishes, schedule)}});
+}
+
+void event_writer::operator()(order_widened const& e) const {
+  if (!e.wishes.empty()) {
+    out.add(e.order, "choices_added", {{"choices", wishes_json(e.wishes, schedule)}});
+  }
+}
+
+void event_writer::operator()(order_granted const& e) const {
+  out.add(e.order, "granted",
+          {{"total", total_price(e.tickets)},
+           {"refunded", count(e.returned)},
+           {"tickets", tickets_json(e.tickets, schedule)}});
+}
+
+void event_writer::operator()(ticket_checked_in const& e) const {
+  out.add(e.order, "checked_in",
+          {{"ticket", e.ticket + 1},
+           {"departure_id", to_text(e.departure)},
+           {"seen_at", to_rfc3339_utc(e.seen_at)}});
+}
+
+void event_writer::operator()(order_affected const& e) const {
+  out.add(e.order, "affected",
+          {{"change", enum_name(e.change, kChangeNames)},
+           {"tickets", ticket_numbers(e.tickets)},
+           {"fee_free_tickets", ticket_numbers(e.fee_free)},
+           {"delay_seconds", e.delay.count()},
+           {"alternative",
+            e.alternative ? boost::json::value(leg_json(*e.alternative)) : boost::json::value()}});
+}
+
+void event_writer::add_order_updates(departure_restocked const& e) const {
+  add_by_order(out, "tickets_updated", "tickets", e.places,
+               new_place_json<departure_restocked::new_place>);
+}
+
+void event_writer::add_order_updates(departure_revised const& e) const {
+  add_by_order(out, "tickets_updated", "tickets", e.tickets,
+               [&](departure_revised::ticket_update const& update) {
+                 auto ticket = new_place_json(update);
+                 if (update.place != ticket_place::none) {
+                   ticket["departure_id"] = to_text(e.successor);
+                   ticket["from_stop"] = std::to_underlying(update.from);
+                   ticket["to_stop"] = std::to_underlying(update.to);
+                 }
+                 return ticket;
+               });
+  add_by_order(out, "choices_updated", "choices", e.wishes,
+               [&](departure_revised::wish_update const& update) {
+                 return boost::json::object{{"number", update.wish + 1},
+                                            {"choice", wish_json(update.becomes, schedule)}};
+               });
+}
+
+}  // namespace chepiao::event_stream
