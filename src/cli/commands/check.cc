@@ -25,6 +25,8 @@
 #include "retail/payment/set_up.h"
 #include "server/wiring/catalogue.h"
 #include "server/wiring/commands.h"
+#include "server/wiring/database_check.h"
+#include "server/wiring/event_destinations.h"
 #include "server/wiring/exit_code.h"
 #include "server/wiring/listen_address.h"
 #include "server/wiring/mail_setup.h"
@@ -59,11 +61,15 @@ class setup_check {
         dialer_{{.rules = {.anywhere = true}, .trusted = arguments.trusted}, resolver_} {}
 
   int run() {
+    if (!arguments_.cluster.database.empty()) {
+      step("database", &setup_check::check_database);
+    }
     step("settings", &setup_check::check_settings);
     step("sandbox", &setup_check::check_sandbox);
     step("payments", &setup_check::check_payments);
     step("mail", &setup_check::check_mail);
     step("sign_on", &setup_check::check_sign_on);
+    step("events", &setup_check::check_events);
     fmt::print("{} failed, {} with a warning\n", failures_, warnings_);
     return failures_ == 0 ? kDone : kFailed;
   }
@@ -95,9 +101,17 @@ class setup_check {
     fail(fmt::format("{}: {}. {}", f.operation, f.message, advice_for(f.reason)));
   }
 
+  void check_database() {
+    auto const warnings = check_cluster_database(arguments_.cluster);
+    print("ok", "the database answers, and the key file fits it");
+    for (auto const& each : warnings) {
+      warn(each);
+    }
+  }
+
   void check_settings() {
     auto const catalog = load_catalogue(files_, arguments_.data);
-    if (!catalog && !arguments_.agency_only) {
+    if (!catalog && !arguments_.agency_only && arguments_.cluster.database.empty()) {
       throw std::runtime_error{
           fmt::format("{} has no timetable. Import one, or set --data.", arguments_.data.string())};
     }
@@ -192,6 +206,18 @@ class setup_check {
     }
     if (!provider.with().redirect_uri.ends_with("/sign-in/provider")) {
       warn("redirect_uri should end with /sign-in/provider, the page that completes a sign-in.");
+    }
+  }
+
+  void check_events() {
+    auto const all = event_destinations(arguments_.events, dialer_, time_);
+    if (all.empty()) {
+      print("off", "neither --kafka nor --webhooks names a destination");
+    }
+    for (auto const& each : all) {
+      auto const outcome = each.sink->check();
+      outcome ? print("ok", fmt::format("{} accepts requests", each.name))
+              : fail(fmt::format("{}: {}", each.name, outcome.error().message));
     }
   }
 

@@ -1,0 +1,50 @@
+#include "server/wiring/events_module.h"
+
+#include <utility>
+
+#include "server/wiring/event_destinations.h"
+#include "server/wiring/pipeline_journal.h"
+#include "server/wiring/store_copy.h"
+
+namespace chepiao::app {
+
+events_module::events_module(module_environment const& env,
+                             pipeline& sales,
+                             outbound::caller& calls)
+    : folder_{env.config.folder}, cursors_{folder_} {
+  auto const events_of = [&catalog = env.catalog](journal::row const& row) {
+    return event_stream::public_events_of(row, catalog.current()->schedule());
+  };
+  for (auto& each : event_destinations(env.config.events, calls, env.time)) {
+    relays_.push_back(std::make_unique<event_stream::relay>(
+        std::move(each),
+        event_stream::relay::dependencies{cursors_, journal_of(sales), events_of, env.time}));
+  }
+}
+
+void events_module::start() {
+  for (auto const& each : relays_) {
+    each->start();
+  }
+}
+
+void events_module::stop() {
+  for (auto const& each : relays_) {
+    each->stop();
+  }
+}
+
+void events_module::backup(std::filesystem::path const& folder) {
+  copy_database(folder_ / event_stream::kCursorFile, folder / event_stream::kCursorFile);
+}
+
+std::vector<event_stream::relay_figures> events_module::figures() const {
+  auto out = std::vector<event_stream::relay_figures>{};
+  out.reserve(relays_.size());
+  for (auto const& each : relays_) {
+    out.push_back(each->figures());
+  }
+  return out;
+}
+
+}  // namespace chepiao::app

@@ -1,0 +1,11 @@
+#pragma once
+
+#include "sales/pipeline/pipeline.h"
+#include "sales/reporting/reporting_store.h"
+
+namespace chepiao::app {
+
+// The durable rows of a started pipeline, for readers that follow the journal by a cursor.
+journal_source journal_of(pipeline&);
+
+}  // namespace chepiao::app
