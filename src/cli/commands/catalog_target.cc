@@ -6,6 +6,7 @@
 #include "retail/catalog_versions/empty_bundle.h"
 #include "retail/catalog_versions/version_store.h"
 #include "server/wiring/catalog_control.h"
+#include "server/wiring/folder_role.h"
 
 namespace chepiao::app {
 namespace {
@@ -47,6 +48,7 @@ std::unique_ptr<catalog_target> open_catalog_target(std::filesystem::path const&
   } catch (folder_in_use const&) {
     auto state = ask_catalog_state(data_folder);
     if (!state) {
+      require_embedded_data(data_folder);
       throw;
     }
     return std::make_unique<running_catalog>(data_folder, *std::move(state));

@@ -12,6 +12,7 @@
 #include "server/wiring/commands.h"
 #include "server/wiring/control.h"
 #include "server/wiring/exit_code.h"
+#include "server/wiring/folder_role.h"
 
 // Orders to a running server.
 
@@ -21,6 +22,7 @@ namespace {
 std::string ask(std::filesystem::path const& data, std::string const& line) {
   auto answer = ask_server(data, line);
   if (!answer) {
+    require_embedded_data(data);
     throw std::runtime_error{"no server works in " + data.string() + "; start it first"};
   }
   if (!answer->starts_with("ok")) {

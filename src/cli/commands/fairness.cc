@@ -22,6 +22,7 @@
 #include "server/wiring/commands.h"
 #include "server/wiring/data_folder.h"
 #include "server/wiring/exit_code.h"
+#include "server/wiring/folder_role.h"
 #include "server/wiring/store_check.h"
 
 namespace chepiao::app {
@@ -136,6 +137,7 @@ std::set<std::uint64_t> sales_in(
 
 // Everything that the folder has, or the one sale that was named.
 int check_folder(fairness_arguments const& a) {
+  require_embedded_data(a.data);
   auto const folder = data_folder{a.data};
   require_stores(folder.path());
   if (!std::filesystem::exists(folder.path() / "hall.db")) {

@@ -1,15 +1,24 @@
+#include "cli/commands/keeping.h"
+
 #include <algorithm>
 #include <filesystem>
 #include <stdexcept>
 
 #include <fmt/format.h>
+#include <boost/json.hpp>
 
+#include "cli/commands/load_database.h"
+#include "cli/commands/point_in_time.h"
+#include "cli/commands/temporary_folder.h"
 #include "platform/base/io.h"
 #include "platform/journal/backup.h"
 #include "server/wiring/commands.h"
 #include "server/wiring/control.h"
 #include "server/wiring/data_folder.h"
+#include "server/wiring/database_copy.h"
 #include "server/wiring/exit_code.h"
+#include "server/wiring/folder_role.h"
+#include "server/wiring/storage_error.h"
 #include "server/wiring/store_check.h"
 #include "server/wiring/store_copy.h"
 
@@ -24,6 +33,7 @@ void must_be_empty(std::filesystem::path const& folder) {
 
 // The server is stopped: this process holds the folder.
 void backup_stopped(backup_arguments const& arguments) {
+  require_embedded_data(arguments.data);
   auto const folder = data_folder{arguments.data};
   require_stores(folder.path());
   if (!std::filesystem::exists(folder.journal())) {
@@ -47,6 +57,40 @@ journal::position restore_journal(restore_arguments const& arguments,
   }
 }
 
+journal::position restore_folder(restore_arguments const& arguments, std::string const& until) {
+  must_be_empty(arguments.data);
+  require_stores(arguments.source);
+  auto const last = until.empty() ? 0 : find_restore_point(arguments.source, until);
+  std::filesystem::create_directories(arguments.data);
+  // With half of it a server would sell, and make new keys for what it cannot read.
+  auto const unfinished = arguments.data / kUnfinishedRestore;
+  system_io{}.write_atomic(unfinished, {});
+  auto const end = last == 0 ? restore_journal(arguments, unfinished)
+                             : restore_journal_until(arguments.source, arguments.data, last);
+  copy_closed_stores(arguments.source, arguments.data);
+  if (last != 0) {
+    rewind_to_journal(arguments.data);
+  }
+  std::filesystem::remove(unfinished);
+  return end;
+}
+
+// Damage that stops the copy of a database, in the form of verify's own report.
+int report_damage(verify_arguments const& arguments,
+                  std::uint64_t seq,
+                  std::string_view code,
+                  std::string_view what) {
+  if (arguments.print == import_arguments::output::json) {
+    auto findings = boost::json::array{};
+    findings.push_back({{"seq", seq}, {"record", 0}, {"code", code}, {"detail", what}});
+    fmt::print("{}\n", boost::json::serialize(boost::json::object{
+                           {"clean", false}, {"findings_total", 1}, {"findings", findings}}));
+  } else {
+    fmt::print("{}\n1 findings\n", what);
+  }
+  return kNotClean;
+}
+
 }  // namespace
 
 int backup(backup_arguments const& arguments) {
@@ -64,16 +108,52 @@ int backup(backup_arguments const& arguments) {
   return kDone;
 }
 
-int restore(restore_arguments const& arguments) {
-  must_be_empty(arguments.data);
-  require_stores(arguments.source);
-  std::filesystem::create_directories(arguments.data);
-  // With half of it a server would sell, and make new keys for what it cannot read.
-  auto const unfinished = arguments.data / kUnfinishedRestore;
-  system_io{}.write_atomic(unfinished, {});
-  auto const end = restore_journal(arguments, unfinished);
-  copy_closed_stores(arguments.source, arguments.data);
-  std::filesystem::remove(unfinished);
+int backup(backup_arguments const& arguments, database_arguments const& given) {
+  auto const where = database_of(given);
+  if (!where) {
+    return backup(arguments);
+  }
+  must_be_empty(arguments.target);
+  auto const target = std::filesystem::weakly_canonical(std::filesystem::absolute(arguments.target));
+  back_up_database(*where, given.key_file, target);
+  fmt::print("backed up to {}, checked\n", target.string());
+  return kDone;
+}
+
+int verify(verify_arguments arguments, database_arguments const& given) {
+  auto const where = database_of(given);
+  if (!where) {
+    return verify(arguments);
+  }
+  auto const copy = temporary_folder{};
+  try {
+    copy_database_to_folder(*where, given.key_file, copy.path());
+  } catch (journal::corrupt_journal const& e) {
+    return report_damage(arguments, e.seq(), "chain_broken", e.what());
+  } catch (storage_error const& e) {
+    if (!e.code().starts_with("store_")) {
+      throw;
+    }
+    return report_damage(arguments, 0, e.code(), e.what());
+  }
+  arguments.data = copy.path();
+  return verify(arguments);
+}
+
+int restore(restore_arguments const& arguments, restore_options const& options) {
+  if (auto const where = database_of(options.database)) {
+    auto load = database_load{*where, options.database.key_file};
+    load.require_room_for(database_load::kRestore);
+    // The backup itself is neither upgraded nor shortened.
+    auto const copy = temporary_folder{};
+    auto const end =
+        restore_folder({.source = arguments.source, .data = copy.path()}, options.until);
+    load.fill_from(copy.path(), database_load::kRestore);
+    load.activate();
+    fmt::print("restored to the database: journal up to row {}\n", end.seq);
+    return kDone;
+  }
+  auto const end = restore_folder(arguments, options.until);
   fmt::print("restored to {}: journal up to row {}\n", arguments.data.string(), end.seq);
   return kDone;
 }

@@ -7,12 +7,19 @@
 #include "server/wiring/commands.h"
 #include "server/wiring/data_folder.h"
 #include "server/wiring/exit_code.h"
+#include "server/wiring/node_folder.h"
 #include "server/wiring/store_check.h"
 
 namespace chepiao::app {
 
 int rebuild(rebuild_arguments const& arguments) {
   auto const folder = data_folder{arguments.data};
+  if (is_node_folder(folder.path())) {
+    order_store::erase_files(folder.path());
+    erase_reporting_file(folder.path() / kReportingFile);
+    fmt::print("the read models are removed; the node rebuilds them when it starts\n");
+    return kDone;
+  }
   require_stores(folder.path());
   if (!std::filesystem::exists(folder.journal())) {
     fmt::print("there is no journal, and nothing to rebuild\n");

@@ -21,6 +21,7 @@
 #include "server/wiring/data_folder.h"
 #include "server/wiring/database_stamp.h"
 #include "server/wiring/exit_code.h"
+#include "server/wiring/folder_role.h"
 #include "server/wiring/store_check.h"
 
 namespace chepiao::app {
@@ -158,6 +159,7 @@ audit_report audit_journal(data_folder const& folder) {
 }  // namespace
 
 int verify(verify_arguments const& arguments) {
+  require_embedded_data(arguments.data);
   auto const folder = data_folder{arguments.data};
   auto flaws = other_flaws{};
   flaws.stores = inspect_stores(folder.path()).problems;

@@ -13,6 +13,8 @@
 
 #include "identity/accounts/decision.h"
 #include "identity/accounts/sealed_columns.h"
+#include "platform/crypto/key_file.h"
+#include "platform/db/mount.h"
 
 namespace chepiao {
 namespace {
@@ -87,22 +89,29 @@ void key_keeper::while_still(std::function<void()> const& copy) const {
 }
 
 // Each step leaves files that open. A death between them leaves an old key beside the new one,
-// which the next exchange removes.
+// which the next exchange removes. In a cluster the operator has added the new key to every node's
+// key file, which the server never writes.
 void key_keeper::exchange() {
   auto const alone = std::lock_guard{exchanging_};
   stop();  // before the mutex: the thread may wait for it
   auto const guard = std::lock_guard{mutex_};
   auto keys = read_data_keys(files_, file_);
   auto all = read_generations(files_, file_);
-  auto next = key_generation{.number = all.front().number + 1, .key = {}};
-  with_.random.fill(next.key);
-  all.insert(all.begin(), next);
-  write_generations(files_, file_, all);
+  auto const owns_key_file = !postgres::find_mount(file_.parent_path());
+  auto next = all.front();
+  if (owns_key_file) {
+    ++next.number;
+    with_.random.fill(next.key);
+    all.insert(all.begin(), next);
+    write_generations(files_, file_, all);
+  }
   keys.ciphers.emplace(keys.ciphers.begin());
   with_.random.fill(keys.ciphers.front());
   keys.is_stale = true;
   write_data_keys(files_, with_.random, file_, keys, next);
-  write_generations(files_, file_, {next});
+  if (owns_key_file) {
+    write_generations(files_, file_, {next});
+  }
   seals_.exchange(ciphers_of(keys));
   is_stale_ = true;
   was_rotated_ = true;
@@ -145,7 +154,14 @@ void key_keeper::finish() {
   auto const guard = std::lock_guard{mutex_};
   auto keys = read_data_keys(files_, file_);
   keys.is_stale = false;
-  write_data_keys(files_, with_.random, file_, keys, read_generations(files_, file_).front());
+  // Not the newest: other nodes of a cluster may not have that one yet.
+  auto const all = read_generations(files_, file_);
+  auto const in_use =
+      std::ranges::find(all, generation_in_use(files_, file_), &key_generation::number);
+  if (in_use == all.end()) {  // the file was replaced just now; the next start goes on
+    return;
+  }
+  write_data_keys(files_, with_.random, file_, keys, *in_use);
   is_stale_ = false;
 }
 

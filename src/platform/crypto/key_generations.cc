@@ -11,6 +11,7 @@
 #include "platform/base/bytes.h"
 #include "platform/crypto/cipher.h"
 #include "platform/crypto/hash.h"
+#include "platform/crypto/key_file.h"
 #include "platform/text/byte_view.h"
 #include "platform/text/hex.h"
 
@@ -121,6 +122,16 @@ data_keys read_data_keys(io& files, std::filesystem::path const& key_file) {
     throw std::runtime_error{
         fmt::format("{} does not open: {}", ring_beside(key_file).string(), e.what())};
   }
+}
+
+std::uint32_t generation_in_use(io& files, std::filesystem::path const& key_file) {
+  auto const ring = files.read(ring_beside(key_file), kFileBytesMax);
+  if (!ring) {
+    return 0;
+  }
+  auto in = byte_reader{*ring};
+  in.get_bytes(kRingMark.size());
+  return in.get<std::uint32_t>();
 }
 
 void write_data_keys(io& files,

@@ -225,8 +225,21 @@ draft_feed draft_store::add_feed(std::string_view archive) {
 }
 
 void draft_store::drop_feed(draft_feed const& feed) const {
-  auto left_for_the_next_start = std::error_code{};
-  std::filesystem::remove_all(root_ / feed.folder, left_for_the_next_start);
+  auto const folder = root_ / feed.folder;
+  try {
+    // File by file, because `files_` may keep a copy of each elsewhere.
+    auto absent = std::error_code{};
+    auto const all = std::vector<std::filesystem::directory_entry>{
+        std::filesystem::recursive_directory_iterator{folder, absent}, {}};
+    for (auto const& each : all) {
+      if (each.is_regular_file()) {
+        files_.remove(each.path());
+      }
+    }
+    std::filesystem::remove_all(folder);
+  } catch (std::system_error const& e) {
+    spdlog::warn("a draft's feed is left for the next start to remove: {}", e.what());
+  }
 }
 
 import_request draft_store::request_for(draft_feed const& feed) const {

@@ -13,6 +13,7 @@
 #include "platform/base/io.h"
 #include "platform/crypto/hash.h"
 #include "platform/crypto/key_ring.h"
+#include "platform/db/mount.h"
 #include "platform/db/sql.h"
 #include "platform/journal/mark_file.h"
 #include "platform/journal/sqlite_log.h"
@@ -21,6 +22,8 @@
 #include "retail/catalog_versions/bundle_files.h"
 #include "retail/catalog_versions/version_store.h"
 #include "server/wiring/database_stamp.h"
+#include "server/wiring/folder_role.h"
+#include "server/wiring/node_folder.h"
 
 namespace chepiao::app {
 namespace {
@@ -254,6 +257,7 @@ std::string store_fingerprint(std::filesystem::path const& folder,
 }
 
 folder_inspection inspect_stores(std::filesystem::path const& folder) {
+  require_embedded_data(folder);
   auto const stamp = commonest_stamp(folder);
   auto const manifest_lost = [&](store_fault fault, std::string detail) {
     return folder_inspection{.manifest = infer_manifest(folder, stamp),
@@ -279,6 +283,11 @@ folder_inspection inspect_stores(std::filesystem::path const& folder) {
 }
 
 store_manifest require_stores(std::filesystem::path const& folder) {
+  if (postgres::find_mount(folder)) {
+    refresh_node_folder(folder);
+    return {};
+  }
+  require_not_retired(folder);
   auto found = inspect_stores(folder);
   if (!found.problems.empty()) {
     throw incomplete_folder{folder, found.problems};

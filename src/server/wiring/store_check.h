@@ -22,9 +22,11 @@ struct folder_inspection {
   std::vector<store_problem> problems;
 };
 
+// Throws storage_error for a folder that holds no primary data (folder_role.h).
 folder_inspection inspect_stores(std::filesystem::path const& folder);
 
-// Returns the manifest. Throws incomplete_folder if there is a problem.
+// Returns the manifest. Throws incomplete_folder if there is a problem, and storage_error. A
+// mounted folder has no manifest: it is checked against its database and refreshed (node_folder.h).
 store_manifest require_stores(std::filesystem::path const& folder);
 
 // The listed stores that are absent or have no bytes. Safe while a server runs.

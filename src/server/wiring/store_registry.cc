@@ -14,6 +14,8 @@
 #include "platform/db/sql.h"
 #include "sales/read_model/order_store.h"
 #include "server/wiring/database_stamp.h"
+#include "server/wiring/file_mirror.h"
+#include "server/wiring/installation.h"
 #include "server/wiring/store_check.h"
 
 namespace chepiao::app {
@@ -56,6 +58,21 @@ bool is_present(std::filesystem::path const& folder, store const& s) {
   return exists(s.kind == store_kind::catalogue ? folder / s.name / "current" : folder / s.name);
 }
 
+// Certificates are not written through mirrored_io, and keys are encrypted again after a rotation.
+void record_mounted_stores(std::filesystem::path const& folder,
+                           postgres::mount_options const& mount) {
+  auto generated = std::vector<std::string>{};
+  for (auto const& s : kStores) {
+    if (s.kind != store_kind::master_key &&
+        (s.name.ends_with(".key") || s.name.ends_with(".pem"))) {
+      generated.emplace_back(s.name);
+    }
+  }
+  push_files(folder, generated);
+  auto db = connect_files_writer(mount);
+  record_schemas(db, mount.where);
+}
+
 }  // namespace
 
 std::unique_lock<std::mutex> lock_catalog_files() {
@@ -73,6 +90,9 @@ void save_manifest(std::filesystem::path const& folder, store_manifest& manifest
 }
 
 void prepare_stores(std::filesystem::path const& folder, store_manifest manifest) {
+  if (postgres::find_mount(folder)) {
+    return;
+  }
   for (auto const& s : kStores) {
     if (!is_required(s) && !exists(folder / s.name) &&
         manifest.stores.erase(std::string{s.name}) > 0) {
@@ -94,6 +114,10 @@ void prepare_stores(std::filesystem::path const& folder, store_manifest manifest
 }
 
 void record_stores(std::filesystem::path const& folder) {
+  if (auto const mount = postgres::find_mount(folder)) {
+    record_mounted_stores(folder, *mount);
+    return;
+  }
   auto const lock = lock_catalog_files();
   auto manifest = read_manifest(folder).value();
   for (auto const& s : kStores) {

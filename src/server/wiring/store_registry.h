@@ -8,7 +8,7 @@
 
 // Changes to the manifest of a locked data folder. The manifest is written before any database
 // carries its id, and lists a store only once it exists, so a crash at any point leaves a folder
-// that passes the check.
+// that passes the check. A mounted folder has no manifest; its database lists the schemas instead.
 
 namespace chepiao::app {
 

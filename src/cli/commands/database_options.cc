@@ -1,0 +1,29 @@
+#include "cli/commands/database_options.h"
+
+#include <CLI/CLI.hpp>
+
+#include "server/wiring/storage_error.h"
+
+namespace chepiao::app {
+
+void add_database_options(CLI::App& command, database_arguments& a) {
+  auto* const url = command.add_option(
+      "--database", a.url, "PostgreSQL URL, in place of --data; or set CHEPIAO_DATABASE");
+  url->needs(
+      command.add_option("--key-file", a.key_file, "the cluster's key file")->excludes("--data"));
+}
+
+std::optional<postgres::database> database_of(database_arguments const& a) {
+  if (a.key_file.empty()) {
+    return std::nullopt;
+  }
+  // NOLINTNEXTLINE(concurrency-mt-unsafe): no thread runs yet
+  auto const* const inherited = std::getenv("CHEPIAO_DATABASE");
+  if (a.url.empty() && (inherited == nullptr || *inherited == '\0')) {
+    throw storage_error{"database_not_given", "--key-file needs --database or CHEPIAO_DATABASE",
+                        "--key-file 须与 --database 或 CHEPIAO_DATABASE 同时使用"};
+  }
+  return postgres::database{.url = a.url.empty() ? inherited : a.url};
+}
+
+}  // namespace chepiao::app
