@@ -9,6 +9,7 @@
 #include "platform/base/check.h"
 #include "platform/http_server/io_thread.h"
 #include "platform/http_server/listener.h"
+#include "platform/http_server/peer_tls.h"
 #include "platform/http_server/service.h"
 #include "platform/http_server/tls_context.h"
 
@@ -59,7 +60,9 @@ void server::start() {
   auto const guard = std::lock_guard{impl_->stage_mutex};
   CHECK(impl_->at == impl::stage::built);
   auto const& options = impl_->shared->options;
-  if (options.tls) {
+  if (options.peer_key) {
+    impl_->tls = make_peer_tls_context(*options.peer_key);
+  } else if (options.tls) {
     impl_->tls = make_tls_context(*options.tls);
   }
   auto threads = std::vector<std::shared_ptr<io_thread>>{};

@@ -126,6 +126,7 @@ struct server_options {
   milliseconds stream_heartbeat{15'000};   // a comment on streams that say nothing
   std::size_t stream_buffer_max = 65'536;  // bytes a reader of a stream may lag behind
   std::optional<tls_files> tls = {};
+  std::optional<digest256> peer_key = {};  // in place of `tls`: mutual TLS (peer_tls.h)
 };
 
 struct server_figures {
