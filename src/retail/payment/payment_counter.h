@@ -23,6 +23,8 @@ class payment_counter {
   payment_counter() = default;
   // No providers.
   explicit payment_counter(sandbox play) : play_{play} {}
+  // Only for listing the methods. The providers outlive the counter.
+  payment_counter(payment::providers const& all, sandbox play) : providers_{&all}, play_{play} {}
   // Both outlive the counter.
   payment_counter(payment::providers const& all, payment::cashier& till, sandbox play)
       : providers_{&all}, cashier_{&till}, play_{play} {}

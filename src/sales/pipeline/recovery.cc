@@ -42,9 +42,9 @@ void fold(journal::decoded_row<record> const& r, recovered_state& into) {
 
 }  // namespace
 
-recovered_state recover(selling_rules const& rules,
-                        journal::log& log,
-                        snapshot_folder const& folder) {
+recovered_state load_snapshot(selling_rules const& rules,
+                              journal::log& log,
+                              snapshot_folder const& folder) {
   auto out = recovered_state{};
   auto chosen =
       journal::load_newest_snapshot(log, folder, [&](snapshot const& s) { out = load(rules, s); });
@@ -53,7 +53,15 @@ recovered_state recover(selling_rules const& rules,
   }
   out.report.snapshot_seq = chosen.seq;
   out.report.notes = std::move(chosen.notes);
-  journal::replay<record>(log, chosen.seq, decode, [&](auto const& row) { fold(row, out); });
+  return out;
+}
+
+recovered_state recover(selling_rules const& rules,
+                        journal::log& log,
+                        snapshot_folder const& folder) {
+  auto out = load_snapshot(rules, log, folder);
+  journal::replay<record>(log, out.report.snapshot_seq, decode,
+                          [&](auto const& row) { fold(row, out); });
   out.state->look_at_all_who_wait();
   out.report.catalog = out.state->version_in_force();
   out.report.catalog_digest = out.state->digest_in_force();

@@ -19,6 +19,9 @@ struct recovered_state {
   recovery_report report;          // without the epoch
 };
 
+// The newest good snapshot, or the empty state. Throws as recover().
+recovered_state load_snapshot(selling_rules const&, journal::log&, snapshot_folder const&);
+
 // Newest good snapshot, then the fold of the journal after it; nothing is decided again. Throws
 // corrupt_journal, also when a whole snapshot proves that the journal lost rows, and
 // std::system_error.

@@ -35,7 +35,7 @@ bool load_shedder::is_shut(urgency u, milliseconds lag) {
     late_[static_cast<std::size_t>(u)].fetch_add(1, std::memory_order_relaxed);
     return true;
   }
-  return u != urgency::money && sales_.turns_away(u);
+  return u != urgency::money && sales_ != nullptr && sales_->turns_away(u);
 }
 
 http::handler load_shedder::wrap(urgency u, http::handler next) {

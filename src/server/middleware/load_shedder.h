@@ -15,7 +15,8 @@ namespace chepiao::api {
 // because refusing all would leave the server idle. Payments are never shed here.
 class load_shedder {
  public:
-  explicit load_shedder(pipeline& sales) : sales_{sales} {}
+  load_shedder() = default;  // for a server without a command queue
+  explicit load_shedder(pipeline& sales) : sales_{&sales} {}
 
   // Refusal: overloaded.
   http::handler wrap(urgency, http::handler next);
@@ -29,7 +30,7 @@ class load_shedder {
   bool is_shut(urgency, milliseconds lag);
   bool is_too_many(urgency, milliseconds lag);
 
-  pipeline& sales_;
+  pipeline* sales_ = nullptr;
   std::array<std::atomic<std::uint64_t>, kUrgencies> asked_late_{};
   std::array<std::atomic<std::uint64_t>, kUrgencies> late_{};
 };

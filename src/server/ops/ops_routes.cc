@@ -6,18 +6,18 @@
 #include "server/common/answers.h"
 #include "server/common/openapi_text.h"
 #include "server/ops/ops_endpoints.h"
+#include "server/ops/static_routes.h"
 
 namespace chepiao::api::ops {
 namespace {
 
-http::response plain_text(std::string_view text) {
-  auto response = private_json(200, std::string{text});
-  response.content_type = "text/plain; charset=utf-8";
-  return response;
-}
-
 outcome get_health(http::request const&) {
   return plain_text("ok\n");
+}
+
+// A node serves these routes only while it leads.
+outcome get_leadership(http::request const&) {
+  return plain_text("leader\n");
 }
 
 struct get_readiness {
@@ -59,11 +59,15 @@ http::handler reference_page() {
 
 }  // namespace
 
-route_table ops_routes(get_metrics const& metrics) {
+http::response plain_text(std::string_view text) {
+  auto response = private_json(200, std::string{text});
+  response.content_type = "text/plain; charset=utf-8";
+  return response;
+}
+
+route_table static_routes() {
   return {
       {"GET", "/healthz", {.access = kPublic}, synchronous(get_health)},
-      {"GET", "/readyz", {.access = kPublic}, synchronous(get_readiness{metrics.sales})},
-      {"GET", "/metrics", {.access = kPublic}, synchronous(metrics)},
       {"GET",
        "/openapi.json",
        {.access = kPublic},
@@ -74,6 +78,15 @@ route_table ops_routes(get_metrics const& metrics) {
        {.access = kPublic},
        static_document("text/css; charset=utf-8", std::string{openapi_style()})},
   };
+}
+
+route_table ops_routes(get_metrics const& metrics) {
+  auto table = static_routes();
+  table.push_back(
+      {"GET", "/readyz", {.access = kPublic}, synchronous(get_readiness{metrics.sales})});
+  table.push_back({"GET", "/leaderz", {.access = kPublic}, synchronous(get_leadership)});
+  table.push_back({"GET", "/metrics", {.access = kPublic}, synchronous(metrics)});
+  return table;
 }
 
 }  // namespace chepiao::api::ops

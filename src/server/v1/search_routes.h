@@ -6,12 +6,12 @@
 #include "platform/base/clock.h"
 #include "platform/runtime/worker_pool.h"
 #include "sales/command/sale_limits.h"
-#include "sales/pipeline/pipeline.h"
 #include "sales/quota/quota_policies.h"
 #include "server/common/live_counts.h"
 #include "server/common/search_answers.h"
 #include "server/common/wire_names.h"
 #include "server/middleware/route.h"
+#include "server/v1/seat_source.h"
 
 // Routes for finding journeys, departures and free seats.
 
@@ -24,7 +24,7 @@ struct find_journeys {
   tariff const& prices;
   sale_limits const& limits;
   wire_names const& names;
-  pipeline const& sales;
+  seat_source sales;
   clock const& time;
   search_answers& answers;
   quota_policies const* quotas;
@@ -39,7 +39,7 @@ struct plan_journeys {
   tariff const& prices;
   sale_limits const& limits;
   wire_names const& names;
-  pipeline const& sales;
+  seat_source sales;
   clock const& time;
   planner const& plan;
   worker_pool& planners;
@@ -58,7 +58,7 @@ struct get_departure {
   tariff const& prices;
   sale_limits const& limits;
   wire_names const& names;
-  pipeline const& sales;
+  seat_source sales;
   clock const& time;
   outcome operator()(http::request const&) const;
 };
@@ -66,7 +66,7 @@ struct get_departure {
 struct get_seats {
   timetable const& schedule;
   wire_names const& names;
-  pipeline& sales;
+  seat_source sales;
   worker_pool& readers;
   void operator()(http::request, reply_to) const;
 };
@@ -75,7 +75,7 @@ struct watch_availability {
   timetable const& schedule;
   sale_limits const& limits;
   wire_names const& names;
-  pipeline const& sales;
+  seat_source sales;
   live_counts& live;
   quota_policies const* quotas;
   clock const& time;
@@ -89,7 +89,7 @@ struct search_dependencies {
   quota_policies const* quotas;
   wire_names const& names;
   planner const& plan;
-  pipeline& sales;
+  seat_source sales;
   search_answers& searches;
   live_counts& live;
   worker_pool& readers;

@@ -1,0 +1,18 @@
+#pragma once
+
+#include "server/common/public_facts.h"
+#include "server/wiring/server_config.h"
+
+namespace chepiao::app {
+
+// What the public settings say about a server with this configuration.
+inline api::public_facts public_facts_of(server_config const& config) {
+  auto facts = config.facts;
+  if (config.sign_on) {
+    facts.provider_zh = config.sign_on->title_zh;
+    facts.provider_en = config.sign_on->title_en;
+  }
+  return facts;
+}
+
+}  // namespace chepiao::app

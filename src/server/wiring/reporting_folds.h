@@ -1,0 +1,13 @@
+#pragma once
+
+#include <vector>
+
+#include "sales/live_catalog/live_catalog.h"
+#include "sales/reporting/reporting_fold.h"
+
+namespace chepiao::app {
+
+// The folds that make up reporting.db. The catalog outlives them.
+std::vector<fold_definition> reporting_folds(live_catalog&);
+
+}  // namespace chepiao::app

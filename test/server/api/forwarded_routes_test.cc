@@ -1,0 +1,28 @@
+#include "server/follower/forwarded_routes.h"
+
+#include <algorithm>
+
+#include <gtest/gtest.h>
+
+#include "test/server/api/shop.h"
+#include "test/support/manual_clock.h"
+
+namespace chepiao::test::forwarded_routes_tests {
+namespace {
+
+TEST(forwarded_routes, take_whatever_the_leader_takes) {
+  auto world = shop{};
+  world.open_agencies();
+  auto const time = manual_clock{};
+  auto const forwarded = api::forwarded_routes({}, {}, time);
+  for (auto const& row : app::api_route_table(world.backend())) {
+    auto const found = std::ranges::find_if(forwarded, [&](http::route const& each) {
+      return each.method == row.method && each.pattern == row.pattern;
+    });
+    ASSERT_NE(found, forwarded.end()) << row.method << ' ' << row.pattern;
+    EXPECT_GE(found->body_max, row.body_max) << row.method << ' ' << row.pattern;
+  }
+}
+
+}  // namespace
+}  // namespace chepiao::test::forwarded_routes_tests
