@@ -45,6 +45,7 @@ constexpr auto kActorIndex = "CREATE INDEX entries_of ON entries (who);";
 // On PostgreSQL, in place of logbook.end.
 constexpr auto kEndTable =
     "CREATE TABLE chain_end (one INTEGER PRIMARY KEY CHECK (one = 1), checkpoint TEXT NOT NULL);";
+constexpr auto kSelectEnd = "SELECT checkpoint FROM chain_end";
 
 sql::connection open_logbook(std::filesystem::path const& folder) {
   return open_database(folder / kDatabase, durability::every_commit,
@@ -152,7 +153,8 @@ struct logbook::impl {
         select{db.prepare(fmt::format(
             "SELECT {} FROM entries WHERE number < ? ORDER BY number DESC LIMIT ?", kColumns))} {
     auto flaw = flaw_in(db, key, end);
-    flaw = flaw ? flaw : flaw_at_end(read_logbook_end(folder), key, end, db);
+    auto const stored_end = has_end_file() ? read_end(files, end_file) : db.query_text(kSelectEnd);
+    flaw = flaw ? flaw : flaw_at_end(stored_end, key, end, db);
     if (flaw) {
       throw std::runtime_error{"the logbook of staff is not whole: " + *flaw};
     }
@@ -246,8 +248,7 @@ std::vector<logbook_entry> logbook::read(std::uint64_t before, std::size_t limit
 std::string read_logbook_end(std::filesystem::path const& data_folder) {
   auto const file = data_folder / kDatabase;
   if (postgres::find_store(file)) {
-    return store_exists(file) ? open_reader(file).query_text("SELECT checkpoint FROM chain_end")
-                              : std::string{};
+    return store_exists(file) ? open_reader(file).query_text(kSelectEnd) : std::string{};
   }
   auto files = system_io{};
   return read_end(files, data_folder / kEnd);

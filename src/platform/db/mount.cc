@@ -1,11 +1,14 @@
 #include "platform/db/mount.h"
 
 #include <map>
+#include <memory>
 #include <mutex>
 #include <stdexcept>
 #include <utility>
 
 #include <fmt/format.h>
+
+#include "platform/db/postgres_connection.h"
 
 namespace chepiao::postgres {
 namespace {
@@ -82,9 +85,11 @@ sql::connection connect_writer(mounted_store const& store) {
                                        .doubt = store.options.doubt});
 }
 
+// It connects at its first statement, so that a takeover does not wait for the pools of readers.
 sql::connection connect_reader(mounted_store const& store) {
-  return connect(store.options.where,
-                 {.schema = store.schema, .is_read_only = true, .doubt = store.options.doubt});
+  return sql::connection{std::make_unique<postgres_connection>(
+      store.options.where,
+      connect_options{.schema = store.schema, .is_read_only = true, .doubt = store.options.doubt})};
 }
 
 }  // namespace chepiao::postgres

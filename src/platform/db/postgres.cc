@@ -2,6 +2,7 @@
 
 #include <cstdlib>
 #include <memory>
+#include <utility>
 
 #include <spdlog/spdlog.h>
 #include <sqlite3.h>
@@ -16,7 +17,9 @@ connection_lost::connection_lost(std::string const& what) : sql::error{SQLITE_IO
 deposed::deposed(std::string const& what) : sql::error{SQLITE_READONLY, what} {}
 
 sql::connection connect(database const& where, connect_options const& options) {
-  return sql::connection{std::make_unique<postgres_connection>(where, options)};
+  auto backend = std::make_unique<postgres_connection>(where, options);
+  backend->connect();
+  return sql::connection{std::move(backend)};
 }
 
 milliseconds set_timeout(sql::connection& db, milliseconds timeout) {

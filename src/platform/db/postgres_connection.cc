@@ -40,7 +40,7 @@ SELECT set_config(name, value, false) FROM (VALUES
   ('standard_conforming_strings', 'on'),
   ('idle_in_transaction_session_timeout', '2s'),
   ('idle_session_timeout', '0'),
-  ('statement_timeout', '0'),
+  ('statement_timeout', '{}'),
   ('tcp_keepalives_idle', '2'),
   ('tcp_keepalives_interval', '1'),
   ('tcp_user_timeout', '10s'),
@@ -89,28 +89,48 @@ std::string const& checked_name(std::string const& name) {
   return name;
 }
 
-postgres_connection::postgres_connection(database const& where, connect_options const& options)
-    : session_{where.url, options.timeout},
-      doubt_{options.doubt},
-      is_read_only_{options.is_read_only} {
-  if (options.fenced) {
-    pass_fence_ = fmt::format(R"(SELECT "{}".pass_fence('{}', {}))", checked_name(where.prefix),
-                              checked_name(options.fenced->store), options.fenced->epoch);
+postgres_connection::postgres_connection(database where, connect_options options)
+    : where_{std::move(where)}, options_{std::move(options)} {
+  if (options_.fenced) {
+    pass_fence_ = fmt::format(R"(SELECT "{}".pass_fence('{}', {}))", checked_name(where_.prefix),
+                              checked_name(options_.fenced->store), options_.fenced->epoch);
+  }
+}
+
+void postgres_connection::connect() {
+  if (session_) {
+    return;
   }
   // A fenced connection is read-only by default, so that a write that was taken for a read fails
   // instead of bypassing the fence.
-  configure(options.schema.empty() ? where.prefix : options.schema,
-            options.is_read_only || options.fenced.has_value());
-  session_.set_doubt(options.doubt);
+  auto const settings = fmt::format(
+      kSessionSettings, checked_name(options_.schema.empty() ? where_.prefix : options_.schema),
+      options_.is_read_only || options_.fenced.has_value(), statement_limit().count());
+  auto opened = std::make_unique<session>(where_.url, options_.timeout);
+  auto const results = opened->exchange(std::array{command{.sql = settings.c_str()}});
+  if (!results.front().is_ok()) {
+    opened->give_up(fmt::format("cannot set up the session; PostgreSQL 14 or newer is needed: {}",
+                                describe(results.front())));
+  }
+  opened->set_doubt(options_.doubt);
+  session_ = std::move(opened);
 }
 
-void postgres_connection::configure(std::string const& schema, bool is_read_only) {
-  auto const sql = fmt::format(kSessionSettings, checked_name(schema), is_read_only);
-  auto const results = session_.exchange(std::array{command{.sql = sql.c_str()}});
-  if (!results.front().is_ok()) {
-    session_.give_up(fmt::format("cannot set up the session; PostgreSQL 14 or newer is needed: {}",
-                                 describe(results.front())));
+// A query that is merely slow must not end the process, so the server stops it before the client's
+// timeout. That is safe only where nothing is committed. Zero means no limit.
+milliseconds postgres_connection::statement_limit() const {
+  return options_.is_read_only && options_.doubt == on_doubt::end_process ? options_.timeout * 4 / 5
+                                                                          : milliseconds{0};
+}
+
+milliseconds postgres_connection::set_timeout(milliseconds timeout) {
+  connect();
+  session_->set_timeout(timeout);
+  auto const previous = std::exchange(options_.timeout, timeout);
+  if (statement_limit().count() > 0) {
+    execute(fmt::format("SET statement_timeout = {}", statement_limit().count()));
   }
+  return previous;
 }
 
 void postgres_connection::execute(std::string const& sql) {
@@ -163,7 +183,7 @@ std::string postgres_connection::conflict_clause(std::string const& table) {
 void postgres_connection::forget_prepared() {
   if (!prepared_.empty()) {
     prepared_.clear();
-    check(session_.exchange(std::array{command{.sql = "DEALLOCATE ALL"}}), "DEALLOCATE ALL", {});
+    check(session_->exchange(std::array{command{.sql = "DEALLOCATE ALL"}}), "DEALLOCATE ALL", {});
   }
 }
 
@@ -173,6 +193,7 @@ result postgres_connection::run_prepared(std::string_view source,
   if (statement.kind != statement_kind::read && statement.kind != statement_kind::write) {
     return run_once(statement, parameters);
   }
+  connect();
   auto key = cache_key(source, parameters);
   auto known = prepared_.find(key);
   if (known == prepared_.end()) {
@@ -195,10 +216,12 @@ result postgres_connection::run_prepared(std::string_view source,
 
 result postgres_connection::run_once(translated_statement const& statement,
                                      wire_parameters const& parameters) {
-  session_.check_usable();
+  if (statement.kind == statement_kind::ignored) {
+    return {};
+  }
+  connect();
+  session_->check_usable();
   switch (statement.kind) {
-    case statement_kind::ignored:
-      return {};
     case statement_kind::begin_write:
     case statement_kind::begin_snapshot:
       begin(statement);
@@ -219,7 +242,7 @@ result postgres_connection::run_once(translated_statement const& statement,
 }
 
 void postgres_connection::begin(translated_statement const& statement) {
-  if (session_.state() != transaction_state::none) {
+  if (session_->state() != transaction_state::none) {
     throw sql::error{SQLITE_ERROR, "BEGIN: cannot start a transaction within a transaction"};
   }
   auto pipeline = std::vector<command>{};
@@ -228,24 +251,24 @@ void postgres_connection::begin(translated_statement const& statement) {
     // A snapshot holds no lock that a takeover waits for, so its reader may take its time.
     pipeline = {{.sql = "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY"},
                 {.sql = "SET LOCAL idle_in_transaction_session_timeout = '1h'"}};
-  } else if (is_read_only_) {
+  } else if (options_.is_read_only) {
     throw sql::error{SQLITE_READONLY, "BEGIN IMMEDIATE: the connection is read-only"};
   } else {
-    session_.keep_transactions_alive();
+    session_->keep_transactions_alive();
     pipeline = {text.contains("ISOLATION") ? command{.sql = text.c_str()} : kBeginWrite};
     if (!pass_fence_.empty()) {
       pipeline.push_back({.sql = pass_fence_.c_str()});
     }
   }
-  check(session_.exchange(pipeline), text, kUndoTransaction);
+  check(session_->exchange(pipeline), text, kUndoTransaction);
 }
 
 void postgres_connection::finish(statement_kind kind) {
   auto const* const sql = kind == statement_kind::commit ? "COMMIT" : "ROLLBACK";
-  if (session_.state() == transaction_state::none) {
+  if (session_->state() == transaction_state::none) {
     throw sql::error{SQLITE_ERROR, fmt::format("{}: no transaction is active", sql)};
   }
-  auto const results = session_.exchange(std::array{command{.sql = sql}});
+  auto const results = session_->exchange(std::array{command{.sql = sql}});
   if (kind == statement_kind::commit) {
     check_commit();
   }
@@ -258,10 +281,11 @@ void postgres_connection::finish(statement_kind kind) {
 std::vector<result> postgres_connection::send_guarded(statement_kind kind,
                                                       std::span<command const> body,
                                                       std::string_view sql) {
-  auto const is_alone = session_.state() == transaction_state::none;
-  auto const needs_fence = is_alone && changes_data(kind) && !pass_fence_.empty() && !is_read_only_;
+  auto const is_alone = session_->state() == transaction_state::none;
+  auto const needs_fence =
+      is_alone && changes_data(kind) && !pass_fence_.empty() && !options_.is_read_only;
   auto const needs_savepoint =
-      session_.state() == transaction_state::open && kind != statement_kind::control;
+      session_->state() == transaction_state::open && kind != statement_kind::control;
   auto pipeline = std::vector<command>{};
   auto recovery = std::span<command const>{};
   if (needs_fence) {
@@ -282,7 +306,7 @@ std::vector<result> postgres_connection::send_guarded(statement_kind kind,
     pipeline.push_back(needs_fence ? kCommit : kRelease);
   }
 
-  auto results = session_.exchange(pipeline);
+  auto results = session_->exchange(pipeline);
   if (is_alone && changes_data(kind)) {
     check_commit();
   }
@@ -300,11 +324,11 @@ void postgres_connection::check(std::vector<result> const& results,
     return;
   }
   auto const is_deposed = failure->sqlstate() == kDeposedState;
-  if (is_deposed && doubt_ == on_doubt::end_process) {
+  if (is_deposed && options_.doubt == on_doubt::end_process) {
     end_process(describe(*failure));
   }
-  if (session_.state() == transaction_state::failed && !recovery.empty()) {
-    session_.exchange(recovery);  // if this fails too, so does COMMIT
+  if (session_->state() == transaction_state::failed && !recovery.empty()) {
+    session_->exchange(recovery);  // if this fails too, so does COMMIT
   }
   if (is_deposed) {
     throw deposed{describe(*failure)};
@@ -314,9 +338,9 @@ void postgres_connection::check(std::vector<result> const& results,
 
 // When the wait for the standby is cancelled, the server only warns and then reports success.
 void postgres_connection::check_commit() {
-  if (!session_.warning().empty()) {
-    session_.give_up(fmt::format(
-        "PostgreSQL warned at a commit (SQLSTATE {}); it may not be durable", session_.warning()));
+  if (!session_->warning().empty()) {
+    session_->give_up(fmt::format(
+        "PostgreSQL warned at a commit (SQLSTATE {}); it may not be durable", session_->warning()));
   }
 }
 

@@ -20,7 +20,11 @@ namespace chepiao::postgres {
 // that statement. Once prepared, a statement takes one round trip.
 class postgres_connection final : public sql::connection_backend {
  public:
-  postgres_connection(database const&, connect_options const&);
+  // Connects at the first statement, unless connect() is called before.
+  postgres_connection(database, connect_options);
+
+  // Does nothing if it has succeeded before. Throws connection_lost.
+  void connect();
 
   sql::dialect speaks() const override { return sql::dialect::postgres; }
   void execute(std::string const& sql) override;
@@ -30,10 +34,10 @@ class postgres_connection final : public sql::connection_backend {
   // Runs a statement that is likely to run again. `source` is its text before translation.
   result run_prepared(std::string_view source, translated_statement const&, wire_parameters const&);
 
-  milliseconds set_timeout(milliseconds timeout) { return session_.set_timeout(timeout); }
+  milliseconds set_timeout(milliseconds);
 
  private:
-  void configure(std::string const& schema, bool is_read_only);
+  milliseconds statement_limit() const;
   std::string final_text(translated_statement const&, wire_parameters const&);
   std::string conflict_clause(std::string const& table);
   void forget_prepared();
@@ -50,10 +54,10 @@ class postgres_connection final : public sql::connection_backend {
   void check_commit();
   result note_changes(result);
 
-  session session_;
-  on_doubt doubt_;
+  database where_;
+  connect_options options_;
+  std::unique_ptr<session> session_;
   std::string pass_fence_;  // the statement; empty on an unfenced connection
-  bool is_read_only_;
   std::int64_t changes_ = 0;
   std::map<std::string, std::shared_ptr<translated_statement const>, std::less<>> translations_;
   std::map<std::string, std::string> prepared_;  // names, by parameter types and source

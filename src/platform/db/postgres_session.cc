@@ -153,10 +153,6 @@ void session::check_usable() const {
   }
 }
 
-milliseconds session::set_timeout(milliseconds timeout) {
-  return std::exchange(timeout_, timeout);
-}
-
 void session::keep_transactions_alive() {
   if (!pinger_.joinable()) {
     pinger_ = std::jthread{[this](std::stop_token const& stop) { ping_until(stop); }};

@@ -58,7 +58,7 @@ class session {
   // The SQLSTATE of a warning during the last exchange; empty if there was none.
   std::string const& warning() const { return warning_; }
   void set_doubt(on_doubt doubt) { doubt_ = doubt; }
-  milliseconds set_timeout(milliseconds);
+  void set_timeout(milliseconds timeout) { timeout_ = timeout; }
 
  private:
   void send(command const&);

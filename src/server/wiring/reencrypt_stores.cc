@@ -17,7 +17,6 @@
 #include "platform/crypto/cipher.h"
 #include "platform/crypto/rotated_keys.h"
 #include "platform/db/mount.h"
-#include "platform/db/open_database.h"
 #include "platform/db/transaction.h"
 #include "platform/db/values.h"
 #include "platform/text/byte_view.h"
@@ -138,14 +137,14 @@ void reencrypt_on_postgres(sql::connection& db, cipher const& keys, encrypted_co
 void reencrypt_database(std::filesystem::path const& file,
                         cipher keys,
                         std::initializer_list<encrypted_column> columns) {
-  if (!store_exists(file)) {
-    return;
-  }
   if (auto const store = postgres::find_store(file)) {
     auto db = postgres::connect_writer(*store);
     for (auto const& column : columns) {
       reencrypt_on_postgres(db, keys, column);
     }
+    return;
+  }
+  if (!exists(file)) {
     return;
   }
   try {

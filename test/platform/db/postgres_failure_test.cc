@@ -10,10 +10,13 @@
 
 #include <gmock/gmock.h>
 #include <sqlite3.h>
+#include <sys/socket.h>
+#include <sys/un.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include "test/platform/db/postgres_fixture.h"
+#include "test/support/temporary_folder.h"
 
 namespace chepiao {
 namespace {
@@ -164,6 +167,15 @@ TEST_F(postgres_failure, gives_up_on_a_server_that_does_not_answer) {
               ThrowsMessage<connection_lost>(HasSubstr("did not answer within 50 ms")));
 }
 
+TEST_F(postgres_failure, lets_the_server_stop_a_slow_read_before_the_process_would_end) {
+  auto db = postgres::connect(
+      where(), {.is_read_only = true, .doubt = on_doubt::end_process, .timeout = kPatient});
+  EXPECT_EQ(db.query_text("SHOW statement_timeout"), "48s");
+  EXPECT_EQ(writer(1, on_doubt::end_process).query_text("SHOW statement_timeout"), "0");
+  auto const slow = "BEGIN; SET LOCAL statement_timeout = 10; SELECT pg_sleep(60)";
+  EXPECT_EQ(test::error_code_of([&] { db.execute(slow); }), SQLITE_INTERRUPT);
+}
+
 TEST_F(postgres_failure, does_not_acknowledge_a_commit_with_a_warning) {
   at_commit("RAISE WARNING 'not replicated'");
   EXPECT_THROW(writer().execute(kInsertOne), connection_lost);
@@ -215,6 +227,25 @@ TEST_F(postgres_failure, bounds_its_prepared_statements) {
   }
   EXPECT_EQ(db.query_text("SELECT count(*) <= 512 FROM pg_prepared_statements"), "1");
   EXPECT_TRUE(first.step());
+}
+
+TEST_F(postgres_failure, tries_the_host_that_last_answered_first) {
+  auto db = admin();
+  auto const folder = test::temporary_folder{};
+  auto const listener = ::socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK, 0);
+  auto address = sockaddr_un{.sun_family = AF_UNIX, .sun_path = {}};
+  (folder.path() / ".s.PGSQL.1").string().copy(address.sun_path, sizeof address.sun_path - 1);
+  ASSERT_EQ(::bind(listener, reinterpret_cast<sockaddr*>(&address), sizeof address), 0);
+  ASSERT_EQ(::listen(listener, 1), 0);
+
+  auto const hosts = fmt::format("?host={},{}&port=1,{}", folder.path().string(),
+                                 db.query_text("SELECT host(inet_server_addr())"),
+                                 db.query_text("SELECT inet_server_port()"));
+  EXPECT_EQ(
+      postgres::connect({.url = where().url + hosts}, {.timeout = kPatient}).query_text("SELECT 1"),
+      "1");
+  EXPECT_EQ(::accept(listener, nullptr, nullptr), -1) << "the silent host was not tried";
+  ::close(listener);
 }
 
 TEST(postgres_url, never_shows_its_password_in_an_error) {
