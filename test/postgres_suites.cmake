@@ -23,3 +23,5 @@ foreach(name IN ITEMS
   target_link_libraries(${target} PRIVATE postgres_folders)
   chepiao_postgres_suite(${name})
 endforeach()
+
+chepiao_suite(postgres/stores PROGRAMS chepiao SECONDS 15 COMMAND node test/cluster/postgres-stores.mjs)
