@@ -34,9 +34,13 @@ export class Actions {
     return { ...response, token }
   }
 
+  async cancel({ body, token }, first) {
+    this.ledger.recordOrder((await this.#post(200, `/orders/${body.order_id}/cancel`, token, undefined, first)).body)
+  }
+
   async holdAndMaybeCancel() {
-    const { body, token } = await this.hold()
-    if (this.random.below(2)) this.ledger.recordOrder((await this.#post(200, `/orders/${body.order_id}/cancel`, token)).body)
+    const held = await this.hold()
+    if (this.random.below(2)) await this.cancel(held)
   }
 
   /** Resolves to {payment, order, token}. */

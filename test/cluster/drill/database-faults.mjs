@@ -19,11 +19,14 @@ async function searchDuringOutage({ actions, gateways }, followers, standby) {
   return outage
 }
 
-export async function killPrimary(drill) {
+/** Every other time the nodes hear nothing from it, as from a machine without power. Otherwise it refuses their connections. */
+export async function killPrimary(drill, _, round) {
   const { stack, gateways, workload, report, alerts } = drill
   const { primary, standby, timeline } = await stack.database.untilRedundant()
   const leader = await stack.untilHealthy()
   await duringWrites(drill)
+  const silenced = round % 2 === 0 ? stack.nodes.map((node) => node.links.database[stack.database.members.indexOf(primary)]) : []
+  for (const link of silenced) link.block()
   await primary.kill()
 
   const killedAt = performance.now()
@@ -38,6 +41,7 @@ export async function killPrimary(drill) {
     workload.timeToNextSale(),
   ])
   gateways.observers.delete(observer)
+  for (const link of silenced) link.heal()
   report.measure('failover', resumedAfter)
 
   const refusals = holds.filter(({ at }) => at < outage.endedAt).map(({ response }) => `${response.status} Retry-After ${response.headers['retry-after']}`)

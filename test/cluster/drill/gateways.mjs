@@ -4,7 +4,7 @@ import { Client } from '../../drill/client.mjs'
 
 const ATTEMPT_MS = 15_000
 const PATIENCE_MS = 240_000
-const RETRY_MS = 1000
+const RETRY_MS = 700
 const RECONNECT_MS = 100
 
 export class Gateways {

@@ -27,15 +27,12 @@ export async function killLeader(drill, leader) {
 export async function killLeaderDuringRefund(drill) {
   const { actions, provider, stack } = drill
   const purchase = await actions.buy()
+  let isWithheld = false
+  provider.withholdNextRefund().then(() => (isWithheld = true))
   await actions.refund(purchase)
-  provider.link.block(['responses'])
-  try {
-    await until('the refund at the provider', async () => (await provider.isRefunded(purchase.payment)) || void (await actions.hurryRefund(purchase)))
-    const leader = await until('a leader', () => stack.leader())
-    await Promise.all([killAndAwaitSale(drill, leader), leader.process.exited.then(() => provider.link.heal())])
-  } finally {
-    provider.link.heal()
-  }
+  await until('a refund at the provider', async () => isWithheld || void (await actions.hurryRefund(purchase)), { every: 250 })
+  const leader = await until('a leader', () => stack.leader())
+  await Promise.all([killAndAwaitSale(drill, leader), leader.process.exited.then(() => provider.link.heal())])
 }
 
 /** The leader wakes up after the takeover, with requests in its sockets. One has a token that its successor has revoked. */

@@ -13,12 +13,13 @@ async function whileBlocked(links, action, directions) {
 }
 
 /**
- * The leader's writes reach the database only after its successor has sold. Responses still flow, so that the leader
- * is not waiting for an earlier one and does send a journal row.
+ * The leader's writes reach the database only after its successor has sold. One of them is sure to be a whole journal
+ * row: a cancellation needs no other write first, and responses still flow, so that the leader waits for no earlier row.
  */
 export async function delayLeadersWrites({ actions, workload }, leader) {
+  const held = await actions.hold({ first: leader.name })
   await whileBlocked(leader.links.database, async () => {
-    workload.spawn(() => actions.hold({ first: leader.name }))
+    workload.spawn(() => actions.cancel(held, leader.name))
     workload.burst()
     await workload.timeToNextSale()
   }, ['requests'])

@@ -53,9 +53,16 @@ export class Provider {
     return items
   }
 
-  async isRefunded(paymentId) {
-    const { payment_intent: intent } = await this.#get(`checkout/sessions/cs_${paymentId}`)
-    return (await this.#get(`refunds?payment_intent=${intent}`)).data.length > 0
+  /** Resolves when the next refund arrives. The provider makes it, and all responses are withheld until `link` is healed. */
+  withholdNextRefund() {
+    return new Promise((resolve) => {
+      this.link.onRequest = (bytes) => {
+        if (!bytes.includes('POST /stripe/v1/refunds')) return
+        this.link.onRequest = () => {}
+        this.link.block(['responses'])
+        resolve()
+      }
+    })
   }
 
   /** {charges, refunds}: lists of {payment, amount}, by chepiao's payment id. */

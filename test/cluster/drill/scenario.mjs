@@ -30,12 +30,23 @@ async function setUp(drill) {
   provider.onWebhook = (path, request) => drill.workload.spawn(() => gateways.expect(200, 'POST', path, request))
 }
 
+// Clients that still wait to repeat a request would sit out the next fault too.
+async function untilProgress({ ledger, workload }) {
+  const before = ledger.counts()
+  await workload.timeToNextSale()
+  await until('the clients to resume', () => {
+    workload.burst()
+    const now = ledger.counts()
+    return ['payments', 'tasks'].every((kind) => now[kind] > before[kind])
+  }, { every: 300 })
+}
+
 async function injectFaults(drill) {
-  const { stack, workload, report, ledger } = drill
+  const { stack, report, ledger } = drill
   const plan = planFaults(drill.options.counts, drill.random)
   await until('a write of every kind', () => Object.values(ledger.counts()).every((count) => count > 0))
   for (const [index, { fault, round }] of plan.entries()) {
-    await workload.timeToNextSale()
+    await untilProgress(drill)
     const leader = await stack.untilHealthy()
     drill.log(`${index + 1}/${plan.length} ${fault.name}; ${leader.name} leads, ${ledger.orders.size} orders`)
     await fault(drill, leader, round)

@@ -9,7 +9,6 @@ const JOURNAL = 'chepiao_sales_journal.journal'
 // A journal row passes two fences: the row in chepiao.fence, and the primary key that its successor's rows occupy.
 // The trigger keeps the old epoch's row valid beside the new one.
 const SABOTAGE = `
-BEGIN;
 CREATE OR REPLACE FUNCTION chepiao.pass_fence(text, bigint) RETURNS void LANGUAGE plpgsql AS 'BEGIN END';
 ALTER TABLE chepiao.fence DROP CONSTRAINT fence_pkey;
 CREATE FUNCTION chepiao.keep_old_epoch() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
@@ -18,18 +17,14 @@ CREATE FUNCTION chepiao.keep_old_epoch() RETURNS trigger LANGUAGE plpgsql AS $$ 
 END $$;
 CREATE TRIGGER keep_old_epoch BEFORE UPDATE OF epoch ON chepiao.fence FOR EACH ROW EXECUTE FUNCTION chepiao.keep_old_epoch();
 ALTER TABLE ${JOURNAL} DROP CONSTRAINT journal_pkey;
-CREATE INDEX ON ${JOURNAL}(book, seq);
-COMMIT;`
+CREATE INDEX ON ${JOURNAL}(book, seq);`
 
 const FIRST_FORK = `SELECT min(seq) FROM (SELECT seq FROM ${JOURNAL} GROUP BY seq HAVING count(*) > 1) forks`
 
 /** Leaves the cluster broken. */
 export async function runUnfenced(drill) {
   const { stack, report } = drill
-  // Without nodes, so that the schema changes wait for no lock.
-  await Promise.all(stack.nodes.map((node) => node.stop('SIGKILL')))
   await stack.database.sql(SABOTAGE)
-  for (const node of stack.nodes) node.start()
   let fork
   // A leader that stalls at the wrong moment sends nothing, so the fault may have to be repeated.
   for (let attempt = 0; attempt < 5 && !fork; ++attempt) {
