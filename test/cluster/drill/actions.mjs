@@ -7,7 +7,6 @@ import { STATIONS } from './fixture.mjs'
 
 const PASSWORD = 'drill-password-1'
 const SETTINGS = '/api/v1/admin/catalog/settings'
-const NONCE_REFUSED = 40901
 
 export class Actions {
   #serial = 0
@@ -129,15 +128,15 @@ export class Actions {
     this.ledger.tasks.push({ id: response.body.task_id, name })
   }
 
-  // Each attempt is signed anew, because a nonce is good once and a new leader refuses what was signed before it led.
+  // Each attempt is signed anew, because a nonce is good once. A new leader does not know the used nonces, and refuses
+  // timestamps from its first ten seconds. This terminal's clock is that far ahead, or it would sit out most faults.
   async #callAsTerminal(target, fields) {
     const { id, secret } = this.fixture.terminal
     const body = JSON.stringify({ terminal_id: Number(id), ...fields })
-    for (;;) {
-      const response = await this.gateways.send('POST', target, () => ({ body, headers: signedHeaders({ target, body, key: id, secret, id: newId() }) }))
-      if (response.body?.code === 0) return response.body.data
-      if (response.body?.code !== NONCE_REFUSED) throw new Error(`${target}: ${response.status} ${response.text}`)
-    }
+    const sign = () => signedHeaders({ target, body, key: id, secret, id: newId(), time: Math.floor(Date.now() / 1000) + 10 })
+    const response = await this.gateways.send('POST', target, () => ({ body, headers: sign() }))
+    if (response.body?.code !== 0) throw new Error(`${target}: ${response.status} ${response.text}`)
+    return response.body.data
   }
 
   async workOnTask() {
