@@ -4,6 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { newId, signedHeaders } from './agency-caller.mjs'
 import { Agency, agencySettings, stationCodes } from './agency-office.mjs'
+import { storedBytes } from './postgres.mjs'
 import { importLine, newFolder, removeFolder, Server } from './server.mjs'
 import { unzip } from './zip-reader.mjs'
 
@@ -70,7 +71,7 @@ async function commandLog(check, { north, south, server }) {
   check('the detail has the ledger entries', body.entries.map(({ to }) => to).join() === 'held,revenue' && body.terminal_name === 'A1', JSON.stringify(body.entries))
   check('another administrator finds nothing', (await south.boss('GET', `${admin}/tasks/${id}`)).body.code === 'unknown_job')
   const folder = join(server.data, 'agency')
-  const stored = readdirSync(folder).filter((name) => name.includes('.db')).map((name) => readFileSync(join(folder, name)))
+  const stored = server.database ? [storedBytes(server.database)] : readdirSync(folder).filter((name) => name.includes('.db')).map((name) => readFileSync(join(folder, name)))
   check('it is encrypted', stored.length > 0 && !stored.some((bytes) => bytes.includes('欧阳娜娜')) && !server.output.includes('欧阳娜娜'))
 }
 

@@ -1,9 +1,11 @@
 // The real program in a folder of its own: import, start, kill, verify.
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { newDatabase, onPostgres, releaseLease } from './postgres.mjs'
 
 export const program = process.env.CHEPIAO ?? new URL('../../build/dev/chepiao', import.meta.url).pathname
 
@@ -51,6 +53,9 @@ export function importLine(data, options) {
 // Drills are about stock and journal: a few travellers buy again and again.
 const anybody = ['--documents', 'any', '--cancellations-per-day', '0', '--unguarded']
 
+// The lease is long, so that a stalled machine does not end the server.
+const onlyNode = ['--allow-no-standby', '--lease-seconds', '60']
+
 export class Server {
   constructor(data, ...settings) {
     this.data = data
@@ -62,10 +67,38 @@ export class Server {
     return ['serve', '--data', this.data, '--listen', `127.0.0.1:${this.port}`, ...anybody, ...this.settings]
   }
 
+  // The flags that name its data to `verify` and `backup`.
+  location() {
+    return this.clusterFlags ?? ['--data', this.data]
+  }
+
+  // Moves the data to a new database. The folder is then that of a cluster's only node.
+  #migrate() {
+    const embedded = `${this.data}-embedded`
+    this.database = newDatabase()
+    this.clusterFlags = ['--database', this.database, '--key-file', `${this.data}.key`]
+    if (existsSync(this.data)) renameSync(this.data, embedded)
+    const done = existsSync(embedded)
+      ? run('migrate', '--data', embedded, '--to', this.database, '--key-file', `${this.data}.key`)
+      : run('keys', 'create', `${this.data}.key`)
+    if (done.code !== 0) throw new Error(`the move to PostgreSQL failed: ${done.out}${done.err}`)
+  }
+
+  // A node may open its port while it still follows.
+  async #untilLeader() {
+    const leads = () => fetch(`http://127.0.0.1:${this.port}/leaderz`).then(({ ok }) => ok, () => false)
+    while (!(await leads())) {
+      if (this.process.exitCode !== null || this.process.signalCode !== null) throw new Error(`the server ended: ${this.output}`)
+      await sleep(50)
+    }
+  }
+
   // Ready when it resolves; the same port at each start.
   async start() {
+    if (onPostgres && !this.database) this.#migrate()
+    else if (this.database) releaseLease(this.database)
     this.started = performance.now()
-    this.process = spawn(program, this.arguments(), {
+    this.process = spawn(program, [...this.arguments(), ...(this.database ? [...this.clusterFlags, ...onlyNode] : [])], {
       stdio: ['ignore', 'pipe', 'pipe'],
       env: { ...process.env, ...this.env },
     })
@@ -82,6 +115,7 @@ export class Server {
       this.exit.then(() => reject(new Error(`the server ended: ${this.output}`)))
     })
     this.port = await url
+    if (this.database) await this.#untilLeader()
     this.readyAfter = performance.now() - this.started
   }
 
@@ -96,7 +130,7 @@ export class Server {
   }
 
   verify() {
-    const done = run('verify', '--data', this.data, '--json')
+    const done = run('verify', ...this.location(), '--json')
     return { clean: done.code === 0, ...done }
   }
 }

@@ -7,7 +7,7 @@ namespace chepiao::offices {
 std::uint64_t next_number(sql::connection& db, std::string_view kind) {
   auto next = db.prepare(
       "INSERT INTO numbers (kind, last) VALUES (?, 1)"
-      " ON CONFLICT DO UPDATE SET last = last + 1 RETURNING last");
+      " ON CONFLICT (kind) DO UPDATE SET last = numbers.last + 1 RETURNING last");
   next.bind(1, kind);
   next.step();
   auto const out = value_at<std::uint64_t>(next, 0);

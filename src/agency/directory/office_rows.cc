@@ -77,7 +77,8 @@ office_book load_offices(sql::connection& db, cipher const& seals) {
 void store(sql::connection& db, cipher const& seals, office const& o) {
   run_once(db,
            "INSERT INTO offices (number, name, scope, station, buyer, contact, is_open, kind)"
-           " VALUES (?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO UPDATE SET name = excluded.name,"
+           " VALUES (?, ?, ?, ?, ?, ?, ?, ?)"
+           " ON CONFLICT (number) DO UPDATE SET name = excluded.name,"
            " scope = excluded.scope, station = excluded.station, buyer = excluded.buyer,"
            " contact = excluded.contact, is_open = excluded.is_open, kind = excluded.kind",
            o.number.text(), o.name, o.where.text(), o.station, o.buyer,

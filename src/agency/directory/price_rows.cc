@@ -27,7 +27,8 @@ price_book load_prices(sql::connection& db) {
   auto tiers = load_tiers(db);
   auto out = std::vector<price_rule>{};
   auto rows = db.prepare(
-      "SELECT number, account, scope, office, type, charged, since, until FROM price_rules");
+      "SELECT number, account, scope, office, type, charged, since, until FROM price_rules"
+      " ORDER BY number");
   while (rows.step()) {
     auto const number = value_at<std::uint64_t>(rows, 0);
     auto const where = scope::parse(rows.text(2));

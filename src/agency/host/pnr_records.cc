@@ -73,20 +73,19 @@ void pnr_records::seal_text(pnr const& p) {
 }
 
 void pnr_records::insert(pnr& p) {
-  file_.db
-      .prepare(
-          "INSERT INTO pnrs (office, account, order_id, series, version, made_at, last_day, "
-          "sealed) "
-          "VALUES (?, ?, ?, ?, ?, ?, ?, x'')")
-      .bind(1, p.office.text())
+  auto added = file_.db.prepare(
+      "INSERT INTO pnrs (office, account, order_id, series, version, made_at, last_day, sealed) "
+      "VALUES (?, ?, ?, ?, ?, ?, ?, x'') RETURNING number");
+  added.bind(1, p.office.text())
       .bind(2, as_number(p.account))
       .bind(3, to_text(p.order))
       .bind(4, p.series)
       .bind(5, p.version)
       .bind(6, p.made_at.time_since_epoch().count())
       .bind(7, std::int64_t{p.last_day.days})
-      .run();
-  p.number = std::stoll(file_.db.query_text("SELECT last_insert_rowid()"));
+      .step();
+  p.number = added.integer(0);
+  added.run();
   if (p.series == 0) {
     p.series = p.number;
     file_.db.prepare("UPDATE pnrs SET series = number WHERE number = ?").bind(1, p.number).run();
@@ -256,7 +255,8 @@ std::vector<pnr> pnr_records::marked(agency::office_no office,
 
 std::vector<pnr> pnr_records::unproven(instant made_before, std::size_t limit) {
   auto const lock = std::lock_guard{file_.mutex};
-  auto rows = file_.db.prepare(query("WHERE proven = 0 AND made_at < ? ORDER BY made_at LIMIT ?"));
+  auto rows =
+      file_.db.prepare(query("WHERE proven = 0 AND made_at < ? ORDER BY made_at, number LIMIT ?"));
   rows.bind(1, made_before.time_since_epoch().count()).bind(2, static_cast<std::int64_t>(limit));
   return read_all(rows);
 }

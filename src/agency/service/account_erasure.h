@@ -9,7 +9,7 @@ struct agency_cloud;
 namespace chepiao::agency {
 
 // Erases the task payloads, host bookings, call log and membership of a deleted account. Blocks.
-// What fails now is retried by the next agencies::tidy().
-void erase_account_data(api::agency_cloud&, account_id);
+// Returns false if a step failed; the next agencies::tidy() retries that for a member.
+bool erase_account_data(api::agency_cloud&, account_id);
 
 }  // namespace chepiao::agency

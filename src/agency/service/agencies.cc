@@ -20,15 +20,19 @@ namespace {
 // A crash may have come between what the offices wrote down and what the dispatcher was told.
 void tell_terms(agency_cloud& all) {
   auto const records = all.back.now();
+  // Two queries in all: one for each terminal and member would hold up a takeover.
+  auto const terms = all.tasks.terminals().all_terms();
+  auto const credits = all.tasks.money().credit_limits();
   for (auto const& [id, terminal] : records->terminals->terminals) {
-    auto const known = all.tasks.terminals().find(id);
-    if (!known || known->terms != terminal.details.terms) {
+    auto const known = terms.find(id);
+    if (known == terms.end() || known->second != terminal.details.terms) {
       all.tasks.terminals().put({.terminal = id, .terms = terminal.details.terms},
                                 [](auto const&) {});
     }
   }
   for (auto const& [user, member] : records->members->members) {
-    if (member.credit != all.tasks.money().balance(user).credit) {
+    auto const known = credits.find(user);
+    if (member.credit != (known == credits.end() ? agency::fine_units{} : known->second)) {
       all.tasks.money().set_credit({.user = user, .limit = member.credit}, [](auto const&) {});
     }
   }

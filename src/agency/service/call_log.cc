@@ -72,7 +72,7 @@ bureau::where conditions_of(call_filter const& wanted, std::uint64_t before) {
   only.any_of("user", wanted.users);
   if (!wanted.operation.empty()) only.add("operation = ?", wanted.operation);
   if (!wanted.request_id.empty()) only.add("request = ?", request_tag(wanted.request_id));
-  if (wanted.is_refused) only.add("(code <> 0) = ?", *wanted.is_refused);
+  if (wanted.is_refused) only.add(*wanted.is_refused ? "code <> ?" : "code = ?", 0);
   // The plus keeps the planner off the index of times, whose rows it would have to sort.
   if (wanted.from) only.add("+at >= ?", *wanted.from);
   if (wanted.until) only.add("+at < ?", *wanted.until);
@@ -196,7 +196,7 @@ std::vector<logged_call> call_log::find(call_filter const& wanted,
   return file_.with([&](auto& db) {
     write_down(db);
     auto query =
-        db.prepare(fmt::format("{}{} ORDER BY number DESC LIMIT ?", kEveryCall, only.text()));
+        db.prepare(fmt::format("{}{} ORDER BY number DESC LIMIT ?", kEveryCall, only.text(db)));
     bind_value(query, only.bind(query), most);
     auto out = std::vector<logged_call>{};
     while (query.step()) {

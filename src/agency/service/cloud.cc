@@ -9,6 +9,7 @@
 #include "identity/accounts/key_keeper.h"
 #include "platform/crypto/hash.h"
 #include "platform/crypto/rotated_keys.h"
+#include "platform/db/mount.h"
 
 namespace chepiao::api {
 namespace {
@@ -42,6 +43,9 @@ signing::verifier_terms terms_of(offices::back_office const& back,
   auto out = signing::verifier_terms{.window = seconds{window}, .nonces_max = nonces};
   if (log.end().seq > 0) {                             // there was a process before this one
     out.remembers_from = std::max(now, log.end().at);  // the clock may have been set back since
+  }
+  if (postgres::find_mount(with.data_folder)) {  // a local log lacks what other leaders accepted
+    return out;
   }
   out.log = signing::nonce_log_options{.file = with.data_folder / "agency" / nonce_file,
                                        .run = log.end().epoch + 1,

@@ -4,9 +4,11 @@
 #include <cstdint>
 #include <filesystem>
 #include <functional>
+#include <memory>
 #include <mutex>
 #include <vector>
 
+#include "platform/journal/open_journal.h"
 #include "platform/journal/sqlite_log.h"
 
 namespace chepiao::api::cloud {
@@ -15,7 +17,8 @@ namespace chepiao::api::cloud {
 // two appends.
 class copied_log final : public journal::log {
  public:
-  explicit copied_log(std::filesystem::path const& folder) : inner_{folder} {}
+  explicit copied_log(std::filesystem::path const& folder)
+      : inner_{journal::open_journal(folder)} {}
 
   // Copies the rows up to `last` into a folder that has no journal.
   void copy_to(std::filesystem::path const& folder, std::uint64_t last) {
@@ -33,30 +36,30 @@ class copied_log final : public journal::log {
 
   journal::position end() const override {
     auto const lock = std::lock_guard{mutex_};
-    return inner_.end();
+    return inner_->end();
   }
   journal::position begin_epoch(instant at, std::string const& writer) override {
     auto const lock = std::lock_guard{mutex_};
-    return inner_.begin_epoch(at, writer);
+    return inner_->begin_epoch(at, writer);
   }
   journal::position append(instant at,
                            std::uint32_t records,
                            std::span<std::byte const> payload) override {
     auto const lock = std::lock_guard{mutex_};
-    return inner_.append(at, records, payload);
+    return inner_->append(at, records, payload);
   }
   void read_after(std::uint64_t seq,
                   std::function<void(journal::row const&)> const& visit) override {
     auto const lock = std::lock_guard{mutex_};
-    inner_.read_after(seq, visit);
+    inner_->read_after(seq, visit);
   }
   std::optional<journal::position> find(std::uint64_t seq) override {
     auto const lock = std::lock_guard{mutex_};
-    return inner_.find(seq);
+    return inner_->find(seq);
   }
   void keep_house(journal::lull l) override {
     auto const lock = std::lock_guard{mutex_};
-    inner_.keep_house(l);
+    inner_->keep_house(l);
   }
 
  private:
@@ -64,11 +67,11 @@ class copied_log final : public journal::log {
 
   std::vector<journal::row> some_after(std::uint64_t seq) {
     auto const lock = std::lock_guard{mutex_};
-    return inner_.some_after(seq, kPiece);
+    return inner_->some_after(seq, kPiece);
   }
 
   mutable std::mutex mutex_;
-  journal::sqlite_log inner_;
+  std::unique_ptr<journal::log> const inner_;
 };
 
 }  // namespace chepiao::api::cloud

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "platform/db/mount.h"
 #include "platform/db/open_database.h"
 #include "platform/db/values.h"
 
@@ -51,6 +52,9 @@ sql::connection opened(std::filesystem::path const& file) {
     try {
       return open();
     } catch (unusable_database const&) {
+      if (postgres::find_store(file)) {  // a newer release's schema, which other nodes still use
+        throw;
+      }
       for (auto const* const tail : {"", "-wal", "-shm"}) {
         std::filesystem::remove(file.string() + tail);
       }

@@ -75,11 +75,12 @@ void announcement_store::publish(announcement draft,
 
 std::uint64_t announcement_store::insert(announcement const& draft, instant now) {
   auto& db = writer_.db();
-  run_once(db, "INSERT INTO announcements VALUES (NULL, ?, ?, ?, ?, x'', x'')", draft.author,
-           draft.scopes, draft.recipients, now);
-  auto inserted = db.prepare("SELECT last_insert_rowid()");
-  inserted.step();
+  auto inserted = db.prepare(
+      "INSERT INTO announcements (user, scopes, recipients, at, title, text) "
+      "VALUES (?, ?, ?, ?, x'', x'') RETURNING id");
+  fill(inserted, draft.author, draft.scopes, draft.recipients, now).step();
   auto const id = value_at<std::uint64_t>(inserted, 0);
+  inserted.run();
   run_once(db, "UPDATE announcements SET title = ?, text = ? WHERE id = ?",
            cipher_.seal(draft.title, announcement_title_cell(id)),
            cipher_.seal(draft.text, announcement_text_cell(id)), id);

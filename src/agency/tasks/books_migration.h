@@ -6,8 +6,7 @@
 namespace chepiao::bureau {
 
 // Covering indexes for the task lists, ledger entries by type and terminal, simple terminals, and
-// the sums of task_sums.h. An old hour's sums go to its first quarter. The office's key is
-// office_key(), and fund 1 is money on hold, which is booked before a task has a terminal.
+// the sums of task_sums.h. Fund 1 is money on hold, which is booked before a task has a terminal.
 constexpr auto kBooksToVersion2 = R"sql(
 DROP INDEX tasks_of_user;
 DROP INDEX tasks_of_terminal;
@@ -58,6 +57,11 @@ CREATE TABLE user_hours (
   tasks  INTEGER NOT NULL,
   PRIMARY KEY (user, hour)
 ) STRICT, WITHOUT ROWID;
+)sql";
+
+// The rest of it, for SQLite alone: PostgreSQL never held version 1. An old hour's sums go to its
+// first quarter. The office's key is office_key().
+constexpr auto kHoursToSums = R"sql(
 INSERT INTO recent_sums
   SELECT hour * 4, user, terminal,
          coalesce((unicode(substr(office, 1)) << 35) | (unicode(substr(office, 2)) << 28) |
@@ -66,7 +70,6 @@ INSERT INTO recent_sums
          type, source, outcome, tasks, attempts, tickets, fee, fare, begun, waited, worked
   FROM hours;
 INSERT INTO user_hours SELECT user, hour, sum(tasks) FROM hours GROUP BY user, hour;
-DROP TABLE hours;
 )sql";
 
 }  // namespace chepiao::bureau

@@ -17,6 +17,7 @@
 #include "agency/tasks/replay.h"
 #include "agency/tasks/schedule_runner.h"
 #include "agency/tasks/schema.h"
+#include "agency/tasks/screenshot_requests.h"
 #include "agency/tasks/shredder.h"
 #include "agency/tasks/snapshots.h"
 #include "agency/tasks/terminal_log.h"
@@ -120,6 +121,9 @@ task_bureau::impl::impl(parts p, bureau_options const& o)
   sender.find_all();
   runner.find_next();
   board.refresh_all();
+  for (auto const terminal : load_screenshot_requests(db)) {
+    board.ask_for_screenshot(terminal);
+  }
   writing.on_touched([this](auto const& touched) { board.refresh(touched); });
   writing.add(board);  // first: who was heard of is not silent
   writing.add(sender);

@@ -26,18 +26,6 @@ std::string_view index_clause(callback_filter const& wanted) {
   return wanted.state ? " INDEXED BY callbacks_of_in_state" : " INDEXED BY callbacks_of";
 }
 
-void add_users(where& only, std::vector<account_id> const& users) {
-  if (users.empty()) {
-    return;
-  }
-  auto list = std::string{};
-  for (auto const each : users) {
-    list += list.empty() ? '[' : ',';
-    list += std::to_string(static_cast<std::int64_t>(each));
-  }
-  only.add("user IN (SELECT value FROM json_each(?))", list + ']');
-}
-
 callback_row callback_in(sql::statement const& row) {
   auto out = callback_row{};
   read_row(row, out.task, out.user, out.url, out.state, out.attempts, out.created_at, out.next_at,
@@ -64,7 +52,7 @@ callback_desk::callback_desk(writer& w, callback_sender& sender, reading_room& r
 
 page<callback_row> callback_desk::list(callback_filter const& wanted, page_place at) const {
   auto only = where{};
-  add_users(only, wanted.users);
+  only.among("user", wanted.users);
   only.equal("state", wanted.state);
   auto const select = fmt::format("{}{}", kEveryCallback, index_clause(wanted));
   return room_.with([&](auto& db) {
@@ -92,14 +80,14 @@ std::vector<callback_attempt_row> callback_desk::attempts(agency::task_id task) 
 
 std::vector<endpoint_row> callback_desk::endpoints(std::vector<account_id> const& users) const {
   auto only = where{};
-  add_users(only, users);
+  only.among("user", users);
   return room_.with([&](auto& db) {
     auto query = db.prepare(fmt::format(
-        "SELECT user, url, failing_since, disabled_at FROM endpoints{} ORDER BY user, url",
-        only.text()));
+        "SELECT user, url, failing_since, disabled_at FROM endpoints{} ORDER BY user, url LIMIT {}",
+        only.text(db), kListRowsMax));
     only.bind(query);
     auto out = std::vector<endpoint_row>{};
-    while (out.size() < kListRowsMax && query.step()) {
+    while (query.step()) {
       auto& row = out.emplace_back();
       read_row(query, row.user, row.url, row.failing_since, row.disabled_at);
     }

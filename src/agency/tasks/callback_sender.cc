@@ -92,7 +92,7 @@ void callback_sender::find(account_id user) {
   }
   auto query = writer_.db().prepare(
       "SELECT task, next_at FROM callbacks INDEXED BY callbacks_due "
-      "WHERE state = 0 AND user = ? ORDER BY next_at LIMIT ?");
+      "WHERE state = 0 AND user = ? ORDER BY next_at, task LIMIT ?");
   fill(query, user, busy.size() + 1);
   while (query.step()) {
     if (!busy.contains(value_at<agency::task_id>(query, 0))) {
@@ -142,7 +142,7 @@ void callback_sender::send_of(account_id user, instant now) {
     auto query = writer_.db().prepare(
         "SELECT task, user, url, credential, round, attempts FROM callbacks "
         "INDEXED BY callbacks_due "
-        "WHERE state = 0 AND user = ? AND next_at <= ? ORDER BY next_at LIMIT ?");
+        "WHERE state = 0 AND user = ? AND next_at <= ? ORDER BY next_at, task LIMIT ?");
     fill(query, user, now, kOfOneUserMax + busy.size());
     while (query.step() && busy.size() + letters.size() < kOfOneUserMax) {
       auto one = letter{};

@@ -6,7 +6,9 @@ namespace chepiao::bureau {
 
 checkpoints::checkpoints(sql::connection& db, int pages)
     : db_{db}, step_{pages}, due_at_{pages} {
-  sqlite3_wal_hook(db_.raw(), note_pages, this);  // in place of SQLite's own
+  if (db_.speaks() == sql::dialect::sqlite) {  // on PostgreSQL none is ever due
+    sqlite3_wal_hook(db_.raw(), note_pages, this);  // in place of SQLite's own
+  }
 }
 
 int checkpoints::note_pages(void* own, sqlite3* /*db*/, char const* /*schema*/, int count) {

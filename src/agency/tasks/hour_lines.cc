@@ -18,14 +18,15 @@ constexpr auto kCountSumsEvery = 128U;              // by task id, so that a reb
 hour_lines::hour_lines(sql::connection& db)
     : db_{db},
       add_{db.prepare(
-          "INSERT INTO recent_sums VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, 1, ?8, ?9, ?10, ?11, ?12, "
-          "?13, "
-          "?14) "
-          "ON CONFLICT DO UPDATE SET tasks = tasks + 1, attempts = attempts + ?8, "
-          "tickets = tickets + ?9, fee = fee + ?10, fare = fare + ?11, begun = begun + ?12, "
-          "waited = waited + ?13, worked = worked + ?14")},
-      count_for_user_{db.prepare("INSERT INTO user_hours VALUES (?, ?, 1) "
-                                 "ON CONFLICT DO UPDATE SET tasks = tasks + 1")} {}
+          "INSERT INTO recent_sums AS s "
+          "VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, 1, ?8, ?9, ?10, ?11, ?12, ?13, ?14) "
+          "ON CONFLICT (quarter, user, terminal, office, type, source, outcome) DO UPDATE "
+          "SET tasks = s.tasks + 1, attempts = s.attempts + ?8, tickets = s.tickets + ?9, "
+          "fee = s.fee + ?10, fare = s.fare + ?11, begun = s.begun + ?12, "
+          "waited = s.waited + ?13, worked = s.worked + ?14")},
+      count_for_user_{
+          db.prepare("INSERT INTO user_hours VALUES (?, ?, 1) "
+                     "ON CONFLICT (user, hour) DO UPDATE SET tasks = user_hours.tasks + 1")} {}
 
 void hour_lines::pack_when_many() {
   {
@@ -35,7 +36,9 @@ void hour_lines::pack_when_many() {
     }
   }
   auto blobs = std::map<std::int64_t, std::vector<std::byte>>{};
-  for (auto rows = db_.prepare("SELECT * FROM recent_sums"); rows.step();) {
+  auto rows = db_.prepare(
+      "SELECT * FROM recent_sums ORDER BY quarter, user, terminal, office, type, source, outcome");
+  while (rows.step()) {
     auto const sum = recent_sum_in(rows);
     pack_sum(blobs[sum.key.quarter], sum);
   }

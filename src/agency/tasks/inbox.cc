@@ -11,8 +11,8 @@ inbox::inbox(sql::connection& db)
           "SELECT on_page, by_email FROM notice_preferences WHERE user = ? AND kind = ?")},
       queue_email_{db.prepare(
           "INSERT INTO notice_emails (user, kind, task, terminal, subject, at, pending) "
-          "VALUES (?1, ?2, ?3, ?4, ?5, ?6, 1) ON CONFLICT DO UPDATE SET task = ?3, terminal = ?4, "
-          "subject = ?5, at = ?6, pending = pending + 1")},
+          "VALUES (?1, ?2, ?3, ?4, ?5, ?6, 1) ON CONFLICT (user, kind) DO UPDATE SET task = ?3, "
+          "terminal = ?4, subject = ?5, at = ?6, pending = notice_emails.pending + 1")},
       replace_{db.prepare(
           "DELETE FROM notices WHERE user = ? AND is_read = 0 AND kind = ? AND task = ? "
           "AND terminal = ? AND (subject = ? OR kind = 3)")},  // the amount left may differ

@@ -94,6 +94,17 @@ agency::funds money_desk::balance(account_id user) const {
   });
 }
 
+std::map<account_id, agency::fine_units> money_desk::credit_limits() const {
+  return room_.with([](auto& db) {
+    auto out = std::map<account_id, agency::fine_units>{};
+    auto rows = db.prepare("SELECT user, credit FROM balances WHERE credit <> 0");
+    while (rows.step()) {
+      out.emplace(value_at<account_id>(rows, 0), value_at<agency::fine_units>(rows, 1));
+    }
+    return out;
+  });
+}
+
 std::vector<low_balance_row> money_desk::low_balances() const {
   auto const read = [](sql::statement const& row) {
     auto out = low_balance_row{};
@@ -104,7 +115,7 @@ std::vector<low_balance_row> money_desk::low_balances() const {
     return rows_of<low_balance_row>(
         db,
         "SELECT user, coalesce(cash, 0) AS free, amount FROM low_marks LEFT JOIN balances "
-        "USING (user) WHERE free < amount ORDER BY free, user",
+        "USING (user) WHERE coalesce(cash, 0) < amount ORDER BY free, user",
         kLowBalancesMax, read);
   });
 }

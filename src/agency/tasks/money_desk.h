@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -94,6 +95,7 @@ class money_desk {
   void warn_below(std::vector<low_mark>, told<void>);
 
   agency::funds balance(account_id) const;
+  std::map<account_id, agency::fine_units> credit_limits() const;  // those that are not 0
   std::vector<low_balance_row> low_balances() const;  // below their warning mark, lowest first
   page<entry_row> entries(account_id, page_place, time_span = {}, entry_filter = {}) const;
   std::vector<entry_row> entries_of(agency::task_id) const;

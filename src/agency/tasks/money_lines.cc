@@ -28,7 +28,7 @@ money_lines::money_lines(sql::connection& db, seconds utc_offset)
       entry_{db.prepare("INSERT INTO entries SELECT ?1, ?2, ?3, ?4, ?5, ?6, ?7, type, "
                         "nullif(terminal, 0) FROM (SELECT 1) LEFT JOIN tasks ON tasks.id = ?7")},
       day_{db.prepare("INSERT INTO days VALUES (?1, ?2, ?3, ?4, ?5) ON CONFLICT (user, day) "
-                      "DO UPDATE SET credits = credits + ?4, debits = debits + ?5")},
+                      "DO UPDATE SET credits = days.credits + ?4, debits = days.debits + ?5")},
       funds_{db.prepare("INSERT INTO funds_changes VALUES (?, ?, ?, ?, ?, ?, ?, ?)")} {}
 
 money_lines::balance money_lines::balance_of(account_id user) {

@@ -27,7 +27,8 @@ bool has_notice(sql::connection& db, reminder const& what) {
 }
 
 bool may_watch(sql::connection& db, agency::terminal_id terminal, account_id user) {
-  auto query = db.prepare("SELECT count(*), max(user = ?) FROM watchers WHERE terminal = ?");
+  auto query = db.prepare(
+      "SELECT count(*), count(*) FILTER (WHERE user = ?) FROM watchers WHERE terminal = ?");
   fill(query, user, terminal).step();
   return query.integer(0) < kWatchersMax || query.integer(1) != 0;
 }

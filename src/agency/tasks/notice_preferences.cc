@@ -57,7 +57,7 @@ std::vector<pending_email> notice_preferences::due_emails(instant now, std::size
     return rows_of<pending_email>(
         db,
         "SELECT user, kind, task, terminal, subject, at, pending FROM notice_emails "
-        "WHERE pending > 0 AND next_at <= ? ORDER BY next_at",
+        "WHERE pending > 0 AND next_at <= ? ORDER BY next_at, user, kind",
         limit, read, now);
   });
 }

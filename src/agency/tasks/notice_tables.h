@@ -20,9 +20,6 @@ CREATE TABLE announcements (
 ) STRICT;
 CREATE INDEX announcements_of ON announcements (user, id);
 CREATE INDEX notices_of_announcement ON notices (subject) WHERE kind = 9;
-CREATE TRIGGER announcement_deleted AFTER DELETE ON announcements BEGIN
-  DELETE FROM notices WHERE kind = 9 AND subject = CAST(old.id AS TEXT);
-END;
 CREATE TABLE notice_preferences (
   user      INTEGER NOT NULL,
   kind      INTEGER NOT NULL,
@@ -44,6 +41,22 @@ CREATE TABLE notice_emails (
 CREATE INDEX notice_emails_due ON notice_emails (next_at) WHERE pending > 0;
 CREATE INDEX callbacks_in_state ON callbacks (state, task);
 CREATE INDEX callbacks_of_in_state ON callbacks (user, state, task);
+)sql";
+
+// The end of that step, in each dialect: an announcement's notices are deleted with it.
+inline constexpr auto kAnnouncementTrigger = R"sql(
+CREATE TRIGGER announcement_deleted AFTER DELETE ON announcements BEGIN
+  DELETE FROM notices WHERE kind = 9 AND subject = CAST(old.id AS TEXT);
+END;
+)sql";
+inline constexpr auto kPostgresAnnouncementTrigger = R"sql(
+CREATE FUNCTION announcement_deleted() RETURNS trigger LANGUAGE plpgsql
+SET search_path FROM CURRENT AS $$ BEGIN
+  DELETE FROM notices WHERE kind = 9 AND subject = old.id::text;
+  RETURN NULL;
+END $$;
+CREATE TRIGGER announcement_deleted AFTER DELETE ON announcements
+  FOR EACH ROW EXECUTE FUNCTION announcement_deleted();
 )sql";
 
 }  // namespace chepiao::bureau

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "agency/tasks/screenshot_requests.h"
+
 namespace chepiao::bureau {
 namespace {
 
@@ -42,10 +44,12 @@ void poll_board::note_heard(agency::terminal_id id,
   }
 }
 
-terminal_signals poll_board::take_signals(place& at) {
+terminal_signals poll_board::take_signals(agency::terminal_id id, place& at) {
   at.is_news = false;
   auto out = at.signals;
-  at.signals.wants_screenshot = false;
+  if (std::exchange(at.signals.wants_screenshot, false)) {
+    delivered_.insert(id);
+  }
   auto const now = std::max(time_.now(), journal_time_);
   for (auto const& each : at.leases) {
     if (each.ends_at > now) {
@@ -62,9 +66,10 @@ void poll_board::note_leases(agency::terminal_id id, place& at) {
 }
 
 void poll_board::answer(place& at, waiting_poll p, answers& out) {
+  auto signals = take_signals(p.asked.terminal, at);
   out.push_back(
       [tell = std::move(p.tell), what = poll_answer{.tasks = {},
-                                                    .signals = take_signals(at),
+                                                    .signals = std::move(signals),
                                                     .next_poll = next_poll_of(p.asked)}]() mutable {
         tell(std::move(what));
       });
@@ -233,7 +238,7 @@ terminal_signals poll_board::signals_for(agency::terminal_id id) {
   auto const lock = std::lock_guard{mutex_};
   auto& at = places_[id];
   note_leases(id, at);
-  return take_signals(at);
+  return take_signals(id, at);
 }
 
 std::optional<instant> poll_board::next_due() const {
@@ -264,11 +269,21 @@ void poll_board::tell_heard(instant now) {
   }
 }
 
+// A crash before this only makes the terminal hear a request twice.
+void poll_board::erase_delivered_requests() {
+  for (auto const id : std::exchange(delivered_, {})) {
+    if (!places_[id].signals.wants_screenshot) {  // else staff has asked again
+      writer_.write([this, id] { erase_screenshot_request(writer_.db(), id); });
+    }
+  }
+}
+
 void poll_board::look(instant now) {
   auto told = answers{};
   {
     auto const lock = std::lock_guard{mutex_};
     tell_heard(now);
+    erase_delivered_requests();
     while (!ends_.empty() && ends_.begin()->first <= now) {
       auto& at = places_[ends_.begin()->second];
       ends_.erase(ends_.begin());

@@ -73,7 +73,8 @@ class poll_board final : public chore {
   void refresh(agency::terminal_id, agency::terminal_glance const&, place&);
   void wake(place&, answers&);
   void note_leases(agency::terminal_id, place&);
-  terminal_signals take_signals(place&);
+  terminal_signals take_signals(agency::terminal_id, place&);
+  void erase_delivered_requests();
   void tell_heard(instant now);
 
   writer& writer_;
@@ -82,6 +83,7 @@ class poll_board final : public chore {
   mutable std::mutex mutex_;
   std::map<agency::terminal_id, place> places_;
   std::vector<agency::terminal_id> heard_;
+  std::set<agency::terminal_id> delivered_;  // screenshot requests whose rows can be erased
   std::set<std::pair<instant, agency::terminal_id>> ends_;  // of polls that are kept
   instant journal_time_{};  // by which leases end; it never falls, and so may be ahead of the clock
   bool is_anything_pending_ = false;

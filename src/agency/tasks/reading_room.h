@@ -15,7 +15,7 @@ namespace chepiao::bureau {
 class reading_room {
  public:
   reading_room(std::filesystem::path const& file, std::size_t size, books_gate const& gate)
-      : pool_{size, [&] { return std::make_unique<sql::connection>(open_reader(file)); }},
+      : pool_{size, [&] { return connect(file); }},
         gate_{gate} {}
 
   // The result of `use(connection)`, which finds all that anybody was told before. Throws as
@@ -27,6 +27,15 @@ class reading_room {
   }
 
  private:
+  static std::unique_ptr<sql::connection> connect(std::filesystem::path const& file) {
+    auto db = std::make_unique<sql::connection>(open_reader(file));
+    if (db->speaks() == sql::dialect::postgres) {
+      // No one plan suits both a user with ten tasks and one with a million.
+      db->execute("SET plan_cache_mode = force_custom_plan");
+    }
+    return db;
+  }
+
   reader_pool<sql::connection> pool_;
   books_gate const& gate_;
 };

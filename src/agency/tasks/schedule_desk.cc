@@ -39,7 +39,7 @@ std::pair<std::int64_t, bool> schedules_of(sql::connection& db,
                                            account_id user,
                                            std::uint64_t id) {
   auto query =
-      db.prepare("SELECT count(*), coalesce(max(id = ?), 0) FROM schedules WHERE user = ?");
+      db.prepare("SELECT count(*), count(*) FILTER (WHERE id = ?) FROM schedules WHERE user = ?");
   fill(query, id, user).step();
   return {query.integer(0), query.integer(1) != 0};
 }
@@ -48,8 +48,9 @@ std::pair<std::int64_t, bool> schedules_of(sql::connection& db,
 std::optional<std::uint64_t> same_as(sql::connection& db,
                                      schedule const& s,
                                      cipher const& seal) {
-  auto const sql = fmt::format("SELECT {} FROM schedules WHERE user = ? AND name = ? AND times = ?",
-                               kScheduleColumns);
+  auto const sql = fmt::format(
+      "SELECT {} FROM schedules WHERE user = ? AND name = ? AND times = ? ORDER BY id",
+      kScheduleColumns);
   auto const open = [&](auto const& row) { return schedule_in(row, seal).what; };
   for (auto const& known :
        rows_of<schedule>(db, sql, kSchedulesMax, open, s.user, s.name, s.times)) {

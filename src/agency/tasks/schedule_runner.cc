@@ -62,7 +62,8 @@ void schedule_runner::look(instant now) {
   }
   auto const due = rows_of<schedule_row>(
       writer_.db(),
-      fmt::format("SELECT {} FROM schedules WHERE next_at <= ? ORDER BY next_at", kScheduleColumns),
+      fmt::format("SELECT {} FROM schedules WHERE next_at <= ? ORDER BY next_at, id",
+                  kScheduleColumns),
       kAtOnce, [&](auto const& row) { return schedule_in(row, given_.seal); }, now);
   for (auto const& one : due) {
     run(one, now);

@@ -4,6 +4,7 @@
 
 #include "agency/tasks/books_migration.h"
 #include "agency/tasks/notice_tables.h"
+#include "agency/tasks/screenshot_requests.h"
 #include "platform/db/open_database.h"
 #include "platform/db/transaction.h"
 #include "platform/db/values.h"
@@ -328,18 +329,28 @@ bool has_books(sql::connection& db, int version) {
 }  // namespace
 
 sql::connection open_bureau(std::filesystem::path const& file, bool rebuilds_books) {
-  auto db = open_database(file, durability::every_commit,
-                          {{1, kKeptTables}, {2, kNotificationTables}, {3, kTopUpTables}});
+  auto const notifications = std::string{kNotificationTables};
+  auto db = open_database(
+      file, durability::every_commit,
+      {{1, kKeptTables},
+       {2, notifications + kAnnouncementTrigger, notifications + kPostgresAnnouncementTrigger},
+       {3, kTopUpTables},
+       {4, kScreenshotRequestTable}});
   db.execute("PRAGMA secure_delete = ON");
   db.execute("PRAGMA cache_size = -32768");
   db.query_text("PRAGMA wal_autocheckpoint = 4096");
   if (rebuilds_books || !has_books(db, kBooksVersion)) {
     auto creation = transaction{db};
-    if (rebuilds_books || !has_books(db, 1)) {
+    auto const keeps_rows = !rebuilds_books && has_books(db, 1);
+    if (!keeps_rows) {
       db.execute(kDropBooks);
       db.execute(kBooks);
     }
     db.execute(kBooksToVersion2);
+    if (keeps_rows) {
+      db.execute(kHoursToSums);
+    }
+    db.execute("DROP TABLE hours");
     db.execute(fmt::format("INSERT OR REPLACE INTO marks (name, value) VALUES ('version', {})",
                            kBooksVersion));
     creation.commit();

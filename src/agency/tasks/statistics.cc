@@ -193,17 +193,42 @@ class sum_groups {
   std::optional<sum_key> last_kept_;
 };
 
+constexpr auto kQuartersPerQuery = std::int64_t{7} * 96;
+
+// All queries see the same state for as long as it lives.
+class read_snapshot {
+ public:
+  explicit read_snapshot(sql::connection& db) : db_{db} { db_.execute("BEGIN"); }
+  ~read_snapshot() {
+    try {
+      db_.execute("ROLLBACK");
+    } catch (sql::error const&) {  // NOLINT(bugprone-empty-catch): a failed read has ended it
+    }
+  }
+  read_snapshot(read_snapshot const&) = delete;
+  read_snapshot& operator=(read_snapshot const&) = delete;
+
+ private:
+  sql::connection& db_;
+};
+
 template <typename Visit>
 void visit_sums(sql::connection& db, std::int64_t first, std::int64_t end, Visit visit) {
-  // An unfinished query keeps one snapshot for the two below, so that packing cannot fall between.
-  auto snapshot = db.prepare("SELECT 1 FROM marks");
-  snapshot.step();
+  auto const snapshot = read_snapshot{db};  // so that packing cannot fall between the queries
+  // A week at a time, because PostgreSQL sends a whole result at once.
+  auto next = db.prepare("SELECT min(quarter) FROM packed_sums WHERE quarter >= ? AND quarter < ?");
   auto packed =
       db.prepare("SELECT quarter, sums FROM packed_sums WHERE quarter >= ? AND quarter < ?");
   auto sums = std::vector<task_sum>{};
-  for (fill(packed, first, end); packed.step();) {
-    unpack_sums(packed.blob(1), packed.integer(0), sums);
-    std::ranges::for_each(sums, visit);
+  for (auto from = first; fill(next, from, end).step() && !next.is_null(0);) {
+    auto const until = std::min(next.integer(0) + kQuartersPerQuery, end);
+    next.reset();
+    for (fill(packed, from, until); packed.step();) {
+      unpack_sums(packed.blob(1), packed.integer(0), sums);
+      std::ranges::for_each(sums, visit);
+    }
+    packed.reset();
+    from = until;
   }
   auto recent = db.prepare("SELECT * FROM recent_sums WHERE quarter >= ? AND quarter < ?");
   for (fill(recent, first, end); recent.step();) {

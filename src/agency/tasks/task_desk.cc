@@ -134,7 +134,7 @@ std::map<agency::task_state, std::uint64_t> task_desk::open(
   return room_.with([&](auto& db) {
     auto query = db.prepare(
         fmt::format("SELECT state, count(*) FROM tasks INDEXED BY tasks_in_state{} GROUP BY state",
-                    only.text()));
+                    only.text(db)));
     only.bind(query);
     auto out = std::map<agency::task_state, std::uint64_t>{};
     while (query.step()) {

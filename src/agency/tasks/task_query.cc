@@ -126,10 +126,10 @@ std::vector<access_path> access_paths(task_filter const& filter) {
   return out;
 }
 
-std::string select_ids(index_scan const& scan, where const& conditions) {
+std::string select_ids(sql::connection const& db, index_scan const& scan, where const& conditions) {
   return scan.index.empty()
-             ? fmt::format("SELECT id FROM tasks NOT INDEXED{}", conditions.text())
-             : fmt::format("SELECT id FROM tasks INDEXED BY {}{}", scan.index, conditions.text());
+             ? fmt::format("SELECT id FROM tasks NOT INDEXED{}", conditions.text(db))
+             : fmt::format("SELECT id FROM tasks INDEXED BY {}{}", scan.index, conditions.text(db));
 }
 
 where ranges_on_page(index_scan const& scan, task_filter const& filter, page_place at) {
@@ -137,8 +137,8 @@ where ranges_on_page(index_scan const& scan, task_filter const& filter, page_pla
   // One upper bound, since an index can use only one.
   auto const before = at.before > 0 ? static_cast<std::int64_t>(at.before) : INT64_MAX;
   if (filter.until) {
-    out.add(fmt::format("id < min({}, 1 + (SELECT id FROM tasks WHERE created_at < ? "
-                        "ORDER BY created_at DESC, id DESC LIMIT 1))",
+    out.add(fmt::format("id < (SELECT iif(id < {0}, id + 1, {0}) FROM tasks WHERE created_at < ? "
+                        "ORDER BY created_at DESC, id DESC LIMIT 1)",
                         before),
             *filter.until);
   } else {
@@ -157,7 +157,7 @@ bool has_fewer_entries(sql::connection& db,
   for (auto const& scan : path) {
     auto const ranges = ranges_on_page(scan, filter, at);
     auto query =
-        db.prepare(fmt::format("SELECT count(*) FROM ({} LIMIT ?)", select_ids(scan, ranges)));
+        db.prepare(fmt::format("SELECT count(*) FROM ({} LIMIT ?)", select_ids(db, scan, ranges)));
     bind_value(query, ranges.bind(query), most - entries);
     query.step();
     entries += value_at<std::uint64_t>(query, 0);
@@ -169,6 +169,9 @@ access_path choose_path(sql::connection& db,
                         task_filter const& filter,
                         page_place at,
                         std::uint64_t few_entries) {
+  if (db.speaks() == sql::dialect::postgres) {
+    return {index_scan{}};
+  }
   auto paths = access_paths(filter);
   if (paths.size() <= 1) {
     return paths.empty() ? access_path{index_scan{}} : std::move(paths.front());
@@ -221,7 +224,7 @@ page<task_row> query_tasks(sql::connection& db,
     add_conditions(conditions, filter, !scan.is_within_scope);
     auto query =
         db.prepare(fmt::format("SELECT {} FROM tasks WHERE id IN ({} ORDER BY id DESC LIMIT ?)",
-                               kTaskColumns, select_ids(scan, conditions)));
+                               kTaskColumns, select_ids(db, scan, conditions)));
     bind_value(query, conditions.bind(query), limit + 1);
     while (query.step()) {
       out.rows.push_back(task_in(query));

@@ -7,7 +7,8 @@
 #include "platform/db/sql.h"
 
 // Query planner of the task list. SQLite has no statistics here, and could not tell a user with ten
-// tasks from one with a million if it had, so the index is chosen by counting.
+// tasks from one with a million if it had, so the index is chosen by counting. PostgreSQL has
+// statistics and chooses by itself.
 
 namespace chepiao::bureau {
 

@@ -11,6 +11,7 @@
 #include "agency/tasks/papers.h"
 #include "agency/tasks/poll_board.h"
 #include "agency/tasks/reading_room.h"
+#include "agency/tasks/screenshot_requests.h"
 #include "agency/tasks/task_papers.h"
 #include "agency/tasks/ticket_payments.h"
 #include "agency/tasks/where.h"
@@ -255,6 +256,7 @@ void terminal_desk::retire(agency::terminal_id id, told<void> tell) {
     }
     known->terms.mode = agency::terminal_mode::disabled;
     TRY(writer_.carry_out(agency::put_terminal{id, known->terms}));
+    writer_.write([this, id] { erase_screenshot_request(writer_.db(), id); });
     return {};
   });
 }
@@ -268,8 +270,18 @@ void terminal_desk::end_long_polls() {
   board_.stop();
 }
 
-void terminal_desk::ask_for_screenshot(agency::terminal_id id) {
-  board_.ask_for_screenshot(id);
+void terminal_desk::ask_for_screenshot(agency::terminal_id id, told<void> tell) {
+  writer_.ask(std::move(tell), [this, id]() -> result<void> {
+    if (writer_.state().find(id)) {
+      writer_.write([this, id] { store_screenshot_request(writer_.db(), id); });
+      writer_.when_durable([this, id](auto failed) {
+        if (!failed) {
+          board_.ask_for_screenshot(id);
+        }
+      });
+    }
+    return {};
+  });
 }
 
 void terminal_desk::set_configuration(agency::terminal_id id, std::uint32_t number) {
@@ -291,6 +303,17 @@ std::vector<terminal_row> terminal_desk::list() const {
         fmt::format("SELECT * FROM ({} ORDER BY mode = 2, id DESC LIMIT {}) ORDER BY id",
                     kEveryTerminal, kTerminalsMax);
     return rows_of<terminal_row>(db, query, kTerminalsMax, terminal_in);
+  });
+}
+
+std::map<agency::terminal_id, agency::terminal_terms> terminal_desk::all_terms() const {
+  return room_.with([](auto& db) {
+    auto out = std::map<agency::terminal_id, agency::terminal_terms>{};
+    for (auto rows = db.prepare(kEveryTerminal); rows.step();) {
+      auto const row = terminal_in(rows);
+      out.emplace(row.id, row.terms);
+    }
+    return out;
   });
 }
 

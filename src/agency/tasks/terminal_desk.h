@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <vector>
 
@@ -83,12 +84,14 @@ class terminal_desk {
   void has_open_tasks(agency::office_no, told<bool>);
   // Answers every long poll with no task, and lets none wait any more. For a server that stops.
   void end_long_polls();
-  // For the terminal's next answer. Kept in memory only; nothing happens to one that is unknown.
-  void ask_for_screenshot(agency::terminal_id);
+  // For the terminal's next answer; nothing happens to one that is unknown. A screenshot request is
+  // stored until then, the configuration number is kept in memory only.
+  void ask_for_screenshot(agency::terminal_id, told<void>);
   void set_configuration(agency::terminal_id, std::uint32_t number);
 
   std::optional<terminal_row> find(agency::terminal_id) const;
   std::vector<terminal_row> list() const;
+  std::map<agency::terminal_id, agency::terminal_terms> all_terms() const;
   page<terminal_event_row> history(agency::terminal_id, page_place) const;
   page<terminal_pnr_row> pnrs(agency::terminal_id, pnr_use, page_place) const;
 

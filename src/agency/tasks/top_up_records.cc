@@ -129,11 +129,11 @@ std::optional<top_up> top_up_records::find(payment_id id) const {
 
 std::vector<top_up> top_up_records::open(std::optional<account_id> user) const {
   return room_.with([&](auto& db) {
-    return rows_of<top_up>(
-        db,
-        fmt::format("{} WHERE state = 0 AND (?1 IS NULL OR user = ?1) ORDER BY created_at DESC",
-                    kEveryTopUp),
-        kOpenTopUpsMax, top_up_in, user);
+    return rows_of<top_up>(db,
+                           fmt::format("{} WHERE state = 0 AND (?1 IS NULL OR user = ?1) "
+                                       "ORDER BY created_at DESC, user, id",
+                                       kEveryTopUp),
+                           kOpenTopUpsMax, top_up_in, user);
   });
 }
 
@@ -142,7 +142,9 @@ std::vector<top_up> top_up_records::paid(std::string_view method,
                                          instant until) const {
   return room_.with([&](auto& db) {
     return rows_of<top_up>(
-        db, fmt::format("{} WHERE method = ? AND paid_at >= ? AND paid_at < ?", kEveryTopUp),
+        db,
+        fmt::format("{} WHERE method = ? AND paid_at >= ? AND paid_at < ? ORDER BY paid_at, id",
+                    kEveryTopUp),
         std::numeric_limits<std::size_t>::max(), top_up_in, method, from, until);
   });
 }

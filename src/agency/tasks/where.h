@@ -59,6 +59,20 @@ class where {
     demand(fmt::format("({} OR {})", first, listed(other_column, others)));
   }
 
+  // None: any. The ids are one parameter, and an index on the column is used for each of them.
+  template <typename Id>
+  void among(std::string_view column, std::vector<Id> const& ids) {
+    if (ids.empty()) {
+      return;
+    }
+    auto list = std::string{};
+    for (auto const each : ids) {
+      list += list.empty() ? '[' : ',';
+      list += std::to_string(static_cast<std::int64_t>(each));
+    }
+    demand(fmt::format("{} {}", column, kInJsonArray));
+    keep(list + ']');
+  }
   // From then on, and before. Ids rise with time, so a span of time is a span of ids, which an
   // index on the time gives at once.
   void within(std::string_view table,
@@ -77,7 +91,25 @@ class where {
     }
   }
 
-  std::string const& text() const { return text_; }
+  // PostgreSQL plans by statistics, so it gets the conditions without the plus signs.
+  std::string text(sql::connection const& db) const {
+    if (db.speaks() == sql::dialect::sqlite) {
+      return text_;
+    }
+    auto out = std::string{};
+    for (auto rest = std::string_view{text_}; !rest.empty();) {
+      if (rest.starts_with(kInJsonArray)) {
+        out += "= ANY (translate(?, '[]', '{}')::bigint[])";
+        rest.remove_prefix(kInJsonArray.size());
+        continue;
+      }
+      if (!rest.starts_with('+') || rest.starts_with("+ ")) {
+        out += rest.front();
+      }
+      rest.remove_prefix(1);
+    }
+    return out;
+  }
   // Returns the position after the last value.
   int bind(sql::statement& to) const {
     auto at = 0;
@@ -88,6 +120,8 @@ class where {
   }
 
  private:
+  static constexpr auto kInJsonArray = std::string_view{"IN (SELECT value FROM json_each(?))"};
+
   void demand(std::string_view condition) {
     text_ += text_.empty() ? " WHERE " : " AND ";
     text_ += condition;
@@ -132,7 +166,7 @@ page<Row> page_of(sql::connection& db,
     only.add(fmt::format("{} < ?", cursor), at.before);
   }
   auto query =
-      db.prepare(fmt::format("{}{} ORDER BY {} DESC LIMIT ?", select, only.text(), cursor));
+      db.prepare(fmt::format("{}{} ORDER BY {} DESC LIMIT ?", select, only.text(db), cursor));
   auto const limit = std::clamp<std::size_t>(at.limit, 1, kPageMax);
   bind_value(query, only.bind(query), limit + 1);
   auto out = page<Row>{};
@@ -146,17 +180,18 @@ page<Row> page_of(sql::connection& db,
   return out;
 }
 
-// All rows of a query, at most so many.
+// All rows of a query that has no LIMIT, at most so many.
 template <typename Row, typename Read, typename... Values>
 std::vector<Row> rows_of(sql::connection& db,
                          std::string_view sql,
                          std::size_t most,
                          Read read,
                          Values const&... values) {
-  auto query = db.prepare(sql);
+  // PostgreSQL sends the whole result at once.
+  auto query = db.prepare(fmt::format("{} LIMIT {}", sql, std::min<std::size_t>(most, INT64_MAX)));
   fill(query, values...);
   auto out = std::vector<Row>{};
-  while (out.size() < most && query.step()) {
+  while (query.step()) {
     out.push_back(read(query));
   }
   return out;

@@ -76,7 +76,7 @@ letter_rows::letter_rows(sql::connection db)
       remove_ended_{db_.prepare("DELETE FROM letters WHERE state = ? AND next_at < ?")},
       find_{db_.prepare(fmt::format("SELECT {} FROM letters WHERE id = ?", kLetterColumns))},
       due_{db_.prepare("SELECT id FROM letters WHERE state = 0 AND rank = ? AND next_at <= ? "
-                       "ORDER BY next_at LIMIT ?")},
+                       "ORDER BY next_at, id LIMIT ?")},
       next_{db_.prepare("SELECT next_at FROM letters WHERE state = 0 AND rank = ? AND next_at > ? "
                         "ORDER BY next_at LIMIT 1")},
       page_{db_.prepare(

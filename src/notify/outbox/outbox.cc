@@ -94,7 +94,7 @@ struct outbox::impl {
   bool commit_requests();
   void publish_figures();
   void add(letter const&);
-  void forget(std::string const& address);
+  void forget(std::string const& address, instant posted_until);
   bool is_to(letter_row const&, std::string const& address) const;
   delivery route(letter_row const&, std::string_view content) const;
 
@@ -224,14 +224,14 @@ bool outbox::impl::is_to(letter_row const& row, std::string const& address) cons
   }
 }
 
-void outbox::impl::forget(std::string const& address) {
+void outbox::impl::forget(std::string const& address, instant posted_until) {
   constexpr auto kAtOnce = std::size_t{256};
   constexpr auto kNewest = std::uint64_t{std::numeric_limits<std::int64_t>::max()};
   for (auto const state : {letter_state::waiting, letter_state::failed}) {
     auto page = queue.rows().page(state, kNewest, kAtOnce);
     for (; !page.empty(); page = queue.rows().page(state, page.back().id, kAtOnce)) {
       for (auto const& row : page) {
-        if (is_to(row, address)) {
+        if (row.posted_at <= posted_until && is_to(row, address)) {
           std::ignore = queue.drop(row.id);
         }
       }
@@ -341,9 +341,9 @@ void outbox::drop(std::uint64_t id, on_written tell) {
       {.apply = [&self = *impl_, id] { return self.queue.drop(id); }, .done = std::move(tell)});
 }
 
-void outbox::forget(std::string address, on_written tell) {
-  auto apply = [&self = *impl_, to = std::move(address)] {
-    self.forget(to);
+void outbox::forget(std::string address, on_written tell, instant posted_until) {
+  auto apply = [&self = *impl_, to = std::move(address), posted_until] {
+    self.forget(to, posted_until);
     return result<void>{};
   };
   impl_->submit({.apply = std::move(apply), .done = std::move(tell)});

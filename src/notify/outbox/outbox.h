@@ -82,7 +82,10 @@ class outbox final : public letter_box {
 
   // Never sends any that is left for this address, "lina@example.org"; what it did send stays
   // listed under the masked one for three days. Refusals: storage_full, stopping, overloaded.
-  void forget(std::string address, std::move_only_function<void(result<void>)>);
+  // Those posted after `posted_until` stay.
+  void forget(std::string address,
+              std::move_only_function<void(result<void>)>,
+              instant posted_until = instant::max());
 
   outbox_figures figures() const;
   void wake();  // looks at the clock again: for clocks that are moved by hand

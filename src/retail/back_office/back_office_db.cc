@@ -80,10 +80,21 @@ CREATE TABLE report_schedules (
 ) STRICT;
 )sql";
 
+constexpr auto kExemptionAndErasureTables = R"sql(
+CREATE TABLE risk_exemptions (
+  account INTEGER PRIMARY KEY,
+  until INTEGER NOT NULL) STRICT;
+CREATE TABLE pending_erasures (
+  account INTEGER PRIMARY KEY,
+  at INTEGER NOT NULL,
+  email BLOB NOT NULL) STRICT;  -- encrypted
+)sql";
+
 }  // namespace
 
 back_office_db::back_office_db(std::filesystem::path const& data_folder)
-    : db_{open_database(
-          data_folder / "back_office.db", durability::every_commit, {{1, kBackOfficeTables}})} {}
+    : db_{open_database(data_folder / "back_office.db",
+                        durability::every_commit,
+                        {{1, kBackOfficeTables}, {2, kExemptionAndErasureTables}})} {}
 
 }  // namespace chepiao

@@ -10,7 +10,8 @@
 namespace chepiao {
 
 // The database of what staff record beside the journal (DIR/back_office.db): order notes, cash
-// shifts and report schedules. One connection, shared by turns. Any thread; every call blocks.
+// shifts, report schedules, risk exemptions and pending erasures. One connection, shared by turns.
+// Any thread; every call blocks.
 class back_office_db {
  public:
   // Throws unusable_database, sql::error.

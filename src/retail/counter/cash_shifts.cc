@@ -78,11 +78,12 @@ result<cash_shift> cash_shifts::open(cash_shift const& shift, std::string_view k
       // It may have been closed since the caller read the journal's position.
       out.opened_seq = std::max(out.opened_seq, previous->closed->seq);
     }
-    run_once(db,
-             "INSERT INTO cash_shifts(clerk, currency, opening_float, opened_at, opened_seq, "
-             "open_key) VALUES (?,?,?,?,?,?)",
-             out.clerk, out.money, out.opening_float, out.opened_at, out.opened_seq, key);
-    out.id = std::stoll(db.query_text("SELECT last_insert_rowid()"));
+    auto added = db.prepare(
+        "INSERT INTO cash_shifts(clerk, currency, opening_float, opened_at, opened_seq, open_key) "
+        "VALUES (?,?,?,?,?,?) RETURNING id");
+    fill(added, out.clerk, out.money, out.opening_float, out.opened_at, out.opened_seq, key).step();
+    out.id = added.integer(0);
+    added.run();
     return out;
   });
 }
@@ -142,7 +143,8 @@ void cash_shifts::limit_to(std::uint64_t journal_end) {
   db_.write([&](sql::connection& db) {
     run_once(db,
              "UPDATE cash_shifts SET opened_seq = min(opened_seq, ?1), "
-             "closed_seq = min(closed_seq, ?1) WHERE opened_seq > ?1 OR closed_seq > ?1",
+             "closed_seq = iif(closed_seq > ?1, ?1, closed_seq) "
+             "WHERE opened_seq > ?1 OR closed_seq > ?1",
              journal_end);
   });
 }

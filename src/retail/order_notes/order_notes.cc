@@ -74,9 +74,12 @@ result<order_note> order_notes::add(order_note note,
       return refuse(refusal_code::too_many_notes);
     }
     // The ciphertext is bound to the row's number, so the row comes first.
-    run_once(db, "INSERT INTO order_notes VALUES (NULL, ?, ?, ?, ?, ?, x'')", order, customer,
-             note.staff, note.at, request);
-    note.id = std::stoll(db.query_text("SELECT last_insert_rowid()"));
+    auto added = db.prepare(
+        "INSERT INTO order_notes (order_id, customer, staff, at, request, text) "
+        "VALUES (?, ?, ?, ?, ?, x'') RETURNING note_no");
+    fill(added, order, customer, note.staff, note.at, request).step();
+    note.id = added.integer(0);
+    added.run();
     run_once(db, "UPDATE order_notes SET text = ? WHERE note_no = ?",
              cipher_.seal(note.text, note_cell(note.id)), note.id);
     return std::move(note);

@@ -75,7 +75,8 @@ result<void> schedule_store::put(report_schedule const& s) {
     auto const others = place.integer(1);
     place.reset();
     if (others >= kSchedulesMax) return refuse(refusal_code::too_many_report_schedules);
-    run_once(db, "REPLACE INTO report_schedules VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+    run_once(db,
+             "INSERT OR REPLACE INTO report_schedules VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
              schedule_no, s.id, s.report, s.frequency, s.format, s.language, s.owner,
              s.done_until.days, s.queued, s.last_sent_at, s.last_send_key,
              cipher_.seal(details_of(s), details_cell(schedule_no)));

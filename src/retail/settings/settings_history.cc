@@ -43,7 +43,7 @@ void insert_entry(sql::connection& db,
 }
 
 void store_seen(sql::connection& db, seen_settings const& seen) {
-  db.prepare("REPLACE INTO settings_seen (id, version, settings) VALUES (1, ?, ?)")
+  db.prepare("INSERT OR REPLACE INTO settings_seen (id, version, settings) VALUES (1, ?, ?)")
       .bind(1, std::to_underlying(seen.version))
       .bind(2, boost::json::serialize(seen.values))
       .run();

@@ -48,13 +48,18 @@ std::string hall_database::read_after(sale_id sale,
                                       std::uint32_t& page,
                                       std::size_t bytes_max) const {
   auto const lock = std::lock_guard{mutex_};
-  auto rows =
-      reader_.prepare("SELECT page, text FROM pages WHERE sale = ? AND page > ? ORDER BY page");
-  rows.bind(1, static_cast<std::int64_t>(sale)).bind(2, std::int64_t{page});
+  // A few pages at a time, because PostgreSQL sends a whole result at once.
+  auto rows = reader_.prepare(
+      "SELECT page, text FROM pages WHERE sale = ? AND page > ? ORDER BY page LIMIT 16");
   auto out = std::string{};
-  while (out.size() < bytes_max && rows.step()) {
-    page = static_cast<std::uint32_t>(rows.integer(0));
-    out += rows.text(1);
+  for (auto has_more = true; has_more && out.size() < bytes_max; rows.reset()) {
+    has_more = false;
+    rows.bind(1, static_cast<std::int64_t>(sale)).bind(2, std::int64_t{page});
+    while (out.size() < bytes_max && rows.step()) {
+      has_more = true;
+      page = static_cast<std::uint32_t>(rows.integer(0));
+      out += rows.text(1);
+    }
   }
   return out;
 }

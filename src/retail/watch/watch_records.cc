@@ -39,6 +39,24 @@ ALTER TABLE jobs ADD COLUMN waits_last TEXT;
 ALTER TABLE jobs ADD COLUMN waits_not_before INTEGER NOT NULL DEFAULT 0;
 )sql";
 
+// The order of a job's news was that of SQLite's rowid, which PostgreSQL lacks.
+constexpr auto kNumberedNews = R"sql(
+CREATE TABLE numbered_news (
+  job         INTEGER NOT NULL REFERENCES jobs,
+  at          INTEGER NOT NULL,
+  step        INTEGER NOT NULL,
+  why         TEXT    NOT NULL,
+  departure   TEXT    NOT NULL,
+  place_class TEXT    NOT NULL,
+  number      INTEGER PRIMARY KEY
+) STRICT;
+INSERT INTO numbered_news SELECT job, at, step, why, departure, place_class, rowid FROM news;
+DROP TABLE news;
+ALTER TABLE numbered_news RENAME TO news;
+CREATE INDEX news_of_job ON news (job);
+)sql";
+constexpr auto kPostgresNumberedNews = "ALTER TABLE news ADD COLUMN number INTEGER PRIMARY KEY;";
+
 constexpr auto kColumns = std::string_view{
     "SELECT id, account, created_at, state, wish, order_id, waits_order, "
     "waits_last, waits_not_before FROM jobs "};
@@ -82,7 +100,7 @@ void write_waiting(sql::connection& db, watch_id job, watch_waiting const& waits
 
 std::vector<watch_news> news_of(sql::connection& db, watch_id job) {
   auto rows = db.prepare(
-      "SELECT at, step, why, departure, place_class FROM news WHERE job = ? ORDER BY rowid DESC "
+      "SELECT at, step, why, departure, place_class FROM news WHERE job = ? ORDER BY number DESC "
       "LIMIT ?");
   rows.bind(1, number_of(job)).bind(2, std::int64_t{watch_records::kNewsShown});
   auto out = std::vector<watch_news>{};
@@ -102,7 +120,9 @@ std::vector<watch_news> news_of(sql::connection& db, watch_id job) {
 watch_records::watch_records(std::filesystem::path const& data_folder)
     : db_{open_database(data_folder / kDatabase,
                         durability::every_commit,
-                        {{1, kTables}, {2, kWaitlistColumns}})} {}
+                        {{1, kTables},
+                         {2, kWaitlistColumns},
+                         {3, kNumberedNews, kPostgresNumberedNews}})} {}
 
 void watch_records::add_news(watch_id job, watch_news const& n) {
   db_.prepare(
@@ -115,8 +135,8 @@ void watch_records::add_news(watch_id job, watch_news const& n) {
       .bind(6, n.place_class)
       .run();
   db_.prepare(
-         "DELETE FROM news WHERE job = ?1 AND rowid <= "
-         "(SELECT rowid FROM news WHERE job = ?1 ORDER BY rowid DESC LIMIT 1 OFFSET ?2)")
+         "DELETE FROM news WHERE job = ?1 AND number <= "
+         "(SELECT number FROM news WHERE job = ?1 ORDER BY number DESC LIMIT 1 OFFSET ?2)")
       .bind(1, number_of(job))
       .bind(2, std::int64_t{kNewsShown})
       .run();
@@ -126,7 +146,7 @@ void watch_records::add_news(watch_id job, watch_news const& n) {
 void watch_records::forget_ended(account_id account) {
   constexpr auto kOld = std::string_view{
       "(SELECT id FROM jobs WHERE account = ?1 AND state != 0 "
-      "ORDER BY created_at DESC LIMIT -1 OFFSET ?2)"};
+      "ORDER BY created_at DESC, id DESC LIMIT -1 OFFSET ?2)"};
   for (auto const* from : {"DELETE FROM news WHERE job IN ", "DELETE FROM jobs WHERE id IN "}) {
     db_.prepare(std::string{from} += kOld)
         .bind(1, number_of(account))

@@ -33,7 +33,7 @@ route_table operations_routes(operations_dependencies const& deps) {
        {.access = needs("excuseAccount"),
         .priority = urgency::money,
         .audit = {audit_mode::with_response}},
-       excuse_account{deps.abuse, deps.time}},
+       excuse_account{deps.abuse, deps.time, deps.store_exemption, deps.readers}},
       {"GET",
        "/api/v1/admin/letters",
        {.access = needs("listLetters"), .priority = urgency::money},

@@ -30,8 +30,12 @@ struct list_watched {
 
 // They are, for a day.
 struct excuse_account {
+  using store_function = std::function<void(account_id, instant until)>;  // blocks; may throw
+
   abuse_filter& guard;
   clock const& time;
+  store_function store;
+  worker_pool& readers;
   void operator()(http::request const&, reply_to) const;
 };
 
@@ -89,6 +93,7 @@ struct operations_dependencies {
   timetable const& schedule;
   identity& accounts;
   abuse_filter& abuse;
+  excuse_account::store_function store_exemption;
   logbook& audit_log;
   outbound::outbox* mail;
   job_board& jobs;

@@ -2,6 +2,7 @@
 #include <string>
 #include <utility>
 
+#include "identity/accounts/or_refusal.h"
 #include "platform/text/json_text.h"
 #include "server/admin/operations_routes.h"
 #include "server/common/answers.h"
@@ -67,9 +68,14 @@ void excuse_account::operator()(http::request const& request, reply_to reply) co
   if (!account) {
     return reply->respond(refused(refusal_code::not_found));
   }
-  auto const now = time.now();
-  guard.watch().excuse(*account, now + kExcusedFor, now);
-  reply->respond(no_content());
+  respond_from(readers, urgency::money, std::move(reply), [with = *this, account = *account] {
+    auto const now = with.time.now();
+    return answer_of(or_refusal([&]() -> result<http::response> {
+      with.store(account, now + kExcusedFor);
+      with.guard.watch().excuse(account, now + kExcusedFor, now);
+      return no_content();
+    }));
+  });
 }
 
 }  // namespace chepiao::api::admin

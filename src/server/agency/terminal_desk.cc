@@ -205,7 +205,9 @@ result<told> get_screens(asking const& a) {
 }
 
 result<told> ask_for_screen(asking const& a) {
-  a.all.tasks.terminals().ask_for_screenshot(TRY(terminal_in(a)).id);
+  auto const id = TRY(terminal_in(a)).id;
+  TRY(told_by<void>(
+      [&](auto done) { a.all.tasks.terminals().ask_for_screenshot(id, std::move(done)); }));
   return told{.changed = "terminal " + a.capture() + ": screen asked for"};
 }
 

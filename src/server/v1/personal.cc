@@ -7,6 +7,7 @@
 #include "identity/accounts/access_control.h"
 #include "identity/accounts/customer_search.h"
 #include "identity/accounts/invoice_book.h"
+#include "identity/accounts/or_refusal.h"
 #include "identity/accounts/personal_data.h"
 #include "identity/accounts/personal_text.h"
 #include "notify/outbox/outbox.h"
@@ -182,8 +183,8 @@ bool is_shared(identity const& people, account_id account, std::string const& ad
                              });
 }
 
-// The letters last: who may not leave keeps them. Those that the disk does not let go now end by
-// themselves, in two weeks at the latest.
+// The letters last: who may not leave keeps them. Those that the disk does not let go now are
+// dropped when the recorded erasure is completed.
 void erase_identity(erase_account const& with,
                     account_id account,
                     std::string const& address,
@@ -195,7 +196,7 @@ void erase_identity(erase_account const& with,
     try {
       with.watch.forget(account);
     } catch (sql::error const&) {
-      // They are forgotten at the next start, since nobody has the account any more.
+      // The erasure was recorded, and is completed later.
     }
     if (with.letters == nullptr || address.empty()) {
       to->respond(nothing());
@@ -233,10 +234,16 @@ void erase_account::erase(account_id account, reply_to reply) const {
       if (auto const kept = with.people.personal().of(account)) {
         address = is_shared(with.people, account, kept->email) ? "" : kept->email;
       }
-      with.hooks.before(account);
     } catch (std::exception const&) {
       to->respond(refused(refusal_code::overloaded));
       throw;  // the pool counts it
+    }
+    auto const begun = or_refusal([&]() -> result<void> {
+      with.hooks.before(account, address);
+      return {};
+    });
+    if (!begun) {
+      return to->respond(refused(begun.error()));
     }
     erase_identity(with, account, address, to);
   });

@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <string>
 
 #include "catalog/timetable/timetable.h"
 #include "identity/accounts/identity.h"
@@ -42,7 +43,8 @@ struct own_phone {
 // What other domains do when an account is erased.
 struct erasure_hooks {
   // Runs first, so that a crash leaves an account that can be erased again. Blocks; may throw.
-  std::function<void(account_id)> before;
+  // `email` is empty if other accounts share it.
+  std::function<void(account_id, std::string email)> before;
   // Wraps the responder, to act on a successful erasure before the response is sent.
   std::function<reply_to(account_id, reply_to)> around;
 };

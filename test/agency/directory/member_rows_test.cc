@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "test/agency/directory/agencies.h"
+#include "test/support/test_postgres.h"
 
 namespace chepiao::offices {
 namespace {
@@ -20,8 +21,8 @@ TEST(member_flags, are_stored_and_unset_by_default) {
   ASSERT_TRUE(all->members.add(added, test::anna()));
   all.close();
   // Members from before the table have no row in it.
-  sql::connection{all.folder() / "agency.db"}.execute(
-      "DELETE FROM member_flags WHERE account != 77");
+  chepiao::test::connect_to_store(all.folder() / "agency.db")
+      .execute("DELETE FROM member_flags WHERE account != 77");
   all.open();
   EXPECT_EQ(*all->now()->members->find(added.account), added);
   EXPECT_FALSE(all->now()->members->find(test::kLi)->is_granted);

@@ -72,17 +72,23 @@ class traces : public ::testing::Test {
  protected:
   std::string bytes_on_disk() const {
     auto out = std::string{};
-    for (auto const& file : std::filesystem::directory_iterator{folder_.path()}) {
+    for (auto const& file : std::filesystem::directory_iterator{folder_}) {
       auto in = std::ifstream{file.path(), std::ios::binary};
       out.append(std::istreambuf_iterator<char>{in}, {});
     }
     return out;
   }
 
-  test::temporary_folder folder_;
+  static std::filesystem::path created(std::filesystem::path folder) {
+    std::filesystem::create_directory(folder);
+    return folder;
+  }
+
+  test::temporary_folder data_;
+  std::filesystem::path folder_ = created(data_.path() / "agency");
   test::seeded_rng random_{1};
   cipher seal_{secret_key{std::byte{42}}, random_};
-  std::optional<trace_file> file_{std::in_place, folder_.path(), seal_};
+  std::optional<trace_file> file_{std::in_place, folder_, seal_};
 };
 
 TEST_F(traces, keep_the_newest_calls_of_each_key) {
@@ -134,7 +140,7 @@ TEST_F(traces, outlive_the_program_and_name_nobody) {
   }
   EXPECT_EQ(bytes_on_disk().find("zhang-san"), std::string::npos);
   file_.reset();
-  file_.emplace(folder_.path(), seal_);
+  file_.emplace(folder_, seal_);
   auto log = call_log{*file_};
   log.add(call_of(1));
   auto const found = log.find({.keys = {1}}, 0, 10);
@@ -167,8 +173,8 @@ TEST_F(traces, find_calls_that_an_older_release_logged_by_operation_and_request_
 
 TEST_F(traces, are_begun_anew_when_their_file_is_damaged) {
   file_.reset();
-  std::filesystem::resize_file(folder_.path() / "traces.db", 10);
-  file_.emplace(folder_.path(), seal_);
+  std::filesystem::resize_file(folder_ / "traces.db", 10);
+  file_.emplace(folder_, seal_);
   EXPECT_TRUE(call_log{*file_}.find({.keys = {1}}, 0, 10).empty());
 }
 
@@ -176,8 +182,8 @@ TEST_F(traces, keep_the_last_screens_of_each_terminal_sealed) {
   auto const time = test::manual_clock{kStart};
   auto const id = agency::terminal_id{1};
   auto const watch_at = [&](std::string const& name) {
-    std::filesystem::create_directories(folder_.path() / name);
-    return std::make_unique<offices::back_office>(folder_.path() / name, digest256{}, time,
+    std::filesystem::create_directories(folder_ / name);
+    return std::make_unique<offices::back_office>(folder_ / name, digest256{}, time,
                                                   random_);
   };
   auto const first = watch_at("first");
@@ -197,9 +203,9 @@ TEST_F(traces, keep_the_last_screens_of_each_terminal_sealed) {
   auto const third = watch_at("third");
   screen_log{*file_, third->watch, kStart + std::chrono::days{31}};
   EXPECT_TRUE(third->watch.screens_of(id).empty());
-  std::filesystem::remove_all(folder_.path() / "first");
-  std::filesystem::remove_all(folder_.path() / "second");
-  std::filesystem::remove_all(folder_.path() / "third");
+  std::filesystem::remove_all(folder_ / "first");
+  std::filesystem::remove_all(folder_ / "second");
+  std::filesystem::remove_all(folder_ / "third");
   EXPECT_EQ(bytes_on_disk().find("ZHANG"), std::string::npos);
 }
 

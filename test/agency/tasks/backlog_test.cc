@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "agency/tasks/books_gate.h"
-#include "platform/db/sql.h"
+#include "platform/db/open_database.h"
 #include "test/agency/tasks/house.h"
 
 // In a rush the books are behind the journal, and nobody can tell.
@@ -34,8 +34,7 @@ class rush : public ::testing::Test {
     return given.value().tasks.at(0).lease;
   }
   int tasks_in_the_file() const {
-    auto db =
-        sql::connection{home_.folder.path() / "bureau.db", sql::connection::mode::read_only};
+    auto db = open_reader(home_.folder.path() / "bureau.db");
     return std::stoi(db.query_text("SELECT count(*) FROM tasks"));
   }
 

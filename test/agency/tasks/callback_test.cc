@@ -52,6 +52,14 @@ TEST_F(callback_of_a_task, tells_its_result) {
   EXPECT_EQ(home_->callbacks().attempts(task).at(0).status, 200);
 }
 
+TEST_F(callback_of_a_task, keeps_an_answer_that_is_not_utf8) {
+  auto const body = std::string{"\xB3\xC9\xB9\xA6\0ok", 7};  // GBK, and a NUL
+  home_.outside.answer_with(outbound::answer{.status = 200, .body = body});
+  auto const task = end_one("r-1");
+  EXPECT_EQ(state_of(task), callback_state::delivered);
+  EXPECT_EQ(home_->callbacks().attempts(task).at(0).said, body);
+}
+
 TEST_F(callback_of_a_task, is_tried_again_at_its_times_and_then_given_up) {
   answer(500);
   auto const task = end_one("r-1");

@@ -20,13 +20,12 @@ using outcome = agency::report_task::outcome;
 // What a dead program leaves.
 struct remains {
   std::shared_ptr<journal::memory_disk> disk;
-  temporary_folder folder;
+  agency_folder folder;
   instant at{};
 
   explicit remains(house const& home)
       : disk{std::make_shared<journal::memory_disk>(*home.disk)}, at{home.time.now()} {
-    std::filesystem::copy(home.folder.path(), folder.path(),
-                          std::filesystem::copy_options::recursive);
+    folder.copy_from(home.folder.path());
   }
 };
 
@@ -235,8 +234,9 @@ TEST(bureau, goes_on_when_papers_are_damaged) {
   home.settle();
   home.close();
   {
-    auto db = sql::connection{home.folder.path() / "bureau.db"};
-    db.execute("UPDATE papers SET sealed = zeroblob(64); UPDATE schedules SET sealed = x'00'");
+    auto db = home.folder.connect();
+    run_once(db, "UPDATE papers SET sealed = ?", std::vector<std::byte>(64));
+    db.execute("UPDATE schedules SET sealed = x'00'");
   }
   home.open();
   EXPECT_TRUE(home.take(1)->tasks.empty()) << "an empty order";
@@ -263,8 +263,8 @@ TEST(bureau, asks_a_person_when_nobody_can_read_what_may_have_been_done) {
   EXPECT_TRUE(home.report(1, taken, outcome::cannot_tell));
   home.close();
   {
-    auto db = sql::connection{home.folder.path() / "bureau.db"};
-    db.execute("UPDATE papers SET sealed = zeroblob(64) WHERE kind = 1");
+    auto db = home.folder.connect();
+    run_once(db, "UPDATE papers SET sealed = ? WHERE kind = 1", std::vector<std::byte>(64));
   }
   home.open();
   for (auto i = 0; i < 20 && home.state_of(task) != task_state::manual; ++i) {
@@ -315,16 +315,18 @@ TEST(bureau, writes_what_many_requests_for_many_terminals_lead_to_in_several_row
 
 // All books, line by line.
 std::vector<std::string> lines_of(std::filesystem::path const& folder) {
-  auto db = sql::connection{folder / "bureau.db"};
+  auto db = chepiao::test::connect_to_store(folder / "bureau.db");
+  auto const is_sqlite = db.speaks() == sql::dialect::sqlite;
   auto out = std::vector<std::string>{};
   for (std::string const table :
        {"tasks", "timeline", "attempts", "entries", "funds_changes", "balances", "days",
         "terminals", "terminal_events", "terminal_pnrs", "recent_sums", "packed_sums", "user_hours",
         "notices", "callbacks"}) {
-    auto query = db.prepare("SELECT * FROM " + table);
+    auto query = db.prepare(is_sqlite ? fmt::format("SELECT * FROM {}", table)
+                                      : fmt::format("SELECT t::text FROM {} t ORDER BY 1", table));
     while (query.step()) {
       auto line = table;
-      for (auto i = 0; i < 28; ++i) {
+      for (auto i = 0; i < (is_sqlite ? 28 : 1); ++i) {
         line += '|';
         line += query.text(i);
       }

@@ -69,7 +69,7 @@ house::house(std::shared_ptr<journal::memory_disk> left,
              std::filesystem::path const& copy_of,
              instant now)
     : time{now}, disk{std::move(left)} {
-  std::filesystem::copy(copy_of, folder.path(), std::filesystem::copy_options::recursive);
+  folder.copy_from(copy_of);
   open();
 }
 

@@ -18,6 +18,7 @@
 #include "platform/crypto/cipher.h"
 #include "platform/http_client/caller.h"
 #include "platform/journal/memory_log.h"
+#include "test/agency/tasks/agency_folder.h"
 #include "test/support/manual_clock.h"
 #include "test/support/seeded_rng.h"
 #include "test/support/temporary_folder.h"
@@ -168,7 +169,7 @@ class house {
   milliseconds books_lag = std::chrono::hours{1};  // always as in a rush, however slow the machine
   manual_clock time;
   std::shared_ptr<journal::memory_disk> disk = std::make_shared<journal::memory_disk>();
-  temporary_folder folder;
+  agency_folder folder;
   std::unique_ptr<watched_log> log;
   world outside;
   listener news;

@@ -109,12 +109,28 @@ TEST(poll, tells_what_is_to_be_cancelled) {
   EXPECT_TRUE(home.take(1)->signals.cancel.empty());
 }
 
+TEST(poll, tells_once_of_a_screenshot_request_from_before_a_restart) {
+  auto home = house{};
+  home.add_terminal(1);
+  home.add_terminal(2);
+  ASSERT_TRUE(told_by<void>(
+      [&](auto done) { home->terminals().ask_for_screenshot(terminal_id{1}, std::move(done)); }));
+  home.close();
+  home.open();
+  EXPECT_FALSE(home.take(2)->signals.wants_screenshot);
+  EXPECT_TRUE(home.take(1)->signals.wants_screenshot);
+  home.settle();
+  home.close();
+  home.open();
+  EXPECT_FALSE(home.take(1)->signals.wants_screenshot);
+}
+
 TEST(poll, tells_what_staff_asks_of_the_terminal) {
   auto home = house{};
   home.add_terminal(1);
   home.take(1);
   auto waiting = begin_to_wait(home, 1, seconds{25});
-  home->terminals().ask_for_screenshot(terminal_id{1});
+  home->terminals().ask_for_screenshot(terminal_id{1}, [](auto const&) {});
   EXPECT_TRUE(in_time(std::move(waiting))->signals.wants_screenshot);
   EXPECT_FALSE(home.take(1)->signals.wants_screenshot);
   home->terminals().set_configuration(terminal_id{1}, 7);

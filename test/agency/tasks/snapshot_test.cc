@@ -155,7 +155,9 @@ TEST(bureau, replays_a_journal_that_is_long_enough_to_be_read_ahead) {
   home.publish(home.wish(kAlice, "r-1"));
   home.close();
   std::filesystem::remove_all(home.folder.path() / "snapshots");
-  std::filesystem::remove(home.folder.path() / "bureau.db");
+  if (!std::filesystem::remove(home.folder.path() / "bureau.db")) {  // it is on PostgreSQL
+    home.options.rebuilds_books = true;
+  }
   home.open();
   EXPECT_GT(home->recovered().rows_folded, kRows);
   EXPECT_EQ(home->recovered().rows_entered, home->recovered().rows_folded);

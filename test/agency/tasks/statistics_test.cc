@@ -140,9 +140,7 @@ TEST(statistics, keep_every_task_when_sums_are_packed) {
   EXPECT_TRUE(std::ranges::all_of(rows, [](figures_row const& row) {
     return row.tasks == 1 && row.outcome == agency::task_state::expired;
   }));
-  EXPECT_NE(sql::connection{home.folder.path() / "bureau.db"}.query_text(
-                "SELECT count(*) FROM packed_sums"),
-            "0");
+  EXPECT_NE(home.folder.connect().query_text("SELECT count(*) FROM packed_sums"), "0");
 }
 
 TEST(statistics, give_the_first_rows_whole_when_there_are_too_many) {
@@ -154,7 +152,7 @@ TEST(statistics, give_the_first_rows_whole_when_there_are_too_many) {
                     .values = {.tasks = 1, .fare = std::uint64_t{1} << 40U}});
   }
   {
-    auto db = sql::connection{home.folder.path() / "bureau.db"};
+    auto db = home.folder.connect();
     run_once(db, "INSERT INTO packed_sums VALUES (1, ?1), (2, ?1)", blob);
   }
   auto const rows = home->statistics().sum(

@@ -10,8 +10,8 @@
 #include "agency/tasks/schema.h"
 #include "platform/db/transaction.h"
 #include "platform/db/values.h"
+#include "test/agency/tasks/agency_folder.h"
 #include "test/support/seeded_rng.h"
-#include "test/support/temporary_folder.h"
 
 namespace chepiao::bureau::task_query_tests {
 namespace {
@@ -96,7 +96,7 @@ bool matches(task_filter const& f, task_row const& t) {
 }
 
 TEST(task_query, finds_the_same_tasks_through_every_index) {
-  auto const folder = chepiao::test::temporary_folder{};
+  auto const folder = test::agency_folder{};
   auto db = open_bureau(folder.path() / "bureau.db", false);
   auto make = generator{};
   auto tasks = std::vector<task_row>{};

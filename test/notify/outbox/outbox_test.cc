@@ -12,6 +12,7 @@
 #include "test/notify/outbox/letters.h"
 #include "test/support/manual_clock.h"
 #include "test/support/temporary_folder.h"
+#include "test/support/test_postgres.h"
 
 namespace chepiao::outbound {
 namespace {
@@ -252,7 +253,7 @@ TEST_F(letters_that_wait, go_on_beside_one_that_cannot_be_read) {
   ASSERT_TRUE(post(*box, some_letter(letter_kind::order_ticketed)));
   way.next(kLater);
   settle(*box);
-  auto other = sql::connection{folder.path() / "outbox.db"};
+  auto other = chepiao::test::connect_to_store(folder.path() / "outbox.db");
   other.execute("UPDATE letters SET content = x'00', trace = x'00'");
   pass(15s);
   settle(*box);
@@ -283,6 +284,22 @@ TEST_F(letters_that_wait, for_somebody_who_is_erased_go_with_the_account) {
   pass(15s);
   EXPECT_EQ(way.next(kTaken).to, "wei@example.org");
   EXPECT_EQ(way.waiting(), 0U);
+}
+
+TEST_F(letters_that_wait, stay_if_they_were_posted_after_an_erasure) {
+  ASSERT_TRUE(post(*box, some_letter(letter_kind::order_ticketed)));
+  way.next(kLater);
+  settle(*box);
+  auto const erased_at = list(letter_state::waiting).at(0).posted_at;
+  pass(1s);
+  ASSERT_TRUE(post(*box, some_letter(letter_kind::order_refunded)));
+  way.next(kLater);
+  settle(*box);
+  ASSERT_TRUE(
+      outcome_of([&](auto tell) { box->forget("lina@example.org", std::move(tell), erased_at); }));
+  auto const left = list(letter_state::waiting);
+  ASSERT_EQ(left.size(), 1U);
+  EXPECT_EQ(left[0].kind, letter_kind::order_refunded);
 }
 
 TEST_F(letters_that_wait, cannot_be_read_on_the_disk) {

@@ -293,10 +293,14 @@ TEST(watch_records, of_the_release_before_are_read) {
     old.execute(
         "ALTER TABLE jobs DROP COLUMN waits_order; ALTER TABLE jobs DROP COLUMN waits_last;"
         "ALTER TABLE jobs DROP COLUMN waits_not_before; PRAGMA user_version = 1;"
-        "INSERT INTO jobs (id, account, created_at, state, wish) VALUES (1, 2, 3, 0, x'')");
+        "INSERT INTO jobs (id, account, created_at, state, wish) VALUES (1, 2, 3, 0, x'');"
+        "DROP TABLE news; CREATE TABLE news (job, at, step, why, departure, place_class);"
+        "INSERT INTO news VALUES (1, 9, 0, 'first', '', ''), (1, 5, 0, 'second', '', '')");
   }
   auto const job = watch_records{folder.path()}.find(watch_id{1}).value();
   EXPECT_EQ(job.account, account_id{2});
+  ASSERT_EQ(job.news.size(), 2U);
+  EXPECT_EQ(job.news[1].why, "second");
   EXPECT_EQ(job.waits.order, std::nullopt);
 }
 

@@ -1,0 +1,52 @@
+#pragma once
+
+#include <string>
+
+#include "platform/runtime/bell_thread.h"
+#include "retail/back_office/pending_erasures.h"
+#include "server/wiring/server_module.h"
+
+namespace chepiao {
+class identity;
+class watchman;
+}  // namespace chepiao
+
+namespace chepiao::app {
+
+class agency_module;
+class back_office_module;
+
+// Completion of account erasures. A request erases the account and then its data in each other
+// store, so a crash or a failure can separate them. Each erasure is therefore recorded first, and
+// its steps are repeated until all have succeeded. Thread: "erasures", at start and every minute.
+class erasure_module final : public server_module {
+ public:
+  erasure_module(module_environment const&,
+                 identity const&,
+                 back_office_module&,
+                 watchman&,
+                 outbound::outbox* mail,
+                 agency_module&);
+  void start() override;
+  void stop() override { worker_.stop(); }
+
+  // Before the account is erased: records the erasure and erases staff's notes on the customer.
+  // `email` is empty if other accounts share it. Blocks; throws sql::error.
+  void begin(account_id, std::string email);
+
+ private:
+  milliseconds complete_pending();
+  bool complete(pending_erasure const&);
+  void erase_notes(account_id);
+
+  module_environment const& env_;
+  identity const& accounts_;
+  back_office_db& records_;
+  watchman& watch_;
+  outbound::outbox* const mail_;
+  agency_module& agencies_;
+  pending_erasures pending_;
+  bell_thread worker_{"erasures", {.sleep_max = milliseconds{60'000}}};
+};
+
+}  // namespace chepiao::app
