@@ -75,8 +75,8 @@ const effects = {
 /** A map from order id to the order's state. Its tickets also have the codes of their stations as sold. */
 export function rebuildOrders(delivered) {
   const orders = new Map()
-  const routes = new Map()
   const events = withoutUndone(withoutRepeats(delivered)).sort((a, b) => (a.sequence < b.sequence ? -1 : 1))
+  const routes = new Map(events.filter((event) => typeOf(event) === 'departure.described').map(({ subject, data }) => [subject, data.route]))
   for (const event of events) {
     const [type, data] = [typeOf(event), structuredClone(event.data)]
     if (data.route) routes.set(event.subject, data.route)

@@ -269,7 +269,7 @@ std::string const& relay::name() const {
   return impl_->to.name;
 }
 
-relay_figures relay::figures() const {
+relay_metrics relay::metrics() const {
   auto const& own = *impl_;
   auto const end = own.deps.source.end();
   auto const now = own.deps.time.now();

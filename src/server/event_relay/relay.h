@@ -20,7 +20,7 @@ struct destination {
   backoff_schedule retries;
 };
 
-struct relay_figures {
+struct relay_metrics {
   std::string destination;
   std::uint64_t delivered_seq = 0;
   std::uint64_t lag_rows = 0;
@@ -54,7 +54,7 @@ class relay {
   void replay_from(std::uint64_t seq);
 
   std::string const& name() const;
-  relay_figures figures() const;  // any thread
+  relay_metrics metrics() const;  // any thread
 
  private:
   struct impl;

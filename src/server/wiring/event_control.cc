@@ -14,7 +14,7 @@ namespace {
 
 std::string list_event_destinations(events_module const& events) {
   auto out = std::string{"ok"};
-  for (auto const& each : events.figures()) {
+  for (auto const& each : events.metrics()) {
     out += fmt::format("\t{}: delivered up to position {}, {} behind{}{}", each.destination,
                        each.delivered_seq, each.lag_rows,
                        each.failure.empty() ? "" : "; retrying: ", blank_controls(each.failure));

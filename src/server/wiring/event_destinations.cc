@@ -4,6 +4,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <spdlog/spdlog.h>
 
 #include "server/event_relay/kafka_sink.h"
 #include "server/event_relay/webhook_sink.h"
@@ -29,7 +30,11 @@ std::vector<event_stream::destination> event_destinations(event_settings const& 
     out.push_back({"kafka", kafka_sink_of(settings), kKafkaRetries});
   }
   if (!settings.webhooks.empty()) {
-    for (auto& endpoint : event_stream::read_webhook_endpoints(settings.webhooks)) {
+    auto endpoints = event_stream::read_webhook_endpoints(settings.webhooks);
+    if (endpoints.empty()) {
+      spdlog::warn("{} has no [[endpoint]], so no webhook is called", settings.webhooks.string());
+    }
+    for (auto& endpoint : endpoints) {
       auto name = fmt::format("webhook:{}", endpoint.name);
       out.push_back({std::move(name),
                      event_stream::make_webhook_sink(std::move(endpoint), calls, time),

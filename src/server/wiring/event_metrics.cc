@@ -13,7 +13,7 @@ telemetry::metric_source event_metrics(events_module const& events) {
     auto age = telemetry::metric_list::series{};
     auto delivered = telemetry::metric_list::series{};
     auto failures = telemetry::metric_list::series{};
-    for (auto const& each : events.figures()) {
+    for (auto const& each : events.metrics()) {
       rows.emplace_back(each.destination, static_cast<double>(each.lag_rows));
       age.emplace_back(each.destination, std::chrono::duration<double>{each.lag}.count());
       delivered.emplace_back(each.destination, static_cast<double>(each.delivered));

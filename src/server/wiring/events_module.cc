@@ -38,11 +38,11 @@ void events_module::backup(std::filesystem::path const& folder) {
   copy_database(folder_ / event_stream::kCursorFile, folder / event_stream::kCursorFile);
 }
 
-std::vector<event_stream::relay_figures> events_module::figures() const {
-  auto out = std::vector<event_stream::relay_figures>{};
+std::vector<event_stream::relay_metrics> events_module::metrics() const {
+  auto out = std::vector<event_stream::relay_metrics>{};
   out.reserve(relays_.size());
   for (auto const& each : relays_) {
-    out.push_back(each->figures());
+    out.push_back(each->metrics());
   }
   return out;
 }

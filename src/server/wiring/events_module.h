@@ -22,7 +22,7 @@ class events_module final : public server_module {
   void backup(std::filesystem::path const&) override;
 
   std::vector<std::unique_ptr<event_stream::relay>> const& relays() const { return relays_; }
-  std::vector<event_stream::relay_figures> figures() const;
+  std::vector<event_stream::relay_metrics> metrics() const;
 
  private:
   std::filesystem::path const folder_;

@@ -108,14 +108,14 @@ TEST_F(event_relay, a_failure_repeats_only_what_was_not_acknowledged) {
   EXPECT_EQ(sink->answer(true), "1a");
   EXPECT_EQ(sink->answer(false), "1b");
   EXPECT_EQ(sink->offered(), "1b");
-  auto const stuck = running->figures();
+  auto const stuck = running->metrics();
   EXPECT_EQ(stuck.lag_rows, 5U);
   EXPECT_EQ(stuck.lag, milliseconds{999});
   EXPECT_EQ(stuck.failures, 1U);
   EXPECT_EQ(stuck.failure, "refused");
   sink->answer(true);
   EXPECT_EQ(sink->offered(), "2a");
-  EXPECT_EQ(running->figures().failure, "");
+  EXPECT_EQ(running->metrics().failure, "");
 }
 
 TEST_F(event_relay, a_restart_resumes_at_the_first_row_that_was_not_wholly_acknowledged) {
