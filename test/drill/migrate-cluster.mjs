@@ -1,6 +1,6 @@
 // A cluster from its first key: its files, the commands on its nodes, key rotation, backup and restore.
 import { randomBytes } from 'node:crypto'
-import { copyFileSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { statusOf, until } from '../cluster/wait.mjs'
@@ -194,6 +194,8 @@ async function restore(scene) {
     await server.stop()
   })
   scene.refuses('a position beyond the backup is refused', run('restore', scene.at('backup'), '--data', scene.at('never'), '--until', '999999'), 'position_not_in_backup')
+  mkdirSync(scene.at('backup/agency/screens'), { recursive: true })
+  writeFileSync(scene.at('backup/agency/screens/picture.enc'), 'bytes')
   const untilFirstSale = ['--until', scene.firstSale]
   const restoredRows = new RegExp(`up to row ${scene.firstSale}\n`)
   scene.succeeds('a backup is restored to a position in a folder', run('restore', scene.at('backup'), '--data', scene.at('earlier'), ...untilFirstSale), restoredRows)
@@ -204,7 +206,10 @@ async function restore(scene) {
   const serveA = () => run('serve', '--data', scene.at('a'), '--listen', '127.0.0.1:0', ...scene.nodeFlags('a', earlier))
   scene.refuses('a used node does not start a new shop in an empty database', serveA(), 'folder_foreign')
   scene.succeeds('the same position is restored into that database', run('restore', scene.at('backup'), ...earlier, ...untilFirstSale), restoredRows)
+  const hasScreenshot = () => run('files', 'list', '--database', earlier[1]).out.includes('agency/screens/picture.enc')
+  scene.check("with the backup's screenshots", hasScreenshot())
   await expectFirstSaleOnly('the node drops its later caches, and sells', await scene.lead('a', earlier))
+  scene.check('the leader deletes a screenshot of no terminal in the database too', !hasScreenshot())
   scene.refuses('a restore does not overwrite a database', run('restore', scene.at('backup'), ...earlier), 'database_not_empty')
 }
 

@@ -68,6 +68,7 @@ journal::position restore_folder(restore_arguments const& arguments, std::string
   auto const end = last == 0 ? restore_journal(arguments, unfinished)
                              : restore_journal_until(arguments.source, arguments.data, last);
   copy_closed_stores(arguments.source, arguments.data);
+  copy_screenshots(arguments.source, arguments.data);
   if (last != 0) {
     rewind_to_journal(arguments.data);
   }
@@ -150,7 +151,11 @@ int restore(restore_arguments const& arguments, restore_options const& options) 
         restore_folder({.source = arguments.source, .data = copy.path()}, options.until);
     load.fill_from(copy.path(), database_load::kRestore);
     load.activate();
-    fmt::print("restored to the database: journal up to row {}\n", end.seq);
+    fmt::print(
+        "restored to the database: journal up to row {}\n"
+        "The old database can still sell. If it exists, stop all nodes and close it before you "
+        "start any:\n  ALTER DATABASE old_name ALLOW_CONNECTIONS false\n",
+        end.seq);
     return kDone;
   }
   auto const end = restore_folder(arguments, options.until);

@@ -92,6 +92,11 @@ void copy_plain_files(std::filesystem::path const& from, std::filesystem::path c
   }
 }
 
+void copy_screenshots(std::filesystem::path const& from, std::filesystem::path const& to) {
+  auto copied = std::map<ino_t, std::filesystem::path>{};
+  copy_tree(from / "agency" / "screens", to / "agency" / "screens", copied);
+}
+
 void copy_closed_stores(std::filesystem::path const& from, std::filesystem::path const& to) {
   // The manifest comes first, so that an interrupted copy does not pass the check.
   copy_plain_files(from, to);

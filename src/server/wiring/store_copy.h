@@ -13,6 +13,9 @@ void copy_database(std::filesystem::path const& from, std::filesystem::path cons
 // exist. Safe while a server runs.
 void copy_plain_files(std::filesystem::path const& from, std::filesystem::path const& to);
 
+// Copies the terminals' screenshots, which only a cluster's backup holds.
+void copy_screenshots(std::filesystem::path const& from, std::filesystem::path const& to);
+
 // Copies every store but the sales journal and the read model, from a folder that is not in use.
 void copy_closed_stores(std::filesystem::path const& from, std::filesystem::path const& to);
 
