@@ -50,18 +50,18 @@ std::string_view lasting_content_type(std::string_view type) {
 
 }  // namespace
 
-bool is_forwardable(request const& asked) {
-  return std::ranges::all_of(asked.headers, [](auto const& each) {
+bool is_forwardable(request const& incoming) {
+  return std::ranges::all_of(incoming.headers, [](auto const& each) {
     return std::ranges::all_of(each.first, is_token_char) &&
            std::ranges::none_of(each.second, is_control);
   });
 }
 
-std::string forwarded_target(request const& asked) {
+std::string forwarded_target(request const& incoming) {
   auto out = std::string{};
-  append_encoded(out, asked.path);
+  append_encoded(out, incoming.path);
   auto separator = '?';
-  for (auto const& [name, value] : asked.query) {
+  for (auto const& [name, value] : incoming.query) {
     out += std::exchange(separator, '&');
     append_encoded(out, name);
     out += '=';
@@ -70,26 +70,26 @@ std::string forwarded_target(request const& asked) {
   return out;
 }
 
-std::vector<std::pair<std::string, std::string>> forwarded_headers(request const& asked) {
+std::vector<std::pair<std::string, std::string>> forwarded_headers(request const& incoming) {
   auto out = std::vector<std::pair<std::string, std::string>>{};
-  out.reserve(asked.headers.size() + 2);
-  std::ranges::copy_if(asked.headers, std::back_inserter(out), [](auto const& each) {
+  out.reserve(incoming.headers.size() + 2);
+  std::ranges::copy_if(incoming.headers, std::back_inserter(out), [](auto const& each) {
     return std::ranges::find(kRequestHopHeaders, each.first) == kRequestHopHeaders.end();
   });
-  if (!asked.header("host")) {  // HTTP/1.0, or a call from within the process
+  if (!incoming.header("host")) {  // HTTP/1.0, or a call from within the process
     out.emplace_back("host", "localhost");
   }
-  out.emplace_back(kForwardedClientHeader, asked.peer);
+  out.emplace_back(kForwardedClientHeader, incoming.peer);
   return out;
 }
 
-std::string forwarded_head(request const& asked) {
-  auto out = fmt::format("{} {} HTTP/1.1\r\n", asked.method == "HEAD" ? "GET" : asked.method,
-                         forwarded_target(asked));
-  for (auto const& [name, value] : forwarded_headers(asked)) {
+std::string forwarded_head(request const& incoming) {
+  auto out = fmt::format("{} {} HTTP/1.1\r\n", incoming.method == "HEAD" ? "GET" : incoming.method,
+                         forwarded_target(incoming));
+  for (auto const& [name, value] : forwarded_headers(incoming)) {
     fmt::format_to(std::back_inserter(out), "{}: {}\r\n", name, value);
   }
-  fmt::format_to(std::back_inserter(out), "content-length: {}\r\n\r\n", asked.body.size());
+  fmt::format_to(std::back_inserter(out), "content-length: {}\r\n\r\n", incoming.body.size());
   return out;
 }
 

@@ -58,25 +58,25 @@ forwarder::~forwarder() {
   impl_->thread.join();
 }
 
-void forwarder::forward(request asked, std::unique_ptr<responder> reply) {
+void forwarder::forward(request incoming, std::unique_ptr<responder> reply) {
   auto& shared = impl_->shared;
   auto address = shared.options.upstream();
   if (!address) {
     return shared.refuse(*reply, forward_outcome::unreachable);
   }
-  if (!is_forwardable(asked)) {
+  if (!is_forwardable(incoming)) {
     return reply->respond(problem(refusal_code::bad_framing));
   }
   if (!count_up(shared.in_flight, shared.options.requests_max)) {
     return shared.refuse(*reply, forward_outcome::overloaded);
   }
-  auto const make = web_socket_key(asked) ? make_web_socket_relay : make_http_relay;
-  boost::asio::post(shared.loop, [made = make(shared, std::move(asked), std::move(reply)),
+  auto const make = web_socket_key(incoming) ? make_web_socket_relay : make_http_relay;
+  boost::asio::post(shared.loop, [made = make(shared, std::move(incoming), std::move(reply)),
                                   address = *std::move(address)] { made->start(address); });
 }
 
-forwarder_figures forwarder::figures() const {
-  auto out = forwarder_figures{.in_flight = impl_->shared.in_flight};
+forwarder_metrics forwarder::metrics() const {
+  auto out = forwarder_metrics{.in_flight = impl_->shared.in_flight};
   std::ranges::copy(impl_->shared.by_outcome, out.by_outcome.begin());
   return out;
 }

@@ -36,7 +36,7 @@ struct forwarder_options {
   milliseconds response_deadline{600'000};
 };
 
-struct forwarder_figures {
+struct forwarder_metrics {
   std::array<std::uint64_t, kForwardOutcomes> by_outcome{};
   std::uint64_t in_flight = 0;
 };
@@ -52,7 +52,7 @@ class forwarder {
   forwarder& operator=(forwarder const&) = delete;
 
   void forward(request, std::unique_ptr<responder>);
-  forwarder_figures figures() const;
+  forwarder_metrics metrics() const;
 
  private:
   struct impl;

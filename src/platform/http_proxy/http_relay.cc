@@ -24,10 +24,10 @@ constexpr auto kTlsRecordBytes = std::size_t{16} << 10U;
 
 class http_relay final : public relay {
  public:
-  http_relay(relay_context& shared, request asked, std::unique_ptr<responder> reply)
-      : relay{shared, std::move(reply), asked.method != "GET" && asked.method != "HEAD"},
-        head_{forwarded_head(asked)},
-        body_{std::move(asked.body)} {
+  http_relay(relay_context& shared, request incoming, std::unique_ptr<responder> reply)
+      : relay{shared, std::move(reply), incoming.method != "GET" && incoming.method != "HEAD"},
+        head_{forwarded_head(incoming)},
+        body_{std::move(incoming.body)} {
     parser_.header_limit(kResponseHeadBytesMax);
     parser_.body_limit(kResponseBodyBytesMax);
   }
@@ -35,7 +35,7 @@ class http_relay final : public relay {
  private:
   using error_code = boost::system::error_code;
 
-  std::shared_ptr<http_relay> self() {
+  std::shared_ptr<http_relay> shared_self() {
     return std::static_pointer_cast<http_relay>(shared_from_this());
   }
 
@@ -43,14 +43,14 @@ class http_relay final : public relay {
   void send() override {
     boost::asio::async_write(stream(),
                              std::array{boost::asio::buffer(head_), boost::asio::buffer(body_)},
-                             [kept = self()](error_code ec, std::size_t) {
-                               kept->is_written_ = !ec;
-                               std::string{}.swap(kept->body_);
+                             [self = shared_self()](error_code ec, std::size_t) {
+                               self->is_written_ = !ec;
+                               std::string{}.swap(self->body_);
                              });
     buffer_.reserve(kTlsRecordBytes);
     boost::beast::http::async_read_header(
         stream(), buffer_, parser_,
-        [kept = self()](error_code ec, std::size_t) { kept->on_head(ec); });
+        [self = shared_self()](error_code ec, std::size_t) { self->on_head(ec); });
   }
 
   void on_head(error_code ec) {
@@ -63,7 +63,7 @@ class http_relay final : public relay {
     }
     boost::beast::http::async_read(
         stream(), buffer_, parser_,
-        [kept = self()](error_code failure, std::size_t) { kept->on_body(failure); });
+        [self = shared_self()](error_code failure, std::size_t) { self->on_body(failure); });
   }
 
   void on_body(error_code ec) {
@@ -82,9 +82,9 @@ class http_relay final : public relay {
     }
     buffer_.clear();
     stream().async_read_some(buffer_.prepare(kTlsRecordBytes),
-                             [kept = self()](error_code failure, std::size_t size) {
-                               kept->buffer_.commit(size);
-                               kept->on_events(failure);
+                             [self = shared_self()](error_code failure, std::size_t size) {
+                               self->buffer_.commit(size);
+                               self->on_events(failure);
                              });
   }
 
@@ -103,9 +103,9 @@ class http_relay final : public relay {
 }  // namespace
 
 std::shared_ptr<relay> make_http_relay(relay_context& shared,
-                                       request asked,
+                                       request incoming,
                                        std::unique_ptr<responder> reply) {
-  return std::make_shared<http_relay>(shared, std::move(asked), std::move(reply));
+  return std::make_shared<http_relay>(shared, std::move(incoming), std::move(reply));
 }
 
 }  // namespace chepiao::http

@@ -46,7 +46,7 @@ void relay::end() {
   if (has_ended_) {
     return;
   }
-  auto const kept = shared_from_this();
+  auto const self = shared_from_this();
   leave();
   connection_->close();
   on_end();
@@ -69,7 +69,7 @@ void relay::finish(upstream_response received, bool is_connection_reusable) {
   for (auto const& each : received) {
     add_relayed_header(answer, each.name_string(), each.value());
   }
-  auto const kept = shared_from_this();
+  auto const self = shared_from_this();
   leave();
   is_connection_reusable ? context_.pool.put_back(connection_) : connection_->close();
   take_responder()->respond(std::move(answer));

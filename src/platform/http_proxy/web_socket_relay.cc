@@ -17,13 +17,14 @@
 namespace chepiao::http {
 namespace {
 
-// Only a bound: the upstream applies the deadlines of the conversation.
-constexpr auto kConversationIdleMax = std::chrono::hours{1};
+// Just above the upstream's deadline. If the upstream closes between two messages, the client is
+// closed at its next message or after this time.
+constexpr auto kConversationIdleMax = std::chrono::seconds{610};
 
 class web_socket_relay final : public relay {
  public:
-  web_socket_relay(relay_context& shared, request asked, std::unique_ptr<responder> reply)
-      : relay{shared, std::move(reply), false}, asked_{std::move(asked)} {}
+  web_socket_relay(relay_context& shared, request incoming, std::unique_ptr<responder> reply)
+      : relay{shared, std::move(reply), false}, incoming_{std::move(incoming)} {}
 
  private:
   using error_code = boost::system::error_code;
@@ -51,7 +52,7 @@ class web_socket_relay final : public relay {
     std::shared_ptr<web_socket_relay> to_;
   };
 
-  std::shared_ptr<web_socket_relay> self() {
+  std::shared_ptr<web_socket_relay> shared_self() {
     return std::static_pointer_cast<web_socket_relay>(shared_from_this());
   }
 
@@ -59,7 +60,7 @@ class web_socket_relay final : public relay {
     socket_ = std::make_unique<client_socket>(stream());
     socket_->binary(true);  // a client's message need not be UTF-8
     socket_->set_option(boost::beast::websocket::stream_base::decorator{
-        [headers = forwarded_headers(asked_)](boost::beast::websocket::request_type& upgrade) {
+        [headers = forwarded_headers(incoming_)](boost::beast::websocket::request_type& upgrade) {
           for (auto const& [name, value] : headers) {
             auto const is_of_this_hop =
                 name.starts_with("sec-websocket-") && name != "sec-websocket-protocol";
@@ -68,9 +69,9 @@ class web_socket_relay final : public relay {
             }
           }
         }});
-    socket_->async_handshake(accepted_, asked_.header("host").value_or("localhost"),
-                             forwarded_target(asked_),
-                             [kept = self()](error_code ec) { kept->on_handshake(ec); });
+    socket_->async_handshake(accepted_, incoming_.header("host").value_or("localhost"),
+                             forwarded_target(incoming_),
+                             [self = shared_self()](error_code ec) { self->on_handshake(ec); });
   }
 
   void on_handshake(error_code ec) {
@@ -82,8 +83,8 @@ class web_socket_relay final : public relay {
     }
     read();
     take_responder()->converse(
-        asked_,
-        {.hear = client_side{self()},
+        incoming_,
+        {.hear = client_side{shared_self()},
          .first_deadline = kConversationIdleMax,
          .idle_deadline = kConversationIdleMax,
          .protocol = std::string{accepted_[boost::beast::http::field::sec_websocket_protocol]}});
@@ -91,14 +92,14 @@ class web_socket_relay final : public relay {
 
   // A read is always under way, because only a read answers the upstream's pings.
   void read() {
-    socket_->async_read(in_, [kept = self()](error_code ec, std::size_t) {
-      if (ec || !kept->answer_) {
-        return kept->end();
+    socket_->async_read(in_, [self = shared_self()](error_code ec, std::size_t) {
+      if (ec || !self->answer_) {
+        return self->end();
       }
-      auto text = std::string{static_cast<char const*>(kept->in_.data().data()), kept->in_.size()};
-      kept->in_.clear();
-      std::exchange(kept->answer_, nullptr)({.text = std::move(text)});
-      kept->read();
+      auto text = std::string{static_cast<char const*>(self->in_.data().data()), self->in_.size()};
+      self->in_.clear();
+      std::exchange(self->answer_, nullptr)({.text = std::move(text)});
+      self->read();
     });
   }
 
@@ -109,18 +110,19 @@ class web_socket_relay final : public relay {
     }
     answer_ = std::move(answer);
     out_ = std::move(text);
-    socket_->async_write(boost::asio::buffer(out_), [kept = self()](error_code ec, std::size_t) {
-      if (ec) {
-        kept->end();
-      }
-    });
+    socket_->async_write(boost::asio::buffer(out_),
+                         [self = shared_self()](error_code ec, std::size_t) {
+                           if (ec) {
+                             self->end();
+                           }
+                         });
   }
 
   void on_end() override { answer_ = nullptr; }
 
   using client_socket = boost::beast::websocket::stream<upstream_connection::tls_stream&, false>;
 
-  request const asked_;
+  request const incoming_;
   std::unique_ptr<client_socket> socket_;
   upstream_response accepted_;
   boost::beast::flat_buffer in_;
@@ -131,9 +133,9 @@ class web_socket_relay final : public relay {
 }  // namespace
 
 std::shared_ptr<relay> make_web_socket_relay(relay_context& shared,
-                                             request asked,
+                                             request incoming,
                                              std::unique_ptr<responder> reply) {
-  return std::make_shared<web_socket_relay>(shared, std::move(asked), std::move(reply));
+  return std::make_shared<web_socket_relay>(shared, std::move(incoming), std::move(reply));
 }
 
 }  // namespace chepiao::http

@@ -313,7 +313,8 @@ void session::finish() {
   if (thread_->shared().stopping) {
     then_ = after_response::close;
   }
-  if (!thread_->shared().stopping &&
+  // A peer's connection carries the requests of many clients, and the peer delays each itself.
+  if (!thread_->shared().stopping && !thread_->shared().options.peer_key &&
       retry_wait_.holds_back(answer_, std::chrono::steady_clock::now())) {
     hold_back();
     return;

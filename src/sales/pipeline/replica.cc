@@ -14,7 +14,7 @@ namespace chepiao {
 namespace {
 
 // Far less than a leader's interval, because a takeover replays what follows the snapshot.
-constexpr auto kReplicaSnapshotBytes = std::uint64_t{4} << 20U;
+constexpr auto kReplicaSnapshotBytes = std::uint64_t{1} << 20U;
 // A large state is written less often, to bound the writes for each byte of journal.
 constexpr auto kStateBytesPerJournalByte = std::uint64_t{8};
 

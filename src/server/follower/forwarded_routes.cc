@@ -14,23 +14,33 @@
 #include "platform/runtime/token_bucket.h"
 #include "platform/text/ascii.h"
 #include "platform/text/scan.h"
+#include "server/common/json_body.h"
 #include "server/common/openapi_text.h"
 
 namespace chepiao::api {
 namespace {
 
 constexpr auto kMebibyte = std::size_t{1} << 20U;
+constexpr auto kScreenshotBodyBytesMax = 10 * kMebibyte;
 constexpr auto kOpenApiMethods =
     std::to_array<std::string_view>({"get", "post", "put", "patch", "delete"});
 
+constexpr auto kDraftPrefix = std::string_view{"/api/v1/admin/catalog/drafts/"};
+
+// A test compares these with the limits of the leader's routes.
 std::size_t body_max_of(std::string_view method, std::string_view pattern) {
   if (method == "GET") {
     return 0;
   }
-  if (pattern == "/api/v1/admin/catalog/drafts/{draft}/feed") {
-    return 64 * kMebibyte;
+  if (pattern.starts_with(kDraftPrefix)) {
+    return pattern.ends_with("/feed")    ? 64 * kMebibyte
+           : pattern.ends_with("/edits") ? 4 * kMebibyte
+                                         : kMebibyte;
   }
-  return pattern == "/api/v1/admin/catalog/drafts/{draft}/edits" ? 4 * kMebibyte : kMebibyte;
+  if (pattern == "/api/report_result" || pattern == "/api/v1/agent/heartbeat") {
+    return kScreenshotBodyBytesMax;
+  }
+  return pattern == "/api/v1/agent/tasks/{id}/result" ? kMebibyte : kBodyBytesMax;
 }
 
 // The bound on large bodies. The leader reads one only from a caller who is allowed to send it, but
@@ -89,7 +99,7 @@ std::vector<http::route> forwarded_routes(std::vector<http::route> const& local,
         continue;
       }
       route.body_max = body_max_of(route.method, route.pattern);
-      if (route.body_max > kMebibyte) {
+      if (route.pattern.starts_with(kDraftPrefix)) {
         route.admit = [budget, most = route.body_max](http::request const& request) {
           return budget->admit(request, most);
         };

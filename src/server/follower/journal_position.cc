@@ -28,8 +28,8 @@ class amending_responder final : public http::responder {
     inner_->respond(std::move(answer));
   }
   std::shared_ptr<http::event_stream> stream() override { return inner_->stream(); }
-  void converse(http::request const& asked, http::talk with) override {
-    inner_->converse(asked, std::move(with));
+  void converse(http::request const& request, http::talk with) override {
+    inner_->converse(request, std::move(with));
   }
 
  private:

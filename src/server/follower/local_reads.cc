@@ -14,8 +14,8 @@
 
 namespace chepiao::api {
 
-local_reads::local_reads(parts given, rate_rules const& rules, rng& random)
-    : parts_{std::move(given)},
+local_reads::local_reads(dependencies given, rate_rules const& rules, rng& random)
+    : deps_{std::move(given)},
       limits_{rules, {.first = random.next_u64(), .second = random.next_u64()}} {}
 
 http::route local_reads::build(route_row row) {
@@ -34,7 +34,7 @@ http::route local_reads::build(route_row row) {
 
 http::handler local_reads::limited(errand what, http::handler next) {
   return [this, what, next = std::move(next)](http::request&& request, reply_to reply) {
-    auto const now = parts_.time.now();
+    auto const now = deps_.time.now();
     auto const reached =
         limits_.count({.account = {}, .network = subscriber_of(request.peer)}, what, now);
     if (!reached) {
@@ -53,19 +53,19 @@ http::handler local_reads::when_current(http::handler handler) {
     if (!wanted) {
       return reply->respond(refused(wanted.error()));
     }
-    auto const status = parts_.status();
+    auto const status = deps_.status();
     if (!status.is_ready || wanted->seq <= status.applied_seq) {
       return answer(*local, status, std::move(request), std::move(reply));
     }
-    parts_.waiter.wait(
-        wanted->seq, [this, local, is_required = wanted->is_required, request = std::move(request),
-                      reply = std::move(reply)](bool is_reached) mutable {
-          if (!is_reached && (is_required || parts_.has_leader())) {
-            return parts_.forward(std::move(request), std::move(reply));
-          }
-          answer(*local, parts_.status(), std::move(request), std::move(reply));
-        });
-    parts_.poll_journal();
+    deps_.waiter.wait(wanted->seq,
+                      [this, local, is_required = wanted->is_required, request = std::move(request),
+                       reply = std::move(reply)](bool is_reached) mutable {
+                        if (!is_reached && (is_required || deps_.has_leader())) {
+                          return deps_.forward(std::move(request), std::move(reply));
+                        }
+                        answer(*local, deps_.status(), std::move(request), std::move(reply));
+                      });
+    deps_.poll_journal();
   };
 }
 
@@ -74,7 +74,7 @@ void local_reads::answer(http::handler const& local,
                          http::request request,
                          reply_to reply) const {
   if (!status.is_ready) {
-    return parts_.forward(std::move(request), std::move(reply));
+    return deps_.forward(std::move(request), std::move(reply));
   }
   auto const age = std::chrono::floor<seconds>(status.age).count();
   local(std::move(request),

@@ -25,7 +25,7 @@ struct replica_status {
 //   load shedding -> limit by address -> wait for the journal position -> handler, or forwarding
 class local_reads {
  public:
-  struct parts {
+  struct dependencies {
     std::function<replica_status()> status;
     position_waiter& waiter;
     std::function<void()> poll_journal;  // at once, because a request waits
@@ -33,7 +33,7 @@ class local_reads {
     http::handler forward;
     clock const& time;
   };
-  local_reads(parts, rate_rules const&, rng&);
+  local_reads(dependencies, rate_rules const&, rng&);
 
   // The row must be public. This object outlives the route.
   http::route build(route_row);
@@ -43,7 +43,7 @@ class local_reads {
   http::handler when_current(http::handler);
   void answer(http::handler const&, replica_status const&, http::request, reply_to) const;
 
-  parts const parts_;
+  dependencies const deps_;
   load_shedder shedder_;
   rate_limits limits_;
 };

@@ -9,8 +9,8 @@
 
 namespace chepiao::api {
 
-position_waiter::position_waiter(milliseconds patience, std::size_t waiting_max)
-    : patience_{patience}, waiting_max_{waiting_max} {
+position_waiter::position_waiter(milliseconds timeout, std::size_t waiting_max)
+    : timeout_{timeout}, waiting_max_{waiting_max} {
   thread_.start([this] { return end_due_waits(); });
 }
 
@@ -25,7 +25,7 @@ void position_waiter::wait(std::uint64_t seq, callback done) {
     lock.unlock();
     return done(is_reached);
   }
-  waiting_.push_back({seq, std::chrono::steady_clock::now() + patience_, std::move(done)});
+  waiting_.push_back({seq, std::chrono::steady_clock::now() + timeout_, std::move(done)});
   if (waiting_.size() == 1) {
     thread_.ring();
   }

@@ -17,7 +17,7 @@ class position_waiter {
  public:
   using callback = std::move_only_function<void(bool is_reached)>;
 
-  position_waiter(milliseconds patience, std::size_t waiting_max);
+  position_waiter(milliseconds timeout, std::size_t waiting_max);
   ~position_waiter();  // stop()
 
   // Calls back once: within the call if the position is reached or too many wait, else on this
@@ -37,7 +37,7 @@ class position_waiter {
 
   milliseconds end_due_waits();
 
-  milliseconds const patience_;
+  milliseconds const timeout_;
   std::size_t const waiting_max_;
   mutable std::mutex mutex_;
   std::uint64_t reached_ = 0;

@@ -6,6 +6,8 @@
 #include <iterator>
 #include <utility>
 
+#include <spdlog/spdlog.h>
+
 #include "platform/http_proxy/forwarder.h"
 #include "server/common/cluster_refusals.h"
 #include "server/follower/forwarded_routes.h"
@@ -18,13 +20,13 @@
 #include "server/wiring/journal_follower.h"
 #include "server/wiring/offered_payments.h"
 #include "server/wiring/peer_listener.h"
-#include "server/wiring/public_facts_of.h"
+#include "server/wiring/public_metadata_of.h"
 #include "server/wiring/route_generations.h"
 
 namespace chepiao::app {
 namespace {
 
-constexpr auto kPositionPatience = milliseconds{150};
+constexpr auto kPositionTimeout = milliseconds{150};
 constexpr auto kPositionWaitersMax = std::size_t{4096};
 
 refusal_id code_of(http::forward_outcome outcome) {
@@ -75,7 +77,7 @@ struct follower::impl {
 
   offered_payments const payments{env};
   live_feed feed;
-  api::position_waiter waiter{kPositionPatience, kPositionWaitersMax};
+  api::position_waiter waiter{kPositionTimeout, kPositionWaitersMax};
   api::worker_pool readers{{.threads = 2, .queue_max = 256}};
   api::worker_pool planners{{.threads = 1, .queue_max = 64}};
   journal_follower journal{env, feed, waiter};
@@ -92,7 +94,7 @@ struct follower::impl {
                          random};
   route_generations generations{catalog, [this](shared_catalog const& version) {
                                   return std::make_unique<catalog_resources>(
-                                      version, public_facts_of(config), feed, random);
+                                      version, public_metadata_of(config), feed, random);
                                 }};
   std::vector<http::route> const routes = all_routes();
 };
@@ -171,7 +173,7 @@ std::vector<http::route> follower::impl::all_routes() {
 
 http::response follower::impl::metrics_response() const {
   auto const status = journal.status();
-  auto const forwarded = forwarder.figures();
+  auto const forwarded = forwarder.metrics();
   auto by_outcome = telemetry::metric_list::series{};
   for (auto i = std::size_t{0}; i < forwarded.by_outcome.size(); ++i) {
     auto const outcome = static_cast<http::forward_outcome>(i);
@@ -202,8 +204,14 @@ http::response follower::impl::metrics_response() const {
   return api::ops::metrics_response(list);
 }
 
-follower::follower(server_config config, leader_locator locate)
-    : impl_{std::make_unique<impl>(std::move(config), std::move(locate))} {
+follower::follower(server_config config, leader_locator locate) {
+  auto const folder = config.folder;
+  try {
+    impl_ = std::make_unique<impl>(std::move(config), std::move(locate));
+  } catch (journal::corrupt_journal const&) {
+    invalidate_node_caches(folder);
+    throw;
+  }
   impl_->journal.start();
 }
 
@@ -224,9 +232,12 @@ void follower::report_listener(std::function<http::server_figures()> figures) {
 }
 
 void follower::stop_following() {
-  impl_->is_following = false;
+  if (!impl_->is_following.exchange(false)) {
+    return;
+  }
   impl_->waiter.stop();
   impl_->journal.stop();
+  spdlog::info("stopped following at journal position {}", applied_seq());
 }
 
 bool follower::is_ready() const {

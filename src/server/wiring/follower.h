@@ -21,7 +21,8 @@ class follower {
 
   // The data folder must be mounted without an epoch, and its files pulled. Loads the newest
   // snapshot and catches up in the background. Throws sql::error if the database is away, and
-  // journal::corrupt_journal if the folder is a cache of another journal.
+  // journal::corrupt_journal if the folder is a cache of another journal; the next start then drops
+  // the caches.
   follower(server_config, leader_locator);
   // After the listeners that use routes() have stopped.
   ~follower();
@@ -34,8 +35,8 @@ class follower {
   void report_listener(std::function<http::server_figures()>);
 
   // Closes everything in the data folder and the database that app::server opens. Searches go on
-  // from memory; other requests, including those waiting for a leader, get 503. Also call it before
-  // stopping the listener, which would wait for long polls. One thread; a second call does nothing.
+  // from memory; other requests, including those waiting for a leader, get 503. One thread; a
+  // second call does nothing.
   void stop_following();
 
   // It has reached the journal's end once, and has the catalog version in force.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <exception>
+#include <system_error>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -12,6 +13,7 @@
 #include "platform/journal/open_journal.h"
 #include "sales/reporting/reporting_store.h"
 #include "server/wiring/file_mirror.h"
+#include "server/wiring/folder_role.h"
 #include "server/wiring/reporting_folds.h"
 #include "server/wiring/sales_modules.h"
 
@@ -56,6 +58,14 @@ catalog_activated const* last_activation_in(std::vector<chepiao::record> const& 
 }
 
 }  // namespace
+
+void invalidate_node_caches(std::filesystem::path const& data_folder) {
+  try {
+    write_marker(data_folder, kNodeMarker, "");
+  } catch (std::system_error const& e) {
+    spdlog::error("empty this node's data folder before it starts again: {}", e.what());
+  }
+}
 
 struct journal_follower::local_stores {
   explicit local_stores(module_environment const& env)
@@ -132,14 +142,20 @@ milliseconds journal_follower::poll() {
       spdlog::warn("the journal cannot be read, so searches use older data: {}", e.what());
     }
     return kJournalRetryInterval;
-  } catch (std::exception const& e) {
-    // A damaged row, or an event of a later release. The copy cannot go on from here.
-    spdlog::error("this node cannot follow the journal, and only forwards until it restarts: {}",
-                  e.what());
-    has_failed_ = true;
-    is_ready_ = false;
-    return milliseconds::max();
+  } catch (journal::corrupt_journal const& e) {
+    invalidate_node_caches(env_.config.folder);
+    give_up(e);
+  } catch (std::exception const& e) {  // such as an event of a later release
+    give_up(e);
   }
+  return milliseconds::max();
+}
+
+void journal_follower::give_up(std::exception const& why) {
+  spdlog::error("this node cannot follow the journal, and only forwards until it restarts: {}",
+                why.what());
+  has_failed_ = true;
+  is_ready_ = false;
 }
 
 bool journal_follower::apply_next_rows() {

@@ -3,6 +3,8 @@
 #include <atomic>
 #include <chrono>
 #include <cstdint>
+#include <exception>
+#include <filesystem>
 #include <memory>
 
 #include "platform/journal/chain.h"
@@ -15,6 +17,10 @@
 #include "server/wiring/server_module.h"
 
 namespace chepiao::app {
+
+// Makes the next start of this node drop its snapshots and read models, because they may hold rows
+// that the database has lost.
+void invalidate_node_caches(std::filesystem::path const& data_folder);
 
 // A follower's copy of the sales. It polls the journal, and keeps the replica, the catalog,
 // store.db, reporting.db and the mirrored files current. Threads: "follow", "pull-files", and those
@@ -40,6 +46,7 @@ class journal_follower final : public server_module {
   bool apply_next_rows();
   void apply(journal::row const&);
   void publish_progress();
+  void give_up(std::exception const&);
   milliseconds pull();
 
   module_environment const& env_;
@@ -57,6 +64,7 @@ class journal_follower final : public server_module {
   std::atomic<std::uint64_t> applied_seq_ = 0;
   std::atomic<std::chrono::steady_clock::time_point> saw_end_at_{std::chrono::steady_clock::now()};
 
+  // The pause bounds how often waiting requests can make it poll.
   bell_thread poller_{"follow", {.pause = milliseconds{5}}};
   bell_thread puller_{"pull-files", {.sleep_max = seconds{5}}};
 };

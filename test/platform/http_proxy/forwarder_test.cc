@@ -48,12 +48,12 @@ struct two_servers {
   }
 
   void open_upstream(std::uint16_t port) {
-    auto const echo = [this](http::request asked, reply_to reply) {
+    auto const echo = [this](http::request request, reply_to reply) {
       ++received;
-      reply->respond({.content_type = "image/png", .body = std::move(asked.body)});
+      reply->respond({.content_type = "image/png", .body = std::move(request.body)});
     };
     auto const keep = [this](http::request const&, reply_to reply) {
-      kept.set_value(std::move(reply));
+      held_reply.set_value(std::move(reply));
     };
     upstream.reset();
     upstream = std::make_unique<http::server>(
@@ -70,7 +70,7 @@ struct two_servers {
   }
 
   std::atomic<int> received = 0;
-  std::promise<reply_to> kept;
+  std::promise<reply_to> held_reply;
   std::atomic<std::uint16_t> upstream_port = 0;
   std::unique_ptr<http::server> upstream;
   http::forwarder proxy;
@@ -113,39 +113,39 @@ TEST(forwarder, sends_nothing_to_a_server_with_another_key) {
 TEST(forwarder, bounds_what_waits_and_ends_it_when_the_upstream_changes) {
   auto world = two_servers{kKey, 1};
   auto waiting = std::async(std::launch::async, [&] { return world.post("/keep"); });
-  auto const unanswered = world.kept.get_future().get();
+  auto const unanswered = world.held_reply.get_future().get();
   EXPECT_EQ(world.post("/echo").body, text_of(forward_outcome::overloaded));
   world.upstream_port = 0;
   EXPECT_EQ(waiting.get().body, text_of(forward_outcome::unknown));
   EXPECT_EQ(world.post("/echo").body, text_of(forward_outcome::unreachable));
   EXPECT_EQ(world.received, 0);
-  EXPECT_EQ(world.proxy.figures().in_flight, 0U);
+  EXPECT_EQ(world.proxy.metrics().in_flight, 0U);
 }
 
 TEST(forwarded_message, keeps_the_meaning_of_the_target) {
-  auto asked = http::request{};
-  asked.path = "/stations/北京 南/50%?#+";
-  asked.query = {{"q", "a+b &c=d\r\n"}, {"q", ""}, {"空", "/"}};
-  auto const parsed = http::parse_target(http::forwarded_target(asked));
+  auto request = http::request{};
+  request.path = "/stations/北京 南/50%?#+";
+  request.query = {{"q", "a+b &c=d\r\n"}, {"q", ""}, {"空", "/"}};
+  auto const parsed = http::parse_target(http::forwarded_target(request));
   ASSERT_TRUE(parsed);
-  EXPECT_EQ(parsed->path, asked.path);
-  EXPECT_EQ(parsed->query, asked.query);
+  EXPECT_EQ(parsed->path, request.path);
+  EXPECT_EQ(parsed->query, request.query);
 }
 
 TEST(forwarded_message, replaces_the_headers_of_one_hop) {
-  auto asked = http::request{};
-  asked.method = "HEAD";
-  asked.path = "/a";
-  asked.peer = "10.0.0.1";
-  asked.headers = {{"host", "shop"},           {"forwarded-client", "10.0.0.2"},
-                   {"x-forwarded-for", "::1"}, {"transfer-encoding", "chunked"},
-                   {"expect", "100-continue"}, {"authorization", "Bearer t"}};
-  EXPECT_TRUE(http::is_forwardable(asked));
-  EXPECT_EQ(http::forwarded_head(asked),
+  auto request = http::request{};
+  request.method = "HEAD";
+  request.path = "/a";
+  request.peer = "10.0.0.1";
+  request.headers = {{"host", "shop"},           {"forwarded-client", "10.0.0.2"},
+                     {"x-forwarded-for", "::1"}, {"transfer-encoding", "chunked"},
+                     {"expect", "100-continue"}, {"authorization", "Bearer t"}};
+  EXPECT_TRUE(http::is_forwardable(request));
+  EXPECT_EQ(http::forwarded_head(request),
             "GET /a HTTP/1.1\r\nhost: shop\r\nauthorization: Bearer t\r\n"
             "forwarded-client: 10.0.0.1\r\ncontent-length: 0\r\n\r\n");
-  asked.headers.emplace_back("idempotency-key", "a\r\nb: c");
-  EXPECT_FALSE(http::is_forwardable(asked));
+  request.headers.emplace_back("idempotency-key", "a\r\nb: c");
+  EXPECT_FALSE(http::is_forwardable(request));
 }
 
 struct recorded_events final : http::event_stream {

@@ -6,7 +6,7 @@
 namespace chepiao::app {
 
 // What the public settings say about a server with this configuration.
-inline api::public_facts public_facts_of(server_config const& config) {
+inline api::public_facts public_metadata_of(server_config const& config) {
   auto facts = config.facts;
   if (config.sign_on) {
     facts.provider_zh = config.sign_on->title_zh;
