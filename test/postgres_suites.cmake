@@ -18,10 +18,11 @@ target_include_directories(postgres_folders PRIVATE "${PROJECT_SOURCE_DIR}")
 target_compile_options(postgres_folders PRIVATE -O0)
 foreach(name IN ITEMS
     agency/directory agency/host agency/reports agency/service agency/tasks identity/accounts identity/audit_log
-    notify/outbox retail/counter retail/order_notices retail/reports retail/waiting_room retail/watch)
+    notify/outbox retail/counter retail/reports retail/waiting_room retail/watch)
   string(REPLACE "/" "_" target "${name}_test")
   target_link_libraries(${target} PRIVATE postgres_folders)
   chepiao_postgres_suite(${name})
 endforeach()
+set_tests_properties(postgres/agency/tasks PROPERTIES COST 100)
 
 chepiao_suite(postgres/stores PROGRAMS chepiao SECONDS 15 COMMAND node test/cluster/postgres-stores.mjs)

@@ -87,6 +87,14 @@ std::size_t first_missing(sql::connection& db,
   return version ? next_after(*version, store.schema, migrations) : 0;
 }
 
+// A backup or verification holds its locks for as long as it runs, and nobody sells until the
+// migration is done. Only sessions of our own role can be ended.
+constexpr auto kEndOtherSessions = R"sql(
+SELECT pg_terminate_backend(pid) FROM pg_stat_activity
+WHERE usename = current_user AND datname = current_database() AND pid <> pg_backend_pid()
+  AND pid IN (SELECT pid FROM pg_locks JOIN pg_class ON pg_class.oid = relation
+              WHERE relnamespace = current_schema()::regnamespace))sql";
+
 // In one transaction, behind the fence, which also keeps out a second process that migrates.
 void migrate(sql::connection& db,
              postgres::mounted_store const& store,
@@ -99,6 +107,9 @@ void migrate(sql::connection& db,
                               CREATE TABLE schema_version (version INTEGER NOT NULL);
                               INSERT INTO schema_version VALUES (0))",
                            store.schema));
+  }
+  if (from > 0 && from < migrations.size()) {
+    db.execute(kEndOtherSessions);
   }
   for (auto const& step : std::span{migrations}.subspan(from)) {
     db.execute(step.postgres_sql.empty() ? step.sql : step.postgres_sql);

@@ -54,6 +54,17 @@ TEST_F(postgres_mount, does_not_let_a_deposed_node_migrate) {
   EXPECT_FALSE(store_exists(folder.path() / "identity.db"));
 }
 
+TEST_F(postgres_mount, ends_a_snapshot_that_would_block_a_migration) {
+  auto const mounted = postgres::mount{folder.path(), {.where = where(), .epoch = 1}};
+  auto idle = open("identity.db");
+  auto backup = open_reader(folder.path() / "identity.db");
+  backup.execute("BEGIN; SELECT * FROM people");
+  steps.push_back({2, "ALTER TABLE people ADD COLUMN age INTEGER"});
+  EXPECT_EQ(open("identity.db").query_text("SELECT count(age) FROM people"), "0");
+  EXPECT_THROW(backup.execute("COMMIT"), postgres::connection_lost);
+  EXPECT_EQ(idle.query_text("SELECT count(*) FROM people"), "0");
+}
+
 TEST_F(postgres_mount, rewrites_tables_so_that_deleted_values_leave_their_files) {
   auto const mounted = postgres::mount{folder.path(), {.where = where(), .epoch = 1}};
   auto db = open("identity.db");
