@@ -36,7 +36,9 @@ export class Stack {
     const folder = join(this.folder, 'kafka')
     mkdirSync(folder)
     symlinkSync(join(this.processes.logs, 'kafka.log'), join(folder, 'kafka.log'))
-    return new Kafka(folder, { port: this.nextPort(), controllerPort: this.nextPort(), spawn: (...args) => this.processes.spawn(...args) })
+    // Java unpacks native libraries into its temporary folder, and a killed broker leaves them there.
+    const spawn = (java, args, options) => this.processes.spawn(java, [`-Djava.io.tmpdir=${folder}`, ...args], options)
+    return new Kafka(folder, { port: this.nextPort(), controllerPort: this.nextPort(), spawn })
   }
 
   /**
