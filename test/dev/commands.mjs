@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { root } from '../../tools/test/suites.mjs'
 import { runCases } from './cases.mjs'
+import { tryCluster } from './cluster-command.mjs'
 
 const scratch = mkdtempSync(join(tmpdir(), 'chepiao-commands-'))
 process.on('exit', () => rmSync(scratch, { recursive: true }))
@@ -45,6 +46,7 @@ async function tryDemo(program, words, cwd) {
 
 const commands = {
   run: () => tryDemo('./dev', ['run', '--data', join(scratch, 'run')], root),
+  cluster: () => tryCluster(['./dev', 'cluster'], { cwd: root, env }),
   test: () => assert.match(dev('test', '--list', 'drill'), /^drill\/kill$/m),
   repeat: () => passes('repeat', '--rounds', '2', 'platform/base'),
   lint: () => assert.match(dev('lint', '--list'), /^tools\/lint\.mjs$/m),
@@ -57,8 +59,8 @@ const commands = {
     const made = dev('package').trim()
     const contents = execFileSync('dpkg-deb', ['--contents', made], { encoding: 'utf8' })
     const depends = execFileSync('dpkg-deb', ['--field', made, 'Depends'], { encoding: 'utf8' })
-    for (const name of ['fonts-noto-core', 'fonts-noto-cjk', 'libphonenumber8']) assert.ok(depends.includes(name), name)
-    for (const file of ['usr/bin/chepiao', 'usr/share/chepiao/serve.toml', 'doc/chepiao/quickstart.md']) assert.ok(contents.includes(file), file)
+    for (const name of ['fonts-noto-core', 'fonts-noto-cjk', 'libphonenumber8', 'libgrpc++']) assert.ok(depends.includes(name), name)
+    for (const file of ['usr/bin/chepiao', 'usr/share/chepiao/serve.toml', 'proto/chepiao/v1/orders.proto', 'doc/chepiao/quickstart.md']) assert.ok(contents.includes(file), file)
   },
   drill: () => passes('drill', '--short', 'long-run'),
   crash: () => passes('crash', '--every', '997', 'errors'),

@@ -1,0 +1,47 @@
+#include "cli/commands/grpc_options.h"
+
+#include <stdexcept>
+#include <string>
+
+#include <CLI/CLI.hpp>
+
+#include "server/wiring/listen_address.h"
+
+// An empty value is how a settings file says "none".
+
+namespace chepiao::app {
+namespace {
+
+std::string grpc_address_problem(std::string const& address) {
+  try {
+    if (!address.empty()) {
+      parse_listen_address(address);
+    }
+    return "";
+  } catch (std::invalid_argument const&) {
+    return "give HOST:PORT, such as 127.0.0.1:50051";
+  }
+}
+
+std::string pem_file_problem(std::string& name) {
+  return name.empty() ? name : CLI::ExistingFile(name);
+}
+
+}  // namespace
+
+void add_grpc(CLI::App& command, grpc_settings& settings) {
+  auto* listen =
+      command.add_option("--grpc", settings.listen, "HOST:PORT for gRPC: docs/clients/grpc.md")
+          ->check(CLI::Validator{grpc_address_problem, ""});
+  auto* certificate = command
+                          .add_option("--grpc-certificate", settings.certificate,
+                                      "PEM chain; else that of --tls-certificate, or no TLS")
+                          ->check(CLI::Validator{pem_file_problem, "FILE"})
+                          ->needs(listen);
+  auto* key = command.add_option("--grpc-key", settings.key, "PEM key")
+                  ->check(CLI::Validator{pem_file_problem, "FILE"});
+  certificate->needs(key);
+  key->needs(certificate);
+}
+
+}  // namespace chepiao::app
