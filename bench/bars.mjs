@@ -1,7 +1,7 @@
 // The table: what was measured, what it is held against, and whether the bar is met.
 import { shown } from './figures.mjs'
 
-const best = (seen, prefix) => Math.max(...Object.entries(seen).filter(([name]) => name.startsWith(prefix)).map(([, each]) => each.perSecond))
+export const best = (seen, prefix) => Math.max(...Object.entries(seen).filter(([name]) => name.startsWith(prefix)).map(([, each]) => each.perSecond))
 
 // `at_least` or `at_most` is about the ratio where there is a rival, else about our own figure.
 export function rows(seen, baseline = {}) {
@@ -54,7 +54,7 @@ function journeys(seen) {
   ]
 }
 
-function judged(row) {
+export function judged(row) {
   const ratio = row.rival === undefined ? undefined : row.ours / row.rival
   const held = ratio ?? row.ours
   const bar = row.atLeast !== undefined ? `>= ${shown(row.atLeast)}` : row.atMost !== undefined ? `<= ${shown(row.atMost)}` : ''

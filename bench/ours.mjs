@@ -5,7 +5,7 @@ import { finish, folder, listening, run, start } from './programs.mjs'
 import { line, writeTimetable } from './timetable.mjs'
 
 const build = process.env.BENCH_BUILD ?? new URL('../build/release', import.meta.url).pathname
-const program = join(build, 'chepiao')
+export const program = join(build, 'chepiao')
 
 // 5 lines x 20 trains a day x 13 days = 1,300 departures; on each line a search finds 20 departures with 3 classes.
 export const shape = { lines: 5, services: 20, stations: 16 }
@@ -33,11 +33,11 @@ export function unsold(imported, name) {
 }
 
 // Identity, limits, orders, metrics: everything is on; the limits are only wide enough for few accounts to buy much.
-export async function serve(data, binary = program) {
+export async function serve(data, binary = program, more = []) {
   const server = start(binary, [
     'serve', '--data', data, '--listen', '127.0.0.1:0', '--hold-seconds', '3600', '--log-level', 'warn',
     '--unpaid-orders-per-account', '1000000', '--open-orders-per-account', '1000000000',
-    '--documents', 'any', '--cancellations-per-day', '0', '--unguarded',
+    '--documents', 'any', '--cancellations-per-day', '0', '--unguarded', ...more,
   ])
   while (!/http:\/\/127\.0\.0\.1:\d+/.test(server.output)) {
     const ended = await Promise.race([server.ended, new Promise((next) => setTimeout(next, 20))])
@@ -46,7 +46,7 @@ export async function serve(data, binary = program) {
   const port = Number(server.output.match(/http:\/\/127\.0\.0\.1:(\d+)/)[1])
   await listening(server, { port, host: '127.0.0.1' })
   const status = (name) => Number(readFileSync(`/proc/${server.pid}/status`, 'utf8').match(new RegExp(`${name}:\\s+(\\d+) kB`))[1]) * 1024
-  return { port, memory: () => status('VmRSS'), stop: () => server.stop() }
+  return { port, pid: server.pid, memory: () => status('VmRSS'), stop: () => server.stop() }
 }
 
 export async function load(port, { scenario, connections, seconds, warmUpSeconds = limits.warmUpSeconds, lines = shape.lines, more = [] }) {
@@ -55,12 +55,15 @@ export async function load(port, { scenario, connections, seconds, warmUpSeconds
   return JSON.parse(await finish(join(build, 'chepiao_load'), given.map(String)))
 }
 
-export async function searchBytes(port) {
-  const at = `http://127.0.0.1:${port}/api/v1`
-  const { today } = await (await fetch(`${at}/settings`)).json()
+export async function searchPath(port) {
+  const { today } = await (await fetch(`http://127.0.0.1:${port}/api/v1/settings`)).json()
   const tomorrow = new Date(Date.parse(today) + 86_400_000).toISOString().slice(0, 10)
   const [from, to] = line(0, shape.stations).split(',')
-  const answer = await fetch(`${at}/journeys?from=${from}&to=${to}&date=${tomorrow}`)
+  return `/api/v1/journeys?from=${from}&to=${to}&date=${tomorrow}`
+}
+
+export async function searchBytes(port) {
+  const answer = await fetch(`http://127.0.0.1:${port}${await searchPath(port)}`)
   return (await answer.arrayBuffer()).byteLength
 }
 

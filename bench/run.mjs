@@ -5,6 +5,8 @@ import { dirname, join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { compareWithBaseline } from './baseline.mjs'
 import { rows, tableText } from './bars.mjs'
+import { measureCluster } from './cluster/measure.mjs'
+import { clusterRows } from './cluster/rows.mjs'
 import { median, shown } from './figures.mjs'
 import { importTimetable, limits, shape } from './ours.mjs'
 import { run } from './programs.mjs'
@@ -13,7 +15,8 @@ import { measureInProcess, measureNation, measureNginx, measureOurs, measurePost
 const here = new URL('.', import.meta.url).pathname
 const { values: wish } = parseArgs({
   options: {
-    quick: { type: 'boolean', default: false }, // 2 minutes instead of 12
+    quick: { type: 'boolean', default: false }, // 2 minutes instead of 15, without the cluster
+    cluster: { type: 'boolean', default: false }, // only chepiao on PostgreSQL and what it is compared with: 3 minutes
     rounds: { type: 'string' },
     national: { type: 'string' }, // a folder that `chepiao import cn` reads
     out: { type: 'string', default: join(here, '../build/bench-result.json') },
@@ -35,8 +38,29 @@ const started = performance.now()
 const busy = loadavg()[0] > 0.7
 if (busy) say(`The machine is busy (load ${loadavg()[0].toFixed(1)}): take the figures with care.`)
 
-const rounds = []
+function report(found, table) {
+  const git = (...args) => run('git', ['-C', here, ...args]).trim()
+  const about = {
+    date: new Date().toISOString(),
+    commit: git('rev-parse', '--short', 'HEAD') + (git('status', '--porcelain', '-uno') ? '+' : ''),
+    quick: wish.quick,
+    busy,
+    machine: { cpu: cpus()[0].model.trim(), cores: cpus().length, memory_gb: Math.round(totalmem() / 2 ** 30), kernel: release() },
+  }
+  mkdirSync(dirname(wish.out), { recursive: true })
+  writeFileSync(wish.out, `${JSON.stringify({ ...about, table, ...found }, null, 1)}\n`)
+  console.log(`\n${about.machine.cpu}, ${about.machine.cores} cores, Linux ${about.machine.kernel}; commit ${about.commit}${busy ? '; the machine was busy' : ''}`)
+  console.log(`median of ${plan.rounds} round${plan.rounds > 1 ? 's' : ''}; client and server on the same cores, loopback, no TLS\n`)
+  console.log(tableText(table))
+  say(`\n${Math.round((performance.now() - started) / 1000)} s; everything in ${wish.out}`)
+  process.exit(0)
+}
+
 const imported = importTimetable('lines', shape)
+const cluster = wish.cluster || !(wish.quick || wish.smoke) ? await measureCluster(imported, plan, say) : undefined
+if (wish.cluster) report({ cluster }, clusterRows(cluster))
+
+const rounds = []
 const searchBytes = await searchReplyBytes(imported)
 for (let n = 0; n < plan.rounds; ++n) {
   const parts = [
@@ -66,14 +90,8 @@ for (const name of Object.keys(rounds[0])) {
   seen[name] = { perSecond: of('perSecond'), p99Ms: of('p99Ms') }
 }
 const baseline = wish.baseline ? await compareWithBaseline(imported, wish.baseline, wish.smoke ? 1 : 30, say) : undefined
-const table = rows(seen, baseline)
-const git = (...args) => run('git', ['-C', here, ...args]).trim()
+const table = [...rows(seen, baseline), ...(cluster ? clusterRows(cluster) : [])]
 const result = {
-  date: new Date().toISOString(),
-  commit: git('rev-parse', '--short', 'HEAD') + (git('status', '--porcelain', '-uno') ? '+' : ''),
-  quick: wish.quick,
-  busy,
-  machine: { cpu: cpus()[0].model.trim(), cores: cpus().length, memory_gb: Math.round(totalmem() / 2 ** 30), kernel: release() },
   figures: {
     holds_16: seen.holds_16.perSecond, holds_64: seen.holds_64.perSecond, holds_256: seen.holds_256.perSecond, holds_1024: seen.holds_1024.perSecond,
     hold_p99_ms_64: seen.holds_64.p99Ms, search: seen.search.perSecond, purchases: seen.purchase.perSecond,
@@ -87,10 +105,4 @@ const result = {
     journeys_p99_ms: seen.journeys && Math.max(seen.journeys.any_p99_ms, seen.journeys.busy_p99_ms, seen.journeys.cities_p99_ms),
   },
 }
-mkdirSync(dirname(wish.out), { recursive: true })
-writeFileSync(wish.out, `${JSON.stringify({ ...result, table, rounds, baseline, alone, nation, searchBytes }, null, 1)}\n`)
-console.log(`\n${result.machine.cpu}, ${result.machine.cores} cores, Linux ${result.machine.kernel}; commit ${result.commit}${busy ? '; the machine was busy' : ''}`)
-console.log(`median of ${plan.rounds} round${plan.rounds > 1 ? 's' : ''}; client and server on the same cores, loopback, no TLS\n`)
-console.log(tableText(table))
-say(`\n${Math.round((performance.now() - started) / 1000)} s; everything in ${wish.out}`)
-process.exit(0)
+report({ ...result, rounds, baseline, alone, nation, searchBytes, cluster }, table)

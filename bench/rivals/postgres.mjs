@@ -31,22 +31,61 @@ const settings = {
   log_min_messages: 'error',
 }
 
+async function launch(home) {
+  const given = Object.entries({ ...settings, unix_socket_directories: home }).flatMap(([k, v]) => ['-c', `${k}=${v}`])
+  const server = start(`${bin}/postgres`, ['-D', join(home, 'data'), ...given], { ...owner, cwd: home })
+  await listening(server, { path: join(home, `.s.PGSQL.${port}`) })
+  while (spawnSync(`${bin}/pg_isready`, ['-h', home, '-p', port, '-q']).status !== 0) await sleep(50)
+  return server
+}
+
+function emptyHome(name) {
+  const home = join(folder, name)
+  rmSync(home, { recursive: true, force: true })
+  mkdirSync(home)
+  if (isRoot) chownSync(home, owner.uid, owner.gid)
+  return home
+}
+
 export class Postgres {
   // departures x 1,040 seats, as our own data has them.
-  async start({ departures, seats }) {
-    this.home = join(folder, 'postgres')
-    rmSync(this.home, { recursive: true, force: true })
-    mkdirSync(this.home)
-    if (isRoot) chownSync(this.home, owner.uid, owner.gid)
-    const data = join(this.home, 'data')
-    const here = { ...owner, cwd: this.home }
-    run(`${bin}/initdb`, ['-D', data, '-U', 'bench', '-A', 'trust', '--no-locale', '-E', 'UTF8'], here)
-    const given = Object.entries({ ...settings, unix_socket_directories: this.home }).flatMap(([k, v]) => ['-c', `${k}=${v}`])
-    this.server = start(`${bin}/postgres`, ['-D', data, ...given], here)
-    await listening(this.server, { path: join(this.home, `.s.PGSQL.${port}`) })
-    while (spawnSync(`${bin}/pg_isready`, ['-h', this.home, '-p', port, '-q']).status !== 0) await sleep(50)
+  async start({ departures, seats, hasStandby = false }) {
+    this.home = emptyHome('postgres')
+    run(`${bin}/initdb`, ['-D', join(this.home, 'data'), '-U', 'bench', '-A', 'trust', '--no-locale', '-E', 'UTF8'], { ...owner, cwd: this.home })
+    this.server = await launch(this.home)
+    if (hasStandby) await this.#startStandby()
     this.departures = departures
     await this.sql('-v', `departures=${departures}`, '-v', `seats=${seats}`, '-f', join(scripts, 'schema.sql'))
+  }
+
+  // From here on, a commit waits until a second server has flushed it.
+  async #startStandby() {
+    const home = emptyHome('standby')
+    run(`${bin}/pg_basebackup`, ['-h', this.home, '-p', port, '-U', 'bench', '-D', join(home, 'data'), '--write-recovery-conf', '--checkpoint', 'fast'], { ...owner, cwd: home })
+    this.standby = await launch(home)
+    await this.sql('-c', "ALTER SYSTEM SET synchronous_standby_names = '*'", '-c', 'SELECT pg_reload_conf()')
+    await this.until("SELECT EXISTS (SELECT FROM pg_stat_replication WHERE sync_state = 'sync')")
+  }
+
+  async value(query) {
+    return (await this.sql('-At', '-c', query)).trim()
+  }
+
+  async until(query) {
+    const deadline = performance.now() + 120_000
+    while ((await this.value(query)) !== 't') {
+      if (performance.now() > deadline) throw new Error(`never true: ${query}`)
+      await sleep(50)
+    }
+  }
+
+  // Waits for the standby to replay all that was written, so that the next measurement does not pay for it.
+  async settle() {
+    if (this.standby) await this.until(`SELECT replay_lsn >= '${await this.value('SELECT pg_current_wal_flush_lsn()')}' FROM pg_stat_replication`)
+  }
+
+  url(database) {
+    return `postgresql:///${database}?host=${encodeURIComponent(this.home)}&port=${port}&user=bench`
   }
 
   sql(...args) {
@@ -80,5 +119,6 @@ export class Postgres {
 
   async stop() {
     await this.server.stop('SIGINT') // fast shutdown
+    await this.standby?.stop('SIGINT')
   }
 }
