@@ -1,5 +1,6 @@
 #include "server/wiring/cluster_node.h"
 
+#include <atomic>
 #include <chrono>
 #include <cstdint>
 #include <cstdio>
@@ -96,7 +97,7 @@ struct cluster_node::impl {
     }
     return {.name = options.node,
             .release = CHEPIAO_VERSION,
-            .address = arguments.listen,
+            .address = text_of({public_host, public_port.load()}),
             .key_fingerprints = fingerprints,
             .applied_seq = applied,
             .catalog_version = static_cast<std::uint64_t>(version),
@@ -126,6 +127,7 @@ struct cluster_node::impl {
     following->report_listener([this] { return listener->figures(); });
     listener->start();
     listening.port = listener->port();
+    public_port = listening.port;
     grpc = open_grpc(arguments, monitor.public_routes(routes));
     metrics_listener = monitor.open_private_listener(routes);
     auto const url = url_of({listening.host, listening.port}, listening.tls.has_value());
@@ -153,6 +155,16 @@ struct cluster_node::impl {
     }
   }
 
+  // Forwarded requests are finished first, because stopping the follower would cut them off.
+  void drain() {
+    member.report_from({});  // a node that is not ready is not elected
+    if (grpc) {
+      grpc->stop();
+    }
+    close_follower_ports();
+    close_follower();
+  }
+
   void close_follower() {
     stop_following();
     close_follower_ports();
@@ -166,6 +178,8 @@ struct cluster_node::impl {
   std::filesystem::path const folder;
   monitoring& monitor;
   cluster::lease_options const options;
+  std::string const public_host = reachable(parse_listen_address(arguments.listen)).host;
+  std::atomic<std::uint16_t> public_port{0};  // until it listens
   cluster::membership member;
   std::optional<postgres::mount> mounted;
   std::unique_ptr<follower> following;
@@ -210,8 +224,7 @@ bool cluster_node::follow_until_elected(http::server_options& listening,
       own.open_follower_ports(listening, pages);
     }
     if (signals.wait_for(kElectionPoll)) {
-      own.stop_following();
-      own.close_follower_ports();
+      own.drain();
       own.member.leave();
       return false;
     }
@@ -234,6 +247,7 @@ std::shared_ptr<void> cluster_node::accept_peers(server& backend,
                                                  std::vector<http::route> routes,
                                                  http::server_options const& listening) {
   auto& own = *impl_;
+  own.public_port = listening.port;
   auto const& given = own.arguments.cluster;
   auto address = given.peer_listen.empty() ? listen_address{listening.host, 0}
                                            : parse_listen_address(given.peer_listen);

@@ -15,7 +15,7 @@ export default {
   nodes: 'Nodes',
   node: 'Node',
   role: 'Role',
-  lag: 'Rows behind',
+  lag: 'Lag',
   release: 'Release',
   catalog: 'Catalog version',
   seen: 'Last report',
