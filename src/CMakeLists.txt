@@ -3,7 +3,7 @@
 # not. EXTERNAL are third-party targets (cmake/packages.cmake).
 
 chepiao_domain(platform)
-chepiao_library(platform/base)
+chepiao_library(platform/base EXTERNAL spdlog::spdlog)
 chepiao_library(platform/text
   PUBLIC platform/base
   EXTERNAL Boost::json Boost::url PkgConfig::icu tomlplusplus::tomlplusplus)
@@ -19,10 +19,12 @@ chepiao_library(platform/http_client
   PRIVATE platform/runtime platform/text
   EXTERNAL PkgConfig::libcurl)
 chepiao_library(platform/http_server PUBLIC platform/text EXTERNAL Boost::url OpenSSL::SSL)
+chepiao_library(platform/http_proxy PUBLIC platform/http_server EXTERNAL OpenSSL::SSL)
 chepiao_library(platform/journal
   PUBLIC platform/base
   PRIVATE platform/crypto platform/db
   EXTERNAL SQLite::SQLite3)
+chepiao_library(platform/cluster PUBLIC platform/db EXTERNAL Boost::json spdlog::spdlog)
 chepiao_library(platform/render
   PUBLIC platform/base
   PRIVATE platform/text
@@ -107,7 +109,7 @@ chepiao_library(identity/oidc
   EXTERNAL Boost::json OpenSSL::Crypto tomlplusplus::tomlplusplus)
 
 chepiao_domain(retail USES identity)
-chepiao_library(retail/back_office PUBLIC platform/db)
+chepiao_library(retail/back_office PUBLIC platform/crypto platform/db)
 chepiao_library(retail/counter
   PUBLIC platform/crypto platform/runtime retail/back_office sales/pipeline sales/reporting)
 chepiao_library(retail/documents
@@ -170,7 +172,7 @@ chepiao_library(agency/nlu PUBLIC agency/dispatch catalog/timetable EXTERNAL Boo
 chepiao_library(agency/tasks
   PUBLIC agency/dispatch platform/db platform/http_client platform/runtime
   PRIVATE platform/crypto platform/journal platform/text sales/command
-  EXTERNAL Boost::json SQLite::SQLite3)
+  EXTERNAL Boost::json SQLite::SQLite3 spdlog::spdlog)
 chepiao_library(agency/reports
   PUBLIC agency/tasks platform/render
   PRIVATE agency/directory platform/text)
@@ -180,6 +182,9 @@ chepiao_library(agency/service
   EXTERNAL Boost::json)
 
 chepiao_domain(server USES agency retail)
+chepiao_library(server/telemetry
+  PUBLIC platform/http_client platform/http_server platform/runtime
+  EXTERNAL prometheus-cpp::core spdlog::spdlog)
 chepiao_library(server/common
   PUBLIC catalog/routing identity/accounts platform/http_server retail/documents retail/payment
     retail/waiting_room sales/availability sales/orders
@@ -232,18 +237,31 @@ chepiao_library(server/compat12306
   PUBLIC server/middleware
   PRIVATE platform/render
   EXTERNAL Boost::json)
+chepiao_library(server/grpc
+  PUBLIC platform/http_server
+  PRIVATE platform/runtime
+  EXTERNAL Boost::json protobuf::libprotobuf spdlog::spdlog)
 chepiao_library(server/ops
-  PUBLIC server/middleware
+  PUBLIC server/middleware server/telemetry
   PRIVATE agency/service identity/oidc sales/reporting
   EXTERNAL Boost::json prometheus-cpp::core)
+chepiao_library(server/event_schema
+  PUBLIC catalog/timetable platform/journal
+  PRIVATE server/common
+  EXTERNAL Boost::json)
+chepiao_library(server/event_relay
+  PUBLIC platform/http_client platform/runtime sales/reporting server/event_schema
+  PRIVATE platform/crypto platform/text
+  EXTERNAL PkgConfig::rdkafka spdlog::spdlog tomlplusplus::tomlplusplus)
+chepiao_library(server/follower PUBLIC server/middleware EXTERNAL Boost::json spdlog::spdlog)
 chepiao_library(server/wiring
   PUBLIC identity/abuse identity/oidc retail/back_office retail/catalog_drafts retail/realtime
-    retail/counter retail/reports sales/reporting server/common
+    retail/counter retail/reports sales/reporting server/common server/event_relay server/telemetry
   PRIVATE agency/service retail/order_notes retail/order_notices sales/order_index
     server/admin_orders server/admin server/agency server/catalog
-    server/compat12306 server/customers server/pricing server/settings
+    server/compat12306 server/grpc server/customers server/pricing server/settings
     sales/dashboard server/dashboard server/departures server/ops
-    server/counter server/reports
+    platform/cluster platform/http_proxy server/counter server/follower server/reports
   EXTERNAL Boost::json OpenSSL::Crypto SQLite::SQLite3 spdlog::spdlog)
 
 chepiao_domain(cli USES server)
@@ -260,8 +278,10 @@ chepiao_library(cli/demo
   PRIVATE platform/crypto platform/text
   EXTERNAL Boost::json spdlog::spdlog)
 chepiao_library(cli/commands
-  PRIVATE agency/service catalog/bundle_import catalog/export cli/agent cli/demo cli/watch platform/render sales/engine
+  PRIVATE agency/service catalog/bundle_import catalog/export cli/agent cli/demo cli/watch
+    platform/cluster platform/render sales/engine
     server/wiring
   EXTERNAL Boost::json CLI11::CLI11 spdlog::spdlog)
 
+include("${PROJECT_SOURCE_DIR}/cmake/grpc.cmake")
 include("${PROJECT_SOURCE_DIR}/cmake/program.cmake")

@@ -51,5 +51,6 @@ endif()
 
 # The sanitizer presets run the GoogleTest programs and the fuzz targets only.
 if(NOT CHEPIAO_SANITIZE AND NOT CHEPIAO_TSAN)
+  include(postgres_suites.cmake)
   include(system_suites.cmake)
 endif()

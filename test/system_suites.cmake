@@ -24,13 +24,27 @@ list(TRANSFORM drills REPLACE ".*/" "")
 foreach(drill IN LISTS drills)
   chepiao_suite(drill/${drill} PROGRAMS ${drill_programs} SECONDS 15 COMMAND node test/drill/run.mjs --short ${drill})
 endforeach()
-set_tests_properties(drill/agency-deaths PROPERTIES COST 90)
+set_tests_properties(drill/agency-deaths drill/kafka drill/migrate PROPERTIES COST 90)
+# Alone, because other suites would stall its leases and add faults of their own.
+chepiao_suite(drill/cluster PROGRAMS chepiao chepiao_providers SECONDS 150
+              COMMAND node test/cluster/drill/run.mjs --short)
+set_tests_properties(drill/cluster PROPERTIES RUN_SERIAL TRUE)
+chepiao_suite(cluster/followers PROGRAMS chepiao SECONDS 30 COMMAND node test/cluster/followers.mjs)
+chepiao_suite(cluster/leadership PROGRAMS chepiao SECONDS 20 COMMAND node test/cluster/leadership.mjs)
+
+foreach(drill IN ITEMS agency-tasks agency-terminals counter durable-requests reports watch-jobs)
+  chepiao_suite(postgres/drill-${drill} PROGRAMS chepiao SECONDS 20
+                COMMAND bash tools/with-postgres.sh node test/drill/run.mjs --short --postgres ${drill})
+endforeach()
 
 chepiao_suite(compat PROGRAMS chepiao SECONDS 30 COMMAND node test/compat/run.mjs)
 chepiao_suite(alipay-sdk PROGRAMS chepiao INPUTS test/alipay SECONDS 10
               COMMAND bash -c "bash tools/npm-install.sh test/alipay && node test/alipay/run.mjs")
 chepiao_suite(clients/python INPUTS clients docs/agencies SECONDS 3 COMMAND python3 -B clients/python/tests/run.py)
 chepiao_suite(metrics PROGRAMS chepiao COMMAND node test/metrics/run.mjs)
+chepiao_suite(monitoring PROGRAMS chepiao INPUTS deploy docs/operations SECONDS 20
+              COMMAND bash tools/with-postgres.sh node test/monitoring/run.mjs)
+chepiao_suite(deploy PROGRAMS chepiao INPUTS deploy SECONDS 5 COMMAND node test/deploy/run.mjs)
 chepiao_suite(manual/examples PROGRAMS chepiao INPUTS . SECONDS 20 COMMAND node test/docs/run.mjs)
 chepiao_suite(manual/reference PROGRAMS chepiao INPUTS . COMMAND node tools/generate-reference.mjs --check)
 
@@ -54,4 +68,5 @@ chepiao_suite(tools/postinst PROGRAMS chepiao INPUTS deploy COMMAND node test/de
 chepiao_suite(tools/runner COMMAND node test/dev/runner.mjs)
 chepiao_suite(tools/commands PROGRAMS ${drill_programs} chepiao_sim chepiao_agency_sim chepiao_money chepiao_crash
               chepiao_providers platform_base_test SECONDS 180 COMMAND node test/dev/commands.mjs)
+chepiao_suite(tools/cluster-bench LONG PROGRAMS ${drill_programs} SECONDS 90 COMMAND node test/dev/cluster-bench.mjs)
 chepiao_suite(tools/libfuzzer LONG INPUTS src test/fuzz SECONDS 200 COMMAND ./dev fuzz --minutes 1 header_gate)

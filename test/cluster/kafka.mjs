@@ -59,7 +59,8 @@ export class Kafka {
 
   // Ready when it resolves. A later start has the same ports and data.
   async start() {
-    const java = [...jvmOptions, '-cp', join(await installKafka(), '*')]
+    // Java unpacks native libraries into its temporary folder, and a killed broker leaves them there.
+    const java = [...jvmOptions, `-Djava.io.tmpdir=${this.folder}`, '-cp', join(await installKafka(), '*')]
     const [port, controllerPort] = await freePorts(2)
     this.port ||= port
     this.controllerPort ||= controllerPort

@@ -36,8 +36,7 @@ export class Stack {
     const folder = join(this.folder, 'kafka')
     mkdirSync(folder)
     symlinkSync(join(this.processes.logs, 'kafka.log'), join(folder, 'kafka.log'))
-    // Java unpacks native libraries into its temporary folder, and a killed broker leaves them there.
-    const spawn = (java, args, options) => this.processes.spawn(java, [`-Djava.io.tmpdir=${folder}`, ...args], options)
+    const spawn = (java, args, options) => this.processes.spawn(java, args, options)
     return new Kafka(folder, { port: this.nextPort(), controllerPort: this.nextPort(), spawn })
   }
 

@@ -2,6 +2,7 @@
 
 #include <exception>
 #include <functional>
+#include <memory>
 
 #include <fmt/format.h>
 #include <CLI/CLI.hpp>
@@ -13,8 +14,14 @@
 #include "cli/commands/accept_loss.h"
 #include "cli/commands/agent_command.h"
 #include "cli/commands/catalog_command_line.h"
+#include "cli/commands/cluster_command.h"
 #include "cli/commands/departure.h"
 #include "cli/commands/encoding_option.h"
+#include "cli/commands/events_command_line.h"
+#include "cli/commands/files_command.h"
+#include "cli/commands/keeping.h"
+#include "cli/commands/key_file_commands.h"
+#include "cli/commands/migrate_command.h"
 #include "cli/commands/serve_command_line.h"
 #include "cli/commands/watch_commands.h"
 #include "platform/text/utf8.h"
@@ -22,6 +29,7 @@
 #include "server/wiring/commands.h"
 #include "server/wiring/data_folder.h"
 #include "server/wiring/exit_code.h"
+#include "server/wiring/storage_error.h"
 #include "server/wiring/store_problem.h"
 
 namespace chepiao::app {
@@ -115,15 +123,17 @@ void add_keeping(CLI::App& app,
                  restore_arguments& r,
                  rebuild_arguments& p,
                  chosen& choice) {
+  auto const cluster = std::make_shared<restore_options>();
   auto& verify_command = *app.add_subcommand("verify", "walk the journal: chain, rules, sums");
   add_data(verify_command, v.data);
+  add_database_options(verify_command, cluster->database);
   add_json(verify_command, v.print);
   verify_command.add_option("--checkpoint", v.checkpoints,
                             "a line that was signed then: the logbook still holds all up to it");
-  verify_command.callback([&] {
+  verify_command.callback([&, cluster] {
     if (verify_command.get_subcommands().empty()) {
       choice.print = v.print;
-      choice.run = [&v] { return verify(v); };
+      choice.run = [&v, cluster] { return verify(v, cluster->database); };
     }
   });
   add_fairness(verify_command, f, choice);
@@ -131,12 +141,18 @@ void add_keeping(CLI::App& app,
   auto& backup_command = *app.add_subcommand("backup", "copy the data folder, checked");
   add_data(backup_command, b.data);
   backup_command.add_option("target", b.target, "a new or empty folder")->required();
-  backup_command.callback([&] { choice.run = [&b] { return backup(b); }; });
+  add_database_options(backup_command, cluster->database);
+  backup_command.callback(
+      [&, cluster] { choice.run = [&b, cluster] { return backup(b, cluster->database); }; });
 
   auto& restore_command = *app.add_subcommand("restore", "take a backup into use, checked");
   add_data(restore_command, r.data);
   restore_command.add_option("source", r.source, "a backup")->required();
-  restore_command.callback([&] { choice.run = [&r] { return restore(r); }; });
+  add_database_options(restore_command, cluster->database);
+  restore_command.add_option("--until", cluster->until,
+                             "end the sales journal at this row, or at this RFC 3339 time");
+  restore_command.callback(
+      [&, cluster] { choice.run = [&r, cluster] { return restore(r, *cluster); }; });
 
   auto& rebuild_command =
       *app.add_subcommand("rebuild", "make the read models again from the journal");
@@ -239,7 +255,12 @@ void add_keys(CLI::App& app, keys_arguments& k, chosen& choice) {
   auto& group = *app.add_subcommand("keys", "the keys of personal data: how far their exchange is");
   group.fallthrough();  // --data is understood after "rotate", too
   add_data(group, k.data);
-  group.callback([&k, &choice] { choice.run = [&k] { return drive_keys(k); }; });
+  group.callback([&k, &choice] {
+    if (!choice.run) {
+      choice.run = [&k] { return drive_keys(k); };
+    }
+  });
+  add_key_file_commands(group, choice.run);
   group.add_subcommand("rotate", "new keys; what is kept is sealed anew while the server goes on")
       ->callback([&k] { k.asked = keys_arguments::order::rotate; });
 }
@@ -265,6 +286,8 @@ int run_chosen(chosen const& choice) {
   } catch (unusable_feed const& e) {
     return report(choice, kNothingUsable, e.code(), e.what());
   } catch (incomplete_folder const& e) {
+    return report(choice, kFailed, e.code(), e.what());
+  } catch (storage_error const& e) {
     return report(choice, kFailed, e.code(), e.what());
   } catch (catalog_refused const& e) {
     return report(choice, kFailed, e.code(), e.what());
@@ -296,6 +319,9 @@ int run(int argc, char** argv) {
   add_catalog(app, catalog_with, choice.run, choice.print);
   add_serve(app, serve_with, choice.run);
   add_demo(app, demo_with, choice);
+  add_cluster(app, choice.run);
+  add_migrate(app, choice.run);
+  add_files(app, choice.run);
   add_keeping(app, verify_with, fairness_with, backup_with, restore_with, rebuild_with, choice);
   auto accept_loss_with = accept_loss_arguments{};
   add_accept_loss(app, accept_loss_with, choice);
@@ -306,6 +332,7 @@ int run(int argc, char** argv) {
   add_staff(app, staff_with, choice);
   auto jobs_with = jobs_arguments{};
   add_jobs(app, jobs_with, choice);
+  add_events(app, choice.run);
   auto keys_with = keys_arguments{};
   add_keys(app, keys_with, choice);
   auto watch_with = watch_arguments{};

@@ -6,7 +6,11 @@
 #include <fmt/format.h>
 #include <CLI/CLI.hpp>
 
+#include "cli/commands/cluster_command.h"
 #include "cli/commands/encoding_option.h"
+#include "cli/commands/events_command_line.h"
+#include "cli/commands/grpc_options.h"
+#include "cli/commands/monitoring_options.h"
 #include "cli/commands/serve_config.h"
 #include "server/wiring/exit_code.h"
 
@@ -238,7 +242,10 @@ void add_settings(CLI::App& command, serve_arguments& a) {
   add_mail(command, a);
   add_wire12306(command, a);
   add_host_lines(command, a);
+  add_grpc(command, a.grpc);
   add_realtime(command, a.realtime);
+  add_event_settings(command, a.events);
+  add_cluster_settings(command, a.cluster);
   auto* certificate = command.add_option("--tls-certificate", a.tls_certificate, "PEM chain")
                           ->check(file_or_none());
   auto* key = command.add_option("--tls-key", a.tls_key, "PEM key")->check(file_or_none());
@@ -247,6 +254,7 @@ void add_settings(CLI::App& command, serve_arguments& a) {
   command.add_option("--log-level", a.log_level)
       ->check(CLI::IsMember({"debug", "info", "warn", "error"}))
       ->capture_default_str();
+  add_monitoring(command, a.monitoring);
 }
 
 }  // namespace
@@ -263,7 +271,7 @@ void add_serve(CLI::App& app, serve_arguments& a, std::function<int()>& run) {
   app.add_subcommand("settings", "print every setting of serve, as a file for its --config")
       ->callback([&command, &run] { run = [&command] { return print_settings(command); }; });
   auto& check = *app.add_subcommand(
-      "check", "test the payment providers, email and single sign-on that serve would use");
+      "check", "test the payment providers, email, single sign-on and event delivery of serve");
   add_settings(check, a);
   check.callback([&a, &run] { run = [&a] { return check_setup(a); }; });
 }

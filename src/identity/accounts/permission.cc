@@ -318,6 +318,7 @@ constexpr auto kTable = std::to_array<permission_row>({
      staff({support, finance, auditor, technician})},
     {"listJobs", "查看每日任务和系统状态", "List daily jobs and view system health",
      staff({technician, auditor})},
+    {"getCluster", "查看集群状态", "View the cluster", staff({technician, auditor})},
     {"runJob", "运行每日任务", "Run a daily job", staff({technician})},
     {"pauseJob", "暂停每日任务", "Pause a daily job", staff({technician})},
     {"resumeJob", "恢复每日任务", "Resume a daily job", staff({technician})},

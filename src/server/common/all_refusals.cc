@@ -18,6 +18,7 @@
 #include "retail/watch/refusals.h"
 #include "sales/command/refusals.h"
 #include "sales/inventory/refusals.h"
+#include "server/common/cluster_refusals.h"
 #include "server/common/refusals.h"
 #include "server/common/task_refusals.h"
 
@@ -30,7 +31,7 @@ std::span<refusal_id const> all_refusals() {
     for (auto const table : std::initializer_list<std::span<refusal_row const>>{
              kCommon, kAccount, kCustomer, kMember, kTerminals, kAbuse, kFare, kInventory, kSales,
              kCatalogVersions, kCatalogDrafts, kCounter, kOrderNotes, kPayment, kReports, kWatch,
-             kTaskActions, kApi}) {
+             kTaskActions, kApi, kFollower}) {
       for (auto const& row : table) {
         all.emplace_back(row);
       }

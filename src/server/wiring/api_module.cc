@@ -1,18 +1,8 @@
 #include "server/wiring/api_module.h"
 
+#include "server/wiring/public_metadata_of.h"
+
 namespace chepiao::app {
-namespace {
-
-api::public_facts facts_of(server_config const& config) {
-  auto facts = config.facts;
-  if (config.sign_on) {
-    facts.provider_zh = config.sign_on->title_zh;
-    facts.provider_en = config.sign_on->title_en;
-  }
-  return facts;
-}
-
-}  // namespace
 
 api_resources::api_resources(module_environment const& env,
                              pipeline& sales,
@@ -29,8 +19,8 @@ api_module::api_module(module_environment const& env,
                        identity const& accounts)
     : generations{env.catalog,
                   [&env, &feed](shared_catalog const& version) {
-                    return std::make_unique<catalog_resources>(version, facts_of(env.config), feed,
-                                                               env.random);
+                    return std::make_unique<catalog_resources>(
+                        version, public_metadata_of(env.config), feed, env.random);
                   }},
       env_{env},
       sales_{sales},

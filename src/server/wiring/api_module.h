@@ -2,6 +2,7 @@
 
 #include <functional>
 #include <memory>
+#include <string>
 
 #include "identity/accounts/identity.h"
 #include "platform/runtime/worker_pool.h"
@@ -24,6 +25,7 @@ struct api_resources {
   api::account_keys keys;
   api::load_shedder shedder;
   std::function<http::server_figures()> http_figures;  // for /metrics; may be empty
+  std::function<std::string()> cluster_status;         // empty in embedded mode
   ticket_seal ticket_signer;
   rail_seal rail_signer;
   api::admission_seal admissions;

@@ -6,7 +6,11 @@
 #include <string>
 #include <vector>
 
+#include "server/wiring/grpc_settings.h"
+#include "server/wiring/event_settings.h"
+#include "server/wiring/cluster_settings.h"
 #include "server/wiring/mail_settings.h"
+#include "server/wiring/monitoring_settings.h"
 #include "server/wiring/realtime_settings.h"
 
 // The subcommands. Each returns the process's exit code (exit_code.h) and lets failures through to
@@ -86,6 +90,10 @@ struct serve_arguments {
   std::vector<std::uint16_t> callback_ports;   // in addition to the usual ones
   mail_settings mail;
   realtime_settings realtime;
+  cluster_settings cluster;
+  monitoring_settings monitoring;
+  event_settings events;
+  grpc_settings grpc;
   std::string site;               // https://HOST of the web application, for links in letters
   std::filesystem::path trusted;  // certificates for calls to providers and mail servers
 };
@@ -173,7 +181,6 @@ struct restore_arguments {
   std::filesystem::path source;
   std::filesystem::path data = "data";
 };
-int restore(restore_arguments const&);
 
 struct rebuild_arguments {
   std::filesystem::path data = "data";

@@ -14,6 +14,8 @@
 #include "server/admin/departure_routes.h"
 #include "server/admin/operations_routes.h"
 #include "server/wiring/catalog_control.h"
+#include "server/wiring/event_control.h"
+#include "server/wiring/key_rotation.h"
 #include "server/wiring/operations.h"
 
 namespace chepiao::app {
@@ -22,6 +24,9 @@ namespace {
 constexpr auto kTextBytesMax = std::size_t{4'000};
 
 std::string run_operation(server& s, std::string const& line) {
+  if (is_event_request(line)) {
+    return answer_event_request(s.events, line);
+  }
   auto const version = s.catalog.current();
   return operations{s.sales.writer, version->schedule(), s.accounts.service, s.jobs.board(),
                     [&s] { s.jobs.wake(); }}(line);
@@ -87,11 +92,14 @@ std::string recorded(server& s, std::string const& line) {
 
 std::string obey(server& s, std::string const& line) {
   constexpr auto kBackup = std::string_view{"backup "};
+  if (line.starts_with("rotate-keys")) {
+    require_new_key_on_all_nodes(s.config.folder);
+  }
   if (is_catalog_request(line)) {
     return answer_catalog_request(s, line);
   }
-  if (operations::is_one(line)) {
-    auto const only_asks = line == "jobs" || line == "keys" || line == "staff";
+  if (operations::is_one(line) || is_event_request(line)) {
+    auto const only_asks = line == "jobs" || line == "keys" || line == "staff" || line == "events";
     auto answer = only_asks ? run_operation(s, line) : recorded(s, line);
     spdlog::info("{}: {}", operations::logged(line), answer.substr(0, answer.find('\t')));
     return answer;

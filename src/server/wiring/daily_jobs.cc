@@ -104,6 +104,13 @@ std::vector<job> daily_jobs(daily_work with) {
                  .text_en = "Deletes expired agency data",
                  .at = std::chrono::hours{2},
                  .work = logged("agencies", with.tidy_agencies)});
+  if (with.rewrite_tables) {
+    out.push_back({.name = "erasure",
+                   .text_zh = "从数据库文件中清除已删除的个人数据",
+                   .text_en = "Removes deleted personal data from the database's files",
+                   .at = std::chrono::minutes{150},  // after the agencies' data is deleted
+                   .work = logged("erasure", with.rewrite_tables)});
+  }
   if (with.check_bills) {
     out.push_back({.name = "payments",
                    .text_zh = "与支付机构对账",

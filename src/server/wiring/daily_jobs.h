@@ -23,7 +23,8 @@ struct daily_work {
   std::function<std::string()> tidy_agencies;
   std::function<std::string()> refresh_forecasts;
   std::function<std::string()> mail_reports;
-  std::function<std::string()> check_bills = {};  // of payment providers; empty: there are none
+  std::function<std::string()> check_bills = {};     // of payment providers; empty: there are none
+  std::function<std::string()> rewrite_tables = {};  // empty on SQLite
 };
 
 // Each day: the day that goes on sale is gone through, a backup is made, and the log of the server,

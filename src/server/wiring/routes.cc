@@ -4,8 +4,9 @@
 #include <iterator>
 #include <utility>
 
-#include "retail/order_notes/order_notes.h"
+#include "retail/back_office/risk_exemptions.h"
 #include "server/admin/access_routes.h"
+#include "server/admin/cluster_routes.h"
 #include "server/admin/departure_routes.h"
 #include "server/admin/failure_routes.h"
 #include "server/admin/finance_routes.h"
@@ -44,6 +45,7 @@
 #include "server/v1/session_routes.h"
 #include "server/v1/watch_jobs.h"
 #include "server/wiring/catalogue.h"
+#include "server/wiring/event_metrics.h"
 #include "server/wiring/server.h"
 
 namespace chepiao::app {
@@ -72,9 +74,7 @@ v1::get_personal_data personal_data_export(server& s, catalog_resources const& v
 }
 
 v1::erase_account account_erasure(server& s, catalog_resources const& version) {
-  auto const erase_notes = [&s](account_id who) {
-    order_notes{s.back_office.records, s.accounts.service, s.env.random}.erase_customer(who);
-  };
+  auto const begin = std::bind_front(&erasure_module::begin, &s.erasures);
   auto const erase_agency_data = [all = s.agencies.state()](account_id who, api::reply_to reply) {
     return all != nullptr ? api::cloud::with_farewell(*all, who, std::move(reply))
                           : std::move(reply);
@@ -85,7 +85,7 @@ v1::erase_account account_erasure(server& s, catalog_resources const& version) {
           .time = s.env.time,
           .letters = s.notify.mail(),
           .watch = s.watch.scheduler,
-          .hooks = {.before = erase_notes, .around = erase_agency_data}};
+          .hooks = {.before = begin, .around = erase_agency_data}};
 }
 
 void add_v1_rows(route_table& table, server& s, catalog_resources& version) {
@@ -226,9 +226,13 @@ void add_admin_rows(route_table& table, server& s, catalog_resources& version) {
                                        .history = history,
                                        .readers = shared.readers,
                                        .signers = shared.signers}));
+  auto const store_exemption = [&s](account_id who, instant until) {
+    store_risk_exemption(s.back_office.records, {who, until}, s.env.time.now());
+  };
   append(table, admin::operations_routes({.schedule = schedule,
                                           .accounts = accounts,
                                           .abuse = s.abuse.filter,
+                                          .store_exemption = store_exemption,
                                           .audit_log = s.accounts.audit_log,
                                           .mail = s.notify.mail(),
                                           .jobs = s.jobs.board(),
@@ -311,6 +315,7 @@ route_table lasting_rows(server& s) {
   }
   append(table, admin::setup_routes(
                     {s.accounts.service, s.accounts.audit_log, shared.audit_writer, s.env.time}));
+  append(table, admin::cluster_routes(shared.cluster_status));
   append(table, admin::draft_routes(s.drafts.service, s.accounts.service));
   append(table, admin::pricing_routes(s.drafts.service, s.env.time));
   append(table, admin::settings_routes({s.drafts.service, s.catalog, s.back_office.records,
@@ -319,11 +324,11 @@ route_table lasting_rows(server& s) {
                     {s.reports, s.catalog, s.accounts.service, s.env.time, s.back_office.reports}));
   append(table, admin::version_routes(s.catalogs.service, s.accounts.service, s.env.time));
   append(table, admin::export_routes(s.catalogs.service, s.catalog, s.env.config.site, s.env.time));
-  append(table, api::ops::ops_routes({s.sales.writer, s.read_model.projection, s.accounts.service,
-                                      s.metrics, shared.readers, s.env.time, shared.shedder,
-                                      s.waiting_rooms.rooms(), shared.http_figures, s.notify.mail(),
-                                      s.agencies.state(), s.failures, s.catalog,
-                                      s.back_office.reporting}));
+  append(table, api::ops::ops_routes(
+                    {s.sales.writer, s.read_model.projection, s.accounts.service, s.metrics,
+                     shared.readers, s.env.time, shared.shedder, s.waiting_rooms.rooms(),
+                     shared.http_figures, s.notify.mail(), s.agencies.state(), s.failures,
+                     s.catalog, s.back_office.reporting, s.jobs.board(), event_metrics(s.events)}));
   return table;
 }
 

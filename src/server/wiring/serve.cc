@@ -2,7 +2,6 @@
 #include <memory>
 
 #include <fmt/format.h>
-#include <spdlog/sinks/stdout_sinks.h>
 #include <spdlog/spdlog.h>
 
 #include "identity/accounts/first_administrator.h"
@@ -12,14 +11,19 @@
 #include "platform/ip/trusted_proxies.h"
 #include "platform/text/hex.h"
 #include "server/wiring/agency_home.h"
+#include "server/wiring/cluster_node.h"
 #include "server/wiring/commands.h"
 #include "server/wiring/console.h"
 #include "server/wiring/control.h"
 #include "server/wiring/data_folder.h"
+#include "server/wiring/event_destinations.h"
 #include "server/wiring/exit_code.h"
+#include "server/wiring/grpc_listener.h"
 #include "server/wiring/host_lines.h"
 #include "server/wiring/known_clients.h"
 #include "server/wiring/listen_address.h"
+#include "server/wiring/monitoring.h"
+#include "server/wiring/peer_listener.h"
 #include "server/wiring/routes.h"
 #include "server/wiring/server.h"
 #include "server/wiring/stop_signals.h"
@@ -30,13 +34,6 @@
 
 namespace chepiao::app {
 namespace {
-
-void set_up_log(serve_arguments const& arguments) {
-  spdlog::set_default_logger(std::make_shared<spdlog::logger>(
-      "chepiao", std::make_shared<spdlog::sinks::stderr_sink_mt>()));
-  spdlog::set_level(spdlog::level::from_str(arguments.log_level));
-  spdlog::set_pattern("%Y-%m-%dT%H:%M:%S.%eZ %l %v", spdlog::pattern_time_type::utc);
-}
 
 http::server_options options_of(serve_arguments const& arguments) {
   auto const address = parse_listen_address(arguments.listen);
@@ -61,19 +58,18 @@ void log_recovery(recovery_report const& report) {
                to_hex(report.state_root).substr(0, 16));
 }
 
-std::string address_of(http::server_options const& options, std::uint16_t port) {
-  auto const host =
-      options.host.find(':') == std::string::npos ? options.host : "[" + options.host + "]";
-  return fmt::format("{}://{}:{}", options.tls ? "https" : "http", host, port);
-}
-
 // Beside the one for the web and the API.
 struct other_servers {
   std::unique_ptr<http::server> wire;  // null: none, likewise
   std::unique_ptr<http::server> lines;
+  std::unique_ptr<api::rpc::server> grpc;
+  std::unique_ptr<http::server> metrics;
 
   void stop() const {
-    for (auto* const each : {wire.get(), lines.get()}) {
+    if (grpc) {
+      grpc->stop();
+    }
+    for (auto* const each : {wire.get(), lines.get(), metrics.get()}) {
       if (each != nullptr) {
         each->stop();
       }
@@ -98,7 +94,7 @@ void say_welcome(serve_arguments const& arguments,
     fmt::print("  host   openssl s_client -quiet -connect {}:{}\n",
                parse_listen_address(arguments.host_lines).host, others.lines->port());
   }
-  fmt::print("{}", companion_lines);
+  fmt::print("{}{}", grpc_welcome_line(arguments, others.grpc.get()), companion_lines);
   for (auto const& account : facts.demo_accounts) {
     fmt::print("  sign in as {} with {}\n", account.username, account.password);
   }
@@ -115,9 +111,22 @@ void say_welcome(serve_arguments const& arguments,
 
 int serve(serve_arguments const& arguments, server_companion* companion) {
   set_up_log(arguments);
-  auto const options = options_of(arguments);
+  auto options = options_of(arguments);
   auto const signals = stop_signals{};
+  auto monitor = monitoring{arguments, node_name_of(arguments)};
   auto const folder = data_folder{arguments.data, when_missing::create};
+  auto const files = http::static_files(embedded_assets());
+  auto const pages = arguments.agency_only ? with_agency_home(files) : files;
+  if (!arguments.cluster.database.empty()) {
+    validate_event_settings(arguments.events);
+  }
+  auto const node = arguments.cluster.database.empty()
+                        ? nullptr
+                        : std::make_unique<cluster_node>(arguments, folder.path(), monitor);
+  if (node && !node->follow_until_elected(options, pages, signals)) {
+    spdlog::info("stopped");
+    return kDone;
+  }
   auto const manifest = require_stores(folder.path());
   auto config = config_of(folder.path(), arguments);
   if (config.catalog->version == catalog_version{} && !arguments.agency_only) {
@@ -133,22 +142,30 @@ int serve(serve_arguments const& arguments, server_companion* companion) {
   if (backend.config.sandbox) {
     spdlog::warn("{}", kSandboxWarning);
   }
-  auto const routes = with_known_clients(api_routes(backend), trusted_proxies{arguments.proxies});
-  auto const pages = http::static_files(embedded_assets());
-  auto listener =
-      http::server{options, routes, arguments.agency_only ? with_agency_home(pages) : pages};
+  auto routes = with_known_clients(api_routes(backend), trusted_proxies{arguments.proxies});
+  if (node) {
+    routes = with_journal_position(std::move(routes), backend.sales.writer);
+  }
+  auto listener = http::server{options, monitor.public_routes(routes), pages};
   backend.handlers.resources().http_figures = [&] { return listener.figures(); };
+  if (node) {
+    node->close_follower(backend);
+  }
   listener.start();
-  auto const site = arguments.site.empty() ? address_of(options, listener.port()) : arguments.site;
-  auto const others =
-      other_servers{.wire = open_wire12306(arguments, folder.path(), backend, routes, site),
-                    .lines = open_host_lines(arguments, folder.path(), *backend.agencies.state())};
+  options.port = listener.port();
+  auto peers = node ? node->accept_peers(backend, routes, options) : nullptr;
+  auto const address = url_of({options.host, options.port}, options.tls.has_value());
+  auto const site = arguments.site.empty() ? address : arguments.site;
+  auto const others = other_servers{
+      .wire = open_wire12306(arguments, folder.path(), backend, routes, site, monitor),
+      .lines = open_host_lines(arguments, folder.path(), *backend.agencies.state()),
+      .grpc = open_grpc(arguments, monitor.public_routes(routes)),
+      .metrics = monitor.open_private_listener(routes)};
   record_stores(folder.path());  // the certificates that those ports generated
   {
     auto const control =
         control_server{folder.path(), [&](std::string const& line) { return obey(backend, line); }};
     auto const token = backend.accounts.service.first_run().issue_token();
-    auto const address = address_of(options, listener.port());
     say_welcome(arguments, address, others, backend.config.facts,
                 companion != nullptr ? companion->start(address) : "",
                 token ? fmt::format("{}/{}/setup#token={}", site,
@@ -156,15 +173,20 @@ int serve(serve_arguments const& arguments, server_companion* companion) {
                       : "");
     spdlog::info("stopping on signal {}", signals.wait());
   }
+  backend.jobs.stop();  // a running job may take minutes, and sales go on meanwhile
   if (companion != nullptr) {
     companion->stop();
   }
   if (auto* const agencies = backend.agencies.service()) {
     agencies->end_long_polls();
   }
+  peers.reset();
   others.stop();
   listener.stop();
   backend.stop();
+  if (node) {
+    node->hand_over();
+  }
   spdlog::info("stopped");
   return kDone;
 }

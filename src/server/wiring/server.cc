@@ -9,13 +9,16 @@
 #include <spdlog/spdlog.h>
 
 #include "platform/journal/backup.h"
-#include "platform/journal/sqlite_log.h"
+#include "platform/journal/open_journal.h"
+#include "retail/back_office/risk_exemptions.h"
 #include "server/agency/top_up_payments.h"
 #include "server/wiring/catalogue.h"
 #include "server/wiring/daily_jobs.h"
+#include "server/wiring/database_copy.h"
 #include "server/wiring/forecast_job.h"
 #include "server/wiring/store_check.h"
 #include "server/wiring/store_copy.h"
+#include "server/wiring/table_rewrite_job.h"
 
 namespace chepiao::app {
 namespace {
@@ -39,13 +42,14 @@ std::unique_ptr<journal::log> open_journal(module_environment const& env) {
   if (env.overrides.journal_log != nullptr) {
     return nullptr;
   }
-  return std::make_unique<journal::sqlite_log>(env.config.folder);
+  return journal::open_journal(env.config.folder);
 }
 
 }  // namespace
 
 server::server(server_config settings, server_overrides overrides)
     : overrides_{std::move(overrides)},
+      files_{settings.folder},
       time_{wall_clock_, stopwatch_, log_clock_jump},
       catalog{std::move(settings.catalog)},
       config{std::move(settings)},
@@ -65,6 +69,7 @@ server::server(server_config settings, server_overrides overrides)
       notify{env, accounts.service, trusted_client.dialer,
              override_or(overrides_.external_calls, external_client.dialer)},
       sales{env, journal_},
+      events{env, sales.writer, trusted_client.dialer},
       read_model{env, journal_.end().seq},
       back_office{env, journal_, sales.writer, accounts.service},
       reports{back_office.reporting,
@@ -117,9 +122,13 @@ void server::start() {
                    &sales, &back_office, &catalogs, &watch, &order_notices, &sign_in, &agencies}) {
     each->start();
   }
+  for (auto const& each : risk_exemptions_in_force(back_office.records, env.time.now())) {
+    abuse.filter.watch().excuse(each.account, each.until, env.time.now());
+  }
+  erasures.start();
   payments.use_top_ups(api::top_up_payments(agencies.state()));
   for (auto* const each :
-       module_list{&payments, &jobs, &waiting_rooms, &realtime, &handlers, &drafts}) {
+       module_list{&payments, &jobs, &waiting_rooms, &realtime, &handlers, &drafts, &events}) {
     each->start();
   }
 }
@@ -128,6 +137,8 @@ void server::start() {
 // `accounts` submit commands to `sales`, and the last replies of `sales` still use `handlers`,
 // `agencies` and the read model.
 void server::stop() {
+  events.stop();
+  erasures.stop();
   for (auto* const each : module_list{&catalogs, &drafts, &realtime, &payments, &jobs, &back_office,
                                       &watch, &abuse, &waiting_rooms, &agencies, &sign_in,
                                       &accounts, &sales, &order_notices, &notify, &handlers}) {
@@ -140,13 +151,13 @@ void server::stop() {
 }
 
 // The journal comes first, so that everybody whom it names is in the later copy of the accounts.
-// Only the outbox and the back office are earlier: they must not refer to an order or a journal
-// position that the copy lacks.
+// Only the outbox, the event cursors and the back office are earlier: they must not refer to an
+// order or a journal position that the copy lacks.
 void server::copy_to(std::filesystem::path const& folder) {
   std::filesystem::create_directories(folder);
   copy_database(config.folder / "outbox.db", folder / "outbox.db");
   for (auto* const each :
-       module_list{&back_office, &sales, &accounts, &waiting_rooms, &watch, &agencies}) {
+       module_list{&events, &back_office, &sales, &accounts, &waiting_rooms, &watch, &agencies}) {
     each->backup(folder);
   }
   copy_plain_files(config.folder, folder);
@@ -165,6 +176,10 @@ void server::backup_to(std::filesystem::path const& given) {
   }
   if (std::filesystem::exists(target) && !std::filesystem::is_empty(target)) {
     throw std::runtime_error{target.string() + " is not empty"};
+  }
+  if (auto const mount = postgres::find_mount(config.folder)) {
+    back_up_database(mount->where, config.folder / "identity.key", target);
+    return;
   }
   auto const absent = absent_stores(config.folder);
   auto partial = target;
@@ -204,7 +219,8 @@ std::vector<job> server::list_daily_jobs() {
                                       env.time.now());
            },
        .mail_reports = [this] { return reports.mailer.send_due(); },
-       .check_bills = payments.bill_checker(*read_model.orders)});
+       .check_bills = payments.bill_checker(*read_model.orders),
+       .rewrite_tables = table_rewrite_job(config.folder)});
 }
 
 }  // namespace chepiao::app

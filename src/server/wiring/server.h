@@ -14,6 +14,9 @@
 #include "server/wiring/back_office_module.h"
 #include "server/wiring/catalog_module.h"
 #include "server/wiring/drafts_module.h"
+#include "server/wiring/erasure_module.h"
+#include "server/wiring/events_module.h"
+#include "server/wiring/file_mirror.h"
 #include "server/wiring/identity_modules.h"
 #include "server/wiring/notify_module.h"
 #include "server/wiring/platform_modules.h"
@@ -47,7 +50,7 @@ class server {
   std::vector<job> list_daily_jobs();
 
   server_overrides const overrides_;
-  system_io files_;
+  mirrored_io files_;
   system_clock wall_clock_;
   system_stopwatch stopwatch_;
   steady_wall_clock time_;
@@ -73,6 +76,7 @@ class server {
   client_module trusted_client;   // to addresses that the operator gave
   notify_module notify;
   sales_module sales;
+  events_module events;
   read_model_module read_model;
   back_office_module back_office;
   reports::report_service reports;
@@ -84,6 +88,8 @@ class server {
   sign_in_module sign_in;
   payments_module payments;
   agency_module agencies;
+  erasure_module erasures{env,           accounts.service, back_office, watch.scheduler,
+                          notify.mail(), agencies};
   waiting_rooms_module waiting_rooms;
   realtime_module realtime;
   jobs_module jobs;

@@ -83,6 +83,7 @@ server_config config_of(std::filesystem::path const& folder, serve_arguments con
   config.backups = a.backups;
   config.backups_kept = a.backups_kept;
   config.realtime = a.realtime;
+  config.events = a.events;
   return config;
 }
 

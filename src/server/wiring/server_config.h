@@ -50,6 +50,7 @@ struct server_config {
   std::optional<std::filesystem::path> backups = {};
   int backups_kept = 0;  // days
   realtime_settings realtime = {};
+  event_settings events = {};
 };
 
 // Whether these settings let buyers pay without money, and the warning if they do.

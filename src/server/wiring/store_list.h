@@ -38,6 +38,7 @@ inline constexpr auto kStores = std::to_array<store>({
     {"watch.db", store_kind::database, "watch jobs"},
     {"back_office.db", store_kind::database, "order notes, cash shifts and report schedules",
      false},
+    {"events.db", store_kind::database, "event delivery cursors; all events are sent again", false},
     {"agency.db", store_kind::database, "agency offices, users, terminals, keys and prices"},
     {"host.db", store_kind::database, "agency booking records (PNRs)"},
     {"agency/bureau.db", store_kind::database, "parameters, results and schedules of agency tasks"},
