@@ -31,7 +31,7 @@ const agencyMeanings = {
 }
 
 function refusalTable() {
-  const tables = files.filter((path) => /^src\/.*\/refusals?\.h$/.test(path))
+  const tables = files.filter((path) => /^src\/.*\/(refusal|\w*refusals)\.h$/.test(path) && !path.endsWith('/all_refusals.h'))
   const rows = tables.flatMap((path) => rowsOf(read(path), ['text', 'number', 'text', 'text']))
   rows.sort(([a], [b]) => (a < b ? -1 : 1))
   return table(

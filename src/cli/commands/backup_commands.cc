@@ -1,4 +1,4 @@
-#include "cli/commands/keeping.h"
+#include "cli/commands/backup_commands.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -115,7 +115,8 @@ int backup(backup_arguments const& arguments, database_arguments const& given) {
     return backup(arguments);
   }
   must_be_empty(arguments.target);
-  auto const target = std::filesystem::weakly_canonical(std::filesystem::absolute(arguments.target));
+  auto const target =
+      std::filesystem::weakly_canonical(std::filesystem::absolute(arguments.target));
   back_up_database(*where, given.key_file, target);
   fmt::print("backed up to {}, checked\n", target.string());
   return kDone;
