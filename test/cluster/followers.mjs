@@ -10,6 +10,7 @@ import { runCases } from '../dev/cases.mjs'
 import { Agency, agencySettings, Terminal } from '../drill/agency-office.mjs'
 import { Draft } from '../drill/catalog-drafts.mjs'
 import { Client, day, departureOn, order } from '../drill/client.mjs'
+import { retryOverloaded } from '../drill/retry-overloaded.mjs'
 import { run, Server, writeLine } from '../drill/server.mjs'
 import { zip } from '../drill/zip-writer.mjs'
 import { Proxy } from './proxy.mjs'
@@ -58,11 +59,11 @@ function localAfter(client, path, response) {
 }
 
 // Uploads and activates a line through the follower. The archive is larger than an ordinary body may be.
-async function activateLine(services) {
+async function activateLine(services, staff = office) {
   const feed = join(cluster.folder, `feed-${services}`)
   writeLine(feed, { seats: 100, services, code: (i) => 'ABCDE'[i].repeat(3) })
   const files = readdirSync(feed).map((name) => [name, readFileSync(join(feed, name))])
-  const draft = new Draft(office, (await office.call('POST', '/api/v1/admin/catalog/drafts', { name: `line ${services}` })).body.id)
+  const draft = new Draft(staff, (await staff.call('POST', '/api/v1/admin/catalog/drafts', { name: `line ${services}` })).body.id)
   const upload = await draft.upload(zip([...files, ['notes.bin', randomBytes(3 << 20)]]))
   assert.equal(upload.status, 202, upload.text)
   await draft.settled()
@@ -72,7 +73,11 @@ async function activateLine(services) {
 }
 
 async function openStream(path) {
-  const [response] = await once(http.get({ host: '127.0.0.1', port: follower.port, path }), 'response')
+  const response = await retryOverloaded(
+    async () => (await once(http.get({ host: '127.0.0.1', port: follower.port, path }), 'response'))[0],
+    (answer) => answer.statusCode === 503 && answer.resume().headers['retry-after'],
+  )
+  assert.equal(response.statusCode, 200)
   const stream = { response, text: '', ended: once(response, 'close').catch(() => {}) }
   response.on('data', (part) => (stream.text += part))
   return stream
@@ -157,6 +162,20 @@ await runCases({
     await stream.ended
     assert.equal((await localAfter(atFollower, search, activation)).body.journeys.length, 2)
     await assertSameAnswers(atFollower)
+  },
+
+  async 'keeps the old version while the database cannot give it the new one'() {
+    const call = (method, path, body, etag) => atLeader.call(method, path, { token, body, headers: etag ? { 'if-match': etag } : {} })
+    follower.process.kill('SIGSTOP')
+    const activation = await activateLine(3, { server: leader, token, call })
+    cluster.sql('ALTER TABLE chepiao.files RENAME name TO hidden')
+    const logged = follower.output.length
+    follower.process.kill('SIGCONT')
+    await until('the follower fails to fetch it', () => /"name" does not exist/.test(follower.output.slice(logged)))
+    const meanwhile = await atFollower.call('GET', search)
+    cluster.sql('ALTER TABLE chepiao.files RENAME hidden TO name')
+    assert(isLocal(meanwhile) && meanwhile.body.journeys.length === 2)
+    assert.equal((await localAfter(atFollower, search, activation)).body.journeys.length, 3)
   },
 
   async 'catches up from an empty folder, also with --agency-only'() {

@@ -6,6 +6,7 @@
 
 #include <spdlog/spdlog.h>
 
+#include "platform/db/sql.h"
 #include "retail/catalog_versions/snapshot_builder.h"
 #include "server/wiring/catalogue.h"
 #include "server/wiring/file_mirror.h"
@@ -41,6 +42,18 @@ stored_version followed_catalog::load(version_key const& key) const {
     throw std::runtime_error{"the database does not hold it"};
   }
   return *std::move(found);
+}
+
+void followed_catalog::fetch(catalog_version number, digest256 const& digest) const {
+  try {
+    if (!is_stored({number, digest})) {
+      pull_files(env_.config.folder);
+    }
+  } catch (sql::error const&) {
+    throw;
+  } catch (std::exception const& e) {  // prepare() tries again, and reports it
+    spdlog::debug("files were not pulled: {}", e.what());
+  }
 }
 
 void followed_catalog::prepare(catalog_version number, digest256 const& digest) {

@@ -15,6 +15,8 @@ class followed_catalog {
  public:
   explicit followed_catalog(module_environment const&);
 
+  // Copies a version from the database if the folder lacks it. Throws sql::error.
+  void fetch(catalog_version, digest256 const&) const;
   // Loads a version ahead of the switch, if it can. Slow.
   void prepare(catalog_version, digest256 const&);
   // Switches to the replica's version in force. False if that cannot be loaded for now.

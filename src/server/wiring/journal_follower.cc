@@ -178,13 +178,18 @@ bool journal_follower::apply_next_rows() {
 }
 
 void journal_follower::apply(journal::row const& row) {
-  chain_.accept(row);
+  auto extended = chain_;
+  extended.accept(row);
   auto const records = std::make_shared<std::vector<chepiao::record> const>(
       row.kind == journal::row_kind::data ? decode(row.payload) : std::vector<chepiao::record>{});
-  if (row.seq > replica_.position().seq) {
-    if (auto const* const next = is_ready_ ? last_activation_in(*records) : nullptr) {
-      catalog_.prepare(next->version, next->digest);
-    }
+  auto const is_new = row.seq > replica_.position().seq;
+  if (auto const* const next = is_new && is_ready_ ? last_activation_in(*records) : nullptr) {
+    // If the database has just gone, the row waits for it, and searches keep the old version.
+    catalog_.fetch(next->version, next->digest);
+    catalog_.prepare(next->version, next->digest);
+  }
+  chain_ = extended;
+  if (is_new) {
     replica_.apply(row, *records);
     // As on the leader, readers switch once the open departures have followed the new version.
     if (is_ready_ && !replica_.is_changing_catalog()) {
