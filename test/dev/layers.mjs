@@ -76,12 +76,16 @@ await runCases({
     assert.deepEqual(libraries.filter((library) => library.startsWith('agency/') && sees(library, 'platform/http_server')), [])
   },
   // Any other way out would lack the address checks. The listener resolves the address that it
-  // binds, and the control socket is a file in the data folder.
-  'only the HTTP client and the mail transport resolve names and connect'() {
-    const calls = 'getaddrinfo|gethostby|res_n?query|(tcp|udp)::resolver|async_connect|(\\.|->|::)connect ?\\(|curl_(easy|multi)'
-    const found = spawnSync('grep', ['-rlE', calls, 'src', '--include=*.cc', '--include=*.h'], { cwd: root, encoding: 'utf8' })
+  // binds, and the control socket is a file in the data folder. The database, Kafka and the other
+  // nodes are at addresses that only the operator sets.
+  'only the HTTP client, the mail transport and the cluster resolve names and connect'() {
+    const calls = 'getaddrinfo|gethostby|res_n?query|(tcp|udp)::resolver|async_connect|(\\.|->|(?<!postgres)::)connect ?\\(|curl_(easy|multi)|PQconnect|rd_kafka_new'
+    const found = spawnSync('grep', ['-rlP', calls, 'src', '--include=*.cc', '--include=*.h'], { cwd: root, encoding: 'utf8' })
     const files = found.stdout.trim().split('\n')
-    const allowed = /^src\/(platform\/http_client\/|platform\/http_server\/listener\.cc|notify\/outbox\/smtp_|server\/wiring\/control\.cc)/
+    const allowed = new RegExp(`^src/(${[
+      'platform/http_client/', 'platform/http_server/listener.cc', 'notify/outbox/smtp_', 'server/wiring/control.cc',
+      'platform/db/postgres', 'platform/http_proxy/connection_pool', 'server/event_relay/kafka_sink.cc',
+    ].join('|')})`)
     assert.ok(files.some((file) => allowed.test(file)))
     assert.deepEqual(files.filter((file) => !allowed.test(file)), [])
   },

@@ -6,6 +6,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { statusOf, until } from '../cluster/wait.mjs'
 import { Client, day, departureOn, order } from './client.mjs'
 import { contentOf, Database, isRefused, onlyInOne, said } from './migrate-databases.mjs'
+import { fetchWithRetry } from './retry-overloaded.mjs'
 import { removeFolder, run, Server, writeLine } from './server.mjs'
 import { zip } from './zip-writer.mjs'
 
@@ -97,7 +98,7 @@ async function addDraft(scene, client) {
   writeFileSync(scene.at('longer/map.png'), randomBytes(2_500_000)) // more than one chunk
   const archive = zip(readdirSync(scene.at('longer')).map((name) => [name, readFileSync(join(scene.at('longer'), name))]))
   const headers = { authorization: `Bearer ${scene.token}`, 'if-match': (await client.call('GET', path, { token: scene.token })).headers.etag }
-  const upload = await fetch(`http://127.0.0.1:${client.port}${path}/feed`, { method: 'PUT', headers, body: archive })
+  const upload = await fetchWithRetry(`http://127.0.0.1:${client.port}${path}/feed`, { method: 'PUT', headers, body: archive })
   if (!upload.ok) throw new Error(`upload: ${await upload.text()}`)
   await until('the upload to be read', async () => (await client.call('GET', `${path}/stations/S5`, { token: scene.token })).status === 200)
   return path
