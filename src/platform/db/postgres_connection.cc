@@ -79,7 +79,7 @@ std::string cache_key(std::string_view source, wire_parameters const& parameters
 
 }  // namespace
 
-std::string const& checked_name(std::string const& name) {
+std::string checked_name(std::string const& name) {
   constexpr auto kNameMax = std::size_t{63};
   if (name.empty() || name.size() > kNameMax ||
       name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789_") != std::string::npos) {

@@ -66,6 +66,6 @@ class postgres_connection final : public sql::connection_backend {
 
 // Throws std::invalid_argument unless the name can stand in SQL between double quotes and as a
 // string literal, unchanged.
-std::string const& checked_name(std::string const& name);
+std::string checked_name(std::string const& name);
 
 }  // namespace chepiao::postgres

@@ -2,6 +2,7 @@
 
 #include <cerrno>
 #include <string_view>
+#include <tuple>
 #include <utility>
 
 #include <netinet/in.h>
@@ -74,7 +75,7 @@ void upstream_connection::close() {
   is_closed_ = true;
   resolver_.cancel();
   auto ignored = boost::system::error_code{};
-  stream_.next_layer().close(ignored);
+  std::ignore = stream_.next_layer().close(ignored);
 }
 
 bool upstream_connection::is_quiet() {
