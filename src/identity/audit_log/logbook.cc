@@ -48,8 +48,9 @@ constexpr auto kEndTable =
 constexpr auto kSelectEnd = "SELECT checkpoint FROM chain_end";
 
 sql::connection open_logbook(std::filesystem::path const& folder) {
+  auto const on_postgres = fmt::format("{}{}", kActorIndex, kEndTable);
   return open_database(folder / kDatabase, durability::every_commit,
-                       {{1, kTables}, {2, kActorIndex, std::string{kActorIndex} + kEndTable}});
+                       {{1, kTables}, {2, kActorIndex, on_postgres}});
 }
 
 void write_end_row(sql::connection& db, std::string const& content) {
