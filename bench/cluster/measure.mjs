@@ -94,7 +94,7 @@ function unitCosts(postgres, imported, seconds) {
       searchOnFollower: await cost(follower, 'search', 64),
       plannedSearch: await cost(follower, 'get', 8, planned),
       purchase: await cost(leader, 'purchase', 256),
-      forwardedHold: await cost(follower, 'hold', 256),
+      forwardedHold: await cost(follower, 'hold', 64),
       newPassenger: await cost(leader, 'hold', 64, { more: ['--fresh-travellers', 1] }),
       loadedBytes: memory(),
     }

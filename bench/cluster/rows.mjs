@@ -39,7 +39,7 @@ export function clusterRows({ rates, storage, costs }) {
     cpu('of the leader (Cl)', costs.purchase.leaderUs),
     cpu('of the follower (Ca)', costs.purchase.followerUs),
     cpu('of the primary (Cd)', costs.purchase.primaryUs),
-    rate('holds through the follower, c=256', costs.forwardedHold.perSecond),
+    rate('holds through the follower, c=64', costs.forwardedHold.perSecond),
     cpu('of the follower (Cf)', costs.forwardedHold.followerUs),
     rate('holds for new passengers, c=64', costs.newPassenger.perSecond),
     cpu('of the leader', costs.newPassenger.leaderUs),

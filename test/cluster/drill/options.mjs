@@ -1,6 +1,7 @@
 // The command line of the cluster drill.
 import { randomInt } from 'node:crypto'
 import { accessSync, constants } from 'node:fs'
+import { cpus } from 'node:os'
 import { resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 
@@ -34,7 +35,8 @@ function parse(args) {
   const options = {
     counts: Object.fromEntries(Object.keys(FULL).map((name) => [name, number(name, preset[name] ?? 0)])),
     unfenced: values.unfenced ?? !isCustom,
-    stacks: number('stacks', preset === FULL ? 4 : 1),
+    // With fewer than two cores each, the stacks slow each other down and the takeover times mean nothing.
+    stacks: number('stacks', preset === FULL ? Math.min(4, Math.ceil(cpus().length / 2)) : 1),
     seed: number('seed', values.short ? 1 : randomInt(1e6)),
     without: values.without?.split(',') ?? [],
     upgradeTo: values['upgrade-to'] && resolve(values['upgrade-to']),
