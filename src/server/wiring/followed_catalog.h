@@ -19,7 +19,7 @@ class followed_catalog {
   void fetch(catalog_version, digest256 const&) const;
   // Loads a version ahead of the switch, if it can. Slow.
   void prepare(catalog_version, digest256 const&);
-  // Switches to the replica's version in force. False if that cannot be loaded for now.
+  // Switches to the replica's version in force. False if loading it failed; call it again.
   bool align_with(replica&);
 
  private:
