@@ -49,7 +49,7 @@ chepiao_suite(manual/examples PROGRAMS chepiao INPUTS . SECONDS 20 COMMAND node 
 chepiao_suite(manual/reference PROGRAMS chepiao INPUTS . COMMAND node tools/generate-reference.mjs --check)
 
 chepiao_suite(web/browser PROGRAMS chepiao INPUTS web SECONDS 150 COMMAND bash tools/browser-test.sh)
-foreach(application IN ITEMS console agency)
+foreach(application IN ITEMS console agency shop)
   file(GLOB stories CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/web/e2e/${application}/*.story.mjs")
   list(TRANSFORM stories REPLACE ".*/(.*)\\.story\\.mjs" "\\1")
   string(REPLACE agency agency-console group ${application})

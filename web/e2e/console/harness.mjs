@@ -4,8 +4,13 @@ import { randomUUID } from 'node:crypto'
 import axe from 'axe-core'
 import { fetchWithRetry } from '../../../test/drill/retry-overloaded.mjs'
 import { devices, fitWidth, open } from '../browser.mjs'
+import { shopSections } from './messages.mjs'
 
 export const demoPassword = 'demo-password'
+
+// A missing message is shown as its key.
+const consoleKey = /\b[ac]\.[a-z][a-zA-Z]+\.[\w.-]+/g
+const shopKey = new RegExp(`(?<![\\w./@-])(?:${shopSections.join('|')})\\.(?!(?:pdf|xml|csv|json|ics|txt|zip|example)\\b)[a-zA-Z][\\w.-]+`, 'g')
 
 // Returns api(method, path, body), which gives the JSON of a successful response and throws on any other.
 export function apiClient(url, token) {
@@ -24,11 +29,12 @@ export async function signInToApi(url, username, password = demoPassword) {
   return { session, api: apiClient(url, session.token) }
 }
 
-async function checkAccessibility(page) {
+// With `strict`, any finding fails, and the rules that WCAG 2.2 added are on.
+async function checkAccessibility(page, strict) {
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe.source)
-  const { violations } = await page.evaluate(() => window.axe.run({ resultTypes: ['violations'] }))
-  const serious = violations.filter(({ impact }) => impact === 'serious' || impact === 'critical')
-  const lines = serious.flatMap(({ id, nodes }) => nodes.slice(0, 3).map(({ html, failureSummary }) => `${id}: ${html.slice(0, 160)}\n${failureSummary}`))
+  const { violations } = await page.evaluate((enabled) => window.axe.run({ resultTypes: ['violations'], rules: { 'target-size': { enabled } } }), strict)
+  const failing = violations.filter(({ impact }) => strict || impact === 'serious' || impact === 'critical')
+  const lines = failing.flatMap(({ id, nodes }) => nodes.slice(0, 3).map(({ html, failureSummary }) => `${id}: ${html.slice(0, 160)}\n${failureSummary}`))
   assert(lines.length === 0, `axe at ${page.url()}:\n${lines.join('\n')}`)
 }
 
@@ -40,7 +46,7 @@ export async function openPerson({ application, browser, url, name, language, de
   const person = {
     context, page, picture, t, language, url,
     api: apiClient(url),
-    goto: (path) => page.goto(`${url}/${application}${path}`),
+    goto: (path) => page.goto(application === 'shop' ? url + path : `${url}/${application}${path}`),
     button: (text, scope = page) => scope.getByRole('button', { name: text, exact: true }),
     field: (text, scope = page) => scope.getByLabel(text, { exact: true }),
     // Until no placeholder of loading content is left.
@@ -50,9 +56,9 @@ export async function openPerson({ application, browser, url, name, language, de
       await person.loaded()
       await picture(what)
       await fitWidth(page)
-      assert.deepEqual((await page.locator('body').innerText()).match(/\b[ac]\.[a-z][a-zA-Z]+\.[\w.-]+/g) ?? [], [], 'messages are missing')
+      assert.deepEqual((await page.locator('body').innerText()).match(application === 'shop' ? shopKey : consoleKey) ?? [], [], 'messages are missing')
       assert.deepEqual(complaints.splice(0).filter((line) => !/^Failed to load resource|\[vite\]|^WebSocket/.test(line)), [], 'the page logged errors')
-      await checkAccessibility(page)
+      await checkAccessibility(page, application === 'shop')
     },
   }
   if (username) {

@@ -20,9 +20,15 @@ async function messagesOf(application, language) {
   return messages
 }
 
+export const shopSections = readdirSync(new URL('i18n/messages', source)).map((file) => file.replace(/\.ts$/, ''))
+
+async function shopMessages(language) {
+  return Object.fromEntries(await Promise.all(shopSections.map(async (name) => [name, (await load(`i18n/messages/${name}.ts`))[language]])))
+}
+
 // Returns t(key, values). Of a message with plural forms it takes the last, or the first for a count of 1.
 export async function translator(language) {
-  const messages = { ...(await load(`i18n/${language}.ts`))[language], c: await messagesOf('console', language), a: await messagesOf('agency', language) }
+  const messages = { ...(await shopMessages(language)), c: await messagesOf('console', language), a: await messagesOf('agency', language) }
   return (key, values = {}) => {
     const message = key.split('.').reduce((node, name) => node?.[name], messages)
     if (typeof message !== 'string') throw new Error(`there is no message ${key}`)

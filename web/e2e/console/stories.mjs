@@ -1,5 +1,5 @@
 // Runs the stories of a console in Chromium, each against a server of its own.
-// A story is NAME.story.mjs: a default function, and optionally `server` (for startServer) and `variants`.
+// A story is NAME.story.mjs: a default function, and optionally `server` (for startServer), its own `startServer` and `variants`.
 import { readdirSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
@@ -21,7 +21,7 @@ export async function runStories(application, startServer) {
     const browser = await launch(story.browserFlags)
     try {
       for (const variant of values.variant ?? story.variants ?? ['zh-desktop', 'en-phone']) {
-        const server = await startServer(story.server)
+        const server = await (story.startServer ?? startServer)(story.server)
         await play({ application, browser, checks, server }, story, `${application}-${storyName}-${variant}`, variant).finally(server.stop)
       }
     } finally {

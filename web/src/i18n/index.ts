@@ -1,10 +1,8 @@
 import { computed } from 'vue'
 import { createI18n } from 'vue-i18n'
-import { en } from './en'
-import { zh } from './zh'
+import { shopMessages, type Locale, type Messages } from './shopMessages'
 
-export type Locale = 'zh' | 'en'
-type Messages = typeof zh
+export type { Locale }
 
 const storageKey = 'chepiao.locale'
 
@@ -12,7 +10,7 @@ export const i18n = createI18n<[Messages], Locale, false>({
   legacy: false,
   locale: initialLocale(),
   fallbackLocale: 'zh',
-  messages: { zh, en },
+  messages: { zh: shopMessages('zh'), en: shopMessages('en') },
 })
 
 export const locale = computed(() => i18n.global.locale.value)

@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest'
-import { en } from './en'
-import { zh } from './zh'
+import { shopMessages } from './shopMessages'
+
+const en = shopMessages('en')
+const zh = shopMessages('zh')
 
 const paths = (tree: object, at = ''): string[] =>
   Object.entries(tree).flatMap(([key, value]) => (typeof value === 'string' ? [at + key] : paths(value as object, `${at}${key}.`)))

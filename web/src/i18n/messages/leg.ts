@@ -1,0 +1,27 @@
+export const zh = {
+  arrivalPlatform: '到达站台：{platform}。',
+  badges: { cancelled: '停运', changed: '时刻调整', delayed: '晚点', missed: '赶不上换乘' },
+  cancelled: '本次列车在该区间停运。',
+  changed: '时刻已调整为 {now}，购票时为 {sold}。',
+  delayed: '晚点约 {delay}，预计 {times}。',
+  feeFree: '相关车票可免费退票或改签。',
+  missed: '您将赶不上这趟列车。',
+  offer: '如需更充裕的换乘时间，可改乘 {train}，座位尚未保留。',
+  platform: '上车站台：{platform}。',
+  sold: '原定',
+  take: '改签到 {train}',
+}
+
+export const en: typeof zh = {
+  arrivalPlatform: 'Arrives at platform {platform}.',
+  badges: { cancelled: 'Cancelled', changed: 'Schedule changed', delayed: 'Delayed', missed: 'Connection missed' },
+  cancelled: 'This train does not run between these stations.',
+  changed: 'The schedule has changed to {now}. You booked {sold}.',
+  delayed: 'About {delay} late. Expected: {times}.',
+  feeFree: 'You can refund or change these tickets without a fee.',
+  missed: 'You will miss this train.',
+  offer: 'For more time to change trains, you could take {train}. No seats are held yet.',
+  platform: 'Leaves from platform {platform}.',
+  sold: 'Booked',
+  take: 'Change to {train}',
+}

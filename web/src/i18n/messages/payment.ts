@@ -1,0 +1,51 @@
+export const zh = {
+  again: '付款到账时订单已结束，我们已为您重新购得相同座位。',
+  another: '换一种支付方式',
+  code: '付款码',
+  method: '选择支付方式',
+  methods: {
+    alipay: '支付宝',
+    balance: '账户余额',
+    counter: '窗口现金',
+    sandbox: '沙箱（不产生真实扣款）',
+    stripe: '银行卡',
+    wechat_pay: '微信支付',
+  },
+  open: '在本设备上打开付款页面',
+  otherBrowser: {
+    copied: '链接已复制',
+    copy: '复制链接',
+    heading: '请在浏览器中打开本页，再使用{method}付款',
+    link: '订单链接',
+    steps: '点击右上角“···”，选择“在浏览器打开”，或将链接复制到浏览器。登录后在倒计时结束前完成支付。也可在“我的订单”中找到该订单。',
+  },
+  returned: '付款到账时订单已结束，{amount} 将原路退回。',
+  scan: '请用{method}扫码付款',
+  waiting: '正在等待您付款 {amount}',
+}
+
+export const en: typeof zh = {
+  again: 'Your payment came when the order had ended. We bought the same seats again for you.',
+  another: 'Pay another way',
+  code: 'Payment code',
+  method: 'How do you want to pay?',
+  methods: {
+    alipay: 'Alipay',
+    balance: 'Account balance',
+    counter: 'Cash at a counter',
+    sandbox: 'Sandbox (no real money)',
+    stripe: 'Bank card',
+    wechat_pay: 'WeChat Pay',
+  },
+  open: 'Open the payment on this device',
+  otherBrowser: {
+    copied: 'Link copied',
+    copy: 'Copy link',
+    heading: 'Open this page in your browser to pay with {method}',
+    link: 'Link to this order',
+    steps: 'Tap ··· at the top right and choose “Open in Browser”, or copy the link into your browser. Sign in there and pay before the countdown ends. The order is also under My orders.',
+  },
+  returned: 'Your payment came when the order had ended. {amount} goes back to you.',
+  scan: 'Scan with {method}',
+  waiting: 'Waiting for your payment of {amount}',
+}

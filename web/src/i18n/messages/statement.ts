@@ -1,0 +1,19 @@
+export const zh = {
+  empty: '本月没有支付记录',
+  heading: '账单',
+  incomplete: '记录过多，未显示最新的部分。',
+  methods: { alipay: '支付宝', balance: '余额', counter: '窗口', sandbox: '沙箱', stripe: '银行卡', wechat_pay: '微信支付' },
+  month: '月份',
+  totals: { fees: '其中手续费', paid: '已支付', returned: '已退回' },
+  what: { fee: '手续费', paid: '支付', returned: '退回' },
+}
+
+export const en: typeof zh = {
+  empty: 'Nothing was paid in this month',
+  heading: 'Payments',
+  incomplete: 'There are more lines than can be shown here; the latest are left out.',
+  methods: { alipay: 'Alipay', balance: 'Balance', counter: 'At a counter', sandbox: 'Sandbox', stripe: 'Card', wechat_pay: 'WeChat Pay' },
+  month: 'Month',
+  totals: { fees: 'Of it fees', paid: 'Paid', returned: 'Returned' },
+  what: { fee: 'Fee kept', paid: 'Paid', returned: 'Returned' },
+}
