@@ -1,5 +1,6 @@
 <script setup lang="ts">
-defineProps<{ heading: string; text?: string }>()
+// `wholePage` makes the heading that of the page.
+defineProps<{ heading: string; text?: string; wholePage?: boolean }>()
 </script>
 
 <template>
@@ -10,7 +11,7 @@ defineProps<{ heading: string; text?: string }>()
       <circle cx="24" cy="20" r="4" fill="var(--color-paper)" stroke-width="2" />
       <circle cx="96" cy="20" r="4" fill="var(--color-paper)" stroke-width="2" />
     </svg>
-    <p class="text-lg font-medium">{{ heading }}</p>
+    <component :is="wholePage ? 'h1' : 'p'" class="text-lg font-medium">{{ heading }}</component>
     <p v-if="text" class="max-w-md text-muted">{{ text }}</p>
     <slot />
   </div>

@@ -17,7 +17,7 @@ it('shows the text of the API in the chosen language', async () => {
 
 it('has words of its own when the API had none', () => {
   const problem = { code: 'network_failure', status: 0, text: undefined, field: undefined }
-  expect(mount(UiProblem, { props: { problem } }).text()).toContain('cannot be reached')
+  expect(mount(UiProblem, { props: { problem } }).text()).toContain('can’t reach the server')
 })
 
 it('offers another try', async () => {

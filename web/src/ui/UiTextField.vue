@@ -8,6 +8,7 @@ const { type = 'text' } = defineProps<{
   hint?: string
   autocomplete?: string
   maxlength?: number
+  autofocus?: boolean
 }>()
 const value = defineModel<string>({ required: true })
 </script>
@@ -20,6 +21,7 @@ const value = defineModel<string>({ required: true })
       :type="type"
       :autocomplete="autocomplete"
       :maxlength="maxlength"
+      :autofocus="autofocus"
       :aria-describedby="describedBy"
       :aria-invalid="invalid"
       class="control"

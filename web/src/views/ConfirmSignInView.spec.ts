@@ -31,8 +31,8 @@ async function shown(hash = '#asked') {
 it('shows who asks and wants the number on its screen', async () => {
   const { view, button } = await shown()
   expect(api.askingDevice).toHaveBeenCalledWith('asked', undefined)
-  for (const text of ['Firefox', '198.51.100.7', 'another address']) expect(view.text()).toContain(text)
-  expect(button('Sign it in').attributes()).toHaveProperty('disabled')
+  for (const text of ['Firefox', '198.51.100.7', 'different network']) expect(view.text()).toContain(text)
+  expect(button('Approve sign-in').attributes()).toHaveProperty('disabled')
   await view.get('input').setValue('42')
   await view.get('form').trigger('submit')
   await flushPromises()
@@ -42,10 +42,10 @@ it('shows who asks and wants the number on its screen', async () => {
 
 it('refuses without a number', async () => {
   const { view, button } = await shown()
-  await button('Refuse').trigger('click')
+  await button('Decline').trigger('click')
   await flushPromises()
   expect(api.answerDevice).toHaveBeenCalledWith('asked', false, undefined)
-  expect(view.text()).toContain('was refused')
+  expect(view.text()).toContain('Sign-in declined')
 })
 
 it('takes a number from a code only where the service vouches for it', async () => {

@@ -42,9 +42,9 @@ it('saves all that is kept', async () => {
   const { view, press } = await opened()
   await press('Download my data')
   expect(saveFile).toHaveBeenCalledWith(expect.objectContaining({ size: content.length, type: 'application/json' }), 'chepiao.json')
-  expect(view.text()).not.toContain('newest 10,000 orders')
+  expect(view.text()).not.toContain('latest 10,000 orders')
   await press('Download my data')
-  expect(view.text()).toContain('newest 10,000 orders')
+  expect(view.text()).toContain('latest 10,000 orders')
 })
 
 it('erases the account only after name and password, and says what is in the way', async () => {
@@ -52,7 +52,7 @@ it('erases the account only after name and password, and says what is in the way
   const erase = vi.spyOn(api, 'eraseAccount').mockRejectedValueOnce(new ApiError(problem)).mockResolvedValue(undefined)
   vi.spyOn(api, 'signOut').mockResolvedValue(undefined)
   const { view, press } = await opened()
-  await press('Erase my account')
+  await press('Delete my account')
   expect(erase).not.toHaveBeenCalled()
   const [name, password] = view.findAll('section').at(-1)!.findAll('input')
   await name?.setValue('wei')

@@ -44,7 +44,7 @@ it('does not follow a path that leads elsewhere', async () => {
 it('asks nothing for somebody who did not leave from here', async () => {
   const view = await shown()
   expect(finish).not.toHaveBeenCalled()
-  expect(view.text()).toContain('That did not work')
+  expect(view.text()).toContain('We couldn’t sign you in')
 })
 
 it('says that the provider refused', async () => {
@@ -55,5 +55,5 @@ it('says that the provider refused', async () => {
   const view = await shown()
   expect(finish).toHaveBeenCalledWith({ error: 'access_denied', state: 's', secret: 'kept' })
   expect(view.text()).toContain(text.en)
-  expect(view.text()).toContain('That did not work')
+  expect(view.text()).toContain('We couldn’t sign you in')
 })

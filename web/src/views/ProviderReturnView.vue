@@ -27,7 +27,7 @@ if (canFinish) void finish()
 
 <template>
   <UiLoading v-if="canFinish && !problem" :label="$t('common.loading')" />
-  <UiEmpty v-else :heading="$t('account.providerFailed')" :text="$t('account.providerFailedText')">
+  <UiEmpty v-else whole-page :heading="$t('account.providerFailed')" :text="$t('account.providerFailedText')">
     <UiProblem :problem="problem" class="mt-4" />
     <RouterLink to="/sign-in" class="mt-4 inline-flex min-h-11 items-center text-rail underline underline-offset-4">
       {{ $t('account.signIn') }}

@@ -6,7 +6,7 @@ import {
 } from 'reka-ui'
 import { useSessionStore } from '@/stores/session'
 import { useApplication } from '../application'
-import { useTheme } from '../composables/useTheme'
+import { useTheme } from '@/app/theme'
 
 const session = useSessionStore()
 const { choice } = useTheme()

@@ -3,7 +3,7 @@
 import { onBeforeUnmount, shallowRef, useTemplateRef, watch } from 'vue'
 import { useResizeObserver } from '@vueuse/core'
 import type { ECElementEvent, EChartsCoreOption, EChartsType } from 'echarts/core'
-import { useTheme } from '../composables/useTheme'
+import { useTheme } from '@/app/theme'
 
 const { option, height = '18rem' } = defineProps<{ label: string; option: EChartsCoreOption; height?: string }>()
 const emit = defineEmits<{ select: [event: ECElementEvent] }>()

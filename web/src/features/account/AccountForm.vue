@@ -12,6 +12,7 @@ import { emailOk, passwordOk, usernameOk } from './accountRules'
 import DemoAccounts from './DemoAccounts.vue'
 import DeviceSignInPanel from './DeviceSignInPanel.vue'
 
+defineProps<{ autofocus?: boolean }>()
 const emit = defineEmits<{ done: [] }>()
 
 const { t } = useI18n()
@@ -95,6 +96,7 @@ function fill(account: { username: string; password: string }) {
         :hint="isNew ? $t('account.usernameHint') : undefined"
         :error="errors.username"
         autocomplete="username"
+        :autofocus="autofocus"
         :maxlength="64"
       />
       <UiTextField

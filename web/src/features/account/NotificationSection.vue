@@ -28,6 +28,7 @@ const kinds = computed(() =>
 )
 const wanted = computed(() => ways.value?.kinds.find(({ name }) => name === form.kind)?.settings ?? [])
 const nameOf = (kind: string) => (te(`notification.kind.${kind}`) ? t(`notification.kind.${kind}`) : kind)
+const labelOf = (setting: string): string => (te(`notification.setting.${setting}`) ? t(`notification.setting.${setting}`) : setting)
 
 const save = async (kind: string, settings: Record<string, string>) => {
   await api.addNotificationChannel({ name: nameOf(kind), kind, language: locale.value === 'en' ? 'en' : 'zh', settings })
@@ -91,7 +92,7 @@ const { run: tryOut, pending: trying, problem: tryProblem } = useAsyncAction(asy
         v-for="each in wanted"
         :key="form.kind + each.name"
         :model-value="form.settings[each.name] ?? ''"
-        :label="each.required ? each.name : $t('notification.optional', { name: each.name })"
+        :label="each.required ? labelOf(each.name) : $t('notification.optional', { name: labelOf(each.name) })"
         :type="each.secret ? 'password' : 'text'"
         autocomplete="off"
         :maxlength="2000"

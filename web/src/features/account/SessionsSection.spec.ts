@@ -20,5 +20,5 @@ it('ends any session but the one that asks', async () => {
   await flushPromises()
   expect(api.endSession).toHaveBeenCalledWith('2')
   expect(section.findAll('li')).toHaveLength(1)
-  expect(section.text()).not.toContain('Sign out all others')
+  expect(section.text()).not.toContain('Sign out all other devices')
 })

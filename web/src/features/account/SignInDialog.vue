@@ -8,6 +8,6 @@ defineEmits<{ done: []; close: [] }>()
 <template>
   <UiDialog :heading="$t('account.signIn')" @close="$emit('close')">
     <p class="-mt-2 mb-4 text-muted">{{ $t('account.toContinue') }}</p>
-    <AccountForm @done="$emit('done')" />
+    <AccountForm autofocus @done="$emit('done')" />
   </UiDialog>
 </template>

@@ -1,19 +1,19 @@
 export const zh = {
-  heading: '请稍候',
-  letters: '图中的字符',
+  heading: '安全验证',
+  letters: '图形验证码',
   other: '换一张',
-  picture: '需要输入的五个字母和数字；您也可以等待设备自动完成',
+  picture: '五位字符验证码；也可以等待验证自动完成',
   send: '继续',
-  text: '正在确认不是程序在抢票，您的设备会在几秒内自动完成。',
-  type: '改为输入字符',
+  text: '正在进行安全验证，几秒内自动完成，无需操作。',
+  type: '改用图形验证码',
 }
 
 export const en: typeof zh = {
-  heading: 'One moment',
-  letters: 'Letters in the picture',
-  other: 'Another picture',
-  picture: 'Five letters and digits to type; this device solves the task by itself if you wait',
+  heading: 'Security check',
+  letters: 'Characters in the image',
+  other: 'New image',
+  picture: 'Five characters to type. If you wait, the check completes automatically.',
   send: 'Continue',
-  text: 'We make sure that no program takes the seats. Your device does it by itself in some seconds.',
-  type: 'Type letters instead',
+  text: 'We’re checking that you’re not a bot. This takes a few seconds and you don’t need to do anything.',
+  type: 'Type a code instead',
 }

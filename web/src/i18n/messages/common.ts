@@ -4,6 +4,7 @@ export const zh = {
   close: '关闭',
   loading: '正在加载',
   retry: '重试',
+  theme: { auto: '跟随系统', dark: '深色', label: '外观', light: '浅色' },
 }
 
 export const en: typeof zh = {
@@ -12,4 +13,5 @@ export const en: typeof zh = {
   close: 'Close',
   loading: 'Loading',
   retry: 'Try again',
+  theme: { auto: 'Automatic', dark: 'Dark', label: 'Appearance', light: 'Light' },
 }

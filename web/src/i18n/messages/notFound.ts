@@ -1,11 +1,11 @@
 export const zh = {
-  heading: '没有这个页面',
-  home: '回到购票',
-  text: '地址可能有误，或者页面已经移走。',
+  heading: '页面不存在',
+  home: '返回首页',
+  text: '请检查网址是否正确，页面可能已被移除。',
 }
 
 export const en: typeof zh = {
-  heading: 'There is no such page',
-  home: 'Back to tickets',
-  text: 'The address may be wrong, or the page has moved.',
+  heading: 'Page not found',
+  home: 'Search for tickets',
+  text: 'Check the address. The page may have moved.',
 }

@@ -1,13 +1,13 @@
 export const zh = {
   childLeftBehind: '儿童将没有成人同行，请同时选择儿童车票。儿童车票在其他订单中的，请先退票或取消该订单；有未支付的改签订单的，请先支付或取消。',
-  client_failure: '页面出了点问题，请重试',
-  network_failure: '网络连接不上服务器，请检查网络后重试',
-  unexpected_answer: '服务器的回应无法理解，请稍后重试',
+  client_failure: '页面出错了，请重试',
+  network_failure: '无法连接服务器，请检查网络后重试',
+  unexpected_answer: '服务器响应异常，请稍后重试',
 }
 
 export const en: typeof zh = {
   childLeftBehind: 'A child would be left without an adult. Select the child’s ticket too. If it is in another order, refund or cancel that one first. If a change is unpaid, pay or cancel it first.',
-  client_failure: 'Something went wrong on this page. Please try again',
-  network_failure: 'The server cannot be reached. Check your connection and try again',
-  unexpected_answer: 'The server gave an answer we do not understand. Please try again later',
+  client_failure: 'Something went wrong. Please try again.',
+  network_failure: 'We can’t reach the server. Check your connection and try again.',
+  unexpected_answer: 'The server sent an unexpected response. Please try again later.',
 }

@@ -11,8 +11,8 @@ export const zh = {
 export const en: typeof zh = {
   end: 'Sign out',
   endOne: 'Sign out {device}',
-  endOthers: 'Sign out all others',
-  heading: 'Where you are signed in',
+  endOthers: 'Sign out all other devices',
+  heading: 'Signed-in devices',
   this: 'This device',
   unknown: 'Unknown device',
   used: 'Last used {time}',

@@ -4,16 +4,16 @@ export const zh = {
   incomplete: '记录过多，未显示最新的部分。',
   methods: { alipay: '支付宝', balance: '余额', counter: '窗口', sandbox: '沙箱', stripe: '银行卡', wechat_pay: '微信支付' },
   month: '月份',
-  totals: { fees: '其中手续费', paid: '已支付', returned: '已退回' },
-  what: { fee: '手续费', paid: '支付', returned: '退回' },
+  totals: { fees: '其中手续费', paid: '已支付', returned: '已退款' },
+  what: { fee: '手续费', paid: '支付', returned: '退款' },
 }
 
 export const en: typeof zh = {
-  empty: 'Nothing was paid in this month',
+  empty: 'No payments this month',
   heading: 'Payments',
-  incomplete: 'There are more lines than can be shown here; the latest are left out.',
-  methods: { alipay: 'Alipay', balance: 'Balance', counter: 'At a counter', sandbox: 'Sandbox', stripe: 'Card', wechat_pay: 'WeChat Pay' },
+  incomplete: 'There are too many entries to show. The latest are left out.',
+  methods: { alipay: 'Alipay', balance: 'Balance', counter: 'Ticket office', sandbox: 'Sandbox', stripe: 'Card', wechat_pay: 'WeChat Pay' },
   month: 'Month',
-  totals: { fees: 'Of it fees', paid: 'Paid', returned: 'Returned' },
-  what: { fee: 'Fee kept', paid: 'Paid', returned: 'Returned' },
+  totals: { fees: 'Including fees', paid: 'Paid', returned: 'Refunded' },
+  what: { fee: 'Fee', paid: 'Payment', returned: 'Refund' },
 }

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useFormat } from '@/console/composables/useFormat'
-import { useTheme } from '@/console/composables/useTheme'
+import { useTheme } from '@/app/theme'
 import ChartView from '@/console/ui/ChartView.vue'
 import PageSection from '@/console/ui/PageSection.vue'
 import type { TaskFigures } from './api'
