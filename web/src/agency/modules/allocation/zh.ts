@@ -12,7 +12,7 @@ export default {
   },
   limits: '重试与超时',
   spread: '任务分布',
-  spreadText: '你管理的各终端在所选时段内结束的任务，包括指定了终端的任务。',
+  spreadText: '您管理的各终端在所选时段内结束的任务，包括指定了终端的任务。',
   period: '时段',
   periods: { day: '最近 24 小时', week: '最近 7 天', month: '最近 30 天' },
   summary: '共 {total} 个任务，{terminals} 台终端；单台最多 {most} 个，最少 {least} 个。',

@@ -13,7 +13,7 @@ export default {
   allUsers: '全部用户',
   chooseUser: '以下是全部用户的充值与扣款。选择一位用户，可查看其余额、流水、对账单和价目表。',
   deletedUser: '已删除的用户',
-  noAccount: '您还没有代理账户',
+  noAccount: '您还没有代理账号',
   noAccountText: '管理员开通后，这里会显示您的余额和账单。',
   tabs: { funds: '充值与扣款', entries: '账户流水', days: '对账单', prices: '价目表' },
   time: '时间',

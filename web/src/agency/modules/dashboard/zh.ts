@@ -1,7 +1,7 @@
 export default {
   title: '工作台',
   topUp: '充值',
-  noMember: '您的账户还没有开通代理业务，暂时不能提交任务。',
+  noMember: '您的账号还没有开通代理业务，暂时不能提交任务。',
   openProfile: '前往个人中心',
   balance: '我的余额',
   held: '冻结 {amount}',

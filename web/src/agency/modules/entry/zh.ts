@@ -78,7 +78,7 @@ export default {
     maxFareHint: { air: '留空则按预订时的票价；没有预订票价时，只收任务费，不扣票款。', rail: '留空则按预订时的票价。票价超过上限时不出票。' },
     more: '更多选项',
     priority: '优先级',
-    extra: '附加参数（extra）',
+    extra: '附加参数',
     extraHint: 'JSON 对象，原样交给终端。',
     clear: '清空',
     send: '提交任务',

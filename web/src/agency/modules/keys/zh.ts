@@ -22,7 +22,7 @@ export default {
   styles: { kv_key: '微信支付：a=1&b=2&key=密钥', kv_append: '支付宝：a=1&b=2密钥', top: '淘宝：密钥a1b2密钥' },
   mayOmitTime: '允许请求不带时间戳',
   always200: 'HTTP 状态码始终返回 200',
-  always200Hint: '用于兼容旧客户端，结果仍以 code 为准。',
+  always200Hint: '用于兼容旧客户端，结果仍以 code 字段为准。',
   addresses: 'IP 白名单',
   addressesHint: '填写 IP 或网段，如 203.0.113.0/24。留空则不限制。',
   badAddresses: '请填写 IP 或网段，最多 64 个，如 203.0.113.7 或 203.0.113.0/24。',
@@ -68,6 +68,6 @@ export default {
     flags: '如需允许该地址，请在启动 chepiao serve 时加上：',
     flagsLabel: '启动参数',
   },
-  sample: { heading: '请求示例', text: '填入您的 api_key 和 secret 后在命令行运行。这会提交一次真实的查询并计费。', docs: '接口文档' },
+  sample: { heading: '请求示例', text: '填入您的 api_key 和密钥后在命令行运行。这会提交一次真实的查询并计费。', docs: '接口文档' },
   picker: { label: '结果回调', none: '不回调' },
 }

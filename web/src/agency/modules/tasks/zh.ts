@@ -94,7 +94,7 @@ export default {
   terminalError: '终端上报的错误信息',
   retriedAs: '重试任务：',
   params: '任务参数',
-  erased: '参数、结果和指令日志已过保存期限，或已随账户删除。',
+  erased: '参数、结果和指令日志已过保存期限，或已随账号删除。',
   facts: '基本信息',
   partOf: '所属任务',
   parts: '子任务',

@@ -79,7 +79,7 @@ export default {
   disable: {
     action: 'Disable',
     heading: 'Disable {name}?',
-    text: 'The user is signed out and cannot sign in. API keys and schedules stop at once. Tasks already submitted go on.',
+    text: 'The user is signed out and cannot sign in. API keys and schedules stop at once. Tasks already submitted continue.',
     membershipText: 'The user can no longer submit tasks. API keys and schedules stop at once. They registered the account themselves, so they can still sign in and keep any role.',
     done: 'User disabled',
   },
@@ -87,8 +87,8 @@ export default {
   delete: {
     action: 'Delete user',
     heading: 'Delete {name}?',
-    text: 'The account, API keys, schedules and the contents of tasks are erased for good. Task records and the ledger stay. The balance must be zero and all tasks finished.',
-    membershipText: 'The membership, API keys, schedules and the contents of tasks are erased for good. The account that they registered, task records and the ledger stay. The balance must be zero and all tasks finished.',
+    text: 'The account, API keys, schedules and the contents of tasks are deleted permanently. Task records and the ledger stay. The balance must be zero and all tasks finished.',
+    membershipText: 'The membership, API keys, schedules and the contents of tasks are deleted permanently. The account that they registered, task records and the ledger stay. The balance must be zero and all tasks finished.',
     done: 'User deleted',
   },
   reject: { action: 'Reject', heading: 'Reject {name}?', text: 'The application is deleted. The account stays, and can apply again.', done: 'Application rejected' },

@@ -6,7 +6,7 @@ export default {
     title: '员工',
     description: '谁拥有哪个角色。只能授予和收回您本人拥有的权限。',
     user: '用户名',
-    userHint: '已注册账户的用户名，或接口应用的标识',
+    userHint: '已注册账号的用户名，或接口应用的标识',
     role: '角色',
     scope: '范围',
     scopeHint: '/ 表示全部，/acme 表示一家代理，/acme/beijing 表示其营业点',

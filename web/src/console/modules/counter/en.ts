@@ -56,8 +56,8 @@ export default {
   refund: 'Refund',
   refundOf: 'Refund {reference}',
   confirmRefund: 'Confirm refund',
-  refundWay: 'Cash is refunded in cash. Online payments go back the way they came.',
-  refunded: 'Refunded. Anything paid online goes back the way it came.',
+  refundWay: 'Cash is refunded in cash. Online payments are refunded to the original payment method.',
+  refunded: 'Refunded. Online payments are returned to the original payment method.',
   change: 'Change',
   changeOf: 'Change {reference}',
   confirmChange: 'Confirm change',
@@ -76,7 +76,7 @@ export default {
   payOut: 'Pay out',
   payOutAmount: 'Pay out {amount} in cash?',
   payOutText: 'It is recorded in your shift. Check the customer’s document first.',
-  paidElsewhere: 'Somebody else has already paid this out. Do not hand over any cash.',
+  paidElsewhere: 'Someone else has already paid this out. Do not hand over any cash.',
   kinds: { payment: 'Payment', payout: 'Refund', manual_refund: 'Manual refund', balance: 'Balance change' },
 
   shift: {

@@ -7,7 +7,7 @@ export default {
     'segment-load': 'Load', 'unmet-demand': 'Unmet demand', 'tax': 'Tax',
   },
   about: {
-    'sales': 'Net tickets are those sold less those refunded; a change counts once. Revenue equals the books, and excludes fees. Refunds and changes count on the day they are made.',
+    'sales': 'Net tickets are those sold less those refunded; a change counts once. Revenue matches the ledger, and excludes fees. Refunds and changes count on the day they are made.',
     'revenue': 'Revenue = gross sales + change difference − refunded − refund fees. Income = revenue + fees. Reversals are shown apart, and not taken off.',
     'refunds': 'Refunds and changes count on the day they are made. A late payment arrived after its order had ended, and goes back in full.',
     'channels': 'Changes and refunds count for the channel and payment method of the original order.',

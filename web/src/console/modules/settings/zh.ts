@@ -1,7 +1,7 @@
 export default {
   title: '设置',
   description: '保存后立即生效，并生成一个新版本；不会影响草稿中的修改。',
-  group: { operator: '运营商', invoices: '发票', sales: '售票', accounts: '每个账户的限制', connections: '换乘', disruptions: '晚点与时刻调整' },
+  group: { operator: '运营商', invoices: '发票', sales: '售票', accounts: '每个账号的限制', connections: '换乘', disruptions: '晚点与时刻调整' },
   inUnit: '{title}（{unit}）',
   unit: { seconds: '秒', minutes: '分钟', hours: '小时', days: '天', percent: '%' },
   amount: { seconds: '{n} 秒', minutes: '{n} 分钟', hours: '{n} 小时', days: '{n} 天', percent: '{n}%' },
@@ -19,7 +19,7 @@ export default {
   discard: '放弃修改',
   save: '保存设置',
   saved: '设置已生效',
-  outdated: '有人刚刚修改了设置，你的修改尚未保存。页面已显示最新的值并保留了你的输入，请核对后再次保存。',
+  outdated: '有人刚刚修改了设置，您的修改尚未保存。页面已显示最新的值并保留了您的输入，请核对后再次保存。',
   confirmZone: '更改时区？',
   confirmZoneText: '有 {count} 个已售票的班次的发车时间会改变，旅客将收到通知。',
   history: '修改记录',

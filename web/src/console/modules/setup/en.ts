@@ -15,8 +15,8 @@ export default {
   administrator: {
     heading: 'Create the administrator account',
     text: 'The administrator may do everything, and can later give roles to colleagues.',
-    repeat: 'Repeat the password',
-    mismatch: 'The passwords differ',
+    repeat: 'Confirm password',
+    mismatch: 'The passwords do not match',
     emailHint: 'For resetting the password',
     action: 'Create account',
   },
