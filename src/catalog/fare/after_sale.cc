@@ -5,6 +5,7 @@
 #include <chrono>
 #include <utility>
 
+#include "catalog/fare/after_sale_tiers.h"
 #include "catalog/fare/refusals.h"
 
 namespace chepiao {
@@ -37,13 +38,6 @@ bool in_time(last_moment const& until, ticket_terms const& t, instant now) {
   return now < t.departs && t.departs - now >= before;
 }
 
-refund_tier const* refund_tier_at(refund_rules const& rules, ticket_terms const& t, instant now) {
-  auto const found = std::ranges::find_if(rules.tiers, [&](refund_tier const& tier) {
-    return reaches(tier.at_least, t, now, rules.days_are);
-  });
-  return found == rules.tiers.end() ? nullptr : &*found;
-}
-
 minor_units fee_of(minor_units base, std::int32_t percent, rounding const& round) {
   return rounded_share(base, percent, kWholeFare, round);
 }
@@ -55,23 +49,6 @@ minor_units bounded_fee(minor_units base,
                         minor_units minimum) {
   auto const fee = fee_of(base, percent, round);
   return std::min(percent == 0 ? fee : std::max(fee, minimum), base);
-}
-
-change_tier const* change_tier_at(after_sale_rules const& rules,
-                                  ticket_terms const& old,
-                                  ticket_terms const& fresh,
-                                  instant now) {
-  auto const phase =
-      now < old.departs ? change_phase::before_departure : change_phase::after_departure;
-  auto const day = fresh.travel_day > old.travel_day ? new_day::later : new_day::not_later;
-  for (auto const& tier : rules.change.tiers) {
-    auto const soon_enough = phase == change_phase::after_departure ||
-                             reaches(tier.at_least, old, now, rules.refund.days_are);
-    if (tier.when == phase && soon_enough && (tier.to_day == new_day::any || tier.to_day == day)) {
-      return &tier;
-    }
-  }
-  return nullptr;
 }
 
 minor_units base_of(fee_base base, minor_units old_price, minor_units new_price) {
@@ -153,6 +130,30 @@ std::optional<refusal_id> why_not_there(after_sale_rules const& rules,
 }
 
 }  // namespace
+
+refund_tier const* refund_tier_at(refund_rules const& rules, ticket_terms const& t, instant now) {
+  auto const found = std::ranges::find_if(rules.tiers, [&](refund_tier const& tier) {
+    return reaches(tier.at_least, t, now, rules.days_are);
+  });
+  return found == rules.tiers.end() ? nullptr : &*found;
+}
+
+change_tier const* change_tier_at(after_sale_rules const& rules,
+                                  ticket_terms const& old,
+                                  ticket_terms const& fresh,
+                                  instant now) {
+  auto const phase =
+      now < old.departs ? change_phase::before_departure : change_phase::after_departure;
+  auto const day = fresh.travel_day > old.travel_day ? new_day::later : new_day::not_later;
+  for (auto const& tier : rules.change.tiers) {
+    auto const soon_enough = phase == change_phase::after_departure ||
+                             reaches(tier.at_least, old, now, rules.refund.days_are);
+    if (tier.when == phase && soon_enough && (tier.to_day == new_day::any || tier.to_day == day)) {
+      return &tier;
+    }
+  }
+  return nullptr;
+}
 
 bool station_list::has(station_id id) const {
   return std::ranges::find(ids, id) != ids.end();
