@@ -26,14 +26,6 @@ chepiao_embed(cli_commands FOLDER "${PROJECT_SOURCE_DIR}/demo" HEADER cli/comman
 chepiao_read(openapi "${PROJECT_SOURCE_DIR}/openapi/chepiao.json")
 chepiao_embed_text(server_common openapi_text.inc "${openapi}")
 
-set(watch_page "${PROJECT_SOURCE_DIR}/src/cli/watch/watch_page")
-chepiao_read(page_style "${watch_page}/page.css")
-chepiao_read(page_words "${watch_page}/words.js")
-chepiao_read(page_script "${watch_page}/page.js")
-chepiao_read(page "${watch_page}/page.html")
-string(CONFIGURE "${page}" page @ONLY)
-chepiao_embed_text(cli_watch watch_page.inc "${page}")
-
 target_compile_definitions(server_wiring PUBLIC CHEPIAO_VERSION="${PROJECT_VERSION}")
 
 add_executable(chepiao cli/commands/main.cc)

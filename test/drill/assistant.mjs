@@ -101,7 +101,7 @@ export async function drill(check) {
 
   const wish = { name: 'curious', ways: [{ from: 'S0', to: 'S2' }], dates: [day(6)], classes: ['second'], only_tell: true }
   const more = await page('POST', '/api/jobs', wish)
-  check('a job that is added on its page is taken up at once', more.status === 204 && (await assistant.says('curious  there are seats', 20)), assistant.output)
+  check('a job that is added on its page is taken up at once', more.status === 204 && (await assistant.says('curious  seats available', 20)), assistant.output)
 
   const began = performance.now()
   await phone.call('POST', `/api/v1/orders/${holder.order_id}/cancel`, { token: other, key: 'gone' })
@@ -114,7 +114,7 @@ export async function drill(check) {
 
   await assistant.stop('SIGKILL')
   assistant.start()
-  await assistant.says('job(s)')
+  await assistant.says('Ctrl-C')
   await sleep(3000)
   check('killed and started again, it orders nothing more', (await orders()).length === 1 && /ordered|已下单/.test(assistant.ask('list').text), assistant.output)
 
@@ -126,7 +126,7 @@ export async function drill(check) {
   const elsewhere = await second.console()
   await second.says('█')
   await scan(phone, buyer, (await elsewhere('GET', '/api/accounts')).body[0].picture)
-  const isOwned = await second.says('has a ticket already')
+  const isOwned = await second.says('already has a ticket')
   const held = (await phone.call('GET', '/api/v1/orders', { token: buyer })).body.orders.filter((o) => o.status !== 'CANCELLED')
   check('another machine with the same job finds the ticket and orders no second one', isOwned && held.length === 1, second.output)
   await second.stop()

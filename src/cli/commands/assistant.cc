@@ -21,6 +21,7 @@
 #include "server/wiring/exit_code.h"
 #include "server/wiring/listen_address.h"
 #include "server/wiring/stop_signals.h"
+#include "server/wiring/web_assets.h"
 
 namespace chepiao::app {
 namespace {
@@ -84,13 +85,14 @@ class console_server {
 
  private:
   void open(listen_address const& address) {
-    auto console = console_of(of_, time_, chance_);
+    auto console = console_of(of_, time_, chance_, embedded_assets());
     desk_ = std::move(console.desk);
     server_ = std::make_unique<http::server>(
         http::server_options{.host = address.host, .port = address.port, .io_threads = 1},
         std::move(console.routes), std::move(console.page));
     server_->start();
     fmt::print("console  http://{}:{}\n", address.host, server_->port());
+    std::fflush(stdout);
   }
 
   upstream::assistant& of_;
@@ -108,7 +110,7 @@ class trust_in_force {
   void compare(std::filesystem::path const& file) {
     if (auto now = state_of(file); now != known_) {
       known_ = std::move(now);
-      fmt::print(stderr, "chepiao: 'trusted' has changed: start `chepiao watch run` anew\n");
+      fmt::print(stderr, "chepiao: 'trusted' has changed: restart `chepiao watch run`\n");
     }
   }
 
@@ -133,8 +135,8 @@ int run_assistant(watch_arguments const& a) {
   auto const passing = system_stopwatch{};
   auto time = steady_wall_clock{wall, passing, [](milliseconds) {
                                   fmt::print(stderr,
-                                             "This machine's clock was set; the assistant "
-                                             "goes on by the time that passed.\n");
+                                             "The system clock was changed; the watch client "
+                                             "keeps to the elapsed time.\n");
                                 }};
   auto chance = system_rng{};
   // After the clock and the generator: a late response may still use them for a fallback.
@@ -152,12 +154,12 @@ int run_assistant(watch_arguments const& a) {
   auto console = console_server{assistant, time, chance};
   console.follow();
   assistant.start();
-  fmt::print("{} job(s), {} account(s); Ctrl-C stops it.\n", plan.journeys.size(),
+  fmt::print("Jobs: {}. Accounts: {}. Press Ctrl-C to stop.\n", plan.journeys.size(),
              plan.accounts.size());
   while (!signals.wait_for(seconds{1})) {
     try {
       if (auto const wrong = assistant.reload(); !wrong.empty()) {
-        fmt::print(stderr, "chepiao: the old settings stay: {}\n", wrong);
+        fmt::print(stderr, "chepiao: keeping the previous settings: {}\n", wrong);
       }
       trust.compare(assistant.plan().trusted);
       console.follow();
@@ -166,8 +168,8 @@ int run_assistant(watch_arguments const& a) {
       fmt::print(stderr, "chepiao: {}\n", e.what());
     }
   }
+  assistant.stop();  // first, which ends the waits of the console's requests to the server
   console.stop();
-  assistant.stop();
   way.stop();
   terminal.tell();
   return kDone;

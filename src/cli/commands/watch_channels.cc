@@ -24,7 +24,7 @@ channels::channel_settings settings_of(upstream::watch_plan const& plan, std::st
     known += (known.empty() ? "" : ", ") + one.name;
   }
   throw std::runtime_error{
-      fmt::format("there is no channel '{}'; there are: {}", name, known.empty() ? "none" : known)};
+      fmt::format("there is no channel '{}'; configured channels: {}", name, known.empty() ? "none" : known)};
 }
 
 }  // namespace
@@ -48,10 +48,10 @@ int test_channel(std::filesystem::path const& folder, std::string const& name) {
       fmt::print("{}: sent ({})\n", name, got.said);
       return kDone;
     case outbound::receipt::outcome::try_again:
-      fmt::print("{}: not sent now ({}); a message would be tried again\n", name, got.said);
+      fmt::print("{}: not sent ({}); a real message would be tried again\n", name, got.said);
       return kFailed;
     case outbound::receipt::outcome::refused:
-      fmt::print("{}: refused ({}); look at its settings\n", name, got.said);
+      fmt::print("{}: refused ({}); check the channel's settings\n", name, got.said);
       return kFailed;
   }
   std::unreachable();

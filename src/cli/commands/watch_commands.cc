@@ -58,7 +58,7 @@ std::string what_is_wanted(upstream::wanted_journey const& job) {
 
 int told_whether(bool done, watch_arguments const& a) {
   if (!done) {
-    fmt::print(stderr, "chepiao: nothing changed: '{}' is in that state already\n", a.name);
+    fmt::print(stderr, "chepiao: nothing changed: '{}' is already in that state\n", a.name);
   }
   return done ? kDone : kFailed;
 }
@@ -93,7 +93,7 @@ int create_watch(watch_arguments const& a) {
   for (auto const& text : a.dates) {
     auto const day = parse_date(text);
     if (!day) {
-      throw std::runtime_error{"'" + text + "' is no date such as 2026-12-24"};
+      throw std::runtime_error{"'" + text + "' is not a date such as 2026-12-24"};
     }
     job.days.push_back(*day);
   }
@@ -102,7 +102,7 @@ int create_watch(watch_arguments const& a) {
     if (!text->empty()) {
       auto const known = upstream::minutes_of_clock(*text);
       if (!known) {
-        throw std::runtime_error{"'" + *text + "' is no time such as 08:30"};
+        throw std::runtime_error{"'" + *text + "' is not a time such as 08:30"};
       }
       *minutes = *known;
     }
@@ -110,12 +110,12 @@ int create_watch(watch_arguments const& a) {
   if (!a.begins.empty()) {
     job.begins = upstream::moment_of_text(a.begins);
     if (!job.begins) {
-      throw std::runtime_error{"'" + a.begins + "' is no moment such as '2026-12-10 09:00'"};
+      throw std::runtime_error{"'" + a.begins + "' is not a date and time such as '2026-12-10 09:00'"};
     }
   }
   auto const tenths = upstream::tenths_of_price_limit(a.price_max);
   if (!tenths) {
-    throw std::runtime_error{"--price-max is a price from 0.1 up, such as 553.5"};
+    throw std::runtime_error{"--price-max must be at least 0.1, such as 553.5"};
   }
   job.tenths_max = *tenths;
   auto files = system_io{};
@@ -131,7 +131,7 @@ int list_watches(watch_arguments const& a) {
   auto const records = records_in(a.folder);
   auto const speaks = language_here();
   if (plan.journeys.empty()) {
-    fmt::print("{}\n", speaks == outbound::language::zh ? "还没有任务" : "there are no jobs yet");
+    fmt::print("{}\n", speaks == outbound::language::zh ? "还没有任务" : "No jobs yet");
   }
   for (auto const& job : plan.journeys) {
     auto const now = records.job(job.name);

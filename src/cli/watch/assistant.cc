@@ -5,9 +5,11 @@
 #include <exception>
 #include <map>
 #include <mutex>
+#include <tuple>
 #include <utility>
 
 #include "cli/watch/watch_shift.h"
+#include "notify/push/channel.h"
 #include "platform/runtime/bell_thread.h"
 
 namespace chepiao::upstream {
@@ -46,9 +48,9 @@ struct assistant::impl {
       : with{std::move(p)},
         named{files_named_in(with.folder)},
         files_now{states_of(with.folder, named)},
-        first{read_watch_folder(with.folder)},
+        latest{read_watch_folder(with.folder)},
         records{with.folder, with.files, with.chance},
-        messages{ways_to_tell(), first.channels} {}
+        messages{ways_to_tell(), latest.channels} {}
 
   channels::notifier::parts ways_to_tell() const {
     return {.folder = with.folder,
@@ -71,9 +73,21 @@ struct assistant::impl {
     auto names = std::vector<std::string>{};
     std::ranges::transform(plan.journeys, std::back_inserter(names), &wanted_journey::name);
     records.leave_groups(names);
+    drop_replaced_sessions(plan);
     auto next = std::make_shared<watch_shift>(std::move(plan), line, with, records, resting, tell);
     auto const lock = std::lock_guard{mutex};
+    latest = next->plan();
     now = std::move(next);
+  }
+  // Otherwise an account that was given another username would stay signed in as the old user.
+  void drop_replaced_sessions(watch_plan const& next) {
+    for (auto const& each : next.accounts) {
+      auto const old = std::ranges::find(latest.accounts, each.name, &account_settings::name);
+      if (old != latest.accounts.end() && !each.username.empty() &&
+          old->username != each.username) {
+        records.keep_session(session_key(each.name, *line), "");
+      }
+    }
   }
   void end() {
     auto last = std::shared_ptr<watch_shift>{};
@@ -96,7 +110,7 @@ struct assistant::impl {
   parts const with;
   std::vector<std::filesystem::path> named;  // by the files of the folder
   file_states files_now;
-  watch_plan first;
+  watch_plan latest;  // outlasts the gap between two shifts; written with the mutex held
   assistant_records records;
   rests resting;
   channels::notifier messages;
@@ -114,7 +128,7 @@ assistant::~assistant() {
 }
 
 void assistant::start() {
-  impl_->begin(impl_->first);
+  impl_->begin(impl_->latest);
   impl_->sender.start([this] { return impl_->send_messages(); });
 }
 
@@ -155,8 +169,8 @@ std::vector<seen_account> assistant::accounts() const {
 }
 
 watch_plan assistant::plan() const {
-  auto const now = impl_->current();
-  return now ? now->plan() : impl_->first;
+  auto const lock = std::lock_guard{impl_->mutex};
+  return impl_->latest;
 }
 
 std::vector<seen_job> assistant::jobs() const {
@@ -177,6 +191,22 @@ std::vector<channels::sent_message> assistant::messages(std::size_t limit) const
 
 job_files assistant::files() const {
   return {impl_->with.folder, impl_->with.files};
+}
+
+entry_files assistant::account_files() const {
+  return {"account", impl_->with.folder, impl_->with.files};
+}
+
+entry_files assistant::channel_files() const {
+  return {"channel", impl_->with.folder, impl_->with.files};
+}
+
+std::shared_ptr<watch_shift> assistant::shift() const {
+  return impl_->current();
+}
+
+void assistant::validate_channel(channels::channel_settings const& settings) const {
+  std::ignore = channels::channel{settings, impl_->ways_to_tell(), channels::p256_pair{}};
 }
 
 std::optional<outbound::receipt> assistant::test_channel(std::string const& name) const {

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "cli/watch/assistant_records.h"
+#include "cli/watch/entry_files.h"
 #include "cli/watch/job_files.h"
 #include "cli/watch/watch_file.h"
 #include "notify/push/notifier.h"
@@ -21,6 +22,8 @@
 // Gets tickets for one person at hosts that speak the 12306 wire: docs/clients/watch-client.md.
 
 namespace chepiao::upstream {
+
+class watch_shift;
 
 struct seen_account {
   std::string name;
@@ -63,6 +66,12 @@ class assistant {
   std::vector<channels::sent_message> messages(std::size_t limit) const;
   // Where jobs are added, changed and taken away; reload() takes that up.
   job_files files() const;
+  entry_files account_files() const;
+  entry_files channel_files() const;
+  // The running accounts and jobs; null before start(), after stop() and during a reload.
+  std::shared_ptr<watch_shift> shift() const;
+  // Throws std::invalid_argument if reload() would reject the channel.
+  void validate_channel(channels::channel_settings const&) const;
   // Waits until the service said something; nothing when there is no such channel.
   std::optional<outbound::receipt> test_channel(std::string const& name) const;
 

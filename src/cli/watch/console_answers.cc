@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <mutex>
 #include <stdexcept>
 #include <string>
 #include <string_view>
@@ -13,7 +12,9 @@
 
 #include "cli/watch/log_words.h"
 #include "cli/watch/seat_kinds.h"
+#include "cli/watch/watch_shift.h"
 #include "identity/accounts/refusals.h"
+#include "platform/text/ascii.h"
 #include "platform/text/base64url.h"
 #include "server/common/answers.h"
 #include "server/common/json_body.h"
@@ -40,13 +41,20 @@ json::object in_both(What what) {
           {"en", words_of(what, outbound::language::en)}};
 }
 
+// A coded message in each language; any other text is the same in both.
+json::object localized(std::string_view text) {
+  auto const parts = upstream::parse_coded_message(text);
+  return {{"zh", parts ? parts->zh : text}, {"en", parts ? parts->en : text}};
+}
+
 json::object whole_line(log_line const& line) {
   return {{"id", line.id},
           {"at", to_rfc3339_utc(line.at)},
           {"about", line.about},
           {"step", kStepNames.at(std::size_t{std::to_underlying(line.what)})},
           {"says", in_both(line.what)},
-          {"text", line.text}};
+          {"text", line.text},
+          {"message", localized(line.text)}};
 }
 
 json::object seat_words(std::string const& name) {
@@ -70,32 +78,43 @@ bool has_named(List const& all, std::string const& name) {
   return std::ranges::any_of(all, [&](auto const& each) { return each.name == name; });
 }
 
-// What is wrong with a job's file, in its own words.
-http::response not_written(std::string const& why) {
-  auto const& row = row_of(refusal_code::invalid_field);
-  return api::private_json(row.http_status, json::serialize(json::object{
-                                                {"msg", fmt::format("{}：{}", row.text_zh, why)},
-                                                {"msg_en", why},
-                                                {"code", row.wire_code}}));
-}
-
-// `write` changes the files; reload() takes that up within a second.
+// `write` gets the jobs' files.
 template <typename Write>
 http::response written(console_desk& at, Write write) {
-  auto const lock = std::lock_guard{at.writing};
-  try {
-    write(at.whose.files());
-  } catch (std::runtime_error const& e) {
-    return not_written(e.what());
+  return write_settings(at, [&] { write(at.whose.files()); });
+}
+
+// Null without an order, and until the server has said which kind it is.
+json::value payment_url(console_desk const& at, std::string const& order) {
+  auto const shift = at.whose.shift();
+  auto const info = shift ? shift->line().info() : std::nullopt;
+  if (!info || order.empty() || order == "?") {
+    return nullptr;
   }
-  return api::no_content();
+  if (info->orders_url.empty()) {  // 12306's page of unpaid orders
+    return json::value(fmt::format("https://{}/otn/view/train_order.html", shift->line().name()));
+  }
+  // A journey that became several orders, "A + B", leads to the list.
+  return json::value(std::ranges::all_of(order, is_alnum)
+                         ? fmt::format("{}/{}", info->orders_url, order)
+                         : info->orders_url);
 }
 
 }  // namespace
 
 http::response page_accounts(console_desk& at, http::request const&) {
-  return told_console(list_of(at.whose.accounts(), [&](upstream::seen_account const& who) {
-    return json::object{{"name", who.name},
+  auto const plan = at.whose.plan();
+  auto const files = at.whose.account_files();
+  auto const running = at.whose.accounts();  // none during a reload
+  return told_console(list_of(plan.accounts, [&](upstream::account_settings const& settings) {
+    auto const found = std::ranges::find(running, settings.name, &upstream::seen_account::name);
+    auto const who = found == running.end() ? upstream::seen_account{} : *found;
+    auto const by_password = settings.how == upstream::account_settings::sign_in::password;
+    return json::object{{"name", settings.name},
+                        {"sign_in", by_password ? "password" : "code"},
+                        {"is_default", plan.has_default_account},
+                        {"can_change", files.has_own_file(settings.name)},
+                        {"message", localized(who.why)},
                         {"username", who.username},
                         {"is_ready", who.is_ready},
                         {"why", who.why},
@@ -117,6 +136,8 @@ http::response page_jobs(console_desk& at, http::request const&) {
         {"says", in_both(job.so_far.state)},
         {"order", job.so_far.order},
         {"waiting", job.so_far.waiting},
+        {"pay_url", payment_url(at, job.so_far.order)},
+        {"waitlist_url", payment_url(at, job.so_far.waiting)},
         {"days", days_of(wish)},
         {"ways", list_of(wish.ways, way)},
         {"people", names_in(wish)},
@@ -182,7 +203,7 @@ http::response change_job_from_page(console_desk& at, http::request const& asked
   return written(at, [&](upstream::job_files const& files) {
     auto const job = upstream::job_of_json(asked.body);
     if (job.name != asked.captures.at(0)) {
-      throw std::runtime_error{"a job keeps its name"};
+      throw std::runtime_error{"a job cannot be renamed"};
     }
     files.change(job);
   });
@@ -205,9 +226,15 @@ http::response remove_job_from_page(console_desk& at, http::request const& asked
 }
 
 http::response page_channels(console_desk& at, http::request const&) {
+  auto const files = at.whose.channel_files();
+  auto const event_name = [](channels::event each) { return json::string{name_of(each)}; };
   return told_console(
-      list_of(at.whose.plan().channels, [](channels::channel_settings const& channel) {
-        return json::object{{"name", channel.name}, {"kind", channel.kind}};
+      list_of(at.whose.plan().channels, [&](channels::channel_settings const& channel) {
+        return json::object{{"name", channel.name},
+                            {"kind", channel.kind},
+                            {"language", channel.speaks == outbound::language::en ? "en" : "zh"},
+                            {"events", list_of(channel.events, event_name)},
+                            {"can_change", files.has_own_file(channel.name)}};
       }));
 }
 

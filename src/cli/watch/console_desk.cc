@@ -2,6 +2,9 @@
 
 #include <algorithm>
 #include <charconv>
+#include <stdexcept>
+
+#include <fmt/format.h>
 
 #include "server/common/answers.h"
 
@@ -26,6 +29,32 @@ http::response not_told(refusal_id why, int status) {
     out.headers.emplace_back("WWW-Authenticate", "Bearer");
   }
   return out;
+}
+
+http::response console_error(int status, upstream::message_parts const& message) {
+  auto const body =
+      json::object{{"msg", message.zh}, {"msg_en", message.en}, {"code", message.code}};
+  return api::private_json(status, json::serialize(body));
+}
+
+http::response write_settings(console_desk& at, std::function<void()> const& write) {
+  auto const invalid = [](std::string_view text) {
+    auto const& row = row_of(refusal_code::invalid_field);
+    auto const zh = fmt::format("{}：{}", row.text_zh, text);
+    auto parts = upstream::parse_coded_message(text).value_or(
+        upstream::message_parts{.code = {}, .zh = zh, .en = text});
+    parts.code = row.wire_code;
+    return console_error(row.http_status, parts);
+  };
+  auto const lock = std::lock_guard{at.writing};
+  try {
+    write();
+  } catch (std::runtime_error const& e) {
+    return invalid(e.what());
+  } catch (std::invalid_argument const& e) {
+    return invalid(e.what());
+  }
+  return api::no_content();
 }
 
 std::string_view token_in(http::request const& asked) {

@@ -12,6 +12,7 @@
 
 #include "cli/watch/assistant.h"
 #include "cli/watch/console_sessions.h"
+#include "cli/watch/station_cache.h"
 #include "platform/base/clock.h"
 #include "platform/base/refusal.h"
 #include "platform/base/rng.h"
@@ -32,13 +33,22 @@ struct console_desk {
   upstream::assistant& whose;
   clock const& time;
   console_sessions sessions;
-  std::mutex writing;                                       // jobs' files
-  api::worker_pool hands{{.threads = 3, .queue_max = 64}};  // ends first; a test may take long
+  std::mutex writing;  // the settings files
+  station_cache stations;
+  // The pools end first. Routes that wait for another server have their own, so that the page's
+  // polling goes on while that server is slow.
+  api::worker_pool hands{{.threads = 2, .queue_max = 64}};
+  api::worker_pool remote{{.threads = 3, .queue_max = 64}};
 };
 
 http::response told_console(boost::json::value const&);
 // With the status of the refusal, unless another is given.
 http::response not_told(refusal_id, int status = 0);
+// The same shape for an error that has no row in a table of refusals.
+http::response console_error(int status, upstream::message_parts const&);
+// Runs `write` under the lock of the settings files: 204, or 422 with the message that it threw.
+// The watch client takes the change up within a second.
+http::response write_settings(console_desk&, std::function<void()> const& write);
 
 // What a request says.
 std::string_view token_in(http::request const&);

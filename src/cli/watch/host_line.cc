@@ -70,15 +70,20 @@ std::optional<trouble> trouble_with(outbound::answer const& from) {
 std::string text_of(outbound::no_answer why) {
   switch (why) {
     case outbound::no_answer::not_allowed:
-      return "address not allowed";
+      return coded_message("address_not_allowed", "不允许访问该地址，请检查 hosts",
+                           "This address is not allowed; check 'hosts'");
     case outbound::no_answer::too_many:
-      return "too many calls";
+      return coded_message("too_many_requests", "同时进行的请求过多",
+                           "Too many requests are in progress");
     case outbound::no_answer::unreachable:
-      return "no connection, or a certificate that this machine does not know (see `trusted`)";
+      return coded_message("no_connection", "无法连接服务器，或其证书不受信任（见 trusted）",
+                           "Cannot connect to the server, or its certificate is not trusted (see "
+                           "'trusted')");
     case outbound::no_answer::timed_out:
-      return "no answer in time";
+      return coded_message("timeout", "服务器响应超时", "The server did not respond in time");
     case outbound::no_answer::too_long:
-      return "too long an answer";
+      return coded_message("response_too_large", "服务器的响应过大",
+                           "The server's response is too large");
     case outbound::no_answer::stopping:
       return "stopping";
   }
@@ -118,6 +123,16 @@ instant host_line::now_there() const {
 std::string host_line::name() const {
   constexpr auto kScheme = std::string_view{"https://"};
   return std::string{site_of(hosts_.front().address).substr(kScheme.size())};
+}
+
+std::optional<server_info> host_line::info() const {
+  auto const lock = std::lock_guard{mutex_};
+  return info_;
+}
+
+void host_line::set_info(server_info info) {
+  auto const lock = std::lock_guard{mutex_};
+  info_ = std::move(info);
 }
 
 // Nobody else's machines ask in step with ours.
@@ -262,7 +277,7 @@ or_trouble<std::string> host_line::page(wire_request const& request,
     return std::unexpected{got.error()};
   }
   if (!got->body.contains(sign)) {
-    auto const why = trouble{trouble_kind::not_understood, "a page without " + std::string{sign}};
+    auto const why = trouble{trouble_kind::not_understood, request.path};
     note(got->host, why, milliseconds{0});
     return std::unexpected{why};
   }
@@ -280,7 +295,7 @@ or_trouble<json::object> host_line::ask(wire_request const& request,
   auto failed = json::error_code{};
   auto read = json::parse(got->body, failed);
   if (failed || !read.is_object()) {
-    auto const why = trouble{trouble_kind::not_understood, "no JSON"};
+    auto const why = trouble{trouble_kind::not_understood, request.path};
     note(got->host, why, milliseconds{0});
     return std::unexpected{why};
   }

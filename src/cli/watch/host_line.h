@@ -30,6 +30,12 @@ struct wire_request {
   enum class verb : std::uint8_t { post, get } how = verb::post;
 };
 
+// What a server says about itself at each sign-in check.
+struct server_info {
+  int presale_days = 0;    // including today; 0: not known
+  std::string orders_url;  // chepiao only: an order's page is this URL, a slash and its number
+};
+
 // Asks a service that speaks the 12306 wire, politely: whatever its callers want, searches are a
 // second apart and other requests a fifth of one, and a host that does not answer well is left
 // alone, longer each time, and as long as it asks for. All of them together are tried again within
@@ -53,6 +59,8 @@ class host_line {
 
   instant now_there() const;
   std::string name() const;  // as people know it: kyfw.12306.cn
+  std::optional<server_info> info() const;  // nothing until the server has responded
+  void set_info(server_info);
 
  private:
   struct host {
@@ -93,6 +101,7 @@ class host_line {
   instant next_search_{};
   instant next_step_{};
   host_clock there_;
+  std::optional<server_info> info_;
 };
 
 // What an answer says went wrong: its first message, without markup.

@@ -41,8 +41,11 @@ struct job_means {
   }
   // Ends a job that cannot succeed, and notifies its owner.
   void stop(std::string const& why) const {
-    auto const text = fmt::format(
-        "{} (修改后重新启动 / after fixing it: chepiao watch restart '{}')", why, wish.name);
+    auto const parts = parse_coded_message(why).value_or(message_parts{"impossible", why, why});
+    auto const command = fmt::format("chepiao watch restart '{}'", wish.name);
+    auto const text =
+        coded_message(parts.code, fmt::format("{}（修改后请重新开始任务：{}）", parts.zh, command),
+                      fmt::format("{} (correct the job, then resume it: {})", parts.en, command));
     tell({.what = channels::event::over, .facts = {{"job", wish.name}, {"why", text}}});
     records.finish(wish.name, job_state::stopped, "");
     note(log_line::step::stopped, text);
@@ -62,7 +65,7 @@ class complaints {
 
   void add(trouble const& why) {
     constexpr auto kBetween = std::chrono::hours{1};
-    auto text = fmt::format("{} {}", name_of(why.what), why.said);
+    auto text = describe(why);
     if (why.what == trouble::kind::stopping || text == last_) {
       return;
     }

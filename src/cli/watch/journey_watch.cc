@@ -120,10 +120,13 @@ bool journey_watch::goes_on() {
     return false;
   }
   if (with_.records.is_served(with_.wish.name, with_.wish.group)) {
-    finish(job_state::stopped, log_line::step::stopped, "another one of its group is ordered");
+    finish(job_state::stopped, log_line::step::stopped,
+           coded_message("group_ordered", "同组的另一个任务已下单",
+                         "Another job in its group has ordered"));
   } else if (std::ranges::all_of(with_.wish.boarding_days(),
                                  [this](service_day day) { return day < with_.today(); })) {
-    finish(job_state::over, log_line::step::over, "the last day has passed");
+    finish(job_state::over, log_line::step::over,
+           coded_message("dates_passed", "所有乘车日期都已过去", "All travel dates have passed"));
     with_.tell({.what = channels::event::over, .facts = {{"job", with_.wish.name}}});
   }
   return with_.is_looking();

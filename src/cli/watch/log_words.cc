@@ -12,30 +12,31 @@ struct both {
   std::string_view en;
 };
 
-// In the order of log_line::step.
+// In the order of log_line::step. Scripts match the English of `watch log` and `watch list`, so
+// the words that test/compat records must not change.
 constexpr auto kSteps = std::to_array<both>({
     {"开始监控", "looks for seats"},
-    {"有票", "there are seats"},
+    {"有票", "seats available"},
     {"下单被拒", "refused"},
     {"已下单，请尽快支付", "ordered, pay soon"},
-    {"试运行完成，未下单", "tried, nothing was ordered"},
+    {"试运行完成，未下单", "dry run complete, nothing ordered"},
     {"已提交候补", "on the waitlist"},
-    {"遇到问题，会重试", "does not get on, tries again"},
+    {"出错，将重试", "failed, retrying"},
     {"已登录", "signed in"},
-    {"需要登录", "sign in, please"},
+    {"需要登录", "sign-in needed"},
     {"已停止", "stopped"},
-    {"已结束", "over"},
-    {"需要你回答", "asks you"},
-    {"已有车票，不再下单", "has a ticket already"},
+    {"已结束", "ended"},
+    {"需要验证码", "captcha needed"},
+    {"已有车票，不再下单", "already has a ticket"},
 });
 
 // In the order of job_state.
 constexpr auto kStates = std::to_array<both>({
     {"监控中", "looking"},
     {"已下单", "ordered"},
-    {"已提醒", "told"},
+    {"已提醒", "notified"},
     {"已停止", "stopped"},
-    {"已结束", "over"},
+    {"已结束", "ended"},
 });
 
 std::string_view in(both const& words, outbound::language speaks) {

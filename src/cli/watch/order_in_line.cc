@@ -21,6 +21,11 @@ bool has(std::vector<std::string> const& places, std::string const& one) {
   return std::ranges::find(places, one) != places.end();
 }
 
+std::string still_waitlisted(std::string const& number) {
+  return coded_message("still_waitlisted", fmt::format("候补订单 {} 尚未取消", number),
+                       fmt::format("Waitlist order {} is not cancelled yet", number));
+}
+
 }  // namespace
 
 void order_once::wait_in_line(found_seats const& found) {
@@ -95,7 +100,7 @@ void order_once::leave_line(job_record const& known) {
                                                trouble_kind::signed_out, known.waiting_by)}
                                          : places_of(*account);
   if (!places) {
-    return troubles_.add({places.error().what, "still in the waitlist: " + known.waiting});
+    return troubles_.add({places.error().what, still_waitlisted(known.waiting)});
   }
   if (!has(*places, known.waiting)) {
     return look_after_place(known);
@@ -105,7 +110,7 @@ void order_once::leave_line(job_record const& known) {
   if (left) {
     with_.records.set_place(with_.wish.name, "");
   } else {
-    troubles_.add({left.error().what, "still in the waitlist: " + known.waiting});
+    troubles_.add({left.error().what, still_waitlisted(known.waiting)});
   }
 }
 

@@ -29,6 +29,17 @@ bool speaks_of_another_order(std::string const& said) {
          said.contains("已购买");
 }
 
+// Why an order is not wanted, and whether the client could cancel it.
+std::string cancellation_message(std::string_view code,
+                                 std::string_view zh,
+                                 std::string_view en,
+                                 bool is_cancelled) {
+  return coded_message(
+      code, fmt::format("{}，{}", zh, is_cancelled ? "已取消" : "未能自动取消，请手动取消"),
+      fmt::format("{}; {}", en,
+                  is_cancelled ? "it was cancelled" : "it could not be cancelled, so please do so"));
+}
+
 }  // namespace
 
 void order_once::patient_time::put_off(instant now) {
@@ -188,7 +199,13 @@ bool order_once::is_settled(job_record const& known, bool is_told) {
       reading_.next = std::min(reading_.next, known.asked_at + kSettles);
     }
     if (named(known.asked_by) == nullptr) {
-      troubles_.add({trouble_kind::signed_out, known.asked_by + " may have an order: sign it in"});
+      troubles_.add(
+          {trouble_kind::signed_out,
+           coded_message("order_unchecked",
+                         fmt::format("账号 {} 可能已有订单，请登录以便确认", known.asked_by),
+                         fmt::format("Account {} may have an order; sign in so that it can be "
+                                     "checked",
+                                     known.asked_by))});
     }
     return false;
   }
@@ -308,8 +325,10 @@ bool order_once::is_one_too_many(signed_account& account, std::string const& num
       account.act<void>([&](wire_session& as) { return cancel_order(as, number, with_.waiting); });
   troubles_.insist(
       {gone ? trouble_kind::refused : gone.error().what,
-       fmt::format("{} was ordered elsewhere, too: {} {}", other->number, number,
-                   gone ? "was given back" : "could not be given back: please do so")});
+       cancellation_message("duplicate_order",
+                            fmt::format("订单 {} 与订单 {} 重复", number, other->number),
+                            fmt::format("Order {} duplicates order {}", number, other->number),
+                            gone.has_value())});
   take_found(account, *other, "", false);
   return true;
 }
@@ -320,13 +339,16 @@ void order_once::give_back(signed_account& account,
                            std::string const& asked) {
   auto const gone = account.act<void>(
       [&](wire_session& as) { return cancel_order(as, part.number, with_.waiting); });
-  auto const held = fmt::format("{} holds only {} of {}", part.number, rides_text(part), asked);
+  auto const held = cancellation_message(
+      "partial_order", fmt::format("订单 {} 只包含 {} 中的 {}", part.number, asked, rides_text(part)),
+      fmt::format("Order {} holds only {} of {}", part.number, rides_text(part), asked),
+      gone.has_value());
   if (gone) {
     with_.records.end_asking(with_.wish.name);
-    return troubles_.insist({trouble_kind::refused, held + ": it was given back"});
+    return troubles_.insist({trouble_kind::refused, held});
   }
   reading_.put_off(with_.time.now());
-  auto const why = trouble{gone.error().what, held + " and could not be given back: please do so"};
+  auto const why = trouble{gone.error().what, held};
   if (std::exchange(is_part_told_, true)) {
     troubles_.add(why);
   } else {
@@ -341,7 +363,9 @@ signed_account* order_once::named(std::string const& account) const {
 
 // The first that is signed in and may buy for all of them.
 std::optional<order_once::buyer> order_once::find_buyer() {
-  auto why = trouble{trouble_kind::signed_out, "there are seats, and no account is ready"};
+  auto why = trouble{trouble_kind::signed_out,
+                     coded_message("no_account_ready", "有余票，但没有可下单的账号",
+                                   "Seats are available, but no account can order")};
   for (auto* const account : with_.accounts) {
     if (!account->is_ready() || busy_until_[account->name()] > with_.time.now()) {
       continue;
@@ -430,8 +454,13 @@ order_once::outcome order_once::take_refusal(signed_account const& account,
   }
   if (why.said.contains("验证")) {
     busy_until_[account.name()] = with_.time.now() + kBusyFor;
-    troubles_.add({why.what, why.said + " (the host wants to see a person: sign in at its own site "
-                                        "once, and answer what it asks when you order)"});
+    troubles_.add(
+        {why.what,
+         coded_message("verification_needed",
+                       fmt::format("{}（请在售票网站登录并手动下单一次，完成验证）", why.said),
+                       fmt::format("{} (sign in on the railway's website, start an order and "
+                                   "complete the verification)",
+                                   why.said))});
     return outcome::done;
   }
   with_.note(log_step::refused, fmt::format("{}: {}", journey_text(wish), why.said));
@@ -485,7 +514,7 @@ void order_once::owned(own_order const& order) {
   with_.tell({.what = event::over,
               .facts = {{"job", with_.wish.name},
                         {"journey", rides_text(order)},
-                        {"why", order.number + " is paid for already"}}});
+                        {"why", fmt::format("订单已支付 / Already paid: {}", order.number)}}});
   with_.records.finish(with_.wish.name, job_state::ordered, order.number);
   with_.note(log_step::owned, fmt::format("{} ({})", rides_text(order), order.number));
   tidy_up();

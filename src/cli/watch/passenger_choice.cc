@@ -69,7 +69,7 @@ std::unexpected<trouble> passenger_problem(std::size_t index,
                                            std::string_view en) {
   return in_trouble(trouble::kind::impossible,
                     coded_message(code, fmt::format("第 {} 位乘车人{}", index + 1, zh),
-                                  fmt::format("Person {} {}", index + 1, en)));
+                                  fmt::format("Passenger {} {}", index + 1, en)));
 }
 
 }  // namespace
@@ -94,15 +94,15 @@ or_trouble<std::vector<listed_person>> choose_passengers(std::span<wanted_person
   for (auto i = std::size_t{0}; i < all.size(); ++i) {
     if (all[i].empty()) {
       return passenger_problem(
-          i, "unknown_passenger", "不在账户的乘车人列表中，请检查姓名和 document_end，或先添加",
+          i, "unknown_passenger", "不在账号的乘车人列表中，请检查姓名和 document_end，或先添加",
           "is not on the account's passenger list; check the name and document_end, or add them");
     }
     if (all[i].size() > 1) {
       return passenger_problem(
           i, "ambiguous_passenger",
-          "在账户中有同名者，请用 ticket 或 document_end（证件号末尾）区分",
-          "has a namesake in the account; tell them apart with ticket or with document_end, the "
-          "end of the document number");
+          "在账号中有同名者，请用 ticket 或 document_end（证件号末尾）区分",
+          "shares a name with another passenger of the account; set ticket, or document_end (the "
+          "end of the document number)");
     }
     auto person = *all[i].front();
     if (!wanted[i].ticket.empty()) {
@@ -112,7 +112,7 @@ or_trouble<std::vector<listed_person>> choose_passengers(std::span<wanted_person
       if (all[before] == all[i] && person.ticket != kChildTicket &&
           out[before].ticket != kChildTicket) {
         return passenger_problem(i, "duplicate_passenger", "重复出现，请删除一个",
-                                 "is named twice; remove one of them");
+                                 "is listed twice; remove one entry");
       }
     }
     out.push_back(std::move(person));

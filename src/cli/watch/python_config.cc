@@ -49,17 +49,17 @@ constexpr auto kPythonFamilies = std::to_array<python_family>({
     {"BARK_", "", ""},
     {"NODE_", "", ""},
     {"REDIS_", "", ""},
-    {"CLUSTER_", "CLUSTER_ENABLED", "several machines do not share a watch file's jobs"},
-    {"CDN_", "CDN_ENABLED", "hosts are asked at their own address"},
+    {"CLUSTER_", "CLUSTER_ENABLED", "machines do not share the jobs of a watch file"},
+    {"CDN_", "CDN_ENABLED", "CDN lists are not supported; use 'hosts'"},
     {"AUTO_CODE_", "AUTO_CODE_PLATFORM",
-     "such services are not asked; the nearest thing is 'solver' of an account"},
+     "captcha services are not supported; see an account's 'solver'"},
     {"API_USER_CODE_", "API_USER_CODE_QCR_API",
-     "it is asked in another way; the nearest thing is 'solver' of an account"},
+     "this captcha API is not supported; see an account's 'solver'"},
     {"PUSHBEAR_", "PUSHBEAR_ENABLED",
-     "there is no such channel; 'serverchan' and 'pushdeer' are like it"},
+     "this channel is not supported; try 'serverchan' or 'pushdeer'"},
     {"NOTIFICATION_", "NOTIFICATION_BY_VOICE_CODE",
      "calls are made by a channel 'aliyun_voice', which needs an access key and a template"},
-    {"OUT_PUT_LOG_", "OUT_PUT_LOG_TO_FILE_ENABLED", "a watch file does not say where logs go"},
+    {"OUT_PUT_LOG_", "OUT_PUT_LOG_TO_FILE_ENABLED", "log files are not supported; use `chepiao watch log`"},
 });
 
 constexpr auto kPythonJobKeys = std::to_array<std::string_view>(
@@ -110,7 +110,7 @@ std::string channel_fault(channels::kind const& what, channels::values const& wi
       return fmt::format("'{}' of a channel '{}' is missing", each.name, what.name);
     }
     if (!value.empty() && each.is_url && !outbound::destination_in(value)) {
-      return "this is no address: https://...";
+      return "this is not a URL (https://...)";
     }
   }
   return what.fault == nullptr ? "" : what.fault(with);
@@ -171,7 +171,7 @@ class python_conversion {
     auto const is_wide = assignment_in(half_width(statement.text)).has_value();
     note(fmt::format("line {}", statement.line),
          is_wide ? "it has a full-width '＝' or letter; type it in half-width characters"
-                 : "this is no setting with a plain value");
+                 : "this is not a setting with a literal value");
     if (half_width(statement.text).contains(kPythonJobs)) {
       has_lost_jobs_ = has_job_code_ = true;
     }
@@ -214,7 +214,7 @@ class python_conversion {
     file_.insert("interval", rounded);
     auto const least = read_watch_text(written(file_), "QUERY_INTERVAL").interval.count();
     if (least > rounded) {
-      note("QUERY_INTERVAL", fmt::format("hosts are asked every {} seconds at most", least));
+      note("QUERY_INTERVAL", fmt::format("searches are at least {} seconds apart", least));
     }
   }
 
@@ -254,8 +254,8 @@ class python_conversion {
     if (add(kKey, "account", std::move(entry))) {
       accounts_.insert(name);
       if (!by_code) {
-        note(kKey, fmt::format("'{}' signs in by password, for which the host may want "
-                               "'document_end'; sign_in = \"code\" does without",
+        note(kKey, fmt::format("'{}' signs in by password, for which the server may need "
+                               "'document_end'; sign_in = \"code\" does not",
                                name));
       }
     }
@@ -316,7 +316,7 @@ class python_conversion {
     auto const send = url.find(kSend);
     if (bot == std::string::npos || send == std::string::npos || send < bot + kBot.size()) {
       return note(kKey,
-                  "a channel 'telegram' needs the 'token' of a bot of one's own and a 'chat'");
+                  "a channel 'telegram' needs the 'token' of your own bot and a 'chat'");
     }
     auto const chat = url.substr(send + kSend.size());
     add_channel(kKey, "telegram",
@@ -344,7 +344,7 @@ class python_conversion {
     auto const& user = setting("WEB_USER");
     auto const listen = "127.0.0.1:" + setting("WEB_PORT").text();
     if (!outbound::destination_in("http://" + listen)) {
-      return note("WEB_PORT", "this is no port, so there is no console");
+      return note("WEB_PORT", "this is not a port, so the console is off");
     }
     auto entry = toml::table{{"listen", listen}, {"password", user.at("password").text()}};
     if (auto const name = user.at("username").text(); !name.empty()) {
@@ -352,7 +352,7 @@ class python_conversion {
     }
     if (is_allowed("WEB_USER", written(toml::table{{"console", entry}}))) {
       file_.insert("console", std::move(entry));
-      note("WEB_PORT", "the console is for this machine alone, unless 'listen' says otherwise");
+      note("WEB_PORT", "the console is local to this machine, unless you change 'listen'");
     }
   }
 
@@ -362,7 +362,7 @@ class python_conversion {
   // Without one of its limits, a job could order a train that was not meant.
   void drop_limit(wanted_journey& job, std::string_view why) {
     job.only_tell = true;
-    note_job(job, fmt::format("{}, so it only tells of seats", why));
+    note_job(job, fmt::format("{}, so it only notifies", why));
   }
   void add_job(python_value const& from) {
     auto job = wanted_journey{};
@@ -397,7 +397,7 @@ class python_conversion {
       if (auto const day = parse_date(each.text())) {
         job.days.push_back(*day);
       } else {
-        note_job(job, fmt::format("'left_dates': '{}' is no date such as 2026-12-24",
+        note_job(job, fmt::format("'left_dates': '{}' is not a date such as 2026-12-24",
                                   name_in_python(each)));
       }
     }
@@ -419,7 +419,7 @@ class python_conversion {
       if (auto name = upper_case(name_in_python(each)); !name.empty()) {
         out.push_back(std::move(name));
       } else if (each.is_true()) {
-        drop_limit(job, fmt::format("'{}' is no list such as ['G1', 'G3']", key));
+        drop_limit(job, fmt::format("'{}' is not a list such as ['G1', 'G3']", key));
       }
     }
     return out;
@@ -442,7 +442,7 @@ class python_conversion {
       if (auto const read = minutes_of_clock(text)) {
         *minutes = *read;
       } else if (!text.empty() || from.at(key).is_true()) {
-        drop_limit(job, fmt::format("'period': '{}' is no time such as 08:30", text));
+        drop_limit(job, fmt::format("'period': '{}' is not a time such as 08:30", text));
       }
     }
   }
@@ -456,7 +456,7 @@ class python_conversion {
       name.erase(0, is_adult ? 1 : 0);
       if (std::ranges::all_of(name, is_digit)) {
         job.only_tell = true;
-        note_job(job, fmt::format("'members': '{}' is no name, so it only tells of seats", name));
+        note_job(job, fmt::format("'members': '{}' is not a name, so it only notifies", name));
         continue;
       }
       auto const first = std::ranges::find(job.people, name, &wanted_person::name);
@@ -467,14 +467,14 @@ class python_conversion {
             job,
             fmt::format("'members': person {} is named twice, for an adult and a child. The child "
                         "must be on the account's passenger list with a document of their own; "
-                        "otherwise the host refuses, and the job stops",
+                        "otherwise the server refuses, and the job stops",
                         first - job.people.begin() + 1));
       }
       job.people.push_back({std::move(name), is_child ? "2" : is_adult ? "1" : ""});
     }
     if (job.people.empty() && !job.only_tell) {
       job.only_tell = true;
-      note_job(job, "'members' are missing, so it only tells of seats");
+      note_job(job, "'members' are missing, so it only notifies");
     }
     job.fewest = from.at("allow_less_member").is_true() && !job.people.empty() ? 1 : 0;
   }
@@ -486,7 +486,7 @@ class python_conversion {
     } else if (!account.empty() || accounts_.empty()) {
       job.only_tell = true;
       note_job(job,
-               fmt::format("'account_key': there is no account '{}', so it only tells of seats",
+               fmt::format("'account_key': there is no account '{}', so it only notifies",
                            account));
     }
   }

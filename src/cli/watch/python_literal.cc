@@ -90,7 +90,7 @@ class literal_reader {
     take(';');  // a habit from other languages
     skip_blanks();
     if (at_ != text_.size()) {
-      fail("only a plain value can be read, nothing that has to be worked out");
+      fail("only literal values can be read, not expressions");
     }
     return out;
   }
@@ -123,7 +123,7 @@ class literal_reader {
   }
   void expect(char wanted) {
     if (!take(wanted)) {
-      fail(fmt::format("'{}' is missing, or something has to be worked out", wanted));
+      fail(fmt::format("'{}' is missing, or this is an expression", wanted));
     }
   }
 
@@ -214,7 +214,7 @@ class literal_reader {
     }
     auto out = std::string{text_.substr(begin, at_ - begin)};
     if (out.ends_with('_') || out.contains("__")) {
-      fail("this is no number");
+      fail("this is not a number");
     }
     std::erase(out, '_');
     return out;
@@ -250,7 +250,7 @@ class literal_reader {
       fail("a number is too large");
     }
     if (got.ec != std::errc{} || got.ptr != end) {
-      fail("this is no number");
+      fail("this is not a number");
     }
     return out;
   }
@@ -275,12 +275,12 @@ class literal_reader {
   std::string one_text() {
     auto const prefix = text_.substr(at_, prefix_size());
     if (prefix.find_first_of("fF") != std::string_view::npos) {
-      fail("a text with something to be worked out in it (f'...') cannot be read");
+      fail("f-strings cannot be read");
     }
     at_ += prefix.size();
     auto const end = end_of_quoted(text_, at_);
     if (end == std::string_view::npos) {
-      fail("a text has no end");
+      fail("a string is never closed");
     }
     auto const quotes = quotes_at(text_, at_);
     auto const inside = text_.substr(at_ + quotes, end - at_ - 2 * quotes);
@@ -334,7 +334,7 @@ class literal_reader {
     auto const size = static_cast<std::size_t>(end - said.data());
     auto const is_surrogate = code >= 0xD800 && code <= 0xDFFF;
     if ((base == 16 && size != digits_max) || is_surrogate || code > 0x10FFFF) {
-      fail("an escape in a text stands for no character");
+      fail("a string has an invalid escape");
     }
     rest.remove_prefix(size);
     return utf8_of(code);
@@ -373,7 +373,7 @@ std::size_t scan_statement(std::string_view source,
     } else if (source[at] == '\'' || source[at] == '"') {
       auto const end = end_of_quoted(source, at);
       if (end == std::string_view::npos) {
-        fail_in_python(source, at, 1, "a text has no end");
+        fail_in_python(source, at, 1, "a string is never closed");
       }
       at = end;
     } else if (source[at] == '\\') {
@@ -474,7 +474,7 @@ python_value read_python_literal(std::string_view text, int first_line) {
 
 std::vector<python_statement> python_statements(std::string_view source) {
   if (source.size() > kPythonBytesMax) {
-    throw std::runtime_error{"line 1: the file is too long for one of settings"};
+    throw std::runtime_error{"line 1: the file is too large for a settings file"};
   }
   auto out = std::vector<python_statement>{};
   auto line = 1;

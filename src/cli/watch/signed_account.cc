@@ -17,9 +17,8 @@ constexpr auto kAfterFailure = milliseconds{60'000};
 constexpr auto kAnswerWithin = seconds{300};
 constexpr auto kLettersWithin = seconds{60};  // seats do not wait
 
-// A session is of one host and nobody else's business.
 std::string place_of(signed_account::parts const& with) {
-  return with.settings.name + '@' + with.line.name();
+  return session_key(with.settings.name, with.line);
 }
 
 // What was restored, and what a person brought from a browser.
@@ -35,6 +34,10 @@ cookie_jar cookies_of(signed_account::parts const& with) {
 }
 
 }  // namespace
+
+std::string session_key(std::string const& account, host_line const& line) {
+  return account + '@' + line.name();
+}
 
 signed_account::signed_account(parts with)
     : with_{std::move(with)}, session_{with_.line, cookies_of(with_)} {}
@@ -141,7 +144,9 @@ or_trouble<void> signed_account::sign_in_with_code() {
   if (!code) {
     return std::unexpected{std::move(code).error()};
   }
-  show("scan the code", code->picture);
+  show(coded_message("scan_qr_code", "请用手机 App 扫码登录",
+                     "Scan the QR code with the railway's app to sign in"),
+       code->picture);
   with_.records.note(name(), step::sign_in_needed, "", with_.time.now());
   constexpr auto kBetweenCalls = std::chrono::hours{6};
   if (with_.time.now() >= called_at_ + kBetweenCalls) {
@@ -166,9 +171,10 @@ or_trouble<void> signed_account::sign_in_with_code() {
       break;
     }
   }
-  return in_trouble(
-      trouble_kind::signed_out,
-      "nobody scanned the code in time; for a new one: chepiao watch sign-in " + name());
+  auto const command = fmt::format("chepiao watch sign-in {}", name());
+  return in_trouble(trouble_kind::signed_out,
+                    coded_message("qr_code_expired", fmt::format("二维码已过期，请刷新：{}", command),
+                                  fmt::format("The QR code expired; get a new one: {}", command)));
 }
 
 std::optional<challenge_answer> signed_account::answer(challenge const& asked) {
@@ -179,10 +185,12 @@ std::optional<challenge_answer> signed_account::answer(challenge const& asked) {
     return std::nullopt;  // takes a browser: sign in by a code instead
   }
   auto const is_order = asked.what == challenge::kind::letters;
-  auto const why = fmt::format(
-      "{}: chepiao watch answer {} CODE",
-      is_order ? "an order needs the letters of the picture" : "a code was sent to your phone",
-      name());
+  auto const command = fmt::format("chepiao watch answer {} CODE", name());
+  auto const why =
+      is_order ? coded_message("captcha_needed", fmt::format("下单需要图片验证码：{}", command),
+                               fmt::format("Enter the captcha to place the order: {}", command))
+               : coded_message("sms_code_needed", fmt::format("请输入短信验证码：{}", command),
+                               fmt::format("Enter the code sent to your phone: {}", command));
   auto const before = seen();
   with_.records.take_answer(name());  // of an earlier question
   show(why, asked.picture);
@@ -250,7 +258,7 @@ void signed_account::note_trouble(trouble const& why) {
   if (why.what == trouble_kind::stopping) {
     return;
   }
-  auto const text = std::string{upstream::name_of(why.what)} + ' ' + why.said;
+  auto const text = describe(why);
   show(text, {});
   if (std::exchange(last_trouble_, text) != text) {
     with_.records.note(name(), step::trouble, text, with_.time.now());

@@ -17,6 +17,9 @@
 
 namespace chepiao::upstream {
 
+// The key of an account's stored session, which is valid at one server only.
+std::string session_key(std::string const& account, host_line const&);
+
 // One account at a host, kept signed in: as it was left, by a code that its owner scans, or by its
 // password.
 class signed_account {

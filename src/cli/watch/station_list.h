@@ -2,6 +2,7 @@
 
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "catalog/timetable/place_index.h"
@@ -21,6 +22,9 @@ class station_list {
   or_trouble<searched_station> find(std::string const& text) const;
   // The code itself when it is not listed.
   std::string name_of(std::string const& code) const;
+
+  place_index const& index() const { return index_; }
+  station const& at(station_id id) const { return stations_[std::to_underlying(id)]; }
 
  private:
   std::vector<station> stations_;

@@ -76,7 +76,7 @@ or_trouble<std::vector<train_row>> ticket_search::trains(service_day day,
     }
   }
   if (out.empty() && !array_at(*data, "result").empty()) {
-    return in_trouble(trouble_kind::not_understood, "trains");
+    return in_trouble(trouble_kind::not_understood, query_);
   }
   return out;
 }
@@ -106,29 +106,31 @@ or_trouble<std::vector<std::string>> ticket_search::stops(train_row const& train
   return out;
 }
 
-or_trouble<void> ticket_search::read_stations(patience& waiting) {
+or_trouble<std::shared_ptr<station_list const>> ticket_search::stations(patience& waiting) {
+  if (stations_) {
+    return stations_;
+  }
   auto const script = line_.page(
       {.path = "/otn/resources/js/framework/station_name.js", .how = wire_request::verb::get},
       "station_names", cookies_, waiting);
   if (!script) {
     return std::unexpected{script.error()};
   }
-  auto stations = std::make_shared<station_list const>(*script);
-  if (stations->empty()) {
-    return in_trouble(trouble_kind::not_understood, "stations");
+  auto list = std::make_shared<station_list const>(*script);
+  if (list->empty()) {
+    return in_trouble(trouble_kind::not_understood, "station_name.js");
   }
-  stations_ = std::move(stations);
-  return {};
+  stations_ = std::move(list);
+  return stations_;
 }
 
 or_trouble<searched_station> ticket_search::find_station(std::string const& name,
                                                          patience& waiting) {
-  if (!stations_) {
-    if (auto read = read_stations(waiting); !read) {
-      return std::unexpected{std::move(read).error()};
-    }
+  auto const all = stations(waiting);
+  if (!all) {
+    return std::unexpected{all.error()};
   }
-  return stations_->find(name);
+  return (*all)->find(name);
 }
 
 std::string ticket_search::name_of(std::string const& station_code) const {

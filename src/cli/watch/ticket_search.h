@@ -38,13 +38,14 @@ class ticket_search {
                                             patience&);
   // Codes of all stations where the train calls.
   or_trouble<std::vector<std::string>> stops(train_row const&, service_day, patience&);
+  // Downloaded on first use.
+  or_trouble<std::shared_ptr<station_list const>> stations(patience&);
   // See station_list::find.
   or_trouble<searched_station> find_station(std::string const& name, patience&);
   std::string name_of(std::string const& station_code) const;
 
  private:
   or_trouble<void> find_query(patience&);
-  or_trouble<void> read_stations(patience&);
 
   host_line& line_;
   cookie_jar cookies_;

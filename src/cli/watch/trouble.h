@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <expected>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -30,8 +31,19 @@ struct trouble {
 // "unreachable", "sent_away" ...
 std::string_view name_of(trouble::kind);
 
-// A message about a job's settings: its stable code, then the text in Chinese and in English.
+// A message for the user: its stable code, then the text in Chinese and in English.
 std::string coded_message(std::string_view code, std::string_view zh, std::string_view en);
+
+// The parts of a text that ends with a coded_message. They point into the text.
+struct message_parts {
+  std::string_view code;
+  std::string_view zh;
+  std::string_view en;
+};
+std::optional<message_parts> parse_coded_message(std::string_view text);
+
+// The error as a coded message for the log and for notifications.
+std::string describe(trouble const&);
 
 template <typename Value>
 using or_trouble = std::expected<Value, trouble>;

@@ -4,6 +4,8 @@
 #include <utility>
 
 #include "cli/watch/console_answers.h"
+#include "cli/watch/console_lookups.h"
+#include "cli/watch/console_settings_routes.h"
 #include "cli/watch/known_console.h"
 #include "cli/watch/watch_page.h"
 #include "server/common/answers.h"
@@ -26,16 +28,27 @@ http::response for_owner(console_desk& at, http::request const& asked) {
 
 }  // namespace
 
-watch_console console_of(upstream::assistant& whose, clock const& time, rng& chance) {
+watch_console console_of(upstream::assistant& whose,
+                         clock const& time,
+                         rng& chance,
+                         std::span<http::asset const> web) {
   auto const desk = std::make_shared<console_desk>(whose, time, chance);
-  auto const route = [&](char const* method, char const* path, console_answer make,
-                         std::size_t body_max = 0) {
-    auto handle = [&at = *desk, make](http::request asked, std::unique_ptr<http::responder> reply) {
-      api::respond_from(at.hands, urgency::browse, std::move(reply),
+  auto const route_on = [&](api::worker_pool& pool, char const* method, char const* path,
+                            console_answer make, std::size_t body_max) {
+    auto handle = [&at = *desk, &pool, make](http::request asked,
+                                             std::unique_ptr<http::responder> reply) {
+      api::respond_from(pool, urgency::browse, std::move(reply),
                         [&at, make, asked = std::move(asked)] { return make(at, asked); });
     };
     return http::route{
         .method = method, .pattern = path, .handle = std::move(handle), .body_max = body_max};
+  };
+  auto const route = [&](char const* method, char const* path, console_answer make,
+                         std::size_t body_max = 0) {
+    return route_on(desk->hands, method, path, make, body_max);
+  };
+  auto const remote = [&](char const* method, char const* path, console_answer make) {
+    return route_on(desk->remote, method, path, make, 0);
   };
   return {
       .desk = desk,
@@ -56,14 +69,25 @@ watch_console console_of(upstream::assistant& whose, clock const& time, rng& cha
                  route("PUT", "/api/jobs/{name}", for_owner<change_job_from_page>, kJobBytesMax),
                  route("DELETE", "/api/jobs/{name}", for_owner<remove_job_from_page>),
                  route("GET", "/api/channels", for_owner<page_channels>),
-                 route("POST", "/api/channels/{name}/test", for_owner<test_channel_from_page>),
+                 remote("POST", "/api/channels/{name}/test", for_owner<test_channel_from_page>),
                  route("POST", "/api/accounts/{name}/sign_in", for_owner<sign_in_from_page>),
                  route("POST", "/api/jobs/{name}/stop", for_owner<stop_from_page>),
                  route("POST", "/api/jobs/{name}/restart", for_owner<restart_from_page>),
                  route("POST", "/api/accounts/{name}/answer", for_owner<answer_from_page>,
                        kConsoleBodyMax),
+                 route("POST", "/api/accounts", for_owner<add_account>, kConsoleBodyMax),
+                 route("PUT", "/api/accounts/{name}", for_owner<update_account>, kConsoleBodyMax),
+                 route("DELETE", "/api/accounts/{name}", for_owner<delete_account>),
+                 route("GET", "/api/channel_kinds", for_owner<list_channel_kinds>),
+                 route("POST", "/api/channels", for_owner<add_channel>, kJobBytesMax),
+                 route("PUT", "/api/channels/{name}", for_owner<update_channel>, kJobBytesMax),
+                 route("DELETE", "/api/channels/{name}", for_owner<delete_channel>),
+                 route("GET", "/api/server", for_owner<describe_server>),
+                 remote("GET", "/api/stations", for_owner<search_stations>),
+                 remote("GET", "/api/accounts/{name}/passengers", for_owner<list_passengers>),
+                 remote("GET", "/api/orders", for_owner<list_job_orders>),
                  route("POST", "/api/sign_out", for_owner<sign_out_of_console>)},
-      .page = watch_page()};
+      .page = watch_page(web)};
 }
 
 }  // namespace chepiao::app

@@ -1,12 +1,14 @@
 #pragma once
 
 #include <memory>
+#include <span>
 #include <vector>
 
 #include "cli/watch/assistant.h"
 #include "platform/base/clock.h"
 #include "platform/base/rng.h"
 #include "platform/http_server/server.h"
+#include "platform/http_server/static_files.h"
 
 namespace chepiao::app {
 
@@ -23,7 +25,10 @@ struct watch_console {
   http::handler page;  // for everything else
 };
 
-// The assistant outlives the desk, and so do the others.
-watch_console console_of(upstream::assistant&, clock const&, rng&);
+// The assistant outlives the desk, and so do the others. `web`: all files of the web build.
+watch_console console_of(upstream::assistant&,
+                         clock const&,
+                         rng&,
+                         std::span<http::asset const> web);
 
 }  // namespace chepiao::app

@@ -10,6 +10,7 @@
 #include "catalog/feed/cell_values.h"
 #include "cli/watch/liked_places.h"
 #include "cli/watch/seat_kinds.h"
+#include "cli/watch/trouble.h"
 #include "platform/ip/ip_address.h"
 #include "platform/text/ascii.h"
 #include "platform/text/half_width.h"
@@ -40,10 +41,14 @@ constexpr auto kTicketTypes =
 
 toml_file watch_toml(std::filesystem::path const& path) {
   return {.name = path.string(),
-          .dialect = {.unknown_key = "'{key}' is not known",
-                      .wrong_type = "'{key}' has another kind of value",
-                      .not_text_item = "'{key}' is a list of texts",
+          .dialect = {.unknown_key = "unknown setting '{key}'",
+                      .wrong_type = "'{key}' has the wrong type",
+                      .not_text_item = "'{key}' must be a list of strings",
                       .single_value_is_list = true}};
+}
+
+[[noreturn]] void reject(toml_reader const& e, std::string_view zh, std::string_view en) {
+  e.fail(coded_message("invalid_setting", zh, en));
 }
 
 // The value of `key`, or the first line of the file that KEY_file names.
@@ -55,7 +60,8 @@ std::string read_secret(toml_reader const& e, std::string const& key) {
   auto const path = std::filesystem::path{e.file().name}.parent_path() / where;
   auto const text = std::filesystem::exists(path) ? read_settings_text(path) : std::string{};
   if (text.empty()) {
-    e.fail("'" + key + "_file': " + where + " cannot be read");
+    reject(e, fmt::format("无法读取 '{}_file' 指定的文件 {}", key, where),
+           fmt::format("'{}_file': {} cannot be read", key, where));
   }
   return std::string{trim_end(std::string_view{text}.substr(0, text.find('\n')), kWhitespace)};
 }
@@ -65,7 +71,8 @@ account_settings read_account(toml_reader const& e) {
                 "solver", "cookies", "cookies_file"});
   auto const how = e.text("sign_in", "code");
   if (how != "code" && how != "password") {
-    e.fail("'sign_in' is \"code\" or \"password\"");
+    reject(e, "'sign_in' 应为 \"code\" 或 \"password\"",
+           "'sign_in' must be \"code\" or \"password\"");
   }
   auto out = account_settings{
       .name = e.text("name"),
@@ -77,7 +84,8 @@ account_settings read_account(toml_reader const& e) {
       .cookies = read_secret(e, "cookies")};
   if (out.how == account_settings::sign_in::password &&
       (out.username.empty() || out.password.empty())) {
-    e.fail("to sign in by password, 'username' and 'password_file' are needed");
+    reject(e, "密码登录需要 'username' 和 'password_file'",
+           "Password sign-in needs 'username' and 'password_file'");
   }
   return out;
 }
@@ -92,7 +100,7 @@ channels::channel_settings read_channel(toml_reader const& e) {
   for (auto const& name : e.texts("events")) {
     auto const event = channels::event_named(name);
     if (!event) {
-      e.fail("there is no event '" + name + "'");
+      reject(e, fmt::format("未知的事件 '{}'", name), fmt::format("Unknown event '{}'", name));
     }
     out.events.push_back(*event);
   }
@@ -118,7 +126,8 @@ int read_clock(toml_reader const& e, std::string_view key, int otherwise) {
   auto const minutes = minutes_of_clock(
       time ? fmt::format("{}:{:02}:{:02}", time->hour, time->minute, time->second) : e.text(key));
   if (!minutes) {
-    e.fail("'" + std::string{key} + "' is a time such as \"08:30\"");
+    reject(e, fmt::format("'{}' 应为时间，如 08:30", key),
+           fmt::format("'{}' must be a time such as 08:30", key));
   }
   return *minutes;
 }
@@ -137,7 +146,7 @@ std::vector<service_day> read_days(toml_reader const& e) {
     out.push_back(*day);
   }
   if (out.empty() || out.size() > kDaysMax) {
-    e.fail("'dates': 1 to 20 of them");
+    reject(e, "'dates' 应包含 1 至 20 个日期", "'dates' must list 1 to 20 dates");
   }
   return out;
 }
@@ -147,17 +156,19 @@ std::vector<wanted_way> read_ways(toml_reader const& e) {
   for (auto const* each : e.list("ways")) {
     auto const* const way = each->as_table();
     if (way == nullptr) {
-      e.fail("'ways' are such as { from = \"北京\", to = \"上海\" }");
+      reject(e, "'ways' 的格式为 { from = \"北京\", to = \"上海\" }",
+             "Write each of 'ways' as { from = \"北京\", to = \"上海\" }");
     }
-    auto const part = toml_reader{e.file(), *way, "a way: "};
+    auto const part = toml_reader{e.file(), *way, "route: "};
     part.allow_keys({"from", "to"});
     out.push_back({part.text("from"), part.text("to")});
     if (out.back().from.empty() || out.back().to.empty() || out.back().from == out.back().to) {
-      e.fail("a way leads 'from' one station 'to' another");
+      reject(e, "'from' 和 'to' 应为两个不同的车站",
+             "'from' and 'to' must be two different stations");
     }
   }
   if (out.empty() || out.size() > kWaysMax) {
-    e.fail("'ways': 1 to 10 of them");
+    reject(e, "'ways' 应包含 1 至 10 个区间", "'ways' must list 1 to 10 routes");
   }
   return out;
 }
@@ -172,7 +183,8 @@ std::string ticket_type_named(std::string_view name) {
 std::string read_document_end(toml_reader const& person) {
   auto out = upper_case(compact_number(person.text("document_end")));
   if (person.has("document_end") && (out.empty() || !std::ranges::all_of(out, is_alnum))) {
-    person.fail("'document_end' is the end of the document number, such as \"0011\"");
+    reject(person, "'document_end' 应为证件号末尾几位，如 \"0011\"",
+           "'document_end' must be the end of the document number, such as \"0011\"");
   }
   return out;
 }
@@ -182,7 +194,8 @@ std::string ticket_named(toml_reader const& e, std::string const& name) {
     return type;
   }
   if (!name.empty()) {
-    e.fail("'ticket' is \"adult\", \"child\" or \"student\"");
+    reject(e, "'ticket' 应为 \"成人\"、\"儿童\" 或 \"学生\"",
+           "'ticket' must be \"adult\", \"child\" or \"student\"");
   }
   return {};
 }
@@ -191,7 +204,7 @@ std::vector<wanted_person> read_people(toml_reader const& e) {
   auto out = std::vector<wanted_person>{};
   for (auto const* each : e.list("people")) {
     if (auto const* const table = each->as_table(); table != nullptr) {
-      auto const part = toml_reader{e.file(), *table, "a person: "};
+      auto const part = toml_reader{e.file(), *table, "passenger: "};
       part.allow_keys({"name", "ticket", "document_end"});
       out.push_back(
           {part.text("name"), ticket_named(e, part.text("ticket")), read_document_end(part)});
@@ -200,7 +213,8 @@ std::vector<wanted_person> read_people(toml_reader const& e) {
     }
     out.back().name = std::string{trimmed(out.back().name)};
     if (out.back().name.empty()) {
-      e.fail("'people' are names, or { name = \"张三\", ticket = \"student\" }");
+      reject(e, "'people' 应为姓名，或 { name = \"张三\", ticket = \"学生\" }",
+             "'people' must list names, or { name = \"张三\", ticket = \"student\" }");
     }
   }
   return out;
@@ -215,12 +229,14 @@ std::vector<std::string> read_classes(toml_reader const& e) {
       for (auto const& seat : kSeatKinds) {
         names.insert(names.end(), {seat.name, seat.chinese});
       }
-      e.fail(fmt::format("there is no class '{}'; there are {}{}", each, fmt::join(names, ", "),
+      reject(e, fmt::format("未知的席别 '{}'", each),
+             fmt::format("Unknown class '{}'; choose from {}{}", each, fmt::join(names, ", "),
                          did_you_mean(each, names)));
     }
   }
   if (out.empty()) {
-    e.fail("'classes' are missing, such as [\"second\", \"first\"]");
+    reject(e, "缺少 'classes'，如 [\"二等座\", \"一等座\"]",
+           "'classes' is required, such as [\"second\", \"first\"]");
   }
   return out;
 }
@@ -228,7 +244,8 @@ std::vector<std::string> read_classes(toml_reader const& e) {
 std::vector<std::string> read_places(toml_reader const& e) {
   auto out = e.texts("seats");
   if (!std::ranges::all_of(out, is_place_wish)) {
-    e.fail("'seats' are \"window\", \"aisle\", \"middle\", \"lower\" or \"upper\"");
+    reject(e, "'seats' 只能是 window、aisle、middle、lower 或 upper",
+           "'seats' may list only window, aisle, middle, lower or upper");
   }
   return out;
 }
@@ -239,7 +256,8 @@ std::optional<instant> read_begin(toml_reader const& e) {
   }
   auto const at = moment_of_text(e.text("begins"));
   if (!at) {
-    e.fail("'begins' is a moment such as \"2026-12-10 09:00\"");
+    reject(e, "'begins' 应为日期和时间，如 \"2026-12-10 09:00\"",
+           "'begins' must be a date and time such as \"2026-12-10 09:00\"");
   }
   return at;
 }
@@ -247,7 +265,8 @@ std::optional<instant> read_begin(toml_reader const& e) {
 int read_price_limit(toml_reader const& e) {
   auto const tenths = tenths_of_price_limit(e.get("price_max", 0.0));
   if (!tenths) {
-    e.fail("'price_max' is a price from 0.1 up, such as 553.5");
+    reject(e, "'price_max' 应为不低于 0.1 的票价，如 553.5",
+           "'price_max' must be a price of at least 0.1, such as 553.5");
   }
   return *tenths;
 }
@@ -256,7 +275,8 @@ int read_duration_limit(toml_reader const& e) {
   constexpr auto kLongest = std::int64_t{1'000'000};
   auto const minutes = e.get("minutes_max", std::int64_t{0});
   if (minutes < 0) {
-    e.fail("'minutes_max' is a number of minutes, such as 400");
+    reject(e, "'minutes_max' 应为分钟数，如 400",
+           "'minutes_max' must be a number of minutes, such as 400");
   }
   return static_cast<int>(std::min(minutes, kLongest));
 }
@@ -291,10 +311,10 @@ wanted_journey read_job(toml_reader const& e) {
                             .may_wait = e.get("waitlist", false),
                             .group = e.text("group")};
   if (out.people.size() > kPeopleMax || (out.people.empty() && !out.only_tell)) {
-    e.fail("'people': 1 to 5 of them");
+    reject(e, "'people' 应包含 1 至 5 位乘车人", "'people' must list 1 to 5 passengers");
   }
   if (out.fewest > out.people.size()) {
-    e.fail("'fewest' is more than there are people");
+    reject(e, "'fewest' 不能大于乘车人数", "'fewest' must not exceed the number of passengers");
   }
   return out;
 }
@@ -305,7 +325,8 @@ console_settings read_console(toml_reader const& e) {
                               .username = e.text("username", "admin"),
                               .password = read_secret(e, "password")};
   if (!out.listen.empty() && out.password.empty()) {
-    e.fail("a password is needed: whoever reads the console can order");
+    reject(e, "控制台可以下单，必须设置 'password_file'",
+           "The console can place orders, so it needs a 'password_file'");
   }
   return out;
 }
@@ -317,7 +338,8 @@ void read_all(toml_reader const& file, std::string const& key, Read read) {
     auto const* const table = each->as_table();
     auto const name = table == nullptr ? std::nullopt : (*table)["name"].value<std::string>();
     if (!name || name->empty()) {
-      file.fail("each [[" + key + "]] needs a 'name'");
+      reject(file, fmt::format("每个 {} 都需要 'name'", key),
+             fmt::format("Each [[{}]] needs a 'name'", key));
     }
     read(toml_reader{file.file(), *table, key + " '" + *name + "': "});
   }
@@ -340,8 +362,8 @@ void append(watch_plan& out, std::string const& text, std::filesystem::path cons
       {"hosts", "interval", "seats_rest", "trusted", "console", "account", "channel", "job"});
   for (auto& each : file.texts("hosts")) {
     if (!is_host(each)) {
-      file.fail(
-          "'hosts' are such as \"https://kyfw.12306.cn\" or \"https://kyfw.12306.cn@1.2.3.4\"");
+      reject(file, "'hosts' 的格式为 https://域名 或 https://域名@IP",
+             "Write 'hosts' as https://kyfw.12306.cn or https://kyfw.12306.cn@1.2.3.4");
     }
     out.hosts.push_back(std::move(each));
   }
@@ -366,7 +388,9 @@ void check_names(std::filesystem::path const& where, char const* what, List cons
   for (auto const& each : all) {
     if (!seen.insert(each.name).second) {
       throw std::runtime_error{
-          fmt::format("{}: two {}s are called '{}'", where.string(), what, each.name)};
+          where.string() + ": " +
+          coded_message("name_taken", fmt::format("名称“{}”已被使用，请换一个", each.name),
+                        fmt::format("There are two {}s named '{}'; rename one", what, each.name))};
     }
   }
 }
@@ -377,12 +401,15 @@ watch_plan checked(watch_plan plan, std::filesystem::path const& where) {
   check_names(where, "job", plan.journeys);
   if (plan.accounts.empty()) {
     plan.accounts.emplace_back().name = "me";  // signs in by a code
+    plan.has_default_account = true;
   }
   for (auto const& job : plan.journeys) {
     for (auto const& name : job.accounts) {
       if (std::ranges::find(plan.accounts, name, &account_settings::name) == plan.accounts.end()) {
         throw std::runtime_error{
-            fmt::format("{}: job '{}': there is no account '{}'", where.string(), job.name, name)};
+            fmt::format("{}: job '{}': {}", where.string(), job.name,
+                        coded_message("unknown_account", fmt::format("没有账号“{}”", name),
+                                      fmt::format("There is no account '{}'", name)))};
       }
     }
   }

@@ -85,6 +85,7 @@ struct watch_plan {
   std::vector<channels::channel_settings> channels;
   std::vector<wanted_journey> journeys;
   console_settings console;
+  bool has_default_account = false;  // the files name no account, so `accounts` holds "me"
 };
 
 // Throws std::runtime_error: "FILE: job 'home': ... ".

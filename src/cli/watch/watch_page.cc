@@ -1,56 +1,71 @@
 #include "cli/watch/watch_page.h"
 
+#include <algorithm>
 #include <memory>
-#include <span>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
-#include "platform/crypto/hash.h"
-#include "platform/text/base64url.h"
-#include "platform/text/hex.h"
-#include "server/common/answers.h"
+#include <boost/json.hpp>
+
+#include "platform/text/json_members.h"
 
 namespace chepiao::app {
 namespace {
 
-// Made from the files in watch_page/ by sources.cmake.
-constexpr char kText[] = {
-// NOLINT: a literal
-#include "watch_page.inc"
-};
-constexpr auto kWatchPage = std::string_view{kText, sizeof kText - 1};
+constexpr auto kWatchPolicy = std::string_view{
+    "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; "
+    "connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"};
 
-// What stands between two tags, as browsers hash it for a policy.
-std::string hash_of_part(std::string_view from, std::string_view to) {
-  auto const begin = kWatchPage.find(from) + from.size();
-  auto const part = kWatchPage.substr(begin, kWatchPage.find(to) - begin);
-  return "'sha256-" + to_base64(sha256_of(std::as_bytes(std::span{part}))) + "'";
+// Adds the paths of a chunk of the manifest and of everything that it imports.
+void collect_chunk(boost::json::value const& manifest,
+                   std::string_view name,
+                   std::set<std::string>& paths) {
+  auto const* const chunk = member_at(manifest, name);
+  if (chunk == nullptr || !paths.insert('/' + stringified_at(*chunk, "file")).second) {
+    return;
+  }
+  for (auto const* const key : {"css", "assets"}) {
+    for (auto const& file : array_at(*chunk, key)) {
+      paths.insert('/' + std::string{file.as_string()});
+    }
+  }
+  for (auto const* const key : {"imports", "dynamicImports"}) {
+    for (auto const& imported : array_at(*chunk, key)) {
+      collect_chunk(manifest, imported.as_string(), paths);
+    }
+  }
 }
 
-http::handler page_with(std::string policy) {
-  auto const body = std::make_shared<std::string const>(kWatchPage);
-  auto const tag = '"' + to_hex(first_half(sha256_of(std::as_bytes(std::span{*body})))) + '"';
-  return [=](http::request const& asked, std::unique_ptr<http::responder> reply) {
-    auto const accepted = asked.header("accept").value_or("");
-    if (asked.path != "/" && accepted.find("text/html") == std::string_view::npos) {
-      return reply->respond(http::problem(refusal_code::not_found));
+// Sorted by path, with the page as /index.html.
+std::vector<http::asset> watch_assets(std::span<http::asset const> web) {
+  auto paths = std::set<std::string>{"/favicon.svg"};
+  auto const manifest = std::ranges::find(web, "/vite-manifest.json", &http::asset::path);
+  if (manifest != web.end()) {
+    collect_chunk(boost::json::parse(manifest->bytes), "watch.html", paths);
+  }
+  auto out = std::vector<http::asset>{};
+  for (auto const& each : web) {
+    if (each.path == "/watch.html") {
+      out.emplace_back(each).path = "/index.html";
+    } else if (paths.contains(std::string{each.path})) {
+      out.push_back(each);
     }
-    auto answer = api::tagged_answer(asked, tag, body);
-    answer.content_type = "text/html; charset=utf-8";
-    answer.headers.emplace_back("Content-Security-Policy", policy);
-    answer.headers.emplace_back("Referrer-Policy", "no-referrer");
-    reply->respond(std::move(answer));
-  };
+  }
+  std::ranges::sort(out, {}, &http::asset::path);
+  return out;
 }
 
 }  // namespace
 
-http::handler watch_page() {
-  return page_with("default-src 'none'; connect-src 'self'; img-src data:; style-src " +
-                   hash_of_part("<style>", "</style>") + "; script-src " +
-                   hash_of_part("<script>", "</script>") +
-                   "; base-uri 'none'; form-action 'none'; frame-ancestors 'none'");
+http::handler watch_page(std::span<http::asset const> web) {
+  auto const table = std::make_shared<std::vector<http::asset> const>(watch_assets(web));
+  return [table, serve = http::static_files(*table, kWatchPolicy)](
+             http::request request, std::unique_ptr<http::responder> reply) {
+    serve(std::move(request), std::move(reply));
+  };
 }
 
 }  // namespace chepiao::app

@@ -1,10 +1,13 @@
 #pragma once
 
-#include "platform/http_server/server.h"
+#include <span>
+
+#include "platform/http_server/static_files.h"
 
 namespace chepiao::app {
 
-// The console's page: one document that loads nothing from elsewhere.
-http::handler watch_page();
+// Handler for the console's page. Of the web build it serves only watch.html and the files that
+// this entry imports according to Vite's manifest: nothing of the shop or the other consoles.
+http::handler watch_page(std::span<http::asset const> web);
 
 }  // namespace chepiao::app

@@ -118,6 +118,11 @@ void watch_shift::note_failure(std::string const& name, char const* why) const {
   }
 }
 
+signed_account* watch_shift::account(std::string const& name) const {
+  auto const found = std::ranges::find(accounts_, name, &signed_account::name);
+  return found == accounts_.end() ? nullptr : found->get();
+}
+
 std::vector<seen_account> watch_shift::accounts() const {
   auto out = std::vector<seen_account>{};
   for (auto const& each : accounts_) {

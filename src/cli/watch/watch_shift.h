@@ -35,6 +35,11 @@ class watch_shift {
   watch_plan const& plan() const { return plan_; }
   std::vector<seen_account> accounts() const;
 
+  // For the console's own requests to the server. Any thread; stop() interrupts their waits.
+  host_line& line() const { return *line_; }
+  patience& waiting() { return waiting_; }
+  signed_account* account(std::string const& name) const;  // null if there is none
+
  private:
   void begin_accounts();
   void begin_jobs();

@@ -1,5 +1,7 @@
 #include "cli/watch/wire_session.h"
 
+#include <algorithm>
+#include <charconv>
 #include <span>
 
 #include "platform/text/base64url.h"
@@ -20,6 +22,20 @@ or_trouble<json::value> accepted(or_trouble<json::value> answer) {
     return in_trouble(trouble_kind::refused, stringified_at(*answer, "result_message"));
   }
   return answer;
+}
+
+server_info server_info_in(json::value const& conf) {
+  constexpr auto kPresaleDaysMax = 366;
+  auto const days = stringified_at(conf, "other_control");
+  auto out = server_info{};
+  std::from_chars(days.data(), days.data() + days.size(), out.presale_days);
+  out.presale_days = std::clamp(out.presale_days, 0, kPresaleDaysMax);
+  // The console makes a link of it, so no other scheme may pass.
+  if (auto url = stringified_at(conf, "orders_url");
+      url.starts_with("https://") || url.starts_with("http://")) {
+    out.orders_url = std::move(url);
+  }
+  return out;
 }
 
 }  // namespace
@@ -61,7 +77,7 @@ or_trouble<std::vector<std::byte>> wire_session::picture(std::string path,
     return std::unexpected{got.error()};
   }
   if (!got->starts_with("\x89PNG") && !got->starts_with("\xFF\xD8")) {
-    return in_trouble(trouble_kind::not_understood, "no picture");
+    return in_trouble(trouble_kind::not_understood, "getPassCodeNew");
   }
   auto const bytes = std::as_bytes(std::span{*got});
   return std::vector<std::byte>{bytes.begin(), bytes.end()};
@@ -72,6 +88,7 @@ or_trouble<bool> wire_session::is_signed_in(patience& waiting) {
   if (!answer) {
     return std::unexpected{answer.error()};
   }
+  line_.set_info(server_info_in(*answer));
   return stringified_at(*answer, "is_login") == "Y";
 }
 
@@ -132,7 +149,11 @@ or_trouble<challenge_answer> wire_session::proof_for(std::string const& username
   }
   auto answer = answers(asked);
   if (!answer) {
-    return in_trouble(trouble_kind::refused, "nobody answered what the host wanted to know");
+    return in_trouble(trouble_kind::refused,
+                      coded_message("verification_unanswered",
+                                    "未完成登录验证，请重新登录或改用扫码登录",
+                                    "The sign-in check was not completed; try again, or sign in "
+                                    "with a QR code"));
   }
   return *std::move(answer);
 }

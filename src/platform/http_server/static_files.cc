@@ -88,14 +88,14 @@ std::string etag_of(asset const& file, std::string_view coding) {
   return etag;
 }
 
-response serve(asset const& file, request const& asked) {
+response serve(asset const& file, request const& asked, std::string_view strict_policy) {
   auto const compressed = !file.gzip.empty() && accepts_gzip(asked);
   auto etag = etag_of(file, compressed ? "gzip" : "");
   auto answer = response{.content_type = file.mime};
   auto const for_ever = file.path.starts_with("/assets/");
   // WeChat Pay's H5 cashier needs our origin as the Referer. Paths hold order ids and are not sent.
   answer.headers = {{"Cache-Control", std::string{for_ever ? kForEver : "no-cache"}},
-                    {"Referrer-Policy", "strict-origin"}};
+                    {"Referrer-Policy", strict_policy.empty() ? "strict-origin" : "no-referrer"}};
   if (!file.gzip.empty()) {
     answer.headers.emplace_back("Vary", "Accept-Encoding");
   }
@@ -104,7 +104,9 @@ response serve(asset const& file, request const& asked) {
     auto const* const extra = file.path == "/console.html"
                                   ? "; script-src 'self' 'wasm-unsafe-eval'; frame-src blob:"
                                   : "";
-    answer.headers.emplace_back("Content-Security-Policy", std::string{kPolicy} + extra);
+    answer.headers.emplace_back("Content-Security-Policy", strict_policy.empty()
+                                                               ? std::string{kPolicy} + extra
+                                                               : std::string{strict_policy});
     // Only the agency console takes voice input.
     answer.headers.emplace_back(
         "Permissions-Policy", file.path == "/agency.html" ? "microphone=(self)" : "microphone=()");
@@ -124,11 +126,13 @@ response serve(asset const& file, request const& asked) {
 
 }  // namespace
 
-handler static_files(std::span<asset const> files) {
+handler static_files(std::span<asset const> files, std::string_view strict_policy) {
   CHECK(std::ranges::is_sorted(files, {}, &asset::path));
-  return [files](request const& asked, std::unique_ptr<responder> reply) {
+  return [files, policy = std::string{strict_policy}](request const& asked,
+                                                      std::unique_ptr<responder> reply) {
     auto const* const file = choose(files, asked);
-    reply->respond(file != nullptr ? serve(*file, asked) : problem(refusal_code::not_found));
+    reply->respond(file != nullptr ? serve(*file, asked, policy)
+                                   : problem(refusal_code::not_found));
   };
 }
 

@@ -21,7 +21,7 @@ struct asset {
 // that the application's own addresses can be opened and reloaded; everything else that is not
 // there is not_found. Names under /assets/ carry a hash of their content and may be cached for
 // ever; the rest is revalidated by ETag. Pages come with a content security policy that lets them
-// load from here only.
-handler static_files(std::span<asset const>);
+// load from here only; an application that needs less than the shop names a stricter one.
+handler static_files(std::span<asset const>, std::string_view strict_policy = {});
 
 }  // namespace chepiao::http

@@ -156,8 +156,10 @@ void sign_in_facts(desk const& d, asked const& a, reply_to reply) {
                             {"login_url", "resources/login.html"},
                             {"name", ""},
                             {"now", d.c.time.now().time_since_epoch().count()},
-                            {"stu_control", 15},
-                            {"other_control", 15}};
+                            {"stu_control", d.c.limits.presale_days},
+                            {"other_control", d.c.limits.presale_days},
+                            // Not in 12306's protocol: the watch client links to orders with it.
+                            {"orders_url", d.with.site + "/orders"}};
   if (!is_known(d, a)) {
     return reply->respond(told(std::move(facts)));
   }

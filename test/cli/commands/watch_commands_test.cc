@@ -36,7 +36,7 @@ TEST_F(watch_command, tells_what_was_not_taken_over_from_another_assistant) {
 QUERY_JOBS = [{'account_key': 0, 'left_dates': ['2026-12-24'],
   'stations': [{'left': '北京', 'arrive': '上海'}], 'members': [1], 'seats': ['二等座']}]
 )";
-  EXPECT_THAT(errors_of(import_watches), HasSubstr("it only tells of seats"));
+  EXPECT_THAT(errors_of(import_watches), HasSubstr("it only notifies"));
   EXPECT_TRUE(upstream::read_watch_folder(with.folder).journeys.at(0).only_tell);
 }
 

@@ -1,5 +1,6 @@
 #include "cli/watch/watch_console.h"
 
+#include <array>
 #include <fstream>
 
 #include <gmock/gmock.h>
@@ -23,7 +24,32 @@ using step = upstream::log_line::step;
 using testing::HasSubstr;
 using testing::Not;
 
+constexpr http::asset web_file(std::string_view path, std::string_view bytes = "") {
+  return {.path = path,
+          .mime = path.ends_with(".html") ? "text/html; charset=utf-8" : "text/plain",
+          .etag = "\"1\"",
+          .bytes = bytes,
+          .gzip = {}};
+}
+
+constexpr auto kWebBuild = std::array{
+    web_file("/assets/shared.js"),
+    web_file("/assets/shop.js"),
+    web_file("/assets/watch.css"),
+    web_file("/assets/watch.js"),
+    web_file("/console.html", "operator"),
+    web_file("/index.html", "shop"),
+    web_file("/push-worker.js"),
+    web_file("/vite-manifest.json", R"({
+      "index.html": {"file": "assets/shop.js", "imports": ["_shared.js"]},
+      "_shared.js": {"file": "assets/shared.js"},
+      "watch.html": {"file": "assets/watch.js", "imports": ["_shared.js"],
+                     "css": ["assets/watch.css"]}})"),
+    web_file("/watch.html", "watch")};
+
 constexpr auto kWatchFile = R"(
+hosts = ["https://tickets.invalid"]
+
 [console]
 username = "owner"
 password = "a good one"
@@ -77,7 +103,9 @@ struct console_world {
   http_response send(std::string const& method,
                      std::string const& path,
                      std::string const& body = "") {
-    auto out = client.request(method, path, body, owner);
+    auto headers = owner;
+    headers.emplace_back("Content-Type", "application/json");
+    auto out = client.request(method, path, body, headers);
     EXPECT_EQ(assistant.reload(), "");
     return out;
   }
@@ -94,7 +122,7 @@ struct console_world {
                                  .files = files,
                                  .time = time,
                                  .chance = chance}};
-  watch_console console = console_of(assistant, time, chance);
+  watch_console console = console_of(assistant, time, chance, kWebBuild);
   http::test::test_server server{console.routes, {}, console.page};
   http_client client = server.connect();
   test::header_list owner;
@@ -105,13 +133,19 @@ TEST(watch_console, wants_a_token) {
   for (auto const* const path :
        {"/user/info", "/users", "/query", "/stat/dashboard", "/stat/cluster", "/app/menus",
         "/app/actions", "/log/output", "/api/accounts", "/api/jobs", "/api/channels",
-        "/api/messages", "/api/log"}) {
+        "/api/messages", "/api/log", "/api/server", "/api/stations", "/api/orders",
+        "/api/channel_kinds", "/api/accounts/mine/passengers"}) {
     EXPECT_EQ(at.client.get(path).status, 401) << path;
     EXPECT_EQ(at.client.get(path, {{"Authorization", "Bearer x"}}).status, 401) << path;
   }
   EXPECT_EQ(at.client.post("/api/jobs/x/stop", "").status, 401);
   EXPECT_EQ(at.client.post("/api/jobs", "{}").status, 401);
   EXPECT_EQ(at.client.post("/api/channels/phone/test", "").status, 401);
+  for (auto const* const list : {"/api/accounts", "/api/channels"}) {
+    EXPECT_EQ(at.client.post(list, "{}").status, 401);
+    EXPECT_EQ(at.client.request("PUT", std::string{list} + "/x", "{}", {}).status, 401);
+    EXPECT_EQ(at.client.request("DELETE", std::string{list} + "/x", "", {}).status, 401);
+  }
 }
 
 TEST(watch_console, slows_down_who_guesses) {
@@ -192,7 +226,7 @@ TEST(watch_console, pages_the_log) {
 
 TEST(watch_console, ends_its_threads_though_a_last_answer_keeps_its_routes) {
   auto at = console_world{};
-  auto other = console_of(at.assistant, at.time, at.chance);
+  auto other = console_of(at.assistant, at.time, at.chance, kWebBuild);
   auto const desk = std::weak_ptr{other.desk};
   other.desk.reset();
   EXPECT_TRUE(desk.expired());
@@ -226,7 +260,7 @@ TEST(watch_console, makes_changes_and_removes_a_job) {
   wish.as_object()["classes"] = json::array{"throne"};
   auto const no = at.send("PUT", "/api/jobs/trip", json::serialize(wish));
   EXPECT_EQ(no.status, 422);
-  EXPECT_THAT(no.body, HasSubstr("there is no class 'throne'"));
+  EXPECT_THAT(no.body, HasSubstr("Unknown class 'throne'"));
   wish.as_object()["classes"] = json::array{"first"};
   EXPECT_EQ(at.send("PUT", "/api/jobs/trip", json::serialize(wish)).status, 204);
   EXPECT_EQ(at.told("/api/jobs").at(0).at("wish"), wish);
@@ -244,7 +278,8 @@ TEST(watch_console, makes_changes_and_removes_a_job) {
 TEST(watch_console, tests_a_channel) {
   auto at = console_world{};
   at.sign_in();
-  EXPECT_EQ(at.told("/api/channels"), json::parse(R"([{"name":"phone","kind":"ntfy"}])"));
+  EXPECT_EQ(at.told("/api/channels"), json::parse(R"([{"name":"phone","kind":"ntfy",
+    "language":"zh","events":[],"can_change":false}])"));
   auto const told = at.client.request("POST", "/api/channels/phone/test", "", at.owner);
   EXPECT_EQ(json::parse(told.body).at("outcome"), "try_again");  // nobody is there
   EXPECT_EQ(at.client.request("POST", "/api/channels/x/test", "", at.owner).status, 404);
@@ -268,16 +303,96 @@ TEST(watch_console, passes_an_answer_on) {
   EXPECT_EQ(at.client.post("/api/accounts/x/answer", R"({"text":"1"})", at.owner).status, 404);
 }
 
-TEST(watch_console, has_a_page_that_loads_nothing) {
+TEST(watch_console, edits_accounts_and_never_returns_a_password) {
+  auto at = console_world{};
+  at.sign_in();
+  auto const mum = R"({"name":"mum","sign_in":"password","username":"u","password":"p\"\n[x]"})";
+  EXPECT_EQ(at.send("POST", "/api/accounts", mum).status, 204);
+  EXPECT_EQ(at.send("POST", "/api/accounts", mum).status, 422);
+  EXPECT_THAT(json::serialize(at.told("/api/accounts")), Not(HasSubstr("[x]")));
+
+  auto const path = std::string{"/api/accounts/mum"};
+  EXPECT_EQ(at.send("PUT", path, R"({"sign_in":"password","document_end":"0011"})").status, 204);
+  EXPECT_EQ(at.assistant.plan().accounts.front().password, "p\"\n[x]");
+  EXPECT_EQ(at.send("PUT", path, R"({"sign_in":"password","username":"v"})").status, 422);
+
+  at.assistant.records().keep_session("mum@tickets.invalid", "tk=old");
+  at.send("PUT", path, R"({"sign_in":"password","username":"v","password":"q"})");
+  EXPECT_EQ(at.assistant.records().session("mum@tickets.invalid"), "");
+
+  at.send("POST", "/api/jobs", R"({"name":"trip","accounts":["mum"],"dates":["2026-12-30"],
+    "ways":[{"from":"a","to":"b"}],"people":["p"],"classes":["second"]})");
+  EXPECT_THAT(at.send("DELETE", path).body, HasSubstr("account_in_use"));
+  at.send("DELETE", "/api/jobs/trip");
+  EXPECT_EQ(at.send("DELETE", path).status, 204);
+  EXPECT_EQ(at.send("DELETE", "/api/accounts/mine").status, 422);  // written by hand
+  EXPECT_EQ(at.assistant.plan().accounts.size(), 1U);
+}
+
+TEST(watch_console, edits_channels_and_sends_no_stored_token_elsewhere) {
+  auto at = console_world{};
+  at.sign_in();
+  at.send("POST", "/api/channels",
+          R"({"name":"app","kind":"ntfy","settings":{"topic":"t","token":"hidden"}})");
+  EXPECT_THAT(json::serialize(at.told("/api/channels")), Not(HasSubstr("hidden")));
+  auto const stored = [&] { return at.assistant.plan().channels.front(); };
+
+  at.send("PUT", "/api/channels/app", R"({"language":"en","events":["ordered"]})");
+  EXPECT_EQ(stored().with.at("token"), "hidden");
+  at.send("PUT", "/api/channels/app",
+          R"({"kind":"ntfy","settings":{"topic":"t","url":"https://other.invalid"}})");
+  EXPECT_FALSE(stored().with.contains("token"));
+  EXPECT_EQ(stored().events, std::vector{channels::event::ordered});
+  EXPECT_EQ(at.send("DELETE", "/api/channels/app").status, 204);
+  EXPECT_EQ(at.assistant.plan().channels.size(), 1U);
+}
+
+TEST(watch_console, stores_no_invalid_setting_and_none_that_names_a_file) {
+  auto at = console_world{};
+  at.sign_in();
+  for (auto const* const body :
+       {R"({"name":"x","kind":"ntfy","settings":{"topic":"t","token_file":"watch.toml"}})",
+        R"({"name":"x","kind":"mail","settings":{"server":"out","from":"a@b.cn","to":"a@b.cn"}})",
+        R"({"name":"x","kind":"ntfy","settings":{}})",
+        R"({"name":"x","kind":"ntfy","settings":{"topic":"t"},"events":["nothing"]})",
+        R"({"name":"phone","kind":"ntfy","settings":{"topic":"t"}})",
+        R"({"name":"../x","kind":"ntfy","settings":{"topic":"t"}})"}) {
+    EXPECT_EQ(at.send("POST", "/api/channels", body).status, 422) << body;
+  }
+  for (auto const* const body :
+       {R"({"name":"x","cookies_file":"watch.toml"})", R"({"name":"x","sign_in":"password"})"}) {
+    EXPECT_EQ(at.send("POST", "/api/accounts", body).status, 422) << body;
+  }
+  EXPECT_EQ(at.assistant.plan().channels.size(), 1U);
+  EXPECT_EQ(at.assistant.plan().accounts.size(), 1U);
+}
+
+TEST(watch_console, gives_coded_log_lines_in_each_language) {
+  auto at = console_world{};
+  at.sign_in();
+  at.note(step::trouble, "no_match [ways] 没有列车 / No train");
+  at.note(step::refused, "G1: 请到[未完成订单] 处理 / 取消");
+  auto const lines = at.told("/api/log");
+  EXPECT_EQ(lines.at(0).at("message"), json::parse(R"({"zh":"没有列车","en":"No train"})"));
+  EXPECT_EQ(lines.at(1).at("message").at("en"), lines.at(1).at("text"));
+}
+
+TEST(watch_console, serves_only_its_own_entry_of_the_web_build) {
   auto at = console_world{};
   auto const page = at.client.get("/");
-  EXPECT_EQ(page.header("content-type"), "text/html; charset=utf-8");
-  EXPECT_THAT(page.body, Not(HasSubstr("://")));
-  EXPECT_THAT(page.body, Not(HasSubstr("innerHTML")));
+  EXPECT_EQ(page.body, "watch");
+  EXPECT_EQ(page.header("referrer-policy"), "no-referrer");
   auto const policy = page.header("content-security-policy").value_or("");
   EXPECT_THAT(policy, HasSubstr("default-src 'none'"));
   EXPECT_THAT(policy, Not(HasSubstr("unsafe")));
-  EXPECT_EQ(at.client.get("/static/js/app.js").status, 404);
+  EXPECT_EQ(at.client.get("/console", {{"Accept", "text/html"}}).body, "watch");
+  for (auto const* const path : {"/assets/watch.js", "/assets/shared.js", "/assets/watch.css"}) {
+    EXPECT_EQ(at.client.get(path).status, 200) << path;
+  }
+  for (auto const* const path : {"/assets/shop.js", "/console.html", "/push-worker.js",
+                                 "/vite-manifest.json", "/static/js/app.js"}) {
+    EXPECT_EQ(at.client.get(path).status, 404) << path;
+  }
 }
 
 }  // namespace

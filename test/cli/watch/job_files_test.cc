@@ -52,7 +52,7 @@ TEST_F(watched_folder, takes_a_job_as_it_is_told_and_tells_it_likewise) {
 
 TEST_F(watched_folder, stays_as_it_is_when_a_job_is_wrong) {
   of.add(job_of_json(kJob), records);
-  EXPECT_TRUE(complaint([&] { of.add(job_of_json(kJob), records); }).contains("there already"));
+  EXPECT_TRUE(complaint([&] { of.add(job_of_json(kJob), records); }).contains("already exists"));
   auto const odd = std::string{R"({"name":"回家","dates":["soon"]})"};
   EXPECT_TRUE(complaint([&] { of.change(job_of_json(odd)); }).contains("'dates'"));
   EXPECT_EQ(read_watch_folder(folder.path()).journeys.back().people.size(), 2);
@@ -65,8 +65,8 @@ TEST_F(watched_folder, stays_as_it_is_when_a_job_is_wrong) {
 
 TEST_F(watched_folder, keeps_what_its_owner_wrote) {
   EXPECT_FALSE(of.has_own_file("old"));
-  EXPECT_TRUE(complaint([&] { of.remove("old"); }).contains("where it stands"));
-  EXPECT_TRUE(complaint([] { job_of_json(R"({"name":"x","a]\n[b":1})"); }).contains("not known"));
+  EXPECT_TRUE(complaint([&] { of.remove("old"); }).contains("[shared_file]"));
+  EXPECT_TRUE(complaint([] { job_of_json(R"({"name":"x","a]\n[b":1})"); }).contains("unknown setting"));
   EXPECT_TRUE(complaint([] { job_of_json(R"(["x"])"); }).contains("object"));
 }
 

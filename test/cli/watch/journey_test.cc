@@ -669,7 +669,7 @@ TEST_F(watched_journey, keeps_no_part_of_a_journey_with_a_change) {
   EXPECT_TRUE(looks(100));
   EXPECT_TRUE(host.orders.empty());
   EXPECT_EQ(host.asked["/otn/lcConfirmPassenger/confirmLCForQueue"], 1);  // not there again
-  EXPECT_TRUE(has_logged("it was given back"));
+  EXPECT_TRUE(has_logged("it was cancelled"));
   EXPECT_TRUE(has_told(event::trouble));
   EXPECT_FALSE(has_told(event::ordered));
   host.seats = 1;

@@ -165,7 +165,7 @@ TEST(python_config, says_what_has_no_counterpart) {
   for (auto const* const words :
        {"line 3: ", "OUT_PUT_LOG_TO_FILE_PATH: line 38: ", "CLUSTER_ENABLED: ",
         "AUTO_CODE_PLATFORM: ", "NOTIFICATION_BY_VOICE_CODE: ", "USER_HEARTBEAT_INTERVAL: ",
-        "USER_ACCOUNTS: 'zhou' signs in by password", "WEB_PORT: ", "'members': '7' is no name",
+        "USER_ACCOUNTS: 'zhou' signs in by password", "WEB_PORT: ", "'members': '7' is not a name",
         "'members': person 1 is named twice", "QUERY_JOBS: job 'no seats': 'classes'",
         "QUERY_JOBS: job 'no dates': 'dates'"}) {
     EXPECT_TRUE(tells_of(got, words)) << words << " in\n" << notes_in(got);
@@ -222,7 +222,7 @@ TEST(python_config, orders_nothing_without_one_of_its_limits) {
         "'train_numbers': ['G1'], 'train_numbers': []", "'max_price': 500"}) {
     auto const got = job_with(limit);
     EXPECT_TRUE(job_in(got).only_tell) << limit;
-    EXPECT_TRUE(tells_of(got, "so it only tells of seats")) << limit;
+    EXPECT_TRUE(tells_of(got, "so it only notifies")) << limit;
     EXPECT_FALSE(got.has_lost_jobs) << limit;
   }
   auto const by_code = job_with("", "QUERY_JOBS[0]['train_numbers'] = ['G1']");

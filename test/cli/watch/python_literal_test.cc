@@ -156,11 +156,11 @@ TEST(python_statements, need_an_end) {
   EXPECT_EQ(complaint_of("A = 1\nB = [1,\nC = 2\n"), "line 2: '[' is never closed");
   EXPECT_EQ(complaint_of("A = 1\nB = 1]\n"), "line 2: ']' closes nothing");
   EXPECT_EQ(complaint_of("A = (1]\n"), "line 1: ']' closes nothing");
-  EXPECT_EQ(complaint_of("\nA = 'a\n"), "line 2: a text has no end");
+  EXPECT_EQ(complaint_of("\nA = 'a\n"), "line 2: a string is never closed");
   EXPECT_EQ(complaint_of("A = '\xB1\xB1'\n"), "line 1: the file has to be in UTF-8");
   EXPECT_EQ(complaint_of(std::string(1000, '{')), "line 1: brackets are nested too deep");
   EXPECT_EQ(complaint_of(std::string(1'000'000, 'a')),
-            "line 1: the file is too long for one of settings");
+            "line 1: the file is too large for a settings file");
 }
 
 }  // namespace

@@ -126,7 +126,7 @@ TEST(watch_file, says_what_is_wrong_with_it) {
   EXPECT_TRUE(complaint(job("people = [\"p\"]\nclasses = [\"throne\"]")).contains("throne"));
   EXPECT_TRUE(complaint(job("classes = [\"second\"]")).contains("people"));
   EXPECT_TRUE(complaint(job(std::string{good} + "fewest = 2")).contains("fewest"));
-  EXPECT_TRUE(complaint(job(std::string{good} + "class = 1")).contains("'class' is not known"));
+  EXPECT_TRUE(complaint(job(std::string{good} + "class = 1")).contains("unknown setting 'class'"));
   EXPECT_TRUE(complaint(job(std::string{good} + "leaves_from = \"8\"")).contains("08:30"));
   EXPECT_TRUE(complaint(job(std::string{good} + "accounts = [\"nobody\"]")).contains("nobody"));
   for (auto const* const limit : {"price_max = 0.04", "price_max = -1", "price_max = nan",
