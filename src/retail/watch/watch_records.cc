@@ -171,6 +171,7 @@ void watch_records::add(watch_job const& job) {
     add_news(job.id, each);
   }
   all.commit();
+  on_change_(job.account);
 }
 
 void watch_records::write(std::span<change const> changes) {
@@ -179,6 +180,7 @@ void watch_records::write(std::span<change const> changes) {
   }
   auto const lock = std::lock_guard{mutex_};
   auto all = transaction{db_};
+  auto accounts = std::vector<account_id>{};
   for (auto const& each : changes) {
     auto update =
         db_.prepare("UPDATE jobs SET state = ?, order_id = coalesce(?, order_id) WHERE id = ?");
@@ -192,8 +194,13 @@ void watch_records::write(std::span<change const> changes) {
     if (is_there && each.waits) {
       write_waiting(db_, each.job, *each.waits);
     }
+    auto owner = db_.prepare("SELECT account FROM jobs WHERE id = ?");
+    if (owner.bind(1, number_of(each.job)).step()) {
+      accounts.push_back(account_id{static_cast<std::uint64_t>(owner.integer(0))});
+    }
   }
   all.commit();
+  std::ranges::for_each(accounts, std::ref(on_change_));
 }
 
 void watch_records::forget(account_id account) {

@@ -2,9 +2,11 @@
 
 #include <cstddef>
 #include <filesystem>
+#include <functional>
 #include <mutex>
 #include <optional>
 #include <span>
+#include <utility>
 #include <vector>
 
 #include "platform/db/sql.h"
@@ -17,6 +19,10 @@ namespace chepiao {
 class watch_records {
  public:
   explicit watch_records(std::filesystem::path const& data_folder);
+
+  // `listener` is called after a job of that account was added or changed, and must not block. Set
+  // it before any other thread uses this object.
+  void on_change(std::function<void(account_id)> listener) { on_change_ = std::move(listener); }
 
   // With its news. Of the account's jobs that are over the latest kEndedKept stay.
   void add(watch_job const&);
@@ -46,6 +52,7 @@ class watch_records {
   void add_news(watch_id, watch_news const&);
   void forget_ended(account_id);
 
+  std::function<void(account_id)> on_change_ = [](account_id) {};
   mutable std::mutex mutex_;
   mutable sql::connection db_;  // reading prepares statements
 };

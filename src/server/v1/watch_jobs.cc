@@ -52,6 +52,23 @@ http::response created(add_watch_job const& with,
   return answer;
 }
 
+// The jobs are read first, so that the order store has every order that they name.
+http::response job_list(list_watch_jobs const& with, account_id account) {
+  auto const jobs = with.watch.jobs_of(account);
+  auto const is_current = with.history.catch_up();
+  auto const status_of = [&](std::optional<order_id> id) -> std::optional<order_status> {
+    auto const order = id && is_current ? with.history.kept.find(*id) : std::nullopt;
+    return order ? std::optional{order->status} : std::nullopt;
+  };
+  auto out = std::string{"{\"watch_jobs\":["};
+  for (auto const& each : jobs) {
+    out += out.back() == '[' ? "" : ",";
+    append_watch_job(out, with.schedule, each,
+                     {.order = status_of(each.order), .waitlist = status_of(each.waits.order)});
+  }
+  return private_json(200, out + "]}");
+}
+
 }  // namespace
 
 void add_watch_job::operator()(http::request request,
@@ -87,14 +104,8 @@ void list_watch_jobs::operator()(http::request const& request,
   if (!account) {
     return reply->respond(refused(account.error()));
   }
-  respond_from(readers, urgency::browse, std::move(reply), [with = *this, account = *account] {
-    auto out = std::string{"{\"watch_jobs\":["};
-    for (auto const& each : with.watch.jobs_of(account)) {
-      out += out.back() == '[' ? "" : ",";
-      append_watch_job(out, with.schedule, each);
-    }
-    return private_json(200, out + "]}");
-  });
+  respond_from(history.readers, urgency::browse, std::move(reply),
+               [with = *this, account = *account] { return job_list(with, account); });
 }
 
 void stop_watch_job::operator()(http::request const& request,
@@ -124,7 +135,7 @@ route_table watch_routes(watch_dependencies const& deps) {
       {"GET",
        "/api/v1/watch-jobs",
        {.access = needs("listWatchJobs"), .priority = urgency::hold},
-       list_watch_jobs{deps.schedule, deps.accounts, deps.watch, deps.readers}},
+       list_watch_jobs{deps.schedule, deps.accounts, deps.watch, deps.history}},
       {"DELETE",
        "/api/v1/watch-jobs/{id}",
        {.access = needs("stopWatchJob"), .priority = urgency::hold},

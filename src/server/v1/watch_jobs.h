@@ -11,6 +11,7 @@
 #include "retail/watch/watchman.h"
 #include "sales/command/sale_limits.h"
 #include "server/middleware/route.h"
+#include "server/v1/past_orders.h"
 
 // Watch jobs: a journey said once, and bought as soon as there are seats.
 
@@ -32,7 +33,7 @@ struct list_watch_jobs {
   timetable const& schedule;
   identity const& people;
   watchman& watch;
-  worker_pool& readers;
+  past_orders history;
   void operator()(http::request const&, std::unique_ptr<http::responder>) const;
 };
 
@@ -51,6 +52,7 @@ struct watch_dependencies {
   watchman& watch;
   worker_pool& readers;
   worker_pool& planners;
+  past_orders history;
   clock& time;
 };
 route_table watch_routes(watch_dependencies const&);

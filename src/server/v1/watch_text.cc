@@ -6,6 +6,7 @@
 
 #include "catalog/timetable/place_index.h"
 #include "platform/text/json_text.h"
+#include "sales/read_model/order_view.h"
 #include "server/common/all_refusals.h"
 
 namespace chepiao::api::v1 {
@@ -88,6 +89,15 @@ void append_place_names(std::string& out,
 
 void append_order(std::string& out, std::optional<order_id> order) {
   out += order ? '"' + to_text(*order) + '"' : "null";
+}
+
+void append_order_status(std::string& out, std::string_view name, std::optional<order_status> is) {
+  if (is) {
+    out += ',';
+    append_quoted(out, name);
+    out += ':';
+    append_quoted(out, status_name(*is));
+  }
 }
 
 void append_way(std::string& out, timetable const& schedule, watched_way const& way) {
@@ -198,7 +208,10 @@ void append_news(std::string& out, timetable const& schedule, watch_news const& 
 
 }  // namespace
 
-void append_watch_job(std::string& out, timetable const& schedule, watch_job const& job) {
+void append_watch_job(std::string& out,
+                      timetable const& schedule,
+                      watch_job const& job,
+                      watch_order_states states) {
   out += "{\"watch_id\":\"" + to_text(job.id) + "\",\"status\":\"";
   out += word_for(job.state);
   out += "\",\"created_at\":";
@@ -207,6 +220,8 @@ void append_watch_job(std::string& out, timetable const& schedule, watch_job con
   append_order(out, job.order);
   out += ",\"waitlist_order_id\":";
   append_order(out, job.waits.order);
+  append_order_status(out, "order_status", states.order);
+  append_order_status(out, "waitlist_order_status", states.waitlist);
   out += ",\"unmatched_services\":";
   append_texts(out, job.wish.unmatched_services);
   out += ",\"wish\":";
