@@ -3,16 +3,18 @@ import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { Seat } from '@/api/types'
 
-const { seat, coach, picked } = defineProps<{ seat: Seat; coach: string; picked: boolean; text: string }>()
+const { seat, coach, picked } = defineProps<{ seat: Seat; coach: string; picked: boolean; text: string; tabStop: boolean }>()
 defineEmits<{ toggle: [] }>()
 
 const { t } = useI18n()
+// A taken seat stays focusable, so that the arrow keys move one seat at a time.
+const taken = computed(() => seat.status === 'taken')
 const name = computed(() =>
   t('seat.name', {
     coach,
     seat: seat.label,
     position: t(`seat.position.${seat.position}`),
-    status: t(picked ? 'seat.mine' : seat.status === 'free' ? 'seat.free' : 'seat.taken'),
+    status: t(picked ? 'seat.selected' : taken.value ? 'seat.taken' : 'seat.free'),
   }),
 )
 </script>
@@ -20,20 +22,22 @@ const name = computed(() =>
 <template>
   <button
     type="button"
-    :disabled="seat.status === 'taken' && !picked"
+    :data-seat="seat.label"
+    :tabindex="tabStop ? 0 : -1"
+    :aria-disabled="taken || undefined"
     :aria-pressed="picked"
     :aria-label="name"
-    class="grid place-items-center border text-sm transition-colors"
+    class="grid place-items-center border text-sm transition-colors focus-visible:relative"
     :class="
       picked
         ? 'border-rail bg-rail font-semibold text-white'
-        : seat.status === 'free'
-          ? 'border-rail/50 bg-white text-rail-deep hover:bg-rail-soft'
-          : 'border-line bg-line/60 text-muted'
+        : taken
+          ? 'cursor-not-allowed border-line bg-line/60 text-muted'
+          : 'border-rail/70 bg-white text-rail-deep hover:bg-rail-soft'
     "
-    @click="$emit('toggle')"
+    @click="taken || $emit('toggle')"
   >
-    <template v-if="seat.status === 'free' || picked">{{ text }}</template>
-    <span v-else aria-hidden="true">×</span>
+    <span v-if="taken" aria-hidden="true">×</span>
+    <template v-else>{{ text }}</template>
   </button>
 </template>

@@ -3,6 +3,7 @@ import { computed } from 'vue'
 import type { Seat, SeatMapCoach } from '@/api/types'
 import { coachPlan } from './coachPlan'
 import SeatButton from './SeatButton.vue'
+import SeatMapFrame from './SeatMapFrame.vue'
 
 const { coach } = defineProps<{ coach: SeatMapCoach; picked: ReadonlySet<string> }>()
 defineEmits<{ toggle: [seat: Seat] }>()
@@ -23,22 +24,27 @@ const shortLabel = ({ label }: Seat) => label.replace(/^\d+(?=[A-Z]$)/, '')
 
 <template>
   <div class="overflow-x-auto py-1">
-    <div
+    <SeatMapFrame
+      v-slot="{ tabStop }"
+      :coach="coach"
+      :picked="picked"
       class="mx-auto flex w-fit flex-col gap-1 rounded-[2rem] border-2 border-line-strong bg-paper px-4 py-6 md:flex-row md:px-4 md:py-4"
       :class="{ 'md:gap-0.5': dense }"
     >
-      <div v-for="{ row, cells } in plan.rows" :key="row" class="flex gap-1 md:flex-col">
+      <div v-for="{ row, cells } in plan.rows" :key="row" role="row" class="flex gap-1 md:flex-col">
         <template v-for="(seat, column) in cells" :key="column">
-          <SeatButton
-            v-if="seat"
-            :seat="seat"
-            :coach="coach.number"
-            :picked="picked.has(seat.label)"
-            :text="shortLabel(seat)"
-            class="size-11 rounded-t-xl rounded-b-md md:rounded-s-lg md:rounded-e-sm"
-            :class="size"
-            @toggle="$emit('toggle', seat)"
-          />
+          <div v-if="seat" role="gridcell">
+            <SeatButton
+              :seat="seat"
+              :coach="coach.number"
+              :picked="picked.has(seat.label)"
+              :text="shortLabel(seat)"
+              :tab-stop="seat.label === tabStop"
+              class="size-11 rounded-t-xl rounded-b-md md:rounded-s-lg md:rounded-e-sm"
+              :class="size"
+              @toggle="$emit('toggle', seat)"
+            />
+          </div>
           <span v-else class="size-11" :class="size" />
           <span
             v-if="column === plan.aisleAfter"
@@ -48,6 +54,6 @@ const shortLabel = ({ label }: Seat) => label.replace(/^\d+(?=[A-Z]$)/, '')
           >
         </template>
       </div>
-    </div>
+    </SeatMapFrame>
   </div>
 </template>

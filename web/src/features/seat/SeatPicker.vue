@@ -1,83 +1,86 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
+// The seat map of one train. A selected seat that someone else buys stays in the model until the passenger
+// replaces it, so that an order cannot go out for a seat they have not seen.
+import { computed, nextTick, ref, useId, useTemplateRef, watch } from 'vue'
 import { api } from '@/api/endpoints'
 import type { Leg, Seat, SeatChoice } from '@/api/types'
 import { useLoad } from '@/composables/useLoad'
 import UiLoading from '@/ui/UiLoading.vue'
-import UiNotice from '@/ui/UiNotice.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 import BerthGrid from './BerthGrid.vue'
 import CoachStrip from './CoachStrip.vue'
 import { hasBerths } from './coachPlan'
+import { isFree, replacementSeats, sameSeat } from './replacementSeats'
 import SeatGrid from './SeatGrid.vue'
 import SeatLegend from './SeatLegend.vue'
+import SeatTakenAlert from './SeatTakenAlert.vue'
 
-// `stock` is another text whenever a seat may have been taken or given back.
-const { leg, classCode, wanted, stock } = defineProps<{
-  leg: Leg
-  classCode: string
-  wanted: number
-  stock: string
-}>()
+// `version` changes whenever a seat may have been sold or released. `rejected`: the order was refused for a taken seat.
+const { leg, classCode, wanted, version, rejected } = defineProps<{ leg: Leg; classCode: string; wanted: number; version: string; rejected?: boolean }>()
 const picks = defineModel<SeatChoice[]>({ required: true })
 
+const root = useTemplateRef<HTMLElement>('root')
+const hintId = useId()
 const coachNumber = ref('')
-const dropped = ref<string>()
 const { data: map, problem, pending, load } = useLoad(() =>
   api.seats(leg.departure_id, { from: leg.from.code, to: leg.to.code, class: classCode }),
 )
-const coach = computed(() => map.value?.coaches.find(({ number }) => number === coachNumber.value))
-const pickedHere = computed(
-  () => new Set(picks.value.filter((pick) => pick.coach === coachNumber.value).map((pick) => pick.seat)),
-)
+const coaches = computed(() => map.value?.coaches ?? [])
+const coach = computed(() => coaches.value.find(({ number }) => number === coachNumber.value))
+const lost = computed(() => (map.value ? picks.value.filter((pick) => !isFree(coaches.value, pick)) : []))
+const remaining = computed(() => picks.value.filter((pick) => !lost.value.includes(pick)))
+const replaced = computed(() => replacementSeats(coaches.value, picks.value))
+const offered = computed(() => replaced.value?.filter((seat) => !picks.value.includes(seat)) ?? [])
+const pickedHere = computed(() => new Set(remaining.value.filter((pick) => pick.coach === coachNumber.value).map((pick) => pick.seat)))
 
-watch(() => [leg.departure_id, classCode, stock], load, { immediate: true })
-watch(map, (next) => {
-  if (!next) return
-  const coaches = next.coaches
-  if (!coaches.some(({ number }) => number === coachNumber.value)) {
-    const free = coaches.find(({ seats }) => seats.some(({ status }) => status === 'free'))
-    coachNumber.value = (free ?? coaches[0])?.number ?? ''
-  }
-  const isFree = (pick: SeatChoice) =>
-    coaches.some(({ number, seats }) =>
-      number === pick.coach && seats.some(({ label, status }) => label === pick.seat && status === 'free'))
-  const kept = picks.value.filter(isFree)
-  if (kept.length === picks.value.length) return
-  dropped.value = picks.value.find((pick) => !isFree(pick))?.seat
-  picks.value = kept
+watch(() => `${leg.departure_id} ${classCode} ${version}`, load, { immediate: true })
+watch(() => rejected, (now) => now && load())
+watch(coaches, (all) => {
+  if (coach.value) return
+  const withRoom = all.find(({ seats }) => seats.filter(({ status }) => status === 'free').length >= wanted)
+  coachNumber.value = picks.value[0]?.coach ?? (withRoom ?? all[0])?.number ?? ''
 })
-watch(
-  () => wanted,
-  (count) => {
-    if (picks.value.length > count) picks.value = picks.value.slice(0, count)
-  },
-)
+watch(() => rejected && lost.value.length > 0, (needsAnswer) => needsAnswer && focus('[data-seat-offer]'))
 
-// One more than wanted lets go of the seat picked first.
-function toggle(seat: Seat) {
-  dropped.value = undefined
+async function focus(selector: string): Promise<void> {
+  await nextTick()
+  root.value?.querySelector<HTMLElement>(selector)?.focus()
+}
+
+// One more than wanted releases the seat picked first.
+function toggle(seat: Seat): void {
   const choice = { coach: coachNumber.value, seat: seat.label }
-  const others = picks.value.filter((pick) => pick.coach !== choice.coach || pick.seat !== choice.seat)
-  picks.value = others.length < picks.value.length ? others : [...others, choice].slice(-wanted)
+  const others = remaining.value.filter((pick) => !sameSeat(pick, choice))
+  picks.value = others.length < remaining.value.length ? others : [...others, choice].slice(-wanted)
+}
+
+function accept(): void {
+  coachNumber.value = offered.value[0]?.coach ?? coachNumber.value
+  picks.value = replaced.value ?? remaining.value
+  void focus('[data-seat][aria-pressed=true]')
+}
+
+function decline(): void {
+  picks.value = remaining.value
+  void focus('[data-seat][tabindex="0"]')
 }
 </script>
 
 <template>
-  <div class="space-y-3">
+  <div ref="root" class="flex flex-col gap-3">
     <UiProblem v-if="problem" :problem="problem" :retry="load" />
     <UiLoading v-else-if="pending && !map" :label="$t('common.loading')" :rows="1" />
     <template v-if="map">
-      <CoachStrip v-model="coachNumber" :coaches="map.coaches" :picked-in="new Set(picks.map((pick) => pick.coach))" />
+      <CoachStrip v-model="coachNumber" :coaches="coaches" :picked-in="new Set(remaining.map((pick) => pick.coach))" />
       <div class="flex flex-wrap items-center justify-between gap-2">
         <SeatLegend />
-        <p class="font-medium" role="status">{{ $t('seat.picked', { picked: picks.length, total: wanted }) }}</p>
+        <p class="font-medium" role="status">{{ $t('seat.picked', { picked: remaining.length, total: wanted }) }}</p>
       </div>
-      <UiNotice v-if="dropped" tone="warn">{{ $t('seat.dropped', { seat: dropped }) }}</UiNotice>
-      <template v-if="coach">
-        <BerthGrid v-if="hasBerths(coach)" :coach="coach" :picked="pickedHere" @toggle="toggle" />
-        <SeatGrid v-else :coach="coach" :picked="pickedHere" @toggle="toggle" />
-      </template>
+      <div v-if="coach" role="group" :aria-labelledby="hintId">
+        <component :is="hasBerths(coach) ? BerthGrid : SeatGrid" :coach="coach" :picked="pickedHere" @toggle="toggle" />
+        <p :id="hintId" class="mt-2 text-center text-sm text-muted pointer-coarse:sr-only">{{ $t('seat.keys') }}</p>
+      </div>
+      <SeatTakenAlert v-if="lost.length" :lost="lost" :offered="offered" :class-code="classCode" :service="leg.service" @accept="accept" @decline="decline" />
     </template>
   </div>
 </template>

@@ -1,55 +1,56 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import type { Leg, SeatChoice } from '@/api/types'
-import { useSeatText } from './seatText'
+import type { SeatChoice } from '@/api/types'
+import type { BookingLeg } from '@/features/booking/useBookingLegs'
+import { placeName } from '@/i18n/placeName'
 import SeatPicker from './SeatPicker.vue'
+import { useSeatList } from './seatText'
 
-defineProps<{ legs: readonly Leg[]; classes: readonly string[]; wanted: number; stock: string; error?: string }>()
-// One list of seats for each leg; empty lists leave the choice to the system.
-const picks = defineModel<SeatChoice[][]>({ required: true })
+// A leg without selected seats gets them assigned. `showErrors`: the passenger has tried to submit.
+const { legs, wanted } = defineProps<{ legs: readonly BookingLeg[]; wanted: number; showErrors: boolean; rejected: boolean }>()
+const emit = defineEmits<{ select: [leg: BookingLeg, seats: SeatChoice[]] }>()
 
-const choosing = ref(picks.value.some((leg) => leg.length > 0))
-const seatText = useSeatText()
+const choosing = ref(legs.some(({ seats }) => seats.length > 0))
+const seatList = useSeatList()
 
-function leaveToSystem() {
+function assignAutomatically(): void {
   choosing.value = false
-  picks.value = picks.value.map(() => [])
+  for (const leg of legs) emit('select', leg, [])
 }
-
-const setLeg = (index: number, seats: SeatChoice[]) => (picks.value = picks.value.map((leg, at) => (at === index ? seats : leg)))
 </script>
 
 <template>
   <section class="card p-4 sm:p-6">
-    <h2 class="mb-3 text-xl font-semibold">{{ $t('seat.heading') }}</h2>
-    <div class="grid gap-1 sm:grid-cols-2">
+    <h2 id="seats-heading" class="mb-3 text-xl font-semibold">{{ $t('seat.heading') }}</h2>
+    <div role="radiogroup" aria-labelledby="seats-heading" class="grid gap-1 sm:grid-cols-2">
       <label class="flex min-h-11 cursor-pointer items-center gap-3">
-        <input type="radio" name="seats" class="size-5 accent-rail" :checked="!choosing" @change="leaveToSystem" />
+        <input type="radio" name="seats" class="size-5 shrink-0 accent-rail" :checked="!choosing" @change="assignAutomatically" />
         {{ $t('seat.auto') }}
       </label>
       <label class="flex min-h-11 cursor-pointer items-center gap-3">
-        <input type="radio" name="seats" class="size-5 accent-rail" :checked="choosing" @change="choosing = true" />
+        <input type="radio" name="seats" class="size-5 shrink-0 accent-rail" :checked="choosing" @change="choosing = true" />
         {{ $t('seat.choose') }}
       </label>
     </div>
     <template v-if="choosing">
-      <div v-for="(leg, index) in legs" :key="leg.departure_id" class="mt-4 border-t border-line pt-4">
-        <h3 class="mb-2 flex flex-wrap justify-between gap-2">
-          <span class="font-semibold">{{ $t('seat.leg', { service: leg.service }) }}</span>
-          <span class="text-rail">{{
-            (picks[index] ?? []).map((pick) => $t('ticket.coachSeat', { coach: pick.coach, seat: seatText(pick.seat, classes[index] ?? '') })).join(' · ')
-          }}</span>
+      <div v-for="each in legs" :key="each.key" class="mt-4 border-t border-line pt-4">
+        <h3 class="mb-2 flex flex-wrap justify-between gap-x-4">
+          <span><span class="me-1 font-semibold">{{ each.leg.service }}</span> {{ placeName(each.leg.from) }} → {{ placeName(each.leg.to) }}</span>
+          <span class="text-rail">{{ seatList(each.seats, each.classCode) }}</span>
         </h3>
+        <p v-if="showErrors && each.seats.length && each.seats.length < wanted" role="alert" tabindex="-1" data-form-error class="mb-2 text-danger">
+          {{ $t('seat.incomplete') }}
+        </p>
         <SeatPicker
-          :model-value="picks[index] ?? []"
-          :leg="leg"
-          :class-code="classes[index] ?? ''"
+          :model-value="each.seats"
+          :leg="each.leg"
+          :class-code="each.classCode"
           :wanted="wanted"
-          :stock="stock"
-          @update:model-value="setLeg(index, $event)"
+          :version="String(each.offer?.available)"
+          :rejected="rejected"
+          @update:model-value="emit('select', each, $event)"
         />
       </div>
-      <p v-if="error" role="alert" class="mt-3 text-danger">{{ error }}</p>
     </template>
   </section>
 </template>

@@ -1,4 +1,5 @@
 import { useI18n } from 'vue-i18n'
+import type { SeatChoice } from '@/api/types'
 
 const levels = { L: 'lower_berth', M: 'middle_berth', U: 'upper_berth' } as const
 
@@ -11,4 +12,12 @@ export function useSeatText() {
     const level = levels[berth[2] as keyof typeof levels]
     return `${berth[1]} ${t(`seat.position.${level}`)}`
   }
+}
+
+// Seats with their coaches, as a list in the chosen language.
+export function useSeatList(): (seats: readonly SeatChoice[], classCode: string) => string {
+  const { t, locale } = useI18n()
+  const seatText = useSeatText()
+  return (seats, classCode) =>
+    seats.map(({ coach, seat }) => t('seat.place', { coach, seat: seatText(seat, classCode) })).join(locale.value === 'zh' ? '、' : '; ')
 }

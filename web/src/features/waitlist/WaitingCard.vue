@@ -49,8 +49,8 @@ watch(cancel.problem, (problem) => problem?.status === 409 && emit('stale'))
     <UiDialog v-if="asking" :heading="$t('waitlist.stop')" @close="asking = false">
       <p class="mb-5">{{ $t('waitlist.stopConfirm', { amount: money(order.waits_for.deposit) }) }}</p>
       <UiProblem :problem="cancel.problem.value" class="mb-4" />
-      <div class="flex justify-end gap-3">
-        <UiButton @click="asking = false">{{ $t('order.keep') }}</UiButton>
+      <div class="flex flex-wrap justify-end gap-3">
+        <UiButton @click="asking = false">{{ $t('waitlist.keep') }}</UiButton>
         <UiButton variant="danger" :pending="cancel.pending.value" @click="cancelNow">{{ $t('waitlist.stop') }}</UiButton>
       </div>
     </UiDialog>

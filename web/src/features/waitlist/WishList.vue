@@ -23,7 +23,7 @@ const percent = (permille: number) => Math.round(permille / 10)
         <template v-if="wish.departs_at"> · {{ dayText(dayOf(wish.departs_at)) }} {{ clockTime(wish.departs_at) }}</template>
       </p>
       <p v-if="wish.ahead !== null" class="mt-2 flex flex-wrap gap-x-5 gap-y-1">
-        <span class="font-medium">{{ wish.ahead ? $t('waitlist.ahead', { count: wish.ahead }) : $t('waitlist.first') }}</span>
+        <span class="font-medium">{{ wish.ahead ? $t('waitlist.ahead', { count: wish.ahead }, wish.ahead) : $t('waitlist.first') }}</span>
         <span v-if="wish.estimated_permille !== null" class="text-muted">
           {{ $t('waitlist.odds', { percent: percent(wish.estimated_permille) }) }}
         </span>

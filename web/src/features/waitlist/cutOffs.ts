@@ -1,18 +1,18 @@
+import { serverNow } from '@/api/clock'
 import type { NewWaiting } from '@/api/types'
 
-// How long before departure a request may end.
-export const cutOffs: { code: NonNullable<NewWaiting['cut_off']>; minutes: number }[] = [
-  { code: '20min', minutes: 20 },
-  { code: '1h', minutes: 60 },
-  { code: '2h', minutes: 120 },
-  { code: '3h', minutes: 180 },
-  { code: '6h', minutes: 360 },
-  { code: '12h', minutes: 720 },
-  { code: '1d', minutes: 1440 },
-  { code: '2d', minutes: 2880 },
-  { code: '3d', minutes: 4320 },
-  { code: '4d', minutes: 5760 },
-  { code: '5d', minutes: 7200 },
-  { code: '6d', minutes: 8640 },
-  { code: '7d', minutes: 10080 },
-]
+// A waitlist deadline, as a time before departure.
+export interface CutOff {
+  code: NonNullable<NewWaiting['cut_off']>
+  unit: 'minutes' | 'hours' | 'days'
+  count: number
+}
+
+function cutOffOf(minutes: number): CutOff {
+  const [unit, suffix, count] = minutes % 1440 === 0 ? (['days', 'd', minutes / 1440] as const) : minutes % 60 === 0 ? (['hours', 'h', minutes / 60] as const) : (['minutes', 'min', minutes] as const)
+  return { code: `${count}${suffix}` as CutOff['code'], unit, count }
+}
+
+// Of the server's deadlines, those that have not passed for any of the departures.
+export const openCutOffs = (minutes: readonly number[], departures: readonly string[]): CutOff[] =>
+  minutes.filter((before) => departures.every((at) => serverNow() + before * 60_000 < Date.parse(at))).map(cutOffOf)

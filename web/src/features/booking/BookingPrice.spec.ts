@@ -5,13 +5,20 @@ import { sampleLeg, yuan } from '@/test-samples'
 import BookingPrice from './BookingPrice.vue'
 
 const offer: ClassOffer = { class: 'second', name: '二等座', name_en: 'Second class', available: 9, price: yuan(100) }
-const props = { legs: [sampleLeg()], offers: [offer], passengers: 3 }
+const props = { legs: [{ leg: sampleLeg(), offer }], passengers: 3 }
 const part = { from: sampleLeg().from, to: sampleLeg().to, leg: 0, place: 'seat' as const }
 
-it('estimates as if all were adults', () => {
+it('estimates at adult fares', () => {
   const text = mount(BookingPrice, { props }).text()
   expect(text).toContain('¥100 × 3')
-  expect(text).toContain('Estimate¥300')
+  expect(text).toContain('Estimated total¥300')
+})
+
+it('says how many will stand', () => {
+  const legs = [{ leg: sampleLeg(), offer: { ...offer, available: 1 }, fallback: 'standing' as const }]
+  const text = mount(BookingPrice, { props: { ...props, legs } }).text()
+  expect(text).toContain('Second class¥100 × 1')
+  expect(text).toContain('Standing¥100 × 2')
 })
 
 it('shows what each pays once that is known', () => {

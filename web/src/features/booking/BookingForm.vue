@@ -1,0 +1,88 @@
+<script setup lang="ts">
+import { computed, nextTick, useTemplateRef, watch } from 'vue'
+import type { Order } from '@/api/types'
+import { useSaleStart } from '@/composables/useSaleStart'
+import SignInDialog from '@/features/account/SignInDialog.vue'
+import GuestCheckout from '@/features/guest/GuestCheckout.vue'
+import PassengerSection from '@/features/passenger/PassengerSection.vue'
+import PromoCodeField from '@/features/promo/PromoCodeField.vue'
+import SeatSection from '@/features/seat/SeatSection.vue'
+import TermsSection from '@/features/terms/TermsSection.vue'
+import WaitlistSection from '@/features/waitlist/WaitlistSection.vue'
+import { useDraftStore } from '@/stores/draft'
+import { useSettingsStore } from '@/stores/settings'
+import BookingPrice from './BookingPrice.vue'
+import BookingSummary from './BookingSummary.vue'
+import JourneySection from './JourneySection.vue'
+import UnconfirmedOrder from './UnconfirmedOrder.vue'
+import { useCheckout } from './useCheckout'
+
+const emit = defineEmits<{ placed: [order: Order] }>()
+
+const draft = useDraftStore()
+const store = useSettingsStore()
+const form = useTemplateRef<HTMLFormElement>('form')
+const {
+  legs, selectSeats, selectFallback, waitlist, quote, promoCode, promoProblem,
+  submit, retry, needsSignIn, showErrors, errors, pending, unconfirmed, problem,
+} = useCheckout((order) => emit('placed', order))
+
+const opensAt = useSaleStart(() => legs.value.map(({ leg }) => leg))
+const seatedLegs = computed(() => legs.value.filter(({ tooFewSeats }) => !tooFewSeats))
+const passengersMax = computed(() => (waitlist.active ? store.settings?.waitlist.passengers_max : undefined) ?? store.passengersMax)
+const termsLegs = computed(() => {
+  if (waitlist.active) return waitlist.options.map(({ leg }) => leg)
+  return legs.value.map(({ leg }, index) => ({ ...leg, prices: quote.value?.tickets.filter((ticket) => ticket.leg === index).map(({ price }) => price.amount) }))
+})
+
+// Booking another train from the waitlist dialog removes the control that had the focus.
+watch(() => draft.chosen?.journey, () => form.value?.querySelector<HTMLElement>('input:checked')?.focus(), { flush: 'post' })
+watch(unconfirmed, (now) => now || focusError())
+
+async function submitOrShowErrors(): Promise<void> {
+  await submit()
+  if (!needsSignIn.value) await focusError()
+}
+
+async function focusError(): Promise<void> {
+  await nextTick()
+  const selectors = ['[data-seat-offer]', '[aria-invalid="true"], [data-form-error]', '[data-submit-error]']
+  selectors.map((selector) => form.value?.querySelector<HTMLElement>(selector)).find(Boolean)?.focus()
+}
+</script>
+
+<template>
+  <UnconfirmedOrder v-if="unconfirmed" :problem="problem" @retry="retry" />
+  <form v-else ref="form" novalidate class="grid gap-5 lg:grid-cols-[1fr_21rem]" @submit.prevent="submitOrShowErrors">
+    <div class="min-w-0 space-y-5">
+      <JourneySection
+        v-for="({ journey }, index) in draft.chosenJourneys"
+        :key="index"
+        :journey="journey"
+        :index="index"
+        :legs="legs"
+        :show-errors="showErrors"
+        @fallback="selectFallback"
+      />
+      <PassengerSection v-model="draft.passengers" :max="passengersMax" :errors="errors" />
+      <WaitlistSection v-if="waitlist.active" :request="waitlist" />
+      <template v-else>
+        <GuestCheckout />
+        <SeatSection
+          v-if="seatedLegs.length"
+          :legs="seatedLegs"
+          :wanted="draft.passengers.length"
+          :show-errors="showErrors"
+          :rejected="problem?.code === 'seat_taken'"
+          @select="selectSeats"
+        />
+      </template>
+      <TermsSection :legs="termsLegs" :waitlist="waitlist.active" />
+    </div>
+    <BookingSummary :opens-at="opensAt" :pending="pending" :problem="problem" :waitlist="waitlist.active">
+      <BookingPrice :legs="waitlist.dearest ? [waitlist.dearest] : legs" :passengers="draft.passengers.length" :quote="quote" :deposit="waitlist.active" />
+      <PromoCodeField v-if="!waitlist.active" v-model="promoCode" :problem="promoProblem" :discount="quote?.discount" />
+    </BookingSummary>
+  </form>
+  <SignInDialog v-if="needsSignIn" @done="submitOrShowErrors" @close="needsSignIn = false" />
+</template>

@@ -1,0 +1,152 @@
+import { createPinia, setActivePinia } from 'pinia'
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { effectScope, type EffectScope } from 'vue'
+import { api } from '@/api/endpoints'
+import { ApiError, networkProblem } from '@/api/problem'
+import type { ClassOffer, OrderQuote } from '@/api/types'
+import { useDraftStore } from '@/stores/draft'
+import { useSessionStore } from '@/stores/session'
+import { sampleLeg, sampleOrder, yuan } from '@/test-samples'
+import { useCheckout } from './useCheckout'
+
+const quoteOf = (quote: string, total = 553): OrderQuote => ({ quote, total: yuan(total), tickets: [], valid_until: '2026-12-17T18:05:00+08:00' })
+const refusal = (code: string, field?: string, status = 409) => new ApiError({ code, status, text: undefined, field })
+const second: ClassOffer = { class: 'second', name: '二等座', name_en: 'Second class', available: 9, price: yuan(553) }
+const journeyOf = (departure_id: string, offer = second) => ({
+  legs: [{ ...sampleLeg(), departure_id }], classes: [offer], duration_minutes: 325, fares_assumed: false, formation_assumed: false,
+})
+const placed = vi.fn()
+let scope: EffectScope
+
+beforeEach(async () => {
+  vi.useFakeTimers()
+  vi.stubGlobal('EventSource', class { addEventListener() {} close() {} })
+  sessionStorage.clear()
+  placed.mockClear()
+  setActivePinia(createPinia())
+  scope = effectScope()
+  vi.spyOn(api, 'signIn').mockResolvedValue({ token: 't', expires_at: '2099-01-01T00:00:00Z' })
+  vi.spyOn(api, 'quoteOrder').mockResolvedValue(quoteOf('q1'))
+  vi.spyOn(api, 'createOrder').mockResolvedValue(sampleOrder())
+  await useSessionStore().signIn({ username: 'demo', password: 'demo-password' })
+  useDraftStore().choose(journeyOf('1-20261220'), ['second'])
+})
+afterEach(() => {
+  scope.stop()
+  vi.useRealTimers()
+})
+
+const open = () => scope.run(() => useCheckout(placed))!
+const fillIn = (name = 'Li Hua') => (useDraftStore().passengers = [{ name, document_type: 'passport', document_number: 'E1234567', type: 'adult' }])
+const calls = () => vi.mocked(api.createOrder).mock.calls
+const settle = () => vi.advanceTimersByTimeAsync(1000)
+
+async function filledIn() {
+  const checkout = open()
+  fillIn()
+  await settle()
+  return checkout
+}
+
+function reload() {
+  scope.stop()
+  scope = effectScope()
+  fillIn('')
+  return open()
+}
+
+it('requests a quote once the form is complete, and not at each key', async () => {
+  const { quote } = open()
+  await settle()
+  expect(api.quoteOrder).not.toHaveBeenCalled()
+  for (const name of ['L', 'Li', 'Li Hua']) {
+    fillIn(name)
+    await vi.advanceTimersByTimeAsync(100)
+  }
+  await settle()
+  expect(api.quoteOrder).toHaveBeenCalledOnce()
+  expect(quote.value?.total).toEqual(yuan(553))
+  fillIn('Zhao Lei')
+  expect(quote.value).toBeUndefined()
+})
+
+it('shows no error for a refused quote', async () => {
+  vi.mocked(api.quoteOrder).mockRejectedValue(refusal('unpaid_order_exists'))
+  const { quote, problem } = await filledIn()
+  expect([quote.value, problem.value]).toEqual([undefined, undefined])
+})
+
+it('requests no quote after the order was sent', async () => {
+  const { submit } = open()
+  fillIn()
+  await vi.advanceTimersByTimeAsync(100)
+  await submit()
+  await settle()
+  expect(api.quoteOrder).not.toHaveBeenCalled()
+})
+
+it('orders both directions at once, at the price shown', async () => {
+  useDraftStore().chooseInbound(journeyOf('2-20261222'), ['second'])
+  await (await filledIn()).submit()
+  expect(calls().map(([{ legs, quote }]) => [legs.map((leg) => leg.departure_id), quote])).toEqual([[['1-20261220', '2-20261222'], 'q1']])
+})
+
+it('orders a standing ticket only after the passenger agreed', async () => {
+  useDraftStore().chooseInbound(journeyOf('2-20261222', { ...second, available: 0, standing: 5 }), ['second'])
+  const { submit, legs, selectFallback } = await filledIn()
+  await submit()
+  expect(calls()).toEqual([])
+  selectFallback(legs.value[1]!, 'standing')
+  await submit()
+  expect(calls()[0]?.[0].legs.map(({ standing }) => standing)).toEqual([undefined, 'if_no_seat'])
+})
+
+it('renews an expired quote by itself, but stops at a new price', async () => {
+  const { submit, problem } = await filledIn()
+  vi.mocked(api.createOrder).mockRejectedValueOnce(refusal('quote_expired')).mockRejectedValueOnce(refusal('quote_expired'))
+  vi.mocked(api.quoteOrder).mockResolvedValueOnce(quoteOf('q2', 600)).mockResolvedValueOnce(quoteOf('q3', 600))
+  await submit()
+  expect(problem.value?.code).toBe('quote_expired')
+  await submit()
+  expect(calls().map(([{ quote }]) => quote)).toEqual(['q1', 'q2', 'q3'])
+  expect(placed).toHaveBeenCalledOnce()
+})
+
+it('prices and orders without a refused promo code', async () => {
+  const { submit, quote, promoCode, promoProblem } = await filledIn()
+  vi.mocked(api.quoteOrder).mockRejectedValueOnce(refusal('unknown_promo_code', 'promo_code', 422))
+  promoCode.value = 'NOPE'
+  await settle()
+  expect([promoProblem.value, quote.value?.total]).toEqual(['unknown_promo_code', yuan(553)])
+  await submit()
+  expect(calls()[0]?.[0].promo_code).toBeUndefined()
+})
+
+it.each([new ApiError(networkProblem), refusal('outcome_unknown', undefined, 503)])('repeats the same request after %s', async (lost) => {
+  vi.mocked(api.createOrder).mockRejectedValueOnce(lost)
+  const { submit, unconfirmed } = await filledIn()
+  await submit()
+  expect(unconfirmed.value).toBe(true)
+  await vi.advanceTimersByTimeAsync(10_000)
+  expect(calls()).toEqual([calls()[0], calls()[0]])
+  expect(placed).toHaveBeenCalledOnce()
+  expect(JSON.stringify({ ...sessionStorage })).not.toContain('Li Hua')
+})
+
+it('brings the form back when the request is refused after a reload', async () => {
+  vi.mocked(api.createOrder).mockRejectedValueOnce(new ApiError(networkProblem)).mockRejectedValueOnce(refusal('sold_out'))
+  await (await filledIn()).submit()
+  const { unconfirmed, problem } = reload()
+  await settle()
+  expect(calls()).toEqual([calls()[0], calls()[0]])
+  expect([unconfirmed.value, problem.value?.code, useDraftStore().passengers[0]?.name]).toEqual([false, 'sold_out', 'Li Hua'])
+})
+
+it('does not repeat a request for a train that is no longer selected', async () => {
+  vi.mocked(api.createOrder).mockRejectedValueOnce(new ApiError(networkProblem))
+  await (await filledIn()).submit()
+  useDraftStore().choose(journeyOf('3-20261220'), ['second'])
+  reload()
+  await vi.advanceTimersByTimeAsync(10_000)
+  expect(calls()).toHaveLength(1)
+})

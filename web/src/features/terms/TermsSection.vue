@@ -1,0 +1,28 @@
+<script setup lang="ts">
+// The operator's refund and change terms, for each train of a booking.
+import { computed, useId } from 'vue'
+import { dayOf, dayText } from '@/i18n/format'
+import { placeName } from '@/i18n/placeName'
+import LegTerms from './LegTerms.vue'
+import type { TermsLeg } from './useTicketTerms'
+
+type DatedLeg = TermsLeg & { departs_at: string | null }
+
+const { legs } = defineProps<{ legs: readonly DatedLeg[]; waitlist?: boolean }>()
+
+const headingId = useId()
+// The classes of one train share their terms.
+const trains = computed(() => new Map(legs.map((leg) => [`${leg.departure_id} ${leg.from.code} ${leg.to.code}`, leg])))
+const title = ({ service, from, to, departs_at }: DatedLeg): string =>
+  [service, departs_at && dayText(dayOf(departs_at)), `${placeName(from)} → ${placeName(to)}`].filter(Boolean).join(' · ')
+</script>
+
+<template>
+  <section :aria-labelledby="headingId" class="card p-4 sm:p-6">
+    <h2 :id="headingId" class="text-xl font-semibold">{{ $t('terms.heading') }}</h2>
+    <p v-if="waitlist" class="mt-1 text-sm text-muted">{{ $t('terms.waitlist') }}</p>
+    <div class="divide-y divide-line">
+      <LegTerms v-for="[key, leg] in trains" :key="key" :leg="leg" :title="trains.size > 1 ? title(leg) : undefined" class="py-3 last:pb-0" />
+    </div>
+  </section>
+</template>

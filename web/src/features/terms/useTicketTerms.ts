@@ -1,0 +1,25 @@
+import { watch } from 'vue'
+import { get } from '@/api/client'
+import type { StationRef, TicketTerms } from '@/api/types'
+import { useLoad } from '@/composables/useLoad'
+
+export interface TermsLeg {
+  departure_id: string
+  service: string
+  from: StationRef
+  to: StationRef
+  // Exact ticket prices in minor units. Without them the fees are shown as percentages.
+  prices?: number[]
+  soldAt?: string
+}
+
+export function useTicketTerms(leg: () => TermsLeg): ReturnType<typeof useLoad<TicketTerms>> {
+  const path = (): string => `/departures/${encodeURIComponent(leg().departure_id)}/terms`
+  const query = (): Record<string, string | undefined> => {
+    const { from, to, prices, soldAt } = leg()
+    return { from: from.code, to: to.code, prices: prices?.join(), sold_at: soldAt }
+  }
+  const terms = useLoad((signal) => get<TicketTerms>(path(), query(), signal))
+  watch(() => path() + JSON.stringify(query()), terms.load, { immediate: true })
+  return terms
+}
