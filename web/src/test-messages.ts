@@ -22,7 +22,7 @@ export function checkMessages(messages: (language: Locale) => object, sources: R
   })
 
   it('has every message that the source names', () => {
-    const named = Object.values(sources).flatMap((source) => [...source.matchAll(/'([ac]\.\w+(?:\.[\w-]+)+)'/g)].map(([, key = '']) => key))
+    const named = Object.values(sources).flatMap((source) => [...source.matchAll(/'([acw]\.\w+(?:\.[\w-]+)+)'/g)].map(([, key = '']) => key))
     expect(named.length).toBeGreaterThan(50)
     expect([...new Set(named)].filter((key) => !en.has(key))).toEqual([])
   })

@@ -28,7 +28,7 @@ async function shopMessages(language) {
 
 // Returns t(key, values). Of a message with plural forms it takes the last, or the first for a count of 1.
 export async function translator(language) {
-  const messages = { ...(await shopMessages(language)), c: await messagesOf('console', language), a: await messagesOf('agency', language) }
+  const messages = { ...(await shopMessages(language)), c: await messagesOf('console', language), a: await messagesOf('agency', language), w: (await load(`watch/i18n/${language}.ts`)).default }
   return (key, values = {}) => {
     const message = key.split('.').reduce((node, name) => node?.[name], messages)
     if (typeof message !== 'string') throw new Error(`there is no message ${key}`)

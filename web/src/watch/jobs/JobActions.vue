@@ -1,0 +1,60 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { ApiError } from '@/api/problem'
+import { useAsyncAction } from '@/composables/useAsyncAction'
+import UiButton from '@/ui/UiButton.vue'
+import UiProblem from '@/ui/UiProblem.vue'
+import { api } from '../api'
+import { untilApplied } from '../state'
+import type { Job } from '../types'
+import ConfirmDialog from '../ui/ConfirmDialog.vue'
+
+const { job } = defineProps<{ job: Job }>()
+const { t } = useI18n()
+
+const confirming = ref<'pause' | 'again' | 'delete'>()
+const toggleName = computed(() => (job.state === 'looking' ? 'pause' : job.state === 'stopped' && !job.order ? 'resume' : 'again'))
+
+async function toggle(): Promise<void> {
+  const { name, state, log } = job
+  await (state === 'looking' ? api.pauseJob(name) : api.resumeJob(name))
+  // A job that cannot succeed stops again at once, with a new line in its log.
+  await untilApplied(({ jobs }) => jobs.some((each) => each.name === name && (each.state !== state || each.log.at(-1)?.id !== log.at(-1)?.id)))
+}
+
+async function remove(): Promise<void> {
+  const { name } = job
+  await api.deleteJob(name).catch((error: unknown) => {
+    if (!(error instanceof ApiError) || error.problem.code !== 'job_running') throw error
+    throw new ApiError({ ...error.problem, text: { zh: t('w.jobs.busy'), en: t('w.jobs.busy') } })
+  })
+  await untilApplied(({ jobs }) => !jobs.some((each) => each.name === name))
+}
+
+const { run, pending, problem } = useAsyncAction(async () => {
+  if (job.state === 'looking' && job.waiting) confirming.value = 'pause'
+  else if (job.state !== 'looking' && job.order) confirming.value = 'again'
+  else await toggle()
+})
+</script>
+
+<template>
+  <UiProblem :problem="problem" />
+  <div class="flex flex-wrap items-center gap-2">
+    <UiButton :pending="pending" @click="run()">{{ $t(`w.jobs.action.${toggleName}`) }}</UiButton>
+    <template v-if="job.can_change">
+      <RouterLink :to="{ path: '/job', query: { name: job.name } }" class="link-button">{{ $t('w.form.edit') }}</RouterLink>
+      <UiButton @click="confirming = 'delete'">{{ $t('w.form.delete') }}</UiButton>
+    </template>
+    <p v-else class="text-sm text-muted">{{ $t('w.form.sharedFile') }}</p>
+    <ConfirmDialog
+      v-if="confirming"
+      :heading="confirming === 'delete' ? $t('w.form.deleteHeading', { name: job.name }) : $t(`w.jobs.confirm.${confirming}Heading`)"
+      :text="$t(`w.jobs.confirm.${confirming}`)"
+      :confirm="$t(confirming === 'delete' ? 'w.form.delete' : `w.jobs.action.${confirming}`)"
+      :action="confirming === 'delete' ? remove : toggle"
+      @close="confirming = undefined"
+    />
+  </div>
+</template>

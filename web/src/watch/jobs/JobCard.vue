@@ -1,0 +1,59 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { dayText, instantText } from '@/i18n/format'
+import { placeName } from '@/i18n/placeName'
+import LogText from '../log/LogText.vue'
+import type { Job, OrderStatus } from '../types'
+import StatusBadge, { type Tone } from '../ui/StatusBadge.vue'
+import JobActions from './JobActions.vue'
+import { classCodes } from './jobForm'
+import JobOrder from './JobOrder.vue'
+import { stationOf } from './stations'
+
+const { job, orderStatus } = defineProps<{ job: Job; orderStatus: OrderStatus }>()
+const { t } = useI18n()
+
+// The last line of the log, if it explains the job's state.
+const lastLine = computed(() => {
+  const line = job.log.at(-1)
+  return line?.message.en && line.step !== 'signed_in' ? line : undefined
+})
+
+const status = computed((): [string, Tone] => {
+  if (job.state === 'ordered') return [orderStatus, ({ unpaid: 'warn', unknown: 'warn', paid: 'good', gone: 'quiet' } as const)[orderStatus]]
+  if (job.state === 'looking') return [job.waiting ? 'waitlisted' : 'searching', 'good']
+  if (job.state === 'stopped') return lastLine.value?.step === 'stopped' ? ['stopped', 'danger'] : ['paused', 'quiet']
+  if (job.state === 'told') return [job.wish.only_tell ? 'notified' : 'tested', 'good']
+  return ['ended', 'quiet']
+})
+
+const details = computed(() => {
+  const { dates, trains = [], leaves_from: from, leaves_until: until, only_tell, dry, begins } = job.wish
+  return [
+    dates.map((day) => dayText(day)),
+    classCodes(job).map((code) => t(`w.job.class.${code}`)),
+    job.people,
+    trains,
+    from || until ? [`${from ?? '00:00'}–${until ?? '24:00'}`] : [],
+    only_tell ? [t('w.job.flag.only_tell')] : dry ? [t('w.job.flag.dry')] : [],
+    begins && job.state === 'looking' ? [t('w.jobs.saleOpens', { time: instantText(begins, 'Asia/Shanghai') })] : [],
+  ].filter((list) => list.length).map((list) => list.join(t('w.app.listSeparator'))).join(' · ')
+})
+</script>
+
+<template>
+  <li class="card space-y-3 p-5">
+    <div class="flex items-start justify-between gap-3">
+      <h2 class="min-w-0 pt-0.5 font-medium text-muted wrap-anywhere">{{ job.name }}</h2>
+      <StatusBadge :tone="status[1]">{{ $t(`w.jobs.status.${status[0]}`) }}</StatusBadge>
+    </div>
+    <div class="-mt-2 wrap-anywhere">
+      <p v-for="(way, index) in job.wish.ways" :key="index" class="text-xl font-semibold">{{ placeName(stationOf(way.from)) }} → {{ placeName(stationOf(way.to)) }}</p>
+      <p class="mt-1 text-muted">{{ details }}</p>
+    </div>
+    <p v-if="lastLine && !job.order" class="text-[0.95rem]"><LogText :line="lastLine" /></p>
+    <JobOrder :job="job" :status="orderStatus" />
+    <JobActions :job="job" />
+  </li>
+</template>

@@ -1,0 +1,15 @@
+<script setup lang="ts">
+import { locale } from '@/i18n'
+import type { LogLine } from '../types'
+
+defineProps<{ line: LogLine }>()
+
+const colours: Record<string, string> = { ordered: 'text-rail', seats_seen: 'text-rail', refused: 'text-danger', trouble: 'text-warn', sign_in_needed: 'text-warn', question: 'text-warn' }
+</script>
+
+<template>
+  <span class="min-w-0 wrap-anywhere">
+    <span class="me-2 font-medium" :class="colours[line.step]">{{ $t(`w.log.step.${line.step}`) }}</span>
+    {{ line.message[locale] }}
+  </span>
+</template>

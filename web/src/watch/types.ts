@@ -1,0 +1,122 @@
+// The JSON of the watch console's routes, as far as the page uses it.
+import type { Locale } from '@/i18n'
+
+export type Localized = Record<Locale, string>
+
+export interface ServerInfo {
+  host: string
+  today: string
+  last_on_sale: string | null
+}
+
+export interface LogLine {
+  id: number
+  at: string
+  // The name of a job or an account.
+  about: string
+  step: string
+  message: Localized
+}
+
+export type Ticket = 'adult' | 'child' | 'student'
+
+export interface Person {
+  name: string
+  ticket?: Ticket
+  document_end?: string
+}
+
+export const jobFlags = ['only_these_stations', 'waitlist', 'changes', 'longer', 'only_tell', 'dry'] as const
+export type JobFlag = (typeof jobFlags)[number]
+
+// The keys of a [[job]] table.
+export interface JobSettings extends Partial<Record<JobFlag, boolean>> {
+  name: string
+  ways: { from: string; to: string }[]
+  dates: string[]
+  classes: string[]
+  people?: (string | Person)[]
+  accounts?: string[]
+  seats?: string[]
+  trains?: string[]
+  not_trains?: string[]
+  leaves_from?: string
+  leaves_until?: string
+  minutes_max?: number
+  price_max?: number
+  fewest?: number
+  begins?: string
+  group?: string
+}
+
+export interface Job {
+  name: string
+  state: 'looking' | 'ordered' | 'told' | 'stopped' | 'over'
+  order: string
+  waiting: string
+  pay_url: string | null
+  waitlist_url: string | null
+  people: string[]
+  classes: Localized[]
+  wish: JobSettings
+  can_change: boolean
+  log: LogLine[]
+}
+
+export type OrderStatus = 'unpaid' | 'paid' | 'gone' | 'unknown'
+
+export interface JobOrder {
+  order: string
+  status: OrderStatus
+}
+
+export interface AccountInput {
+  sign_in: 'code' | 'password'
+  username?: string
+  password?: string
+  document_end?: string
+}
+
+export interface Account {
+  name: string
+  sign_in: AccountInput['sign_in']
+  username: string
+  is_ready: boolean
+  is_default: boolean
+  can_change: boolean
+  asks_for_text: boolean
+  message: Localized
+  // Base64: a QR code or a captcha.
+  picture: string
+}
+
+export interface ChannelInput {
+  language: Locale
+  events: string[]
+  kind?: string
+  settings?: Record<string, string>
+}
+
+export interface Channel {
+  name: string
+  kind: string
+  language: Locale
+  // Empty: all.
+  events: string[]
+  can_change: boolean
+}
+
+export interface ChannelKind {
+  name: string
+  settings: { name: string; required: boolean; url: boolean; secret: boolean }[]
+}
+
+export interface Message {
+  id: number
+  channel: string
+  title: string
+  state: 'waiting' | 'sent' | 'failed'
+  attempts: number
+  said: string
+  at: string
+}
