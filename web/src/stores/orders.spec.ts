@@ -15,3 +15,13 @@ it('remembers who passed a gate when an answer does not say it', async () => {
   expect(first).toMatchObject({ status: 'TICKETED', checked_in: true })
   expect(second).toEqual(sampleTicket(2, { status: 'REFUNDED' }))
 })
+
+it('does not let a slow read undo a payment', async () => {
+  setActivePinia(createPinia())
+  const store = useOrderStore()
+  const keep = store.beginRead()
+  vi.spyOn(api, 'pay').mockResolvedValue(sampleOrder())
+  await store.pay('abc', 'k')
+  expect(keep(sampleOrder({ status: 'RESERVED' })).status).toBe('TICKETED')
+  expect(store.beginRead()(sampleOrder({ status: 'REFUNDED' })).status).toBe('REFUNDED')
+})

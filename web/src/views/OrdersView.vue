@@ -1,41 +1,32 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { useAsyncAction } from '@/composables/useAsyncAction'
-import { useLoad } from '@/composables/useLoad'
+import { useRoute } from 'vue-router'
 import NoticeSection from '@/features/notice/NoticeSection.vue'
-import OrderCard from '@/features/order/OrderCard.vue'
-import { useOrderStore } from '@/stores/orders'
-import UiButton from '@/ui/UiButton.vue'
-import UiEmpty from '@/ui/UiEmpty.vue'
-import UiLoading from '@/ui/UiLoading.vue'
-import UiProblem from '@/ui/UiProblem.vue'
+import TripList from '@/features/trip/TripList.vue'
 
-const store = useOrderStore()
-const orders = computed(() => store.listed.flatMap((id) => store.byId.get(id) ?? []))
-const { problem, pending, load } = useLoad(() => store.loadFirst())
-const more = useAsyncAction(() => store.loadPage())
-void load()
+const tabs = ['upcoming', 'past', 'updates'] as const
+
+const route = useRoute()
+const tab = computed(() => tabs.find((name) => name === route.query['show']) ?? 'upcoming')
 </script>
 
 <template>
-  <div class="mx-auto max-w-3xl">
-    <h1 class="mb-5 text-3xl font-semibold tracking-tight">{{ $t('order.list') }}</h1>
-    <NoticeSection />
-    <UiProblem v-if="problem" :problem="problem" :retry="load" />
-    <UiLoading v-else-if="pending" :label="$t('common.loading')" />
-    <UiEmpty v-else-if="!orders.length" :heading="$t('order.empty')" :text="$t('order.emptyText')">
-      <RouterLink to="/" class="mt-4 inline-flex min-h-11 items-center text-rail underline underline-offset-4">
-        {{ $t('app.search') }}
+  <div class="mx-auto max-w-2xl">
+    <h1 class="text-2xl font-semibold tracking-tight sm:text-3xl">{{ $t('order.list') }}</h1>
+    <nav :aria-label="$t('order.list')" class="mt-2 mb-4 flex border-b border-line">
+      <RouterLink v-for="name in tabs" :key="name" v-slot="{ href, navigate }" :to="{ query: name === 'upcoming' ? {} : { show: name } }" custom replace>
+        <a
+          :href="href"
+          :aria-current="name === tab ? 'page' : undefined"
+          class="-mb-px flex min-h-11 items-center border-b-2 px-4 font-medium"
+          :class="name === tab ? 'border-rail text-rail' : 'border-transparent text-muted hover:text-ink'"
+          @click="navigate"
+        >
+          {{ $t(`trip.tabs.${name}`) }}
+        </a>
       </RouterLink>
-    </UiEmpty>
-    <template v-else>
-      <ul class="space-y-3">
-        <li v-for="order in orders" :key="order.order_id"><OrderCard :order="order" /></li>
-      </ul>
-      <UiProblem :problem="more.problem.value" class="mt-4" />
-      <div v-if="store.nextCursor" class="mt-5 text-center">
-        <UiButton :pending="more.pending.value" @click="more.run()">{{ $t('order.more') }}</UiButton>
-      </div>
-    </template>
+    </nav>
+    <NoticeSection v-if="tab !== 'past'" :only-new="tab === 'upcoming'" />
+    <TripList v-if="tab !== 'updates'" :key="tab" :when="tab" />
   </div>
 </template>

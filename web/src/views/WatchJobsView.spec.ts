@@ -1,27 +1,26 @@
 import { flushPromises, mount, RouterLinkStub } from '@vue/test-utils'
 import { createPinia, setActivePinia } from 'pinia'
-import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { beforeEach, expect, it, vi } from 'vitest'
 import { api } from '@/api/endpoints'
 import { sampleWatchJob } from '@/test-samples'
 import WatchJobsView from './WatchJobsView.vue'
 
-beforeEach(() => {
-  setActivePinia(createPinia())
-  vi.useFakeTimers()
-})
-afterEach(() => void vi.useRealTimers())
+beforeEach(() => void setActivePinia(createPinia()))
 
-it('shows the order as soon as a job has it', async () => {
-  vi.spyOn(api, 'watchJobs').mockResolvedValue([sampleWatchJob()])
+it.each([
+  [{}, 'Watching', 'Stop watching'],
+  [{ status: 'ORDERED', order_id: 'abc', order_status: 'RESERVED' }, 'Awaiting payment', 'Pay now'],
+  [{ status: 'ORDERED', order_id: 'abc', order_status: 'EXPIRED' }, 'Not paid in time', 'View booking'],
+  [{ waitlist_order_id: 'abc', waitlist_order_status: 'INIT' }, 'Deposit due', 'Pay now'],
+  [{ status: 'STOPPED', waitlist_order_id: 'abc', waitlist_order_status: 'TICKETED' }, 'Confirmed', 'View tickets'],
+] as const)('shows a job by where its order stands: %o', async (changes, status, action) => {
+  vi.spyOn(api, 'watchJobs').mockResolvedValue([sampleWatchJob(changes)])
   const view = mount(WatchJobsView, { global: { stubs: { RouterLink: RouterLinkStub } } })
   await flushPromises()
   expect(view.text()).toContain('Beijing South → Shanghai Hongqiao')
-  expect(view.text()).toContain('Watching')
   expect(view.text()).toContain('You have another order to pay')
-  vi.mocked(api.watchJobs).mockResolvedValue([sampleWatchJob({ status: 'ORDERED', order_id: 'abc' })])
-  await vi.advanceTimersByTimeAsync(1000)
-  expect(view.text()).toContain('See the order and pay')
-  expect(view.text()).not.toContain('Stop')
+  expect(view.find('article [role=status]').text()).toBe(status)
+  expect(view.find('article a, article button').text()).toBe(action)
 })
 
 it('shows a window across midnight and the numbers that match no train', async () => {
@@ -38,7 +37,7 @@ it('stops a job', async () => {
   const stop = vi.spyOn(api, 'stopWatchJob').mockResolvedValue(undefined)
   const view = mount(WatchJobsView, { global: { stubs: { RouterLink: RouterLinkStub } } })
   await flushPromises()
-  await view.findAll('button').find((button) => button.text() === 'Stop')!.trigger('click')
+  await view.findAll('button').find((button) => button.text() === 'Stop watching')!.trigger('click')
   expect(stop).toHaveBeenCalledWith('00c0ffee00c0ffee')
 })
 

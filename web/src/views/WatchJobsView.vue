@@ -1,7 +1,9 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { ref, shallowRef, useTemplateRef } from 'vue'
 import { api } from '@/api/endpoints'
-import { useLoadUntil } from '@/composables/useLoadUntil'
+import type { WatchJob } from '@/api/types'
+import OfflineNotice from '@/features/offline/OfflineNotice.vue'
+import { useLiveLoad } from '@/features/trip/useLiveLoad'
 import WatchCard from '@/features/watch/WatchCard.vue'
 import WatchForm from '@/features/watch/WatchForm.vue'
 import UiButton from '@/ui/UiButton.vue'
@@ -10,27 +12,29 @@ import UiLoading from '@/ui/UiLoading.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 
 const adding = ref(false)
-// A job that watches may have its order any moment.
-const { data: jobs, problem, load } = useLoadUntil(api.watchJobs, (all) => all.every((job) => job.status !== 'WATCHING'))
-void load()
+const heading = useTemplateRef<HTMLElement>('heading')
+const jobs = shallowRef<WatchJob[]>()
+const { problem, offlineSince, reload } = useLiveLoad({ load: async () => (jobs.value = await api.watchJobs()) })
 
-function added() {
+function closeForm(): void {
   adding.value = false
-  void load()
+  heading.value?.focus()
+  void reload()
 }
 </script>
 
 <template>
-  <div class="mx-auto max-w-3xl">
-    <h1 class="mb-2 text-3xl font-semibold tracking-tight">{{ $t('watch.heading') }}</h1>
-    <p class="mb-5 text-muted">{{ $t('watch.intro') }}</p>
-    <WatchForm v-if="adding" class="mb-6" @added="added" />
-    <UiButton v-else variant="primary" class="mb-6" @click="adding = true">+ {{ $t('watch.add') }}</UiButton>
-    <UiProblem v-if="problem" :problem="problem" :retry="load" />
-    <UiLoading v-else-if="!jobs" :label="$t('common.loading')" />
-    <UiEmpty v-else-if="!jobs.length && !adding" :heading="$t('watch.empty')" :text="$t('watch.emptyText')" />
-    <ul v-else class="space-y-3">
-      <li v-for="job in jobs" :key="job.watch_id"><WatchCard :job="job" @changed="load" /></li>
+  <div class="mx-auto max-w-3xl space-y-4">
+    <h1 ref="heading" tabindex="-1" class="mb-2 text-2xl font-semibold tracking-tight sm:text-3xl">{{ $t('watch.heading') }}</h1>
+    <p class="text-muted">{{ $t('watch.intro') }}</p>
+    <WatchForm v-if="adding" @added="closeForm" @cancel="closeForm" />
+    <UiButton v-else variant="primary" @click="adding = true">{{ $t('watch.add') }}</UiButton>
+    <OfflineNotice v-if="offlineSince" :saved-at="offlineSince" />
+    <UiProblem :problem="problem" :retry="reload" />
+    <UiLoading v-if="!jobs && !problem" :label="$t('common.loading')" />
+    <ul v-else-if="jobs?.length" class="space-y-3">
+      <li v-for="job in jobs" :key="job.watch_id"><WatchCard :job="job" @changed="reload" /></li>
     </ul>
+    <UiEmpty v-else-if="jobs && !adding" :heading="$t('watch.empty')" :text="$t('watch.emptyText')" />
   </div>
 </template>

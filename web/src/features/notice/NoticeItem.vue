@@ -28,9 +28,9 @@ const link = 'inline-flex min-h-11 items-center text-rail underline underline-of
 </script>
 
 <template>
-  <li class="pt-3 pb-1">
+  <li class="pt-3">
     <p>
-      <span v-if="fresh" class="me-1 rounded-full bg-stripe px-2 py-0.5 text-sm font-medium text-rail-deep">{{ $t('notice.fresh') }}</span>
+      <span v-if="fresh" class="me-1 rounded-full bg-stripe px-2 py-0.5 text-sm font-medium text-on-stripe">{{ $t('notice.fresh') }}</span>
       {{ $t(`notice.kinds.${notice.kind}`) }}
       {{ details }}
       <template v-if="notice.returned.amount">{{ $t('notice.returned', { amount: money(notice.returned) }) }}</template>

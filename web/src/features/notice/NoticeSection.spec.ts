@@ -25,8 +25,8 @@ const orders = (view: Awaited<ReturnType<typeof shown>>) =>
 it('says what happened, what came back, and leads to both orders', async () => {
   useOrderStore().byId.set('abc', sampleOrder())
   const view = await shown([sampleNotice(1, { kind: 'moved', new_order_id: 'def', returned: yuan(20) })])
-  expect(view.text()).toContain('your tickets are now for another one')
-  expect(view.text()).toContain('¥20 goes back to you')
+  expect(view.text()).toContain('moved you to another one')
+  expect(view.text()).toContain('Refund: ¥20')
   expect(view.text()).toContain('G101 Beijing South → Shanghai Hongqiao')
   expect(orders(view)).toEqual(['abc', 'def'])
 })
@@ -39,11 +39,8 @@ it('takes no room when nothing happened', async () => {
   expect((await shown([])).find('section').exists()).toBe(false)
 })
 
-it('shows a few, then all, then older ones', async () => {
+it('loads older notices', async () => {
   const view = await shown([5, 4, 3, 2].map((number) => sampleNotice(number)), 2)
-  expect(view.findAll('li')).toHaveLength(3)
-  await view.find('button').trigger('click')
-  await flushPromises()
   expect(view.findAll('li')).toHaveLength(4)
   vi.mocked(api.notices).mockResolvedValue({ notices: [sampleNotice(1)], next_cursor: null })
   await view.find('button').trigger('click')

@@ -3,16 +3,18 @@ import { computed, ref, watch } from 'vue'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import { useNoticeStore } from '@/stores/notices'
 import UiButton from '@/ui/UiButton.vue'
+import UiEmpty from '@/ui/UiEmpty.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 import NoticeItem from './NoticeItem.vue'
 
-const few = 3
+// `onlyNew`: the latest unread notices, as a banner above the trips.
+const { onlyNew } = defineProps<{ onlyNew?: boolean }>()
+
+const bannerMax = 2
 
 const store = useNoticeStore()
-const all = ref(false)
-const shown = computed(() => (all.value ? store.listed : store.listed.slice(0, few)))
 
-// What was new when this was opened stays marked until it is left.
+// What was unread when this was opened stays marked until it is left.
 const seenBefore = ref<number>()
 watch(
   () => store.newest,
@@ -25,21 +27,18 @@ watch(
 )
 void store.refresh()
 
-const { run: more, pending, problem } = useAsyncAction(async () => {
-  if (all.value) await store.loadMore()
-  all.value = true
-})
+const isNew = (number: number): boolean => number > (seenBefore.value ?? 0)
+const shown = computed(() => (onlyNew ? store.listed.filter(({ number }) => isNew(number)).slice(0, bannerMax) : store.listed))
+const { run: more, pending, problem } = useAsyncAction(store.loadMore)
 </script>
 
 <template>
-  <section v-if="store.listed.length" class="card mb-6 px-4 pt-4 pb-2 sm:px-5">
-    <h2 class="text-lg font-semibold">{{ $t('notice.heading') }}</h2>
+  <section v-if="shown.length" :aria-label="$t('trip.tabs.updates')" class="card mb-3 px-4 sm:px-5">
     <ul class="divide-y divide-line">
-      <NoticeItem v-for="notice in shown" :key="notice.number" :notice="notice" :fresh="notice.number > (seenBefore ?? 0)" />
+      <NoticeItem v-for="notice in shown" :key="notice.number" :notice="notice" :fresh="isNew(notice.number)" />
     </ul>
-    <UiProblem :problem="problem" />
-    <UiButton v-if="shown.length < store.listed.length || store.nextCursor" variant="quiet" :pending="pending" @click="more()">
-      {{ $t('notice.more') }}
-    </UiButton>
+    <UiProblem :problem="problem" class="mb-3" />
+    <UiButton v-if="!onlyNew && store.nextCursor" variant="quiet" class="mb-2" :pending="pending" @click="more()">{{ $t('trip.more') }}</UiButton>
   </section>
+  <UiEmpty v-else-if="!onlyNew" :heading="$t('trip.empty.updates')" :text="$t('trip.emptyText.updates')" />
 </template>

@@ -2,9 +2,8 @@ import { flushPromises, mount, RouterLinkStub } from '@vue/test-utils'
 import { createPinia, setActivePinia } from 'pinia'
 import { beforeEach, expect, it, vi } from 'vitest'
 import { api } from '@/api/endpoints'
-import { useOrderStore } from '@/stores/orders'
 import { useSessionStore } from '@/stores/session'
-import { sampleNotice, sampleOrder } from '@/test-samples'
+import { sampleNotice } from '@/test-samples'
 import OrdersLink from './OrdersLink.vue'
 
 beforeEach(() => {
@@ -22,7 +21,7 @@ async function link({ signedIn }: { signedIn: boolean }) {
 }
 
 it('counts what was not seen yet', async () => {
-  expect((await link({ signedIn: true })).text()).toMatch(/^My orders .*2 new$/)
+  expect((await link({ signedIn: true })).text()).toMatch(/^My trips .*2 new$/)
 })
 
 it('remembers for each user what was seen', async () => {
@@ -32,19 +31,15 @@ it('remembers for each user what was seen', async () => {
 })
 
 it('asks nothing for who is not signed in', async () => {
-  expect((await link({ signedIn: false })).text()).toBe('My orders')
+  expect((await link({ signedIn: false })).text()).toBe('My trips')
   expect(api.notices).not.toHaveBeenCalled()
 })
 
-it('looks again when the page is seen again, and brings the orders concerned up to date', async () => {
+it('looks again when the page is seen again', async () => {
   const view = await link({ signedIn: true })
-  useOrderStore().byId.set('abc', sampleOrder())
-  const order = vi.spyOn(api, 'order').mockResolvedValue(sampleOrder({ status: 'CHANGED' }))
   vi.mocked(api.notices).mockResolvedValue({ notices: [sampleNotice(8), sampleNotice(7)], next_cursor: null })
   document.dispatchEvent(new Event('visibilitychange'))
   await flushPromises()
   expect(api.notices).toHaveBeenCalledTimes(2)
-  expect(order).toHaveBeenCalledExactlyOnceWith('abc')
-  expect(useOrderStore().byId.get('abc')?.status).toBe('CHANGED')
   expect(view.text()).toMatch(/2 new$/)
 })

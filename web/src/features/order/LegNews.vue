@@ -3,10 +3,10 @@ import { computed } from 'vue'
 import type { Order, OrderLeg } from '@/api/types'
 import { asItRuns } from '@/features/ticket/asItRuns'
 import { isUnused } from '@/features/ticket/isUnused'
-import { clockTime, dayOf, dayText, duration, minutesBetween } from '@/i18n/format'
+import { clockTime, dayOf, dayText, duration } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 import UiNotice from '@/ui/UiNotice.vue'
-import { isMissed } from './orderLegs'
+import { delayMinutes, isMissed } from './orderLegs'
 
 // What has changed on one leg since the sale. Shows nothing if nothing has.
 const { order, leg } = defineProps<{ order: Order; leg: OrderLeg }>()
@@ -14,11 +14,6 @@ const { order, leg } = defineProps<{ order: Order; leg: OrderLeg }>()
 type Times = Pick<OrderLeg, 'departs_at' | 'arrives_at'>
 
 const now = computed(() => asItRuns(leg))
-const delay = computed(() => {
-  const scheduled = leg.schedule_change ?? leg
-  const late = (end: keyof Times) => minutesBetween(scheduled[end] ?? '', now.value[end] ?? '') || 0
-  return Math.max(late('departs_at'), late('arrives_at'))
-})
 const cancelled = computed(() => leg.status === 'cancelled')
 const missed = computed(() => isMissed(order, leg))
 const upset = computed(() => leg.status !== 'scheduled' || leg.schedule_change || missed.value || leg.fee_free || leg.alternative)
@@ -36,7 +31,7 @@ const times = ({ departs_at, arrives_at }: Times) =>
     </p>
     <p v-if="cancelled">{{ $t('leg.cancelled') }}</p>
     <template v-else>
-      <p v-if="leg.status === 'delayed'">{{ $t('leg.delayed', { delay: duration(delay), times: times(now) }) }}</p>
+      <p v-if="leg.status === 'delayed'">{{ $t('leg.delayed', { delay: duration(delayMinutes(leg)), times: times(now) }) }}</p>
       <p v-if="leg.departure_platform">{{ $t('leg.platform', { platform: leg.departure_platform }) }}</p>
       <p v-if="leg.arrival_platform">{{ $t('leg.arrivalPlatform', { platform: leg.arrival_platform }) }}</p>
     </template>

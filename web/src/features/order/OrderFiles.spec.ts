@@ -26,5 +26,5 @@ it('says why there is no file', async () => {
   const view = shown()
   await view.find('button').trigger('click')
   await flushPromises()
-  expect(view.find('[role="alert"]').text()).toContain('cannot be reached')
+  expect(view.find('[role="alert"]').text()).toContain('reach the server')
 })

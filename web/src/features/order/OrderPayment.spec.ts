@@ -3,7 +3,8 @@ import { createPinia, setActivePinia } from 'pinia'
 import { beforeEach, expect, it, vi } from 'vitest'
 import { api } from '@/api/endpoints'
 import { ApiError, networkProblem } from '@/api/problem'
-import type { Order } from '@/api/types'
+import type { Order, Settings } from '@/api/types'
+import { useSettingsStore } from '@/stores/settings'
 import OrderPayment from './OrderPayment.vue'
 
 const order = (changes: Partial<Order> = {}): Order => ({
@@ -12,7 +13,10 @@ const order = (changes: Partial<Order> = {}): Order => ({
   total: { amount: 110_700, currency: 'CNY' }, due: null, replaces: null, legs: [], tickets: [], waits_for: null, ...changes,
 })
 
-beforeEach(() => setActivePinia(createPinia()))
+beforeEach(() => {
+  setActivePinia(createPinia())
+  useSettingsStore().settings = { payment_methods: ['sandbox'] } as Settings
+})
 
 const shown = (changes?: Partial<Order>) => mount(OrderPayment, { props: { order: order(changes) } })
 const button = (view: ReturnType<typeof shown>, text: string) => view.findAll('button').find((b) => b.text().includes(text))!
@@ -31,17 +35,23 @@ it('tries a failed payment again with the same key', async () => {
   const view = shown()
   await button(view, 'Pay').trigger('click')
   await flushPromises()
-  expect(view.find('[role="alert"]').text()).toContain('cannot be reached')
+  expect(view.find('[role="alert"]').text()).toContain('reach the server')
   await button(view, 'Pay').trigger('click')
   await flushPromises()
   expect(pay.mock.calls[0]?.[1]).toBe(pay.mock.calls[1]?.[1])
   expect(view.find('[role="alert"]').exists()).toBe(false)
 })
 
+it('needs no provider when nothing is due', async () => {
+  const pay = vi.spyOn(api, 'pay').mockResolvedValue(order({ status: 'TICKETED' }))
+  await button(shown({ due: { amount: 0, currency: 'CNY' } }), 'Get tickets').trigger('click')
+  expect(pay).toHaveBeenCalledWith('abc', expect.any(String), 'balance')
+})
+
 it('asks before it cancels', async () => {
   const cancel = vi.spyOn(api, 'cancel').mockResolvedValue(order({ status: 'CANCELLED' }))
   const view = shown()
-  await button(view, 'Cancel order').trigger('click')
+  await button(view, 'Cancel booking').trigger('click')
   expect(cancel).not.toHaveBeenCalled()
   await view.find('dialog').findAll('button').at(-1)?.trigger('click')
   await flushPromises()

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import type { Order, Payment, PaymentMethod } from '@/api/types'
+import { useGuestStore } from '@/features/guest/guestStore'
 import OpenInBrowser from '@/features/payment/OpenInBrowser.vue'
 import PaymentMethods from '@/features/payment/PaymentMethods.vue'
 import { needsOtherBrowser, useProviderPayment } from '@/features/payment/useProviderPayment'
@@ -20,15 +21,22 @@ const begin = useProviderPayment(() => order.order_id)
 const asking = ref(false)
 
 const settings = useSettingsStore()
-const methods = computed<PaymentMethod[]>(() => settings.settings?.payment_methods ?? ['sandbox'])
+const guest = useGuestStore()
+const due = computed(() => order.due ?? order.total)
+// Providers refuse an amount of zero, and guests have no balance.
+const methods = computed<PaymentMethod[]>(() => {
+  if (!due.value.amount) return ['balance']
+  return settings.settings?.payment_methods.filter((each) => each !== 'balance' || !guest.canOpen(order.order_id)) ?? []
+})
 const wanted = ref<PaymentMethod>()
 const method = computed({
-  get: () => wanted.value ?? methods.value[0] ?? 'sandbox',
+  get: () => wanted.value ?? methods.value[0],
   set: (chosen) => (wanted.value = chosen),
 })
 const paying = computed(() => pay.pending.value || begin.pending.value)
 
-async function payNow() {
+async function payNow(): Promise<void> {
+  if (!method.value) return
   if (method.value === 'sandbox' || method.value === 'balance') return void pay.run(method.value)
   const begun = await begin.run(method.value)
   if (begun) emit('begun', begun)
@@ -46,21 +54,24 @@ watch([pay.problem, begin.problem, cancel.problem], (all) => {
 
 <template>
   <section class="card overflow-hidden p-5 shadow-[inset_0_4px_0_var(--color-stripe)] sm:p-6">
-    <div class="flex flex-wrap items-center justify-between gap-5">
+    <PaymentMethods v-if="method && methods.length > 1" v-model="method" :methods="methods" class="mb-5" />
+    <div class="flex flex-wrap items-center justify-between gap-4">
       <HoldCountdown v-if="order.hold_expires_at" :until="order.hold_expires_at" @over="emit('stale')" />
       <div class="flex flex-wrap gap-3 max-sm:w-full">
-        <UiButton class="max-sm:grow" :disabled="paying" @click="asking = true">{{ $t('order.cancel') }}</UiButton>
-        <UiButton variant="primary" class="px-8 text-lg max-sm:grow" :pending="paying" :disabled="needsOtherBrowser(method)" @click="payNow()">
-          {{ $t('order.pay', { amount: money(order.due ?? order.total) }) }}
+        <UiButton variant="primary" class="px-8 text-lg max-sm:grow" :pending="paying" :disabled="!method || needsOtherBrowser(method)" @click="payNow()">
+          {{ due.amount ? $t('order.pay', { amount: money(due) }) : $t('order.getTickets') }}
         </UiButton>
+        <UiButton class="max-sm:grow" :disabled="paying" @click="asking = true">{{ $t('order.cancel') }}</UiButton>
       </div>
     </div>
-    <OpenInBrowser v-if="needsOtherBrowser(method)" :method="method" class="mt-4" />
-    <PaymentMethods v-if="methods.length > 1" v-model="method" :methods="methods" class="mt-5" />
+    <OpenInBrowser v-if="method && needsOtherBrowser(method)" :method="method" :guest-link="guest.linkTo(order.order_id)" class="mt-4" />
     <UiProblem :problem="pay.problem.value ?? begin.problem.value" class="mt-4" />
+    <UiProblem v-if="!method" :problem="settings.problem" :retry="settings.load" class="mt-4" />
     <p v-if="order.replaces" class="mt-3">{{ $t('change.pending') }}</p>
     <p v-if="method === 'sandbox'" class="mt-3 text-sm text-muted">{{ $t('order.payMethod') }}</p>
-    <p v-if="methods.length === 1 && method === 'balance'" class="mt-3 text-sm text-muted">{{ $t('order.balanceOnly') }}</p>
+    <p v-if="due.amount && settings.settings && methods.every((each) => each === 'balance')" class="mt-3 text-sm text-muted">
+      {{ $t(method ? 'order.balanceOnly' : 'order.counterOnly') }}
+    </p>
     <UiDialog v-if="asking" :heading="$t('order.cancelHeading')" @close="asking = false">
       <p class="mb-5">{{ $t(order.replaces ? 'change.cancelConfirm' : 'order.cancelConfirm') }}</p>
       <UiProblem :problem="cancel.problem.value" class="mb-4" />

@@ -4,6 +4,7 @@ import type { Order } from '@/api/types'
 import { isUnused } from '@/features/ticket/isUnused'
 import RefundDialog from '@/features/ticket/RefundDialog.vue'
 import TicketCard from '@/features/ticket/TicketCard.vue'
+import { directionsOf } from '@/features/trip/directions'
 import UiButton from '@/ui/UiButton.vue'
 import LegNews from './LegNews.vue'
 import { useOrderActions } from './useOrderActions'
@@ -26,15 +27,19 @@ async function confirm(ticketIds: string[], quote: string) {
 
 <template>
   <section class="space-y-4">
-    <LegNews v-for="leg in order.legs" :key="leg.leg" :order="order" :leg="leg" />
-    <TicketCard
-      v-for="ticket in order.tickets"
-      :key="ticket.ticket_id"
-      :ticket="ticket"
-      :order-id="order.order_id"
-      @change="$router.push({ name: 'change', params: { id: order.order_id }, query: { ticket: ticket.ticket_id } })"
-      @refund="ask([ticket.ticket_id])"
-    />
+    <template v-for="{ name, legs } in directionsOf(order.legs)" :key="name ?? ''">
+      <h2 v-if="name" class="mb-2 text-lg font-semibold">{{ $t(`trip.${name}`) }}</h2>
+      <template v-for="leg in legs" :key="leg.leg">
+        <LegNews :order="order" :leg="leg" />
+        <TicketCard
+          v-for="ticket in order.tickets.filter((each) => each.leg === leg.leg)"
+          :key="ticket.ticket_id"
+          :ticket="ticket"
+          @change="$router.push({ name: 'change', params: { id: order.order_id }, query: { ticket: ticket.ticket_id } })"
+          @refund="ask([ticket.ticket_id])"
+        />
+      </template>
+    </template>
     <div v-if="refundable.length > 1" class="text-end">
       <UiButton variant="danger" @click="ask(refundable.map(({ ticket_id }) => ticket_id))">{{ $t('ticket.refundAll') }}</UiButton>
     </div>

@@ -1,22 +1,21 @@
 <script setup lang="ts">
-import type { OrderStatus } from '@/api/types'
+import { computed } from 'vue'
+import type { Order, OrderStatus } from '@/api/types'
+import { remainderOf } from '@/features/trip/remainder'
 
-defineProps<{ status: OrderStatus }>()
+const { order } = defineProps<{ order: Order }>()
 
-const looks: Record<OrderStatus, string> = {
-  INIT: 'bg-line/60 text-muted',
+const looks: Partial<Record<OrderStatus, string>> = {
+  INIT: 'bg-warn-soft text-warn',
   RESERVED: 'bg-warn-soft text-warn',
-  PAID: 'bg-rail-soft text-rail-deep',
+  PAID: 'bg-warn-soft text-warn',
   TICKETED: 'bg-rail-soft text-rail-deep',
-  CANCELLED: 'bg-line/60 text-muted',
-  CHANGED: 'bg-line/60 text-muted',
-  EXPIRED: 'bg-line/60 text-muted',
-  REFUNDED: 'bg-line/60 text-muted',
 }
+const textKey = computed(() => `order.status.${remainderOf(order)?.cause ?? order.status}`)
 </script>
 
 <template>
-  <span class="inline-block rounded-full px-3 py-1 text-sm font-medium whitespace-nowrap" :class="looks[status]">
-    {{ $t(`order.status.${status}`) }}
+  <span class="inline-block rounded-full px-3 py-1 text-sm font-medium whitespace-nowrap" :class="looks[order.status] ?? 'bg-line/60 text-ink'">
+    {{ $t(textKey) }}
   </span>
 </template>

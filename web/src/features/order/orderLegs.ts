@@ -1,6 +1,15 @@
 import type { Order, OrderLeg } from '@/api/types'
 import { asItRuns } from '@/features/ticket/asItRuns'
 import { isUnused } from '@/features/ticket/isUnused'
+import { minutesBetween } from '@/i18n/format'
+
+export const isUnpaid = ({ status }: Order): boolean => status === 'RESERVED' || status === 'INIT'
+
+// The larger of a leg's delays at its two ends.
+export function delayMinutes(leg: OrderLeg): number {
+  const [scheduled, expected] = [leg.schedule_change ?? leg, asItRuns(leg)]
+  return Math.max(...(['departs_at', 'arrives_at'] as const).map((end) => minutesBetween(scheduled[end] ?? '', expected[end] ?? '') || 0))
+}
 
 // Whether a leg that is still to be travelled is expected to leave before the one before it arrives.
 export function isMissed({ legs, tickets }: Order, leg: OrderLeg) {

@@ -4,10 +4,10 @@ import type { PaymentMethod } from '@/api/types'
 import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'
 
-// Instructions for paying outside WeChat's built-in browser. The link carries no credentials: the buyer signs in again.
-defineProps<{ method: PaymentMethod }>()
+// Instructions for paying outside WeChat's built-in browser. An account holder signs in again there; a guest's link opens the order.
+const { guestLink } = defineProps<{ method: PaymentMethod; guestLink?: string }>()
 
-const link = location.origin + location.pathname
+const link = guestLink ?? location.origin + location.pathname
 const field = useTemplateRef('field')
 const copied = ref(false)
 
@@ -26,7 +26,7 @@ async function copy() {
 <template>
   <UiNotice tone="warn">
     <p class="font-semibold">{{ $t('payment.otherBrowser.heading', { method: $t(`payment.methods.${method}`) }) }}</p>
-    <p class="mt-1">{{ $t('payment.otherBrowser.steps') }}</p>
+    <p class="mt-1">{{ $t(guestLink ? 'payment.otherBrowser.guestSteps' : 'payment.otherBrowser.steps') }}</p>
     <div class="mt-3 flex gap-2">
       <input
         ref="field"

@@ -56,7 +56,7 @@ it('asks again when nobody answered', async () => {
 it('tells that money which came too late goes back', async () => {
   vi.spyOn(api, 'payment').mockResolvedValue(payment({ status: 'returned' }))
   const view = await shown(payment({ way }))
-  expect(view.find('[role="status"]').text()).toContain('goes back')
+  expect(view.find('[role="status"]').text()).toContain('refunding ¥553.50')
   expect(openPayment.of('abc')).toBeUndefined()
 })
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { onScopeDispose, ref, watch } from 'vue'
 import { api } from '@/api/endpoints'
-import type { Payment } from '@/api/types'
+import type { OrderStatus, Payment } from '@/api/types'
 import CodePicture from '@/features/ticket/CodePicture.vue'
 import { money } from '@/i18n/format'
 import UiButton from '@/ui/UiButton.vue'
@@ -10,7 +10,7 @@ import UiSpinner from '@/ui/UiSpinner.vue'
 import { openPayment } from './openPayment'
 
 // A payment on its way: how to pay, then what became of it. Asks until it is known.
-const { begun, orderId } = defineProps<{ orderId: string; begun?: Payment }>()
+const { begun, orderId, orderStatus } = defineProps<{ orderId: string; begun?: Payment; orderStatus?: OrderStatus }>()
 const emit = defineEmits<{ settled: [] }>()
 
 const againMs = 2000
@@ -26,6 +26,7 @@ async function look(id: string) {
     // Offline, or busy: the next look tells.
   }
   if (!payment.value || payment.value.status === 'open') {
+    clearTimeout(timer)
     timer = setTimeout(() => void look(id), againMs)
   } else {
     openPayment.forget(orderId)
@@ -48,6 +49,10 @@ watch(
     if (id) void look(id)
   },
   { immediate: true },
+)
+watch(
+  () => orderStatus,
+  () => payment.value?.status === 'open' && void look(payment.value.payment_id),
 )
 onScopeDispose(() => clearTimeout(timer))
 </script>

@@ -2,6 +2,7 @@
 import { useTemplateRef, watchEffect } from 'vue'
 import { safeSvg } from './safeSvg'
 
+// Scanners need black on real white, also in dark mode.
 const { svg } = defineProps<{ svg: string; label: string }>()
 
 const frame = useTemplateRef<HTMLElement>('frame')
@@ -15,5 +16,5 @@ watchEffect(() => {
 </script>
 
 <template>
-  <div ref="frame" role="img" :aria-label="label" />
+  <div ref="frame" role="img" :aria-label="label" class="bg-[#fff]" />
 </template>

@@ -5,7 +5,7 @@ import { sampleTicket } from '@/test-samples'
 import TicketCard from './TicketCard.vue'
 
 const card = (changes: Parameters<typeof sampleTicket>[1]) =>
-  mount(TicketCard, { props: { ticket: sampleTicket(1, changes), orderId: 'abc' } })
+  mount(TicketCard, { props: { ticket: sampleTicket(1, changes) } })
 
 const svg = '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 1 1"><path d="M0 0h1v1z"/></svg>'
 
@@ -28,7 +28,7 @@ it('offers no refund and no change once it was used at a gate', () => {
   const offers = (changes: Parameters<typeof card>[0]) => card(changes).findAll('button').map((b) => b.text()).slice(1)
   expect(offers({})).toEqual(['Change', 'Refund'])
   expect(offers({ checked_in: true })).toEqual([])
-  expect(card({ checked_in: true }).text()).toContain('Checked in')
+  expect(card({ checked_in: true }).text()).toContain('Used')
 })
 
 it('shows its code large, with what a conductor asks for', async () => {

@@ -8,7 +8,7 @@ import { asItRuns } from './asItRuns'
 import { usePlaceText } from './placeText'
 import TicketCode from './TicketCode.vue'
 
-const { ticket } = defineProps<{ ticket: Ticket; orderId: string }>()
+const { ticket } = defineProps<{ ticket: Ticket }>()
 defineEmits<{ change: []; refund: [] }>()
 
 const { locale } = useI18n()
@@ -35,7 +35,7 @@ const days = computed(() =>
     <div class="min-w-0 grow">
       <header
         class="flex items-center justify-between gap-3 px-5 py-2 text-sm"
-        :class="over ? 'bg-line/50' : 'bg-rail-soft text-rail-deep'"
+        :class="over ? 'bg-paper' : 'bg-rail-soft text-rail-deep'"
       >
         <span>{{ now.departs_at ? dayText(dayOf(now.departs_at), 'long') : $t('ticket.withdrawn') }}</span>
         <span class="font-medium">{{ checkedIn ? $t('ticket.checkedIn') : $t(`ticket.status.${ticket.status}`) }}</span>
@@ -69,7 +69,7 @@ const days = computed(() =>
           </p>
           <p>
             {{ ticket.passenger.name }}
-            <span class="ms-1 text-muted">{{ ticket.passenger.document_number }}</span>
+            <span v-if="ticket.passenger.document_number" class="ms-1 text-muted">{{ ticket.passenger.document_number }}</span>
           </p>
         </div>
         <p class="ms-auto text-end">
@@ -79,10 +79,10 @@ const days = computed(() =>
       </div>
     </div>
     <div v-if="valid" class="stub flex shrink-0 items-center justify-center gap-5 p-5 sm:w-52 sm:flex-col sm:gap-3">
-      <TicketCode :order-id="orderId" :ticket="ticket" />
+      <TicketCode :ticket="ticket" />
       <p v-if="checkedIn" class="text-center text-sm text-muted">{{ $t('ticket.checkedInText') }}</p>
       <div v-else class="text-center">
-        <p class="text-sm text-muted">{{ $t('ticket.boarding') }}</p>
+        <p class="text-sm text-muted">{{ $t(ticket.passenger.document_number ? 'ticket.boardingWithId' : 'ticket.boarding') }}</p>
         <button
           type="button"
           class="mt-1 inline-flex min-h-11 items-center px-2 text-rail underline-offset-4 hover:underline"

@@ -8,7 +8,7 @@ import { asItRuns } from './asItRuns'
 import CodePicture from './CodePicture.vue'
 import { usePlaceText } from './placeText'
 
-// Held to a gate: on a phone the whole screen is white, which scanners like.
+// The barcode for a gate or a conductor. On a phone it fills the screen.
 const { ticket } = defineProps<{ svg: string; ticket: Ticket }>()
 defineEmits<{ close: [] }>()
 
@@ -22,7 +22,7 @@ const now = computed(() => asItRuns(ticket))
     class="max-sm:m-0 max-sm:h-dvh max-sm:max-h-none max-sm:w-full max-sm:max-w-none max-sm:rounded-none max-sm:bg-white"
     @close="$emit('close')"
   >
-    <CodePicture :svg="svg" :label="$t('ticket.code', { id: ticket.ticket_id })" class="mx-auto aspect-square max-h-[60dvh]" />
+    <CodePicture :svg="svg" :label="$t('ticket.code', { name: ticket.passenger.name })" class="mx-auto aspect-square max-h-[60dvh] rounded-xl p-4" />
     <div class="mt-5 text-center text-lg">
       <p class="text-2xl font-semibold">{{ now.service }} · {{ placeText(ticket) }}</p>
       <p>{{ ticket.passenger.name }}</p>

@@ -30,6 +30,7 @@ const seats = ['', 'window', 'aisle', 'lower', 'middle', 'upper'].map((value) =>
       <UiField v-slot="{ id }" :label="$t('watch.beginsAt')">
         <input :id="id" v-model="wishes.beginsAt" type="datetime-local" class="control" />
       </UiField>
+      <slot />
     </div>
     <label class="flex min-h-11 cursor-pointer items-center gap-3 pt-2">
       <input v-model="wishes.standing" type="checkbox" class="size-5 shrink-0 accent-rail" />

@@ -11,6 +11,7 @@ import { useSettingsStore } from '@/stores/settings'
 import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'
 import UiProblem from '@/ui/UiProblem.vue'
+import { jobStateOf } from './jobState'
 import { crossesMidnight } from './watchWish'
 
 const { job } = defineProps<{ job: WatchJob }>()
@@ -23,6 +24,10 @@ const classText = (code: string) => {
   const known = store.settings?.place_classes.find((each) => each.class === code)
   return known ? className(known) : code
 }
+const looks = { attention: 'bg-warn-soft text-warn', good: 'bg-rail-soft text-rail-deep', over: 'bg-line/60 text-ink' }
+const state = computed(() => jobStateOf(job))
+const orderId = computed(() => job.order_id ?? job.waitlist_order_id)
+const mustPay = computed(() => state.value.name === 'RESERVED' || state.value.name === 'INIT')
 const days = computed(() => {
   const [first = '', last = first] = [job.wish.dates[0], job.wish.dates.at(-1)]
   return first === last ? dayText(first) : `${dayText(first)} – ${dayText(last)}`
@@ -51,7 +56,7 @@ const { run: stop, pending, problem } = useAsyncAction(async () => {
 </script>
 
 <template>
-  <article class="card p-4 sm:p-5">
+  <article class="card p-4 sm:p-5" :class="{ 'border-stripe': mustPay }">
     <div class="flex items-start justify-between gap-3">
       <div class="min-w-0">
         <h2 v-for="way in job.wish.ways" :key="way.from + way.to" class="text-lg font-semibold">
@@ -63,14 +68,14 @@ const { run: stop, pending, problem } = useAsyncAction(async () => {
           <template v-if="job.wish.group"> · {{ job.wish.group }}</template>
         </p>
       </div>
-      <span class="shrink-0 rounded-full bg-rail-soft px-3 py-1 text-sm font-medium">{{ $t(`watch.status.${job.status}`) }}</span>
+      <span role="status" class="shrink-0 rounded-full px-3 py-1 text-sm font-medium" :class="looks[state.tone]">{{ $t(`watch.status.${state.name}`) }}</span>
     </div>
     <UiNotice v-if="job.unmatched_services.length" tone="warn" class="mt-3">
       {{ $t('watch.unmatched', { trains: job.unmatched_services.join(', ') }) }}
     </UiNotice>
     <ul class="mt-3 space-y-1 text-sm">
       <li v-for="{ last: each, times } in news" :key="each.at + each.what" class="flex gap-3">
-        <time class="shrink-0 text-muted">{{ instantText(each.at, undefined) }}</time>
+        <time class="shrink-0 text-muted">{{ instantText(each.at, store.settings?.zone) }}</time>
         <span>
           {{ $t(`watch.news.${each.what}`) }}
           <template v-if="each.service"> {{ each.service }} {{ dayText(each.date) }} {{ classText(each.class) }}</template>
@@ -80,15 +85,14 @@ const { run: stop, pending, problem } = useAsyncAction(async () => {
       </li>
     </ul>
     <UiProblem :problem="problem" class="mt-3" />
-    <div class="mt-3 flex gap-3">
-      <RouterLink v-if="job.order_id" :to="{ name: 'order', params: { id: job.order_id } }" class="inline-flex min-h-11 items-center text-rail underline underline-offset-4">
-        {{ $t('watch.toOrder') }}
-      </RouterLink>
+    <div class="mt-3 flex gap-3 empty:hidden">
       <RouterLink
-        v-if="job.waitlist_order_id" :to="{ name: 'order', params: { id: job.waitlist_order_id } }"
-        class="inline-flex min-h-11 items-center text-rail underline underline-offset-4"
+        v-if="orderId"
+        :to="{ name: 'order', params: { id: orderId } }"
+        class="inline-flex min-h-11 items-center"
+        :class="mustPay ? 'rounded-[9px] bg-rail px-5 font-medium text-white hover:bg-rail-deep' : 'text-rail underline underline-offset-4'"
       >
-        {{ $t('watch.toWaitlist') }}
+        {{ $t(mustPay ? 'watch.payNow' : state.name === 'TICKETED' ? 'watch.toTickets' : 'watch.toOrder') }}
       </RouterLink>
       <UiButton v-if="job.status === 'WATCHING'" :pending="pending" @click="stop()">{{ $t('watch.stop') }}</UiButton>
     </div>

@@ -33,7 +33,7 @@ it('says what else will do', async () => {
   const [from, to] = form.findAllComponents(StationBox)
   from!.vm.$emit('update:modelValue', { code: 'VNP' })
   to!.vm.$emit('update:modelValue', { code: 'AOH' })
-  await form.findAll('button').find((each) => each.text() === '+ Another pair of stations')!.trigger('click')
+  await form.findAll('button').find((each) => each.text() === '+ Add another route')!.trigger('click')
   const [, , from2, to2] = form.findAllComponents(StationBox)
   from2!.vm.$emit('update:modelValue', { code: 'TJP' })
   to2!.vm.$emit('update:modelValue', { code: 'NKH' })
@@ -41,7 +41,7 @@ it('says what else will do', async () => {
   form.findComponent(PassengerSection).vm.$emit('update:modelValue', [traveller])
   const field = (label: string) => form.findAll('label').find((each) => each.text() === label)!
   await form.find('input[value=second]').setValue(true)
-  for (const label of ['Seats may be changed on the way', 'A ticket for a few stops more will do', 'One change of train will do', 'Join the waitlist where all is sold out (once you pay its deposit, nothing else is ordered)']) {
+  for (const label of ['Allow a change of seat on the way', 'Allow a ticket for a few extra stops', 'Allow one change of train', 'Join the waitlist if sold out (once you pay the deposit, we book nothing else)']) {
     await field(label).find('input').setValue(true)
   }
   await form.find(`#${field('Group (optional)').attributes('for')}`).setValue(' spring ')

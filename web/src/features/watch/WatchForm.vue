@@ -6,7 +6,7 @@ import { useAsyncAction } from '@/composables/useAsyncAction'
 import { useClassName } from '@/composables/useClassName'
 import { useIdempotencyKey } from '@/composables/useIdempotencyKey'
 import PassengerSection from '@/features/passenger/PassengerSection.vue'
-import { normalNumber, passengerErrors } from '@/features/passenger/passengerRules'
+import { passengerBody, passengerErrors } from '@/features/passenger/passengerRules'
 import DateField from '@/features/search/DateField.vue'
 import { addDays } from '@/i18n/format'
 import { blankPassenger } from '@/stores/draft'
@@ -19,7 +19,7 @@ import MoreWishes from './MoreWishes.vue'
 import WaysField from './WaysField.vue'
 import { crossesMidnight, daysFrom, noMoreWishes, numbersIn, wishesToo, type WishedWay } from './watchWish'
 
-const emit = defineEmits<{ added: [WatchJob] }>()
+const emit = defineEmits<{ added: [WatchJob]; cancel: [] }>()
 
 const store = useSettingsStore()
 const className = useClassName()
@@ -68,7 +68,7 @@ function wish(): NewWatchJob {
     waitlist: waitlist.value,
     ...wishesToo(more.value, store.settings?.currency_exponent ?? 2),
     ...(group.value.trim() ? { group: group.value.trim() } : {}),
-    passengers: passengers.value.map((who) => ({ ...who, name: who.name.trim(), document_number: normalNumber(who.document_number) })),
+    passengers: passengers.value.map(passengerBody),
   }
 }
 
@@ -114,10 +114,9 @@ const { run: add, pending, problem } = useAsyncAction(async () => {
             {{ className(known) }}
           </label>
         </div>
-        <p v-if="tried && !classes.length" role="alert" class="text-sm text-bad">{{ $t('watch.classMissing') }}</p>
+        <p v-if="tried && !classes.length" role="alert" class="text-sm text-danger">{{ $t('watch.classMissing') }}</p>
       </fieldset>
       <UiTextField v-model="services" :label="$t('watch.services')" :hint="$t('watch.servicesHint')" autocomplete="off" :maxlength="400" />
-      <UiTextField v-model="group" :label="$t('watch.group')" :hint="$t('watch.groupHint')" autocomplete="off" :maxlength="40" />
       <div>
         <label class="flex min-h-11 cursor-pointer items-center gap-3">
           <input v-model="relay" type="checkbox" class="size-5 shrink-0 accent-rail" />
@@ -140,10 +139,15 @@ const { run: add, pending, problem } = useAsyncAction(async () => {
           {{ $t('watch.onlyTell') }}
         </label>
       </div>
-      <MoreWishes v-model="more" />
+      <MoreWishes v-model="more">
+        <UiTextField v-model="group" :label="$t('watch.group')" :hint="$t('watch.groupHint')" autocomplete="off" :maxlength="40" />
+      </MoreWishes>
     </section>
     <PassengerSection v-model="passengers" :max="store.passengersMax" :errors="errors" />
     <UiProblem :problem="problem" />
-    <UiButton type="submit" variant="primary" :pending="pending" class="min-h-14 w-full text-lg">{{ $t('watch.begin') }}</UiButton>
+    <div class="flex gap-3">
+      <UiButton type="submit" variant="primary" :pending="pending" class="min-h-12 grow text-lg">{{ $t('watch.begin') }}</UiButton>
+      <UiButton @click="emit('cancel')">{{ $t('common.cancel') }}</UiButton>
+    </div>
   </form>
 </template>

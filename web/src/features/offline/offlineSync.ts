@@ -1,0 +1,46 @@
+// Keeps the saved trips in step with the server and with who is signed in.
+import { api } from '@/api/endpoints'
+import type { Order } from '@/api/types'
+import { coalesced } from '@/features/trip/coalesced'
+import { useSessionStore } from '@/stores/session'
+import { clearSavedTrips, readSavedTrips, saveTrips, type SavedTrips } from './savedTrips'
+
+const savedTripsMax = 50
+
+// It downloads the whole app, so only people with something to open offline get it.
+function installApp(): void {
+  if (import.meta.env.PROD && 'serviceWorker' in navigator) navigator.serviceWorker.register('/shop-worker.js').catch(() => undefined)
+}
+
+// Saves the next trips of whoever is signed in, and removes those of anybody else. Never fails.
+export const syncAccountTrips = coalesced(async (): Promise<void> => {
+  const session = useSessionStore()
+  const owner = session.username
+  await clearOtherAccount()
+  const page = owner ? await api.trips('upcoming', savedTripsMax).catch(() => undefined) : undefined
+  if (!owner || !page) return
+  if (page.orders.length) installApp()
+  const savedAt = new Date().toISOString()
+  await saveTrips('account', { owner, savedAt, trips: page.orders.map((order) => ({ order, savedAt })) }, () => session.username === owner)
+})
+
+export async function clearOtherAccount(): Promise<void> {
+  const saved = await readSavedTrips('account')
+  if (saved && saved.owner !== useSessionStore().username) await clearSavedTrips('account')
+}
+
+export async function accountTrips(): Promise<SavedTrips | undefined> {
+  const saved = await readSavedTrips('account')
+  return saved?.owner === useSessionStore().username ? saved : undefined
+}
+
+// Guests have no list, so each order is saved when its page is opened.
+export async function saveGuestOrder(order: Order, canOpen: (orderId: string) => boolean): Promise<void> {
+  const savedAt = new Date().toISOString()
+  const others = (await readSavedTrips('guest'))?.trips.filter(({ order: { order_id } }) => order_id !== order.order_id && canOpen(order_id)) ?? []
+  const trips = [...(order.status === 'TICKETED' ? [{ order, savedAt }] : []), ...others].slice(0, savedTripsMax)
+  if (trips.length) installApp()
+  await saveTrips('guest', { owner: '', savedAt, trips }, () => canOpen(order.order_id))
+}
+
+export const clearGuestOrders = (): Promise<void> => clearSavedTrips('guest')

@@ -1,0 +1,65 @@
+// Orders and their barcodes in IndexedDB, so that tickets open without a network.
+import { del, get, update } from 'idb-keyval'
+import type { Order, Ticket } from '@/api/types'
+import { fetchBarcode } from '@/features/ticket/fetchBarcode'
+import { userCache } from '@/stores/userCache'
+
+// The signed-in account's upcoming trips, or the orders that a guest has opened.
+export type Holder = 'account' | 'guest'
+
+export interface SavedTrips {
+  owner: string
+  trips: { order: Order; savedAt: string }[]
+  savedAt: string
+  // By barcodeKey().
+  barcodes: Record<string, string>
+}
+
+const storageKey = (holder: Holder): string => `trips.${holder}`
+
+// A barcode names the seat and the times, so it is replaced when they change.
+export const barcodeKey = (ticket: Ticket): string =>
+  [ticket.ticket_id, ticket.departure_id, ticket.coach, ticket.seat, ticket.expected_departs_at, ticket.expected_arrives_at].join(' ')
+
+const validTickets = ({ trips }: Pick<SavedTrips, 'trips'>): Ticket[] =>
+  trips.flatMap(({ order }) => order.tickets.filter(({ status }) => status === 'TICKETED'))
+
+// A browser may refuse IndexedDB, or be out of space. Tickets then need the network.
+async function attempt<Result>(action: () => Promise<Result>): Promise<Result | undefined> {
+  try {
+    return await action()
+  } catch {
+    return undefined
+  }
+}
+
+export const readSavedTrips = (holder: Holder): Promise<SavedTrips | undefined> => attempt(() => get<SavedTrips>(storageKey(holder), userCache))
+
+export const clearSavedTrips = (holder: Holder): Promise<void> => attempt(() => del(storageKey(holder), userCache))
+
+export async function savedBarcode(ticket: Ticket): Promise<string | undefined> {
+  const all = await Promise.all([readSavedTrips('account'), readSavedTrips('guest')])
+  return all.map((saved) => saved?.barcodes[barcodeKey(ticket)]).find(Boolean)
+}
+
+// Replaces what is saved, then downloads the missing barcodes. `isCurrent` turns false when the owner signs out.
+export async function saveTrips(holder: Holder, content: Omit<SavedTrips, 'barcodes'>, isCurrent: () => boolean): Promise<void> {
+  const change = (edit: (saved: SavedTrips | undefined) => SavedTrips | undefined): Promise<void> =>
+    update<SavedTrips | undefined>(storageKey(holder), (saved) => (isCurrent() ? edit(saved) : saved), userCache)
+  const withBarcodes = (trips: Omit<SavedTrips, 'barcodes'>, barcodes: SavedTrips['barcodes'] = {}): SavedTrips => {
+    const wanted = new Set(validTickets(trips).map(barcodeKey))
+    return { ...trips, barcodes: Object.fromEntries(Object.entries(barcodes).filter(([key]) => wanted.has(key))) }
+  }
+
+  await attempt(async () => {
+    // Vue's proxies cannot be stored.
+    const plain = JSON.parse(JSON.stringify(content)) as typeof content
+    await change((saved) => withBarcodes(plain, saved?.barcodes))
+    const known = (await readSavedTrips(holder))?.barcodes ?? {}
+    for (const ticket of validTickets(content).filter((each) => !(barcodeKey(each) in known))) {
+      if (!isCurrent()) return
+      const svg = await attempt(() => fetchBarcode(ticket))
+      if (svg) await change((saved) => saved && withBarcodes(saved, { ...saved.barcodes, [barcodeKey(ticket)]: svg }))
+    }
+  })
+}

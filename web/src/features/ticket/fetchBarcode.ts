@@ -1,0 +1,8 @@
+import { api } from '@/api/endpoints'
+import type { Ticket } from '@/api/types'
+
+// A ticket's barcode as SVG. Its id is that of the order, a hyphen and its number.
+export function fetchBarcode({ ticket_id: id }: Ticket): Promise<string> {
+  const hyphen = id.lastIndexOf('-')
+  return api.ticketCode(id.slice(0, hyphen), Number(id.slice(hyphen + 1)))
+}

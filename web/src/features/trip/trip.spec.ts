@@ -1,0 +1,61 @@
+import { flushPromises } from '@vue/test-utils'
+import { createPinia, setActivePinia } from 'pinia'
+import { afterEach, expect, it, vi } from 'vitest'
+import { effectScope } from 'vue'
+import { api } from '@/api/endpoints'
+import { readEvents } from '@/api/eventStream'
+import { useSessionStore } from '@/stores/session'
+import { sampleOrderLeg } from '@/test-samples'
+import { coalesced } from './coalesced'
+import { directionsOf } from './directions'
+import { useTripChanges } from './useTripChanges'
+
+vi.mock('@/api/eventStream')
+afterEach(() => void vi.useRealTimers())
+
+// "A B 8": from A to B, from 08:00 to 09:00.
+const legs = (...rides: string[]) =>
+  rides.map((ride, index) => {
+    const [from = '', to = '', hour] = ride.split(' ')
+    const at = (later: number) => new Date((Number(hour) + later) * 3_600_000).toISOString()
+    const station = (code: string) => ({ code, name: code, name_en: code })
+    return sampleOrderLeg({ leg: index + 1, from: station(from), to: station(to), departs_at: at(0), arrives_at: at(1) })
+  })
+
+it.each([
+  [['A B 8'], [1]],
+  [['A B 8', 'B C 20'], [2]],
+  [['A B 8', 'B A 9'], [1, 1]],
+  [['A B 8', 'B C 10', 'C A 30'], [2, 1]],
+  [['A B 8', 'C D 30', 'D A 32'], [1, 2]],
+])('splits %j into directions of %j legs', (rides, sizes) => {
+  expect(directionsOf(legs(...rides)).map((direction) => direction.legs.length)).toEqual(sizes)
+})
+
+it('runs a task once more for all calls during a run', async () => {
+  const task = vi.fn(() => Promise.resolve())
+  const run = coalesced(task)
+  await Promise.all([run(), run(), run()])
+  expect(task).toHaveBeenCalledTimes(2)
+})
+
+it('polls while it has no stream, and rests in a hidden tab', async () => {
+  vi.useFakeTimers()
+  setActivePinia(createPinia())
+  vi.spyOn(api, 'signIn').mockResolvedValue({ token: 't', expires_at: '2099-01-01T00:00:00Z' })
+  await useSessionStore().signIn({ username: 'demo', password: 'demo-password' })
+  vi.mocked(readEvents).mockRejectedValue(new Error('too many streams'))
+  const onChange = vi.fn()
+  const scope = effectScope()
+  scope.run(() => useTripChanges(onChange))
+  await vi.advanceTimersByTimeAsync(30_000)
+  expect(onChange.mock.calls.length).toBeGreaterThan(4)
+
+  vi.spyOn(document, 'visibilityState', 'get').mockReturnValue('hidden')
+  document.dispatchEvent(new Event('visibilitychange'))
+  await flushPromises()
+  vi.mocked(readEvents).mockClear()
+  await vi.advanceTimersByTimeAsync(30_000)
+  expect(readEvents).not.toHaveBeenCalled()
+  scope.stop()
+})

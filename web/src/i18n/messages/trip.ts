@@ -1,0 +1,61 @@
+export const zh = {
+  book: '查询车票',
+  empty: {
+    past: '暂无历史行程',
+    upcoming: '暂无待出行的行程',
+    updates: '暂无消息',
+  },
+  emptyText: {
+    past: '已完成、已退票和已取消的订单会显示在这里。',
+    upcoming: '购票后可在这里查看车票，没有网络也能打开。',
+    updates: '列车晚点、站台变更和候补结果会显示在这里。',
+  },
+  late: '晚点 {delay}',
+  more: '查看更多',
+  offline: '当前处于离线状态',
+  otherChoices: '另有 {count} 个备选车次',
+  outward: '去程',
+  payBy: '请在 {time} 前支付 {amount}',
+  platform: '{platform} 站台',
+  return: '返程',
+  savedAt: '以下内容保存于 {time}，此后的变动不会显示。',
+  scheduled: '原定',
+  tabs: {
+    past: '历史行程',
+    upcoming: '待出行',
+    updates: '消息',
+  },
+  ticketsLeft: '共 {total} 张，{left} 张有效',
+  waiting: '正在候补，有票将自动兑现',
+}
+
+export const en: typeof zh = {
+  book: 'Find a train',
+  empty: {
+    past: 'No past trips',
+    upcoming: 'No upcoming trips',
+    updates: 'No updates',
+  },
+  emptyText: {
+    past: 'Completed, refunded and cancelled bookings appear here.',
+    upcoming: 'Your tickets appear here after you book, and open without a connection.',
+    updates: 'Delays, platform changes and waitlist results appear here.',
+  },
+  late: '{delay} late',
+  more: 'Show more',
+  offline: 'You’re offline',
+  otherChoices: 'or {count} other train | or {count} other trains',
+  outward: 'Outward',
+  payBy: 'Pay {amount} by {time}',
+  platform: 'Platform {platform}',
+  return: 'Return',
+  savedAt: 'Saved on {time}. Later changes aren’t shown.',
+  scheduled: 'Scheduled',
+  tabs: {
+    past: 'Past',
+    upcoming: 'Upcoming',
+    updates: 'Updates',
+  },
+  ticketsLeft: '{left} of {total} tickets still valid',
+  waiting: 'We’ll book your seats if they become available',
+}
