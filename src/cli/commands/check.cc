@@ -103,7 +103,7 @@ class setup_check {
 
   void check_database() {
     auto const warnings = check_cluster_database(arguments_.cluster);
-    print("ok", "the database answers, and the key file fits it");
+    print("ok", "the database is reachable, and the key file matches it");
     for (auto const& each : warnings) {
       warn(each);
     }
@@ -170,7 +170,7 @@ class setup_check {
       print("off", "--mail-server is not set");
       return;
     }
-    sender_of(mail, "");
+    sender_of(mail);
     if (auto const server = smtp_server_of(mail, files_)) {
       static_cast<void>(outbound::smtp_carrier{*server, dialer_});  // throws if serve would
       auto const outcome = outbound::check_smtp(*server, dialer_);

@@ -8,21 +8,21 @@ namespace {
 letter_template in_chinese(letter_kind kind) {
   switch (kind) {
     case letter_kind::confirm_email:
-      return {"请确认您的邮箱", R"(您好！
+      return {"请验证您的邮箱", R"(您好！
 
-有人（希望就是您）在{sender}填写了这个邮箱。请点击下面的链接，确认邮箱属于您：
+您正在为{sender}账号验证邮箱，请点击下面的链接完成验证：
 
-[确认邮箱]({link})
+[验证邮箱]({link})
 
 也可以在页面上输入验证码：
 
 *{code}*
 
-链接和验证码 {minutes} 分钟内有效，只能使用一次。如果不是您本人操作，请忽略此邮件，不会有任何改变。)"};
+链接和验证码 {minutes} 分钟内有效，只能使用一次。如果不是您本人操作，请忽略此邮件。)"};
     case letter_kind::recover_password:
-      return {"重设密码", R"(您好！
+      return {"重置密码", R"(您好！
 
-我们收到了重设您{sender}账号密码的请求。请点击下面的链接设置新密码：
+我们收到了重置您{sender}账号密码的请求。请点击下面的链接设置新密码：
 
 [设置新密码]({link})
 
@@ -34,31 +34,33 @@ letter_template in_chinese(letter_kind kind) {
     case letter_kind::password_changed:
       return {"您的密码已更改", R"(您好！
 
-您{sender}账号的密码已于 {time} 更改，操作来自 {peer}。
+您{sender}账号的密码已于 {time} 更改，IP 地址为 {peer}。
 
-如果是您本人操作，无需理会。如果不是，请立即在登录页面选择“忘记密码”，重新设置密码。)"};
+如果是您本人操作，请忽略此邮件。如果不是，请立即在登录页面选择“忘记密码”，重新设置密码。)"};
     case letter_kind::new_sign_in:
       return {"您的账号有新的登录", R"(您好！
 
-您的{sender}账号于 {time} 在一台新设备上登录：{device}，来自 {peer}。
+您的{sender}账号于 {time} 在一台新设备上登录：{device}，IP 地址为 {peer}。
 
-如果是您本人，无需理会。如果不是，请立即更改密码，并在账号页面退出该设备。)"};
+如果是您本人，请忽略此邮件。如果不是，请立即更改密码，并在账号页面退出该设备。)"};
     case letter_kind::order_ticketed:
       return {"出票成功：{journey}", R"(您好！
 
-您的车票已出票：
+感谢您使用{sender}，订单 {#order} 已出票：
 
 *{journey}*
 
-订单号 {order}，实付 {total}。车票和检票码可在“我的订单”中查看。乘车时请携带购票时使用的证件。
+实付票款：{total}
 
 ?车票见附件 {attachment_name}。
+
+车票和检票码可在订单详情中查看。购票时填写了身份证件的，请携带该证件原件乘车。
 
 祝您旅途愉快！)"};
     case letter_kind::order_refunded:
       return {"退票成功：退款 {amount}", R"(您好！
 
-订单 {order} 的退票已办理。退款 {amount} 将原路退回，手续费 {fee}。)"};
+订单 {#order} 的退票已办理。退款 {amount} 将原路退回，手续费 {fee}。)"};
     case letter_kind::order_moved:
       return {"您的车次有变动：{journey}", R"(您好！
 
@@ -66,19 +68,19 @@ letter_template in_chinese(letter_kind kind) {
 
 *{journey}*
 
-您无需补付票款。新的座位可在“我的订单”中查看，订单号 {order}。)"};
+您无需补付票款。新的席位可在订单 {#order} 的详情中查看。)"};
     case letter_kind::seats_found:
       return {"候补成功：{journey}", R"(您好！
 
-您候补的车票已经兑现：
+您的候补订单 {#order} 已兑现成功：
 
 *{journey}*
 
-订单号 {order}。车票和检票码可在“我的订单”中查看。多付的款项将原路退回。)"};
+车票和检票码可在订单详情中查看。预付款高于实际票款的，差额将原路退回。)"};
     case letter_kind::train_cancelled:
       return {"车次停运：{journey}", R"(您好！
 
-很抱歉，您预订的车次不能开行：
+很抱歉，您预订的车次已停运：
 
 *{journey}*
 
@@ -86,21 +88,21 @@ letter_template in_chinese(letter_kind kind) {
     case letter_kind::money_returned:
       return {"款项已退回：{amount}", R"(您好！
 
-我们收到了您支付的 {amount}，但当时订单已经结束，未能出票。这笔款项将全额原路退回，您无需办理任何手续。
+我们收到了您支付的 {amount}，但订单当时已关闭，未能出票。这笔款项将全额原路退回，您无需办理任何手续。
 
 如果仍需乘车，请重新购票。)"};
     case letter_kind::waitlist_ended:
       return {"候补未能兑现：退款 {amount}", R"(您好！
 
-很抱歉，订单 {order} 候补的车票未能兑现。预付款 {amount} 将全额原路退回，您无需办理任何手续。)"};
+很抱歉，订单 {#order} 候补的车票未能兑现。预付款 {amount} 将全额原路退回，您无需办理任何手续。)"};
     case letter_kind::seats_held:
       return {"已为您抢到座位，请尽快支付：{journey}", R"(您好！
 
-您的抢票任务已经下单：
+您的抢票任务已下单成功：
 
 *{journey}*
 
-座位为您保留到 {until}。请在此之前到“我的订单”支付订单 {order}，否则座位将自动释放。)"};
+座位为您保留到 {until}。请在此之前支付订单 {#order}，否则座位将自动释放。)"};
     case letter_kind::seats_seen:
       return {"有票了：{journey}", R"(您好！
 
@@ -116,7 +118,7 @@ letter_template in_chinese(letter_kind kind) {
 
 *{journey}*
 
-请在 {until} 之前到“我的订单”支付订单 {order} 的预付款，支付后才开始排队。候补期间任务不再另行下单；如未兑现，预付款将全额退回。)"};
+请在 {until} 之前支付订单 {#order} 的预付款，支付后才开始排队。候补期间任务不再另行下单；如未兑现，预付款将全额退回。)"};
     case letter_kind::watch_stopped:
       return {"抢票任务已停止：{journey}", R"(您好！
 
@@ -130,7 +132,7 @@ letter_template in_chinese(letter_kind kind) {
     case letter_kind::schedule_changed:
       return {"车次信息有调整：{journey}", R"(您好！
 
-订单 {order} 的车次时刻或座位有调整，车票仍然有效。调整后为：
+订单 {#order} 的车次时刻或座位有调整，车票仍然有效。调整后为：
 
 *{journey}*
 
@@ -140,11 +142,11 @@ letter_template in_chinese(letter_kind kind) {
 
 ?座位：{seats}
 
-?如果新的时刻不合适，可在“我的订单”中免费退票或改签订单 {free_order}。)"};
+?如果新的时刻不合适，可在线为订单 {#free_order} 免费办理退票或改签。)"};
     case letter_kind::train_delayed:
       return {"列车正晚点提醒：{journey}", R"(您好！
 
-订单 {order} 的列车预计时刻有更新：
+订单 {#order} 的列车预计时刻有更新：
 
 *{journey}*
 
@@ -154,11 +156,11 @@ letter_template in_chinese(letter_kind kind) {
 
 ?站台：{platform}
 
-?您可在“我的订单”中免费退票或改签订单 {free_order}。)"};
+?您可在线为订单 {#free_order} 免费办理退票或改签。)"};
     case letter_kind::platform_changed:
       return {"站台变更：{journey}", R"(您好！
 
-订单 {order} 的列车站台有变更：
+订单 {#order} 的列车站台有变更：
 
 *{journey}*
 
@@ -170,7 +172,7 @@ letter_template in_chinese(letter_kind kind) {
     case letter_kind::connection_missed:
       return {"您可能赶不上换乘：{journey}", R"(您好！
 
-很抱歉，按目前的时刻，您将赶不上订单 {order} 中的这趟列车：
+很抱歉，按目前的时刻，您将赶不上订单 {#order} 中的这趟列车：
 
 *{journey}*
 
@@ -178,7 +180,7 @@ letter_template in_chinese(letter_kind kind) {
 
 ?建议改乘：{offer}。我们尚未为您保留座位，请尽快改签。
 
-?您可在“我的订单”中免费退票或改签订单 {free_order}。)"};
+?您可在线为订单 {#free_order} 免费办理退票或改签。)"};
     case letter_kind::report:
       return {"{report}：{period}", R"(您好！
 
@@ -195,6 +197,14 @@ letter_template in_chinese(letter_kind kind) {
 [在代理控制台中查看]({link})
 
 如需退订，请在代理控制台的“通知”页面修改接收设置。)"};
+    case letter_kind::order_link:
+      return {"您的订单链接：{journey}", R"(您好！
+
+您申请重新发送以下订单的链接：
+
+*{journey}*
+
+如果不是您本人操作，请忽略此邮件。)"};
   }
   std::unreachable();
 }
@@ -202,129 +212,135 @@ letter_template in_chinese(letter_kind kind) {
 letter_template in_english(letter_kind kind) {
   switch (kind) {
     case letter_kind::confirm_email:
-      return {"Please confirm your e-mail address", R"(Hello,
+      return {"Verify your email address", R"(Hello,
 
-somebody, we hope it was you, gave this address to {sender}. Please confirm that it is yours:
+Please verify the email address for your {sender} account:
 
-[Confirm this address]({link})
+[Verify email address]({link})
 
-Or enter this code on the page:
+Or enter this code:
 
 *{code}*
 
-Both work once, for {minutes} minutes. If it was not you, ignore this letter: nothing will change.)"};
+The link and code expire in {minutes} minutes and can be used once. If you did not request this, you can safely ignore this email.)"};
     case letter_kind::recover_password:
-      return {"Set a new password", R"(Hello,
+      return {"Reset your password", R"(Hello,
 
-somebody asked for a new password for your account at {sender}. Choose one here:
+We received a request to reset the password for your {sender} account.
 
-[Set a new password]({link})
+[Reset password]({link})
 
-Or enter this code on the page:
+Or enter this code:
 
 *{code}*
 
-Both work once, for {minutes} minutes. Tell them to nobody; our staff will never ask for them. If it was not you, ignore this letter: your password stays as it is.)"};
+The link and code expire in {minutes} minutes and can be used once. Do not share them: we will never ask you for them. If you did not request this, ignore this email and your password will stay the same.)"};
     case letter_kind::password_changed:
-      return {"Your password was changed", R"(Hello,
+      return {"Your password has been changed", R"(Hello,
 
-the password of your account at {sender} was changed on {time}, from {peer}.
+The password for your {sender} account was changed on {time} from IP address {peer}.
 
-If that was you, there is nothing to do. If not, choose "Forgot your password?" where you sign in, and set a new one at once.)"};
+If this was you, you do not need to do anything. If not, select "Forgot your password?" on the sign-in page and reset it straight away.)"};
     case letter_kind::new_sign_in:
-      return {"A new sign-in to your account", R"(Hello,
+      return {"New sign-in to your account", R"(Hello,
 
-somebody signed in to your account at {sender} on a new device on {time}: {device}, from {peer}.
+Your {sender} account was signed in to from a new device on {time}: {device}, IP address {peer}.
 
-If that was you, there is nothing to do. If not, change your password at once and sign that device out on your account's page.)"};
+If this was you, you do not need to do anything. If not, change your password straight away and sign out of that device in your account settings.)"};
     case letter_kind::order_ticketed:
       return {"Your tickets: {journey}", R"(Hello,
 
-your tickets are issued:
+Thank you for booking with {sender}. Booking {#order} is confirmed.
 
 *{journey}*
 
-Order {order}, paid {total}. The tickets with their codes for the gate are under "My orders". Please bring the identity document that you booked with.
+Total paid: {total}
 
 ?Your tickets are attached as {attachment_name}.
 
+You can view your tickets and their barcodes online. If you entered an ID document when you booked, please bring it with you.
+
 Have a good journey!)"};
     case letter_kind::order_refunded:
-      return {"Your refund: {amount}", R"(Hello,
+      return {"Your refund of {amount}", R"(Hello,
 
-tickets of order {order} were returned. {amount} goes back to where it was paid from; the fee was {fee}.)"};
+We have processed your refund for booking {#order}.
+
+*{amount}*
+
+The money will be returned to your original payment method. Refund fee: {fee}.)"};
     case letter_kind::order_moved:
       return {"Your train has changed: {journey}", R"(Hello,
 
-we are sorry: the train that you booked cannot run as planned. You have seats on another one:
+We are sorry, but the train in booking {#order} cannot run as planned. We have rebooked you on:
 
 *{journey}*
 
-There is nothing to pay. The new seats are under "My orders", order {order}.)"};
+There is nothing more to pay. View your booking online to see your new seats.)"};
     case letter_kind::seats_found:
-      return {"We found seats for you: {journey}", R"(Hello,
+      return {"Your waitlist booking is confirmed: {journey}", R"(Hello,
 
-you were on the waitlist, and there are seats for you now:
+Good news: seats have become available, and booking {#order} is confirmed.
 
 *{journey}*
 
-Order {order}. The tickets with their codes for the gate are under "My orders". What you paid too much goes back to where it was paid from.)"};
+You can view your tickets and their barcodes online. If your deposit was more than the fare, we will refund the difference to your original payment method.)"};
     case letter_kind::train_cancelled:
-      return {"Your train does not run: {journey}", R"(Hello,
+      return {"Your train has been cancelled: {journey}", R"(Hello,
 
-we are sorry: the train that you booked does not run.
+We are sorry, but your train has been cancelled:
 
 *{journey}*
 
-The full price, {amount}, goes back to where it was paid from. There is nothing that you have to do.)"};
+We will refund {amount} in full to your original payment method. You do not need to do anything.)"};
     case letter_kind::money_returned:
-      return {"Your payment goes back: {amount}", R"(Hello,
+      return {"We are refunding your payment of {amount}", R"(Hello,
 
-your payment of {amount} reached us when its order had ended already, so there are no tickets for it. All of it goes back to where it was paid from. There is nothing that you have to do.
+We received your payment of {amount} after the booking had closed, so we could not issue your tickets. We will refund it in full to your original payment method. You do not need to do anything.
 
 If you still want to travel, please book again.)"};
     case letter_kind::waitlist_ended:
-      return {"No seats were found: {amount} goes back", R"(Hello,
+      return {"Your waitlist request has ended: {amount} refunded", R"(Hello,
 
-we are sorry: order {order} was on the waitlist, and no seats came free for it. Your deposit of {amount} goes back to where it was paid from. There is nothing that you have to do.)"};
+We are sorry, but no seats became available for booking {#order}. We will refund your deposit of {amount} to your original payment method. You do not need to do anything.)"};
     case letter_kind::seats_held:
-      return {"Seats are held for you, please pay: {journey}", R"(Hello,
+      return {"Pay now to keep your seats: {journey}", R"(Hello,
 
-your watch job has ordered:
+Your watch job has found seats and reserved them for you:
 
 *{journey}*
 
-The seats are yours until {until}. Please pay order {order} before then, under "My orders"; else they go to somebody else.)"};
+Please pay for booking {#order} online by {until}, or the seats will be released.)"};
     case letter_kind::seats_seen:
-      return {"There are seats: {journey}", R"(Hello,
+      return {"Seats available: {journey}", R"(Hello,
 
-there are seats for the journey that you watch for:
+Seats are now available for the journey you are watching:
 
 *{journey}*
 
-Nothing was ordered, and they may be gone soon.)"};
+We have not reserved them, and they may sell out quickly.)"};
     case letter_kind::waitlist_joined:
-      return {"Pay the deposit to be on the waitlist: {journey}", R"(Hello,
+      return {"Pay your deposit to join the waitlist: {journey}", R"(Hello,
 
-all that you watch for is sold out. Your watch job has asked for a place on the waitlist, best of all for:
+The trains you are watching are sold out, so your watch job has made a waitlist request. Your first choice is:
 
 *{journey}*
 
-Please pay the deposit of order {order} until {until}, under "My orders": only then does the place count. The job orders nothing else meanwhile. If no seats come free, all of the deposit goes back.)"};
+To join the waitlist, pay the deposit for booking {#order} online by {until}. The job will not book anything else while you wait. If no seats become available, we will refund the deposit in full.)"};
     case letter_kind::watch_stopped:
       return {"Your watch job has stopped: {journey}", R"(Hello,
 
-Your watch job cannot succeed and has stopped:
+We have stopped your watch job because it cannot get you tickets:
 
 *{journey}*
 
 Reason: {why}
 
-Nothing was ordered. If you still want tickets, create a new job with other details.)"};
+Nothing has been booked. If you still want to travel, create a new job with different details.)"};
     case letter_kind::schedule_changed:
       return {"Schedule change: {journey}", R"(Hello,
 
-The times, train number or seats of order {order} have changed. Your tickets are still valid. You now travel on:
+The times, train number or seats in booking {#order} have changed. Your tickets are still valid. Your journey is now:
 
 *{journey}*
 
@@ -334,25 +350,25 @@ The times, train number or seats of order {order} have changed. Your tickets are
 
 ?Seats: {seats}
 
-?If this does not suit you, you can refund or change order {free_order} without a fee, under "My orders".)"};
+?If this no longer suits you, you can change or refund booking {#free_order} online without a fee.)"};
     case letter_kind::train_delayed:
       return {"Delay update: {journey}", R"(Hello,
 
-The expected times of a train in order {order} have changed:
+The expected times for a train in booking {#order} have changed:
 
 *{journey}*
 
-?It is about {delay} minutes late. It may make up time, so please come to the station early.
+?It is running about {delay} minutes late. It may make up time, so please get to the station early.
 
 ?Expected departure: {departs}. Expected arrival: {arrives}.
 
 ?Platform: {platform}
 
-?You can refund or change order {free_order} without a fee, under "My orders".)"};
+?You can change or refund booking {#free_order} online without a fee.)"};
     case letter_kind::platform_changed:
       return {"Platform change: {journey}", R"(Hello,
 
-A train in order {order} has a new platform:
+The platform has changed for a train in booking {#order}:
 
 *{journey}*
 
@@ -360,25 +376,25 @@ A train in order {order} has a new platform:
 
 ?Arrival platform: {arrival_platform}
 
-Please check the displays at the station.)"};
+Please check the departure boards at the station.)"};
     case letter_kind::connection_missed:
-      return {"You will miss a connection: {journey}", R"(Hello,
+      return {"You are likely to miss your connection: {journey}", R"(Hello,
 
-We are sorry: at the times now expected, you will miss this train of order {order}:
+We are sorry, but based on current times you will miss this train in booking {#order}:
 
 *{journey}*
 
 ?{late_train} is about {delay} minutes late. Expected departure: {departs}. Expected arrival: {arrives}.
 
-?You could take this one instead: {offer}. No seats are held, so please change your tickets soon.
+?You could take this train instead: {offer}. We have not reserved seats on it, so please change your tickets soon.
 
-?You can refund or change order {free_order} without a fee, under "My orders".)"};
+?You can change or refund booking {#free_order} online without a fee.)"};
     case letter_kind::report:
       return {"{report}: {period}", R"(Hello,
 
-The attached file is the report "{report}" for {period}.
+The report "{report}" for {period} is attached.
 
-It was sent by the schedule "{schedule}". To stop these emails, ask the colleague who set it up.)"};
+It was sent by the report schedule "{schedule}". To stop these emails, ask the colleague who set it up.)"};
     case letter_kind::agency_notice:
       return {"{title}", R"(Hello,
 
@@ -389,6 +405,14 @@ It was sent by the schedule "{schedule}". To stop these emails, ask the colleagu
 [Open the agency console]({link})
 
 To stop these emails, change your preferences on the console's Notifications page.)"};
+    case letter_kind::order_link:
+      return {"Your booking link: {journey}", R"(Hello,
+
+You asked us to resend the link to this booking:
+
+*{journey}*
+
+If you did not request it, you can safely ignore this email.)"};
   }
   std::unreachable();
 }
@@ -401,7 +425,7 @@ letter_template template_of(letter_kind kind, language in) {
 
 std::string_view letter_end(language in) {
   return in == language::zh ? "此邮件由系统自动发送，请勿回复。"
-                            : "This letter was sent by a program; answers are not read.";
+                            : "This is an automated email. Please do not reply.";
 }
 
 }  // namespace chepiao::outbound

@@ -8,7 +8,8 @@ namespace chepiao::outbound {
 
 // Paragraphs are parted by an empty line, {name} stands for a fact. A paragraph of its own may be
 // "[words](link)", a link to press, or "*code*", something to read off. One that
-// begins with "?" is left out unless the letter has all its facts.
+// begins with "?" is left out unless the letter has all its facts. {#name} stands for a fact
+// that is an order number, and shows the short booking reference instead if the email has one.
 struct letter_template {
   std::string_view subject;
   std::string_view body;

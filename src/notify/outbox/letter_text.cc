@@ -12,6 +12,11 @@ namespace chepiao::outbound {
 namespace {
 
 constexpr auto kSender = std::string_view{"sender"};
+constexpr auto kReferenceFact = "reference";  // emails queued by older releases lack it
+
+std::string fact_name(std::string_view placeholder) {
+  return std::string{placeholder.substr(placeholder.starts_with('#') ? 1 : 0)};
+}
 
 enum class markup : std::uint8_t { none, html };
 
@@ -52,7 +57,10 @@ class pen {
 
  private:
   std::string_view fact(std::string_view name) const {
-    return name == kSender ? sender_ : std::string_view{about_.facts.at(std::string{name})};
+    if (name.starts_with('#') && about_.facts.contains(kReferenceFact)) {
+      return about_.facts.at(kReferenceFact);
+    }
+    return name == kSender ? sender_ : std::string_view{about_.facts.at(fact_name(name))};
   }
 
   letter const& about_;
@@ -84,8 +92,8 @@ std::optional<std::string> missing_in(std::string_view text, letter const& about
   walk(
       text, [](std::string_view) {},
       [&](std::string_view name) {
-        if (name != kSender && !about.facts.contains(std::string{name})) {
-          missing = name;
+        if (name != kSender && !about.facts.contains(fact_name(name))) {
+          missing = fact_name(name);
         }
       });
   return missing;
@@ -140,16 +148,35 @@ std::string html(paragraph const& p, pen const& with) {
 
 std::string_view test_note(language in) {
   return in == language::zh ? "测试票：通过沙箱支付，未实际付款。"
-                            : "Test ticket: paid through the sandbox, with no real money.";
+                            : "Test ticket: paid in the sandbox. No money was charged.";
 }
 
 std::string_view reference_note(language in) {
-  return in == language::zh ? "预订号：{reference}。联系客服或到窗口办理时，请报此号码。"
-                            : "Reference: {reference}. Please quote it when you contact us.";
+  return in == language::zh
+             ? "预订号：{reference}。联系客服或到窗口办理时，请提供此号码。"
+             : "Booking reference: {reference}. Please quote it when you contact us.";
+}
+
+std::string_view order_number_note(language in) {
+  return in == language::zh ? "订单号：{order}" : "Order number: {order}";
+}
+
+paragraph order_link(language in) {
+  return {.is = paragraph::form::link,
+          .text = in == language::zh ? "查看订单" : "View your booking",
+          .target = "{order_link}"};
+}
+
+std::string_view order_link_note(language in) {
+  return in == language::zh
+             ? "行程结束后 30 天内，可通过此链接查看车票、改签或退票。"
+               "持有链接即可操作该订单，请勿转发。"
+             : "Use this link to view, change or refund your tickets. It works until 30 days after "
+               "your journey. Anyone who has it can manage your booking, so keep it private.";
 }
 
 constexpr auto kPage =
-    R"(<!doctype html><html lang="{lang}"><head><meta charset="utf-8"><title>{subject}</title></head><body style="margin:0;background:#f1f5f9"><div style="max-width:560px;margin:0 auto;padding:24px;background:#fff;color:#0f172a;font:16px/1.6 system-ui,'PingFang SC','Microsoft YaHei',sans-serif"><p style="font-weight:700;color:#1d4ed8">{sender}</p>{body}<p style="font-size:13px;color:#475569;border-top:1px solid #e2e8f0;padding-top:16px;margin-top:32px">{end}</p></div></body></html>
+    R"(<!doctype html><html lang="{lang}"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width,initial-scale=1"><title>{subject}</title></head><body style="margin:0;background:#f1f5f9"><div style="max-width:560px;margin:0 auto;padding:24px;background:#fff;color:#0f172a;font:16px/1.6 system-ui,'PingFang SC','Microsoft YaHei',sans-serif"><p style="font-weight:700;color:#1d4ed8">{sender}</p>{body}<p style="font-size:13px;color:#475569;border-top:1px solid #e2e8f0;padding-top:16px;margin-top:32px">{end}</p></div></body></html>
 )";
 
 }  // namespace
@@ -177,8 +204,15 @@ letter_text text_of(letter const& about, std::string_view sender) {
     paragraphs.insert(paragraphs.begin(),
                       {.is = paragraph::form::code, .text = test_note(about.in)});
   }
-  if (about.facts.contains("reference")) {  // of an order; emails queued by older releases lack it
+  if (about.facts.contains(kOrderLinkFact)) {
+    paragraphs.push_back(order_link(about.in));
+    paragraphs.push_back({.is = paragraph::form::words, .text = order_link_note(about.in)});
+  }
+  if (about.facts.contains(kReferenceFact)) {
     paragraphs.push_back({.is = paragraph::form::words, .text = reference_note(about.in)});
+    if (about.facts.contains("order")) {
+      paragraphs.push_back({.is = paragraph::form::words, .text = order_number_note(about.in)});
+    }
   }
   for (auto const& p : paragraphs) {
     out.plain += plain(p, with) + "\n\n";

@@ -241,12 +241,16 @@ void outbox::impl::forget(std::string const& address, instant posted_until) {
 
 delivery outbox::impl::route(letter_row const& row, std::string_view content) const {
   auto about = letter_in(content);
-  auto const& from = options.from;
+  auto from = options.from;
+  auto const signature = options.operator_name ? options.operator_name() : from.name;
+  if (from.name.empty()) {
+    from.name = signature;
+  }
   auto const to = recipient_of(about);
   // A hash of the ciphertext cannot be guessed, and is the same for every attempt.
   auto const id = to_hex(sha256_of(row.content)).substr(0, 32);
   auto text = mail_message({.from = from, .to = to, .at = row.posted_at, .id = id, .in = about.in},
-                           text_of(about, from.name.empty() ? from.address : from.name));
+                           text_of(about, signature.empty() ? from.address : signature));
   auto message = mail{.from = from.address,
                       .to = to.address,
                       .message = std::move(text),

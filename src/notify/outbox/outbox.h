@@ -42,7 +42,10 @@ struct outbox_figures {
 };
 
 struct outbox_options {
-  mail_address from;                  // its name is what letters are signed with
+  mail_address from;
+  // The operator's name, which can change while the server runs. It signs emails, and names the
+  // sender if `from` has no name. Without it, emails are signed with `from`.
+  std::function<std::string()> operator_name = {};
   std::size_t waiting_max = 200'000;  // letters about orders get half of the places
   std::size_t under_way_max = 16;  // one for each address; not urgent ones get half of the places
   milliseconds patience_at_the_end{5000};  // for those under way when it stops

@@ -158,10 +158,11 @@ smtp_carrier::smtp_carrier(smtp_server server, dialer& way) : way_{way} {
   }
   auto const to = destination_in(server.url);
   if (!to || (to->scheme != "smtp" && to->scheme != "smtps")) {
-    throw std::invalid_argument{server.url + " is no mail server: smtp://HOST or smtps://HOST"};
+    throw std::invalid_argument{server.url +
+                                " is not a mail server: use smtp://HOST or smtps://HOST"};
   }
   if (server.without_tls && (to->scheme == "smtps" || !server.user.empty())) {
-    throw std::invalid_argument{"a password for the mail server goes over TLS only"};
+    throw std::invalid_argument{"a mail server password can only be sent over TLS"};
   }
   server_ = std::make_shared<smtp_server const>(std::move(server));
 }

@@ -32,79 +32,79 @@ constexpr auto kWordings = std::array<wording, 8>{{
     {.zh = {"抢到票了，请尽快支付",
             "{journey}\n"
             "乘车人：{people}\n"
-            "订单号：{order}\n"
-            "请在 {until} 前到 {host} 支付，逾期座位会被收回。|"
-            "请在 {until} 前支付，逾期座位会被收回。|"
-            "请尽快支付，逾期座位会被收回。"},
-     .en = {"Seats are held: please pay",
+            "预订号：{reference}|订单号：{order}\n"
+            "请在 {until} 前到 {host} 支付，逾期席位将自动释放。|"
+            "请在 {until} 前支付，逾期席位将自动释放。|"
+            "请尽快支付，逾期席位将自动释放。"},
+     .en = {"Seats reserved: pay now",
             "{journey}\n"
-            "For: {people}\n"
-            "Order: {order}\n"
-            "Pay at {host} by {until}, or the seats go back.|"
-            "Pay by {until}, or the seats go back.|"
-            "Pay soon, or the seats go back."}},
+            "Passengers: {people}\n"
+            "Booking reference: {reference}|Order: {order}\n"
+            "Pay at {host} by {until}, or the seats will be released.|"
+            "Pay by {until}, or the seats will be released.|"
+            "Pay soon, or the seats will be released."}},
     {.zh = {"候补已提交",
             "{journey}\n"
             "乘车人：{people}\n"
-            "订单号：{order}\n"
+            "预订号：{reference}|订单号：{order}\n"
             "请在 {until} 前到 {host} 支付预付款，候补才会生效。|"
             "请在 {until} 前支付预付款，候补才会生效。|"
             "请尽快支付预付款，候补才会生效。"},
-     .en = {"You are on the waiting list",
+     .en = {"Pay your deposit to join the waitlist",
             "{journey}\n"
-            "For: {people}\n"
-            "Order: {order}\n"
-            "Pay the deposit at {host} by {until}: only then does your place count.|"
-            "Pay the deposit by {until}: only then does your place count.|"
-            "Pay the deposit soon: only then does your place count."}},
+            "Passengers: {people}\n"
+            "Booking reference: {reference}|Order: {order}\n"
+            "Pay the deposit at {host} by {until} to secure your place.|"
+            "Pay the deposit by {until} to secure your place.|"
+            "Pay the deposit soon to secure your place."}},
     {.zh = {"有余票了",
             "{journey}\n"
             "余票：{number}\n"
-            "这个任务只提醒、不下单，要买请尽快到 {host} 下单。|"
-            "这个任务只提醒、不下单，要买请尽快下单。"},
-     .en = {"There are seats",
+            "该任务仅提醒、不下单，如需购票请尽快到 {host} 下单。|"
+            "该任务仅提醒、不下单，如需购票请尽快下单。"},
+     .en = {"Seats available",
             "{journey}\n"
             "Seats: {number}\n"
-            "This job only watches. If you want them, buy soon at {host}.|"
-            "This job only watches. If you want them, buy soon."}},
+            "This job only sends alerts. To get these seats, book now at {host}.|"
+            "This job only sends alerts. To get these seats, book now."}},
     {.zh = {"需要重新登录",
             "{host} 账号 {account} 的登录已失效，抢票已暂停。|"
             "账号 {account} 的登录已失效，抢票已暂停。|"
             "登录已失效，抢票已暂停。\n"
             "请用手机客户端扫描{picture}登录，二维码几分钟后失效。|"
             "{why}|"
-            "请回到运行 chepiao 的地方重新登录。\n"
+            "请在运行抢票程序的电脑上重新登录。\n"
             "确认登录时请核对数字：{number}"},
      .en = {"Please sign in again",
-            "{host} has signed out {account}: its jobs are paused.|"
-            "{account} was signed out: its jobs are paused.|"
-            "The account was signed out: its jobs are paused.\n"
-            "Scan {picture} with the phone app; it is good for a few minutes.|"
+            "{account} was signed out of {host}, so its jobs are paused.|"
+            "{account} was signed out, so its jobs are paused.|"
+            "The account was signed out, so its jobs are paused.\n"
+            "Scan {picture} with the mobile app. It expires in a few minutes.|"
             "{why}|"
-            "Sign in again where chepiao runs.\n"
-            "Both sides must show the number {number}."}},
+            "Sign in again on the computer that runs chepiao.\n"
+            "Check that the app shows the number {number}."}},
     {.zh = {"抢票任务遇到问题",
             "任务：{job}\n"
             "{journey}\n"
             "原因：{why}\n"
             "任务会继续重试；如果反复出现，请检查任务设置。"},
-     .en = {"A job is in trouble",
+     .en = {"A watch job has a problem",
             "Job: {job}\n"
             "{journey}\n"
-            "Why: {why}\n"
-            "It tries again. If this keeps happening, check the job's settings."}},
+            "Reason: {why}\n"
+            "It will keep trying. If this keeps happening, check the job's settings."}},
     {.zh = {"抢票任务已结束",
             "任务：{job}\n"
             "{journey}\n"
             "原因：{why}\n"
-            "如果还要买票，请新建任务。"},
-     .en = {"A job has ended",
+            "如仍需购票，请新建任务。"},
+     .en = {"A watch job has ended",
             "Job: {job}\n"
             "{journey}\n"
-            "Why: {why}\n"
-            "If you still want tickets, make a new job."}},
-    {.zh = {"测试消息", "收到这条消息，说明通知已经设置好，不用再做什么。"},
-     .en = {"Test message", "This channel works. There is nothing to do."}},
+            "Reason: {why}\n"
+            "If you still want tickets, create a new job."}},
+    {.zh = {"测试消息", "通知渠道设置成功。"},
+     .en = {"Test message", "This channel works. You will get your notifications here."}},
     {.zh = {"行程有变动",
             "车次信息有调整：{retimed}|正晚点更新：{late}|站台变更：{new_platform}|"
             "您将赶不上换乘：{missed}|原车次停运，已改签到：{moved}|车次停运，票款全额退回：{"
@@ -116,11 +116,13 @@ constexpr auto kWordings = std::array<wording, 8>{{
             "站台：{platform}\n"
             "到达站台：{arrival_platform}\n"
             "建议改乘：{offer}\n"
-            "订单 {free_order} 可免费退票或改签。|订单号：{order}\n"
+            "预订号：{reference}|订单号：{order}\n"
+            "订单 {free_order} 可免费退票或改签。\n"
             "详情：{host}"},
      .en = {"Your trip has changed",
             "Schedule change: {retimed}|Delay update: {late}|Platform change: {new_platform}|"
-            "You will miss: {missed}|Your train does not run. You were moved to: {moved}|"
+            "You are likely to miss: {missed}|"
+            "Your train was cancelled. We have rebooked you on: {moved}|"
             "Cancelled and refunded in full: {cancelled}\n"
             "You booked: {was}\n"
             "{late_train} is about {delay} minutes late|About {delay} minutes late\n"
@@ -129,7 +131,8 @@ constexpr auto kWordings = std::array<wording, 8>{{
             "Platform: {platform}\n"
             "Arrival platform: {arrival_platform}\n"
             "You could take: {offer}\n"
-            "You can refund or change order {free_order} without a fee.|Order: {order}\n"
+            "Booking reference: {reference}|Order: {order}\n"
+            "You can change or refund order {free_order} without a fee.\n"
             "Details: {host}"}},
 }};
 static_assert(kWordings.size() == std::to_underlying(kLastEvent) + std::size_t{1});

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "platform/text/utf8.h"
+#include "retail/documents/ticket_pdf.h"
 
 namespace chepiao {
 namespace {
@@ -49,7 +50,7 @@ bool same_journey(paper_ticket const& a, paper_ticket const& b) {
 
 }  // namespace
 
-std::string calendar_of(paper_order const& order, instant now) {
+std::string calendar_of(paper_order const& order, instant now, paper_language language) {
   auto out = std::string{};
   line(out, "BEGIN", "VCALENDAR");
   line(out, "VERSION", "2.0");
@@ -70,6 +71,9 @@ std::string calendar_of(paper_order const& order, instant now) {
     }
     for (auto const& change : first.changes) {
       places += '\n' + change;
+    }
+    if (!order.reference.empty()) {
+      places += fmt::format("\n{} {}", ticket_labels_in(language).reference, order.reference);
     }
     line(out, "BEGIN", "VEVENT");
     line(out, "UID", first.number + "@chepiao");

@@ -7,6 +7,6 @@
 namespace chepiao {
 
 // The journeys of an order as an iCalendar file (RFC 5545), one event for all who travel together.
-std::string calendar_of(paper_order const&, instant now);
+std::string calendar_of(paper_order const&, instant now, paper_language);
 
 }  // namespace chepiao

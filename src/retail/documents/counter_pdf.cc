@@ -52,7 +52,9 @@ void add_roll_ticket(slip_layout& slip,
   slip.add_rule();
   slip.add_pair(l.place, t.place_class + "  " + t.place, 11, true);
   slip.add_pair(l.passenger, t.passenger);
-  slip.add_pair("", t.document);
+  if (!t.document.empty()) {
+    slip.add_pair("", t.document);
+  }
   slip.add_pair(l.price, t.price);
   slip.add_pair(l.reference, order.reference, 11, true);
   slip.add_barcode(t.barcode);
@@ -60,7 +62,9 @@ void add_roll_ticket(slip_layout& slip,
   if (order.is_test) {
     slip.add_centered(l.test, 10, true);
   }
-  slip.add_centered(l.note, 7.5);
+  if (!t.document.empty()) {
+    slip.add_centered(l.note, 7.5);
+  }
 }
 
 void add_receipt(slip_layout& slip,

@@ -37,16 +37,15 @@ constexpr auto kChinese = ticket_labels{"电子客票",
                                         "票价",
                                         "请携带购票时使用的有效身份证件原件乘车。",
                                         "测试票 · 未实际付款"};
-constexpr auto kEnglish =
-    ticket_labels{"E-ticket",
-                  "Order",
-                  "Reference",
-                  "Ticket",
-                  "Passenger",
-                  "Seat",
-                  "Fare",
-                  "Please carry the identity document that the ticket was bought with.",
-                  "TEST TICKET · no money was paid"};
+constexpr auto kEnglish = ticket_labels{"E-ticket",
+                                        "Order",
+                                        "Booking ref.",
+                                        "Ticket",
+                                        "Passenger",
+                                        "Seat",
+                                        "Fare",
+                                        "Please carry the ID document shown on this ticket.",
+                                        "TEST TICKET · no money was paid"};
 
 // One ticket, laid out from top to bottom so that its height is known before it is put on a page.
 // The rooms of its texts add up to less than a page.
@@ -79,7 +78,9 @@ class ticket_layout {
     if (order.is_test) {
       y = add(kFirstColumn, y, l.test, {.size = 12, .bold = true}, kNoteRoom);
     }
-    y = add(kFirstColumn, y, l.note, kLabelStyle, kNoteRoom);
+    if (!t.document.empty()) {
+      y = add(kFirstColumn, y, l.note, kLabelStyle, kNoteRoom);
+    }
     auto const operator_end = add(kBarcodeLeft, kBarcodeTop + kBarcodeSide + 8, order.operator_name,
                                   kLabelStyle, {kBarcodeSide, 96});
     height_ = std::max(kTicketHeightMin, std::max(y, operator_end) + 10);

@@ -129,7 +129,7 @@ channels::notice notice_of(outbound::letter const& about, std::string const& sit
   auto out = channels::notice{.what = event_of(about.kind).value_or(channels::event::test)};
   for (auto const* const name :
        {"order", "journey", "until", "why", "was", "delay", "departs", "arrives", "seats",
-        "platform", "arrival_platform", "offer", "late_train", "free_order"}) {
+        "platform", "arrival_platform", "offer", "late_train", "free_order", "reference"}) {
     if (auto const fact = about.facts.find(name); fact != about.facts.end()) {
       out.facts.insert(*fact);
     }
@@ -240,7 +240,7 @@ void own_channels::carry(outbound::mail what, on_receipt tell) {
     opened(settings_in(kept->settings))
         ->send(notice_of(what.about, with_.site), what.id, std::move(tell));
   } catch (std::invalid_argument const&) {  // as an older version took it
-    tell({.is = receipt::outcome::refused, .said = "the channel's settings do not fit any more"});
+    tell({.is = receipt::outcome::refused, .said = "the channel's settings are no longer valid"});
   }
 }
 

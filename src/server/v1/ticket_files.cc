@@ -38,7 +38,8 @@ outcome file_of(get_order_file const& with, order_view const& order, wanted_file
   }
   auto const pdf = with.made == get_order_file::form::pdf;
   auto out =
-      private_json(200, pdf ? pdf_of(printed, language) : calendar_of(printed, with.time.now()));
+      private_json(200, pdf ? pdf_of(printed, language)
+                            : calendar_of(printed, with.time.now(), language));
   out.content_type = pdf ? "application/pdf" : "text/calendar; charset=utf-8";
   out.headers.emplace_back("Content-Disposition",
                            fmt::format("attachment; filename=\"{}.{}\"",

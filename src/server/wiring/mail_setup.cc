@@ -18,7 +18,8 @@ std::string password_in(std::filesystem::path const& file, io& files) {
   }
   auto const bytes = files.read(file, kPasswordBytesMax);
   if (!bytes) {
-    throw std::invalid_argument{file.string() + " is not there: the mail server's password"};
+    throw std::invalid_argument{file.string() +
+                                " is missing; it should contain the mail server's password"};
   }
   auto text = std::string{chars_of(*bytes)};
   if (auto const encoding = marked_encoding(text)) {
@@ -39,16 +40,13 @@ std::optional<outbound::smtp_server> smtp_server_of(mail_settings const& s, io& 
                                .without_tls = s.without_tls};
 }
 
-outbound::mail_address sender_of(mail_settings const& s, std::string const& operator_name) {
+outbound::mail_address sender_of(mail_settings const& s) {
   if (s.server.empty()) {  // nobody sees it
-    return {.name = operator_name, .address = "nobody@channels.invalid"};
+    return {.name = {}, .address = "nobody@channels.invalid"};
   }
   auto out = outbound::mail_address_in(s.from);
   if (!out) {
-    throw std::invalid_argument{"letters need a sender: --mail-from 'NAME <ADDRESS>'"};
-  }
-  if (out->name.empty()) {
-    out->name = operator_name;
+    throw std::invalid_argument{"email needs a sender: --mail-from 'NAME <ADDRESS>'"};
   }
   return *out;
 }

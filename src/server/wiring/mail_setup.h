@@ -15,6 +15,6 @@ namespace chepiao::app {
 
 // Nothing if email is written to a folder, or is off.
 std::optional<outbound::smtp_server> smtp_server_of(mail_settings const&, io&);
-outbound::mail_address sender_of(mail_settings const&, std::string const& operator_name);
+outbound::mail_address sender_of(mail_settings const&);
 
 }  // namespace chepiao::app

@@ -39,8 +39,13 @@ post_office::post_office(mail_settings const& settings, parts with)
                  .time = with.time,
                  .chance = with.chance}} {
   static constexpr auto kColumn = std::string_view{"outbox"};
+  auto options = outbound::outbox_options{.from = sender_of(settings),
+                                          .operator_name = std::move(with.current_operator_name)};
+  if (!options.operator_name) {
+    options.operator_name = [name = with.operator_name] { return name; };
+  }
   box_ = std::make_unique<outbound::outbox>(
-      with.folder, outbound::outbox_options{.from = sender_of(settings, with.operator_name)},
+      with.folder, std::move(options),
       outbound::letter_seal{
           .seal = [this](auto plain, auto row) { return seal_.seal(plain, {kColumn, row}); },
           .open = [this](auto sealed, auto row) { return seal_.open(sealed, {kColumn, row}); }},

@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <filesystem>
+#include <functional>
 #include <memory>
 #include <span>
 #include <string>
@@ -34,6 +35,8 @@ class post_office {
     io& files;
     clock& time;
     rng& chance;
+    // Replaces `operator_name` if set, so that emails follow a change of name. Any thread.
+    std::function<std::string()> current_operator_name = {};
   };
   // Throws std::invalid_argument for settings that cannot be, and what its parts throw.
   post_office(mail_settings const&, parts);

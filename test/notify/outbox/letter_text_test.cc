@@ -57,8 +57,17 @@ TEST(letter, takes_facts_for_text) {
 
 TEST(letter, shows_where_its_link_leads) {
   auto const text = text_of(some_letter(letter_kind::confirm_email), "Demo Rail");
-  EXPECT_TRUE(text.plain.contains("Confirm this address:\nhttps://tickets.example/confirm#a&b\n"));
+  EXPECT_TRUE(text.plain.contains("Verify email address:\nhttps://tickets.example/confirm#a&b\n"));
   EXPECT_TRUE(text.html.contains("href=\"https://tickets.example/confirm#a&amp;b\""));
+}
+
+TEST(letter, names_an_order_by_its_reference_if_it_has_one) {
+  auto about = some_letter(letter_kind::order_ticketed);
+  EXPECT_TRUE(text_of(about, "Demo Rail").plain.contains("Demo Rail. Booking A1B2 is confirmed"));
+  about.facts["reference"] = "K7M2QX";
+  auto const text = text_of(about, "Demo Rail").plain;
+  EXPECT_TRUE(text.contains("Booking K7M2QX is confirmed")) << text;
+  EXPECT_TRUE(text.contains("Order number: A1B2")) << text;
 }
 
 std::string from_base64(std::string const& text) {

@@ -23,21 +23,22 @@ TEST(texts, say_what_is_known_and_what_to_do) {
   auto about =
       notice{.what = event::ordered, .facts = {{"journey", "G1 {order}"}, {"until", "21:10"}}};
   EXPECT_EQ(words_of(about, language::zh, false).text,
-            "G1 {order}\n请在 21:10 前支付，逾期座位会被收回。");
+            "G1 {order}\n请在 21:10 前支付，逾期席位将自动释放。");
   about.facts["host"] = "12306";
   about.facts["people"] = "Li\nNa";
   EXPECT_EQ(words_of(about, language::en, false).text,
-            "G1 {order}\nFor: Li Na\nPay at 12306 by 21:10, or the seats go back.");
+            "G1 {order}\nPassengers: Li Na\nPay at 12306 by 21:10, or the seats will be released.");
 }
 
 TEST(texts, speak_of_a_picture_only_where_it_is_shown) {
   auto const about = notice{.what = event::sign_in_needed,
                             .facts = {{"account", "lina"}, {"picture", "no picture at all"}}};
   EXPECT_EQ(words_of(about, language::en, true).text,
-            "lina was signed out: its jobs are paused.\n"
-            "Scan the QR code in the picture with the phone app; it is good for a few minutes.");
+            "lina was signed out, so its jobs are paused.\n"
+            "Scan the QR code in the picture with the mobile app. It expires in a few minutes.");
   EXPECT_EQ(words_of(about, language::en, false).text,
-            "lina was signed out: its jobs are paused.\nSign in again where chepiao runs.");
+            "lina was signed out, so its jobs are paused.\n"
+            "Sign in again on the computer that runs chepiao.");
 }
 
 TEST(events, have_names) {

@@ -10,7 +10,15 @@ namespace chepiao {
 namespace {
 
 TEST(calendar_file, has_one_event_for_who_travels_together) {
-  auto const text = calendar_of(test::some_order(3), instant{std::chrono::minutes{29'900'000}});
+  auto order = test::some_order(3);
+  order.reference = "K7M2QX";
+  auto const text =
+      calendar_of(order, instant{std::chrono::minutes{29'900'000}}, paper_language::en);
+  auto unfolded = text;
+  for (auto at = unfolded.find("\r\n "); at != std::string::npos; at = unfolded.find("\r\n ")) {
+    unfolded.erase(at, 3);
+  }
+  EXPECT_TRUE(unfolded.contains("\\nBooking ref. K7M2QX\r\n")) << unfolded;
   EXPECT_EQ(text.find("BEGIN:VEVENT"), text.rfind("BEGIN:VEVENT"));
   EXPECT_NE(text.find("DTSTART:20261122T000000Z"), std::string::npos) << text;
   EXPECT_NE(text.find("SUMMARY:G1 北京南 - 上海虹桥"), std::string::npos);
@@ -21,7 +29,7 @@ TEST(calendar_file, has_no_line_longer_than_the_format_allows) {
   auto order = test::some_order(1);
   order.tickets[0].from =
       std::string(40, 'x') + "，一个名字很长很长很长很长很长很长很长很长的车站; \\";
-  auto lines = std::istringstream{calendar_of(order, instant{})};
+  auto lines = std::istringstream{calendar_of(order, instant{}, paper_language::zh)};
   for (auto line = std::string{}; std::getline(lines, line);) {
     EXPECT_LE(line.size(), 76U + 1U) << line;  // a carriage return ends it
   }
