@@ -4,6 +4,7 @@
 #include <array>
 #include <utility>
 
+#include "catalog/fare/refusals.h"
 #include "platform/text/ascii.h"
 #include "sales/command/refusals.h"
 
@@ -93,7 +94,8 @@ struct core_line {
 };
 
 constexpr auto kUnableToSell = std::string_view{"UNABLE TO SELL.PLEASE CHECK THE AVAILABILITY"};
-// Of the core's refusals those for which the trade has words of its own.
+// The screen lines for the core's refusals. Scripts match them, so they do not follow a rewording
+// of the API's error texts.
 constexpr auto kCoreLines = std::to_array<core_line>({
     {refusal_code::sold_out, kUnableToSell},
     {refusal_code::not_admitted, kUnableToSell},
@@ -114,6 +116,41 @@ constexpr auto kCoreLines = std::to_array<core_line>({
     {refusal_code::hold_expired, "TIME LIMIT PASSED - SEATS ARE RELEASED"},
     {refusal_code::overloaded, "SYSTEM BUSY - TRY AGAIN"},
     {refusal_code::unpaid_order_exists, "TICKET OR CANCEL YOUR UNPAID PNR FIRST"},
+    {refusal_code::invalid_field, "A FIELD IS MISSING OR NOT VALID"},
+    {refusal_code::not_allowed, "YOU ARE NOT ALLOWED TO DO THIS"},
+    {refusal_code::unauthenticated, "PLEASE SIGN IN"},
+    {refusal_code::rate_limited, "TOO MANY REQUESTS; PLEASE SLOW DOWN"},
+    {refusal_code::stopping, "THE SERVICE IS RESTARTING; PLEASE TRY AGAIN"},
+    {refusal_code::storage_full, "STORAGE IS FULL; NO CHANGES FOR THE MOMENT"},
+    {refusal_code::idempotency_key_reused, "THIS IDEMPOTENCY-KEY WAS USED FOR A DIFFERENT REQUEST"},
+    {refusal_code::not_found, "THERE IS NOTHING AT THIS ADDRESS"},
+    {refusal_code::waiting_room, "THIS SALE HAS A WAITING ROOM; PLEASE ENTER IT FIRST"},
+    {refusal_code::unknown_departure, "THERE IS NO SUCH DEPARTURE"},
+    {refusal_code::unknown_seat, "THERE IS NO SUCH SEAT"},
+    {refusal_code::not_served, "THIS DEPARTURE DOES NOT CARRY PASSENGERS BETWEEN THESE STATIONS"},
+    {refusal_code::wish_not_met, "NO FREE SEATS MEET THIS WISH"},
+    {refusal_code::too_many_passengers, "TOO MANY PASSENGERS"},
+    {refusal_code::too_many_orders, "TOO MANY OPEN ORDERS"},
+    {refusal_code::too_many_cancellations,
+     "YOU HAVE CANCELLED TOO OFTEN TODAY; PLEASE COME BACK TOMORROW"},
+    {refusal_code::child_alone,
+     "A CHILD TRAVELS WITH AN ADULT: SAME DEPARTURE AND CLASS, AND NOT FARTHER THAN THE ADULT"},
+    {refusal_code::age_does_not_fit, "TOO OLD FOR THIS KIND OF TICKET ON THE DAY OF TRAVEL"},
+    {refusal_code::student_trips_used_up, "THE REDUCED JOURNEYS OF THIS ACADEMIC YEAR ARE USED UP"},
+    {refusal_code::unknown_ticket, "THE ORDER HAS NO SUCH TICKET"},
+    {refusal_code::not_payable, "THIS ORDER CANNOT BE PAID NOW"},
+    {refusal_code::not_cancellable, "THIS ORDER CANNOT BE CANCELLED NOW"},
+    {refusal_code::already_refunded, "THE TICKET HAS BEEN REFUNDED ALREADY"},
+    {refusal_code::change_pending,
+     "THESE TICKETS ARE BEING CHANGED; PAY OR CANCEL THAT CHANGE FIRST"},
+    {refusal_code::quote_outdated, "THE COST HAS CHANGED; PLEASE ASK FOR IT AGAIN"},
+    {refusal_code::payment_pending, "ANOTHER PAYMENT OF THIS ORDER IS UNDER WAY"},
+    {refusal_code::payment_mismatch, "AMOUNT, CURRENCY OR TRANSACTION DO NOT MATCH THE PAYMENT"},
+    {refusal_code::already_checked_in, "THE TICKET HAS BEEN USED AT A GATE ALREADY"},
+    {refusal_code::no_fare, "THERE IS NO FARE FOR THIS JOURNEY"},
+    {refusal_code::not_refundable, "THESE TICKETS CANNOT BE REFUNDED NOW"},
+    {refusal_code::too_many_lap_children,
+     "AN ADULT CAN HAVE ONLY ONE CHILD ON THE LAP; REFUND OR CHANGE A LAP CHILD'S TICKET TOO"},
 });
 
 constexpr bool is_complete() {

@@ -33,6 +33,6 @@ inline constexpr auto extra_shape = invalid("应为 JSON 对象，最多 5 层�
                                             "Use a JSON object of at most 5 levels and 32 KiB");
 inline constexpr auto kind_unclear =
     invalid("您既有铁路也有航空 Office，请指明 rail 或 air",
-            "You have rail and air offices. Say which does this task: rail or air");
+            "You have both rail and air offices. Specify rail or air for this task");
 
 }  // namespace chepiao::field_reason

@@ -6,19 +6,19 @@
 namespace chepiao::refusal_code {
 
 inline constexpr auto kFare = std::to_array<refusal_row>({
-    {"no_fare", 409, "该区间没有票价，暂不发售", "There is no fare for this journey"},
-    {"not_refundable", 409, "车票当前不能退票", "These tickets cannot be refunded now"},
+    {"no_fare", 409, "该区间没有票价，暂不发售", "No fare is available for this journey"},
+    {"not_refundable", 409, "车票当前不能退票", "These tickets are not currently refundable"},
     {"not_changeable", 409, "该车票不能改签", "This ticket cannot be changed"},
     {"already_changed", 409, "该车票已改签，不能再次改签",
-     "The ticket has been changed already and cannot be changed again"},
-    {"change_too_late", 409, "已超过改签时限", "It is too late to change this ticket"},
+     "This ticket has already been changed and cannot be changed again"},
+    {"change_too_late", 409, "已超过改签时限", "The deadline for changing this ticket has passed"},
     {"destination_change_too_late", 409, "已超过变更到站时限",
-     "It is too late to change the destination"},
+     "The deadline for changing the destination has passed"},
     {"station_change_not_allowed", 409, "该车票不能变更乘车站或到站",
-     "This ticket cannot be changed to other stations"},
+     "The stations on this ticket cannot be changed"},
     {"too_many_lap_children", 422,
      "每名成人只能携带一名免费儿童，请将儿童车票与成人车票一并退票或改签",
-     "An adult can have only one child on the lap; refund or change a lap child's ticket too"},
+     "Each adult can take only one child without a seat. Refund or change the child's ticket too"},
 });
 
 inline constexpr auto no_fare = refusal_id{kFare, "no_fare"};

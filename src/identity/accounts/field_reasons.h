@@ -19,7 +19,7 @@ consteval refusal_row invalid(std::string_view text_zh, std::string_view text_en
 }
 
 inline constexpr auto text_missing =
-    invalid("此项必填，应为非空的文本", "This field is required and must be a non-empty string");
+    invalid("此项必填，应为非空的文本", "This field is required and must be non-empty text");
 inline constexpr auto text_unprintable =
     invalid("含有换行符或其他控制字符，请删除后重新输入",
             "The text contains a line break or another control character. Type it again");
@@ -29,16 +29,14 @@ inline constexpr auto text_invisible =
 inline constexpr auto text_too_long =
     invalid("最多 200 个字符，请缩短", "The text is longer than 200 characters. Shorten it");
 
-inline constexpr auto name_invisible =
-    invalid("姓名为空或只有不可见字符，请按证件填写",
-            "The name is empty or has only invisible characters. Enter it as on the document");
+inline constexpr auto name_invisible = invalid("姓名为空或只有不可见字符，请按证件填写",
+                                               "Enter the name as it appears on the ID document");
 inline constexpr auto name_unprintable =
     invalid("姓名含有换行符或其他控制字符，请重新输入",
             "The name contains a line break or another control character. Type it again");
-inline constexpr auto name_too_long =
-    invalid("姓名最多 64 个字符，请按证件机读区填写",
-            "The name is longer than 64 characters. Enter it as in the document's machine-readable "
-            "lines");
+inline constexpr auto name_too_long = invalid("姓名最多 64 个字符，请按证件机读区填写",
+                                              "The name is longer than 64 characters. Enter it as "
+                                              "it appears in the document's machine-readable zone");
 
 inline constexpr auto document_type_unknown = invalid(
     "证件类型应为 resident_id、passport、"
@@ -53,13 +51,13 @@ inline constexpr auto document_number_missing =
 inline constexpr auto resident_id_shape =
     invalid("身份证号码应为 18 位：17 位数字，加 1 位数字或 X",
             "A resident ID number has 18 characters: 17 digits, then a digit or X");
-inline constexpr auto resident_id_birth_date = invalid(
-    "身份证号码第 7 至 14 位不是有效的出生日期，请核对",
-    "Digits 7 to 14 of the resident ID number are not a possible date of birth. Compare them "
-    "with the card");
+inline constexpr auto resident_id_birth_date =
+    invalid("身份证号码第 7 至 14 位不是有效的出生日期，请核对",
+            "Digits 7 to 14 of the resident ID number are not a valid date of birth. Check them "
+            "against the card");
 inline constexpr auto resident_id_check =
     invalid("身份证号码与末位校验码不符，请逐位核对",
-            "The resident ID number does not match its check digit. Compare it with the card");
+            "The resident ID number does not match its check digit. Check it against the card");
 inline constexpr auto passport_shape =
     invalid("护照号码应为 5 至 17 位英文字母或数字",
             "A passport number has 5 to 17 Latin letters or digits");
@@ -75,14 +73,14 @@ inline constexpr auto foreigner_residence_shape =
 
 inline constexpr auto username_shape =
     invalid("用户名应为 3 至 64 位英文字母、数字、点、下划线或连字符",
-            "A user name has 3 to 64 Latin letters, digits, dots, underscores or hyphens");
+            "A username must be 3 to 64 letters (A-Z), digits, dots, underscores or hyphens");
 inline constexpr auto password_too_long =
-    invalid("密码最多 128 个字符", "A password has at most 128 characters");
+    invalid("密码最多 128 个字符", "Use a password of at most 128 characters");
 
 inline constexpr auto email_missing = invalid("请填写邮箱地址", "Enter an email address");
 inline constexpr auto email_at_sign =
     invalid("邮箱地址应有且只有一个 @，如 name@example.org",
-            "An email address has exactly one @, as in name@example.org");
+            "Enter an email address with one @, such as name@example.org");
 inline constexpr auto email_space =
     invalid("邮箱地址中不能有空格", "An email address cannot contain spaces");
 inline constexpr auto email_comma =
@@ -94,7 +92,7 @@ inline constexpr auto email_local_part =
             "either end or after another");
 inline constexpr auto email_domain =
     invalid("邮箱地址 @ 之后应为完整的域名，如 example.org",
-            "After the @ there must be a whole domain name, such as example.org");
+            "Enter a full domain name after the @, such as example.org");
 inline constexpr auto email_too_long =
     invalid("邮箱地址最多 254 个字符，其中 @ 之前最多 64 个",
             "An email address has at most 254 characters, and at most 64 before the @");
@@ -107,14 +105,14 @@ inline constexpr auto phone_too_long =
             "The phone number has too many digits. Enter one number only");
 inline constexpr auto phone_country_missing =
     invalid("请填写 11 位中国大陆手机号；其他号码请加国家代码，如 +86 10 或 +44",
-            "Start with the country code, such as +44, unless it is an 11-digit mobile number of "
-            "mainland China");
+            "Start with the country code, such as +44, unless it is an 11-digit mainland China "
+            "mobile number");
 inline constexpr auto phone_country_unknown =
     invalid("没有这个国家代码，请核对 + 之后的数字",
-            "There is no such country code. Check the digits after the +");
+            "This country code does not exist. Check the digits after the +");
 inline constexpr auto phone_impossible =
     invalid("该国家或地区没有这样的号码，请核对是否多写或漏写了数字",
-            "That country has no such number. Check for missing or extra digits");
+            "This is not a valid number for that country. Check for missing or extra digits");
 
 inline constexpr auto tax_number_shape =
     invalid("税号最多 32 位，只能含英文字母、数字、连字符和点",

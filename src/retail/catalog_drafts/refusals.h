@@ -7,21 +7,22 @@
 namespace chepiao::refusal_code {
 
 inline constexpr auto kCatalogDrafts = std::to_array<refusal_row>({
-    {"unknown_draft", 404, "没有这个草稿", "There is no such draft"},
-    {"unknown_entity", 404, "草稿中没有这一项", "The draft has no such entity"},
+    {"unknown_draft", 404, "草稿不存在", "Draft not found"},
+    {"unknown_entity", 404, "草稿中没有这一项", "This item is not in the draft"},
     {"precondition_required", 428, "请在 If-Match 请求头中提供读取时得到的 ETag",
-     "Send the ETag that you read in the If-Match header"},
-    {"precondition_failed", 412, "内容已被他人修改，请重新读取",
-     "It has changed since you read it; read it again"},
-    {"entity_in_use", 409, "该项仍在使用中，不能删除", "It is in use and cannot be deleted"},
+     "Send the resource's ETag in an If-Match header"},
+    {"precondition_failed", 412, "内容已被他人修改，请刷新后重试",
+     "Someone else has changed this in the meantime. Reload it and try again"},
+    {"entity_in_use", 409, "该项仍在使用中，不能删除", "This item is in use and cannot be deleted"},
     {"draft_conflict", 409, "草稿修改的内容已被另一个版本修改",
-     "Another version has changed something that the draft changes"},
+     "Another version has changed the same items as this draft"},
     {"draft_locked", 409, "草稿正在导入、已定时或已生效，不能修改",
-     "The draft is being imported, is scheduled or has been activated"},
+     "This draft cannot be edited because it is being imported, is scheduled or has been "
+     "activated"},
     {"draft_empty", 409, "草稿没有任何修改", "The draft has no changes"},
     {"draft_too_large", 409, "草稿已达到大小上限", "The draft has reached its size limit"},
     {"too_many_drafts", 409, "草稿数量已达上限，请先删除一些",
-     "There are too many drafts; delete one first"},
+     "There are too many drafts. Delete one first"},
     {"feed_unusable", 422, "无法导入该文件", "The feed cannot be imported"},
 });
 

@@ -7,12 +7,12 @@
 namespace chepiao::refusal_code {
 
 inline constexpr auto kCatalogVersions = std::to_array<refusal_row>({
-    {"unknown_version", 404, "没有这个版本，或该版本已被清理",
-     "There is no such catalog version, or it is no longer kept"},
+    {"unknown_version", 404, "该版本不存在或已被清理",
+     "This catalog version does not exist or has been deleted"},
     {"catalog_invalid", 422, "该版本的内容有误，无法生效",
      "The catalog has errors and cannot be activated"},
     {"version_damaged", 409, "该版本的文件已损坏，请从备份恢复",
-     "The files of this catalog version are damaged; copy them from a backup"},
+     "The files of this catalog version are corrupt. Restore them from a backup"},
 });
 
 inline constexpr auto unknown_version = refusal_id{kCatalogVersions, "unknown_version"};

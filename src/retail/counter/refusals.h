@@ -6,12 +6,12 @@
 namespace chepiao::refusal_code {
 
 inline constexpr auto kCounter = std::to_array<refusal_row>({
-    {"unknown_shift", 404, "没有这条当班记录", "There is no such shift"},
-    {"shift_already_open", 409, "你的上一班还未结账，请先结账",
-     "You already have an open shift; close it first"},
+    {"unknown_shift", 404, "当班记录不存在", "Shift not found"},
+    {"shift_already_open", 409, "您的上一班还未结账，请先结账",
+     "You already have an open shift. Close it first"},
     {"shift_closed", 409, "这一班已经结账", "This shift is already closed"},
     {"cash_not_up_to_date", 503, "现金记录尚未更新完毕，请稍后重试",
-     "The cash records are still being updated; try again in a moment"},
+     "Cash records are still being updated. Please try again in a moment"},
     {"not_counter_order", 409, "只能取消窗口订单或未支付的改签订单",
      "Only a counter sale or an unpaid change can be cancelled here"},
 });

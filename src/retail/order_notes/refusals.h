@@ -6,16 +6,17 @@
 namespace chepiao::refusal_code {
 
 inline constexpr auto kOrderNotes = std::to_array<refusal_row>({
-    {"unknown_note", 404, "该订单没有这条备注", "The order has no such note"},
+    {"unknown_note", 404, "该订单没有这条备注", "Note not found"},
     {"too_many_notes", 409, "该订单的备注已达上限，请先删除不需要的备注",
-     "The order has the most notes allowed; delete one first"},
+     "This order has reached its limit for notes. Delete one first"},
     {"no_valid_tickets", 409, "该订单没有可使用的车票", "The order has no valid tickets"},
     {"no_email_address", 409, "该客户没有已验证的邮箱，请改为打印车票",
-     "The customer has no confirmed email address; print the tickets instead"},
+     "The customer has no verified email address. Print the tickets instead"},
     {"email_not_configured", 409, "服务器未配置邮件服务，请改为打印车票",
-     "No mail server is configured; print the tickets instead"},
+     "No mail server is configured. Print the tickets instead"},
     {"too_many_resends", 409, "该订单的确认邮件在 24 小时内重发次数过多，请稍后再试",
-     "The confirmation was resent too often in the last 24 hours; try again later"},
+     "The confirmation has been resent too many times in the last 24 hours. Please try again "
+     "later"},
 });
 
 inline constexpr auto unknown_note = refusal_id{kOrderNotes, "unknown_note"};

@@ -7,13 +7,13 @@ namespace chepiao::refusal_code {
 
 inline constexpr auto kPayment = std::to_array<refusal_row>({
     {"notice_invalid", 401, "支付通知签名或内容无效",
-     "This notice is not signed as it should be, or not for us"},
+     "The payment notification has an invalid signature or content"},
     {"payment_provider_failed", 502, "支付服务暂不可用，请稍后重试",
-     "The payment provider does not answer as it should"},
+     "The payment service is temporarily unavailable. Please try again later"},
     {"invalid_top_up_amount", 422, "充值金额须在 10 元至 50,000 元之间，最多两位小数",
      "A top-up must be between 10 and 50,000 yuan, with at most two decimals"},
     {"too_many_top_ups", 409, "未支付的充值过多，请在 15 分钟后重试",
-     "Too many top-ups are unpaid. Try again in 15 minutes"},
+     "You have too many unpaid top-ups. Try again in 15 minutes"},
 });
 
 inline constexpr auto notice_invalid = refusal_id{kPayment, "notice_invalid"};

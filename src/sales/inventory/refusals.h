@@ -6,10 +6,12 @@
 namespace chepiao::refusal_code {
 
 inline constexpr auto kInventory = std::to_array<refusal_row>({
-    {"sold_out", 409, "余票不足", "Not enough seats are left"},
-    {"wish_not_met", 409, "无法满足选座要求", "No free seats meet this wish"},
+    {"sold_out", 409, "余票不足", "There are not enough seats left. Try another class or train"},
+    {"wish_not_met", 409, "无法满足选座要求",
+     "No available seats match your preferences. Change them and try again"},
     {"not_admitted", 409, "余票已预留给其他区间或渠道，暂不发售",
-     "The seats that are left are kept for other journeys for now"},
+     "The remaining seats are reserved for other journeys or sales channels. Try another train, or "
+     "check again later"},
 });
 
 inline constexpr auto sold_out = refusal_id{kInventory, "sold_out"};

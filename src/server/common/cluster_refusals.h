@@ -7,13 +7,13 @@ namespace chepiao::refusal_code {
 
 inline constexpr auto kFollower = std::to_array<refusal_row>({
     {"no_leader", 503, "暂时无法连接主节点，请求未被处理，请稍后重试",
-     "The leader cannot be reached, so nothing was done; please try again"},
+     "The cluster leader is unreachable, so the request was not processed. Please try again"},
     {"outcome_unknown", 503, "与主节点的连接中断，请求可能已生效，请用同一个 Idempotency-Key 重试",
-     "The leader did not answer, and the request may have taken effect; repeat it with the same "
+     "The leader did not respond, and the request may have taken effect. Retry it with the same "
      "Idempotency-Key"},
     {"not_leader", 503, "本节点不是主节点", "This node is not the leader"},
-    {"catching_up", 503, "本节点尚未同步到最新数据",
-     "This node does not have the current data yet"},
+    {"catching_up", 503, "本节点正在同步数据，请稍后重试",
+     "This node is still catching up. Please try again in a moment"},
 });
 
 inline constexpr auto no_leader = refusal_id{kFollower, "no_leader"};

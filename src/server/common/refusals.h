@@ -6,14 +6,15 @@
 namespace chepiao::refusal_code {
 
 inline constexpr auto kApi = std::to_array<refusal_row>({
-    {"unknown_station", 404, "没有这个车站", "There is no such station"},
+    {"unknown_station", 404, "没有这个车站", "We cannot find this station. Check the spelling"},
     {"ambiguous_station", 404, "有多个车站或城市符合这个名称，请从中选择一个",
-     "Several stations or cities match this name; choose one of them"},
-    {"quote_invalid", 422, "报价无效", "This quote is not valid here"},
+     "Several stations or cities match this name. Choose one"},
+    {"quote_invalid", 422, "报价无效，请重新确认",
+     "This quote does not match the request. Check the price and confirm again"},
     {"ticket_invalid", 422, "车票条码无效", "This barcode is not a valid ticket"},
-    {"other_departure", 409, "这不是本次列车的车票", "This ticket is for another departure"},
+    {"other_departure", 409, "这不是本次列车的车票", "This ticket is for a different train"},
     {"conflicting_headers", 400, "该请求头只能有一个值，但请求中出现了不同的值",
-     "This header can have only one value, but the request has different ones"},
+     "This header was sent with conflicting values. Send it once"},
 });
 
 inline constexpr auto unknown_station = refusal_id{kApi, "unknown_station"};

@@ -10,7 +10,7 @@ inline constexpr auto kTaskActions = std::to_array<refusal_row>({
     {"task_not_retryable", 409, "只有失败或超时的任务可以重试",
      "Only a failed or expired task can be retried"},
     {"task_outcome_unknown", 409, "该任务可能已经执行，需由管理员核实后再处理",
-     "This task may have been carried out; an administrator must check it first"},
+     "This task may already have run. An administrator must check it first"},
 });
 
 inline constexpr auto task_ended = refusal_id{kTaskActions, "task_ended"};

@@ -8,6 +8,7 @@ const varying = [
   [/^sales\/.*\/entry$/, /^\.ask_after_ms$/],
   // Descriptions for people, which a release may reword.
   [/^admin\/(jobs|roles|agency\/settings)$/, /\.text_(zh|en)$/],
+  [/^departures\/.*\/seats\?/, /^\.(title|detail)$/],
 ]
 
 // [request path, list]: catalogues to which a release may add.
