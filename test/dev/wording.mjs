@@ -1,0 +1,114 @@
+// Tests that texts for users avoid retired terms, and that Chinese texts contain no English.
+import assert from 'node:assert/strict'
+import { files, productSource, read } from '../../tools/reference/repository.mjs'
+import { runCases } from './cases.mjs'
+
+// [pattern, what to write instead]
+const retiredTerms = [
+  [/\b(sends?|sender of|language of|this|the) letters?\b|\bletters (to you|about)\b|^letters$/i, 'email'],
+  [/\be-mail/i, 'email'],
+  [/\buser name/i, 'username'],
+  [/\blogbook/i, 'audit log'],
+  [/\bwish(es|ed)?\b/i, 'preference, or choice'],
+  [/\b(sealed|anew)\b/i, 'encrypted; again'],
+  [/\bfor good\b/i, 'permanently'],
+  [/\bpresent password/i, 'current password'],
+  [/\b(be|is|are) told\b/i, 'notified, returned or shown'],
+  [/\bheld back\b/i, 'flagged'],
+  [/\bthe books\b/i, 'the ledger'],
+  [/\bwaiting list/i, 'waitlist'],
+  [/\bthere is no such\b/i, 'not found'],
+  [/(?<!商户|余额|预付款|预存款)账户(?!流水|余额)/, '账号; 账户 is only for a balance or the ledger'],
+  [/沙盒/, '沙箱'],
+  [/候车室/, '排队等候'],
+  [/付款码/, '支付二维码'],
+  [/[首末]站/, '始发站, 终到站'],
+  [/公布起售/, '发布开售计划'],
+  [/你/, '您'],
+]
+
+// Words that Chinese texts may contain, besides abbreviations and codes in capitals such as PDF or G1.
+const allowedNames = new Set(
+  `chepiao Office Stripe Python PostgreSQL Markdown Excel Cron Unix Webhook WebP MiB KiB zip base64 curl
+   Enter Shift Alt Ctrl Delete Apple Google Microsoft Chrome Edge Safari
+   Bark ntfy Telegram Server Standard Webhooks Idempotency-Key If-Match ETag`.split(/\s+/),
+)
+
+// Removes what is not prose: code, placeholders, addresses, flags, paths, identifiers, commands and example values.
+const proseOf = (text) =>
+  text
+    .replace(/`[^`]*`|\\./g, ' ')
+    .replace(/\{'@'\}/g, '@')
+    .replace(/\{[^}]*\}/g, ' ')
+    .replace(/chepiao [a-z]+|--[a-z-]+|[!-~]*[a-z0-9](?:[/_@=]|\.[a-z]|[A-Z][a-z]|:\/)[!-~]*|[/#][a-z0-9-]+/g, ' ')
+    .replace(/(?<=[如或] )[a-z]+|[a-z]+(?= 字段)|\dxx|^[a-z]+$/g, ' ')
+
+const englishWordsIn = (text) => (proseOf(text).match(/[A-Za-z][A-Za-z0-9-]*/g) ?? []).filter((word) => /[a-z]{2}/.test(word) && !allowedNames.has(word))
+
+/** The single-quoted values in TypeScript source, without keys, imports and comments. */
+const messagesIn = (source) =>
+  [...source.matchAll(/\/\/.*|^import .*|`(?:[^`\\]|\\[^])*`|'((?:[^'\\\n]|\\.)*)'(\s*:)?|"((?:[^"\\\n]|\\.)*)"/gm)]
+    .filter(([, single, colon, double]) => (single ?? double) !== undefined && !colon)
+    .map(([, single, , double]) => single ?? double)
+
+const stringsIn = (source) => [...source.matchAll(/\/\/.*|#include.*|R"\(([^]*?)\)"|"((?:[^"\\\n]|\\.)*)"/g)].flatMap(([, raw, plain]) => raw ?? plain ?? [])
+const hasChinese = (text) => /\p{Script=Han}/u.test(text)
+const from = (where, texts) => texts.map((text) => ({ where, text }))
+
+function webMessages(language) {
+  const modules = files.filter((path) => path.startsWith('web/src/') && path.endsWith(`/${language}.ts`))
+  const sections = files.filter((path) => /^web\/src\/i18n\/messages\/\w+\.ts$/.test(path))
+  const halfOf = (source) => source.split(/^export const en\b/m)[language === 'zh' ? 0 : 1] ?? ''
+  return [
+    ...modules.flatMap((path) => from(path, messagesIn(read(path)))),
+    ...sections.flatMap((path) => from(path, messagesIn(halfOf(read(path))))),
+  ]
+}
+
+const referenceTexts = ['cli', 'settings', 'errors']
+  .map((name) => `docs/reference/${name}.md`)
+  .flatMap((path) => from(path, read(path).split('\n').filter((line) => line.startsWith('|')).flatMap((row) => row.split('|'))))
+
+const programTexts = [
+  ['letter_templates.cc', 'template_of'],
+  ['letter_text.cc', 'text_of'],
+  ['words.cc', 'kWordings'],
+  ['permission.cc', 'Sign out'],
+].flatMap(([name, marker]) => from(name, stringsIn(productSource(name, marker))))
+
+function apiTexts() {
+  const texts = []
+  JSON.parse(read('openapi/chepiao.json'), (key, value) => {
+    if (['summary', 'description'].includes(key) && typeof value === 'string') texts.push(value)
+    return value
+  })
+  return from('openapi/chepiao.json', texts)
+}
+
+const retiredTermsIn = (text) =>
+  retiredTerms.flatMap(([pattern, usual]) => {
+    const found = proseOf(text).match(pattern)
+    return found ? [`"${found[0]}" (write: ${usual})`] : []
+  })
+
+function assertNone(texts, findingsIn, minimumCount) {
+  assert.ok(texts.length >= minimumCount, `only ${texts.length} texts were read`)
+  const findings = texts.flatMap(({ where, text }) => findingsIn(text).map((finding) => `${where}: ${finding} in: ${text.trim().slice(0, 120)}`))
+  assert.ok(findings.length === 0, `\n${findings.join('\n')}`)
+}
+
+await runCases({
+  'the checks find bad texts, and pass code and names'() {
+    for (const bad of ['Send letter', 'Erase for good', '我的账户', '请先进入候车室']) assert.equal(retiredTermsIn(bad).length, 1, bad)
+    for (const good of ['3 to 32 letters or digits', 'See `wish` and wish_not_met', '账户余额']) assert.deepEqual(retiredTermsIn(good), [])
+    assert.deepEqual(englishWordsIn('请先 Sign in'), ['Sign', 'in'])
+    assert.deepEqual(englishWordsIn('下载 G1 的 PDF，共 {count} 张，见 quotas.toml'), [])
+  },
+  'web messages use no retired terms': () => assertNone([...webMessages('zh'), ...webMessages('en')], retiredTermsIn, 5000),
+  'errors and command help use no retired terms': () => assertNone(referenceTexts, retiredTermsIn, 1000),
+  'emails, push messages and permissions use no retired terms': () => assertNone(programTexts, retiredTermsIn, 500),
+  'the API description uses no retired terms': () => assertNone(apiTexts(), retiredTermsIn, 1000),
+  'Chinese web messages contain no English': () => assertNone(webMessages('zh'), englishWordsIn, 2500),
+  'Chinese errors, emails, push messages and permissions contain no English': () =>
+    assertNone([...referenceTexts, ...programTexts].filter(({ text }) => hasChinese(text)), englishWordsIn, 400),
+})
