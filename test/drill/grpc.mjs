@@ -288,7 +288,7 @@ export async function drill(check, { short }) {
     await checkTls(check, secure, descriptors, tls)
     await checkCluster(check, data, descriptors)
     const bad = run('serve', '--data', data, '--grpc', '50051')
-    check('--grpc without a host is a usage error', bad.code === 2 && bad.err.includes('--grpc: give HOST:PORT'), bad.err)
+    check('--grpc without a host is a usage error', bad.code === 2 && bad.err.includes('--grpc: expected HOST:PORT'), bad.err)
   } finally {
     for (const each of [plain, secure]) each.process?.kill('SIGKILL')
     removeFolder(folder)

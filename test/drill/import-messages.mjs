@@ -115,7 +115,7 @@ function checkEncodings(check, load, save) {
   const named = load({ 'stations.csv': Buffer.from(polish.replace('Ł', '\xA3'), 'latin1') }, '--encoding', 'windows-1250')
   check('--encoding overrides it', named.code === 0 && named.catalog === load({ 'stations.csv': polish }).catalog, named.out + named.err)
   const unknown = load({}, '--encoding', 'klingon')
-  check('an unknown encoding is a usage error', unknown.code === 2 && unknown.err.includes('klingon is not known'), unknown.err)
+  check('an unknown encoding is a usage error', unknown.code === 2 && unknown.err.includes('unknown encoding klingon'), unknown.err)
 }
 
 async function checkServer(check, load) {

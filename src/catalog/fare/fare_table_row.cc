@@ -187,9 +187,9 @@ void fare_table_folder::read(std::string_view name,
   for (auto kind = table->next(); kind != table_row::end; kind = table->next()) {
     for (auto const& [column, meant] : misnamed) {
       if (!rows[column].empty()) {
-        throw unusable_feed{"bad_fares",
-                            fmt::format("{}:{}: the column {} is not known; did you mean \"{}\"?",
-                                        rows.name(), rows.line(), rows.header()[column], meant)};
+        throw unusable_feed{
+            "bad_fares", fmt::format("{}:{}: unknown column {}; did you mean \"{}\"?", rows.name(),
+                                     rows.line(), rows.header()[column], meant)};
       }
     }
     auto row = fare_table_row{*table, *this};

@@ -126,7 +126,7 @@ void unknown_conditions::refuse_if_filled() const {
   for (auto const& [column, hint] : suspects_) {
     if (!rows_[column].empty()) {
       throw unusable_feed{"unreadable_fares",
-                          fmt::format("{}: the column \"{}\" is not known{}", rows_.location(),
+                          fmt::format("{}: unknown column \"{}\"{}", rows_.location(),
                                       rows_.reader().header()[column], hint)};
     }
   }

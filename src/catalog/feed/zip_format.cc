@@ -289,7 +289,7 @@ zip_record read_local_header(zip_bytes const& zip, std::uint64_t offset) {
   auto const bytes = zip.read(offset, kLocalBytes);
   auto in = byte_reader{bytes};
   if (in.get<std::uint32_t>() != kLocalMark) {
-    inconsistent("an entry of the directory points to something else than a file");
+    inconsistent("an entry of the directory does not point to a file");
   }
   in.get<std::uint16_t>();  // version
   auto record = read_common(in);

@@ -188,7 +188,7 @@ class day_list {
 
  private:
   static constexpr auto kUnknownItem =
-      "is no weekday or range; write daily, 12345, Mon-Fri or 2026-01-01..2026-06-30"sv;
+      "is not a weekday or range; write daily, 12345, Mon-Fri or 2026-01-01..2026-06-30"sv;
   static constexpr auto kBackwards = "ends before it begins"sv;
   static constexpr auto kTooManyDays = "adds or leaves out more than 10,000 days"sv;
 

@@ -80,7 +80,7 @@ class native_transfer_reader {
     auto const value = parse_whole(text);
     if (!value || *value < min || *value > max) {
       reject("bad_transfer_value",
-             value_problem(column, text, fmt::format("is no number from {} to {}", min, max)));
+             value_problem(column, text, fmt::format("is not a number from {} to {}", min, max)));
       return static_cast<std::uint32_t>(min);
     }
     return static_cast<std::uint32_t>(*value);

@@ -19,7 +19,8 @@ std::optional<seconds> least_of(side_table const& rows) {
   }
   auto const minutes = parse_whole(rows["minutes"]);
   if (!minutes || *minutes < 0 || *minutes > kMinutesMax) {
-    rows.fail("minutes are a whole number up to 1440, or - where nobody changes");
+    rows.fail(
+        "minutes must be a whole number up to 1440, or - where changing trains is not possible");
   }
   return std::chrono::minutes{*minutes};
 }

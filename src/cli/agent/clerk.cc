@@ -161,7 +161,7 @@ std::optional<outcome> clerk::attempt(handed_task const& task,
   if (!begin(words)) return std::nullopt;
   auto last = screen{};
   for (auto const& each : how.steps) {
-    if (with_.lease.is_unwanted()) return failed("cancelled", "nobody wants it any more");
+    if (with_.lease.is_unwanted()) return failed("cancelled", "the task was cancelled");
     auto got = take(each, words);
     if (!got) return std::move(got).error();
     last = *std::move(got);
@@ -179,9 +179,9 @@ std::optional<outcome> clerk::change(handed_task const& task,
     case lease_keeper::leave::given:
       break;
     case lease_keeper::leave::unwanted:
-      return failed("cancelled", "nobody wants it any more");
+      return failed("cancelled", "the task was cancelled");
     case lease_keeper::leave::over:
-      return outcome{.is = standing::try_later, .error = "the lease is over"};
+      return outcome{.is = standing::try_later, .error = "the lease has expired"};
   }
   auto const got = type({.text = *text, .key = task.id + "-" + task.type});
   if (!got && got.error() == no_screen::unsent) return std::nullopt;
@@ -244,13 +244,13 @@ outcome clerk::find_out(handed_task const& task,
     if (with_.lease.is_to_end()) return {.is = standing::left};
     with_.lease.pause(kLookAgain);
   }
-  return {.is = standing::unknown, .error = "the host does not tell whether it was done"};
+  return {.is = standing::unknown, .error = "the host does not show whether it was done"};
 }
 
 outcome clerk::verify(handed_task const& task, std::string const& office) {
   auto const how = with_.plays.plays.find(task.type);
   return how == with_.plays.plays.end() || !how->second.change
-             ? outcome{.is = standing::unknown, .error = "nothing tells whether it was done"}
+             ? outcome{.is = standing::unknown, .error = "the outcome cannot be determined"}
              : find_out(task, how->second, office, with_.host.slowest());
 }
 

@@ -43,7 +43,7 @@ terminal_identity read_identity(std::filesystem::path const& folder, io& files) 
                                .id = all["terminal"].value_or(std::string{}),
                                .secret = all["secret"].value_or(std::string{})};
   if (out.server.empty() || out.id.empty() || out.secret.empty()) {
-    toml_reader{file, all}.fail("server, terminal and secret are texts");
+    toml_reader{file, all}.fail("server, terminal and secret must be strings");
   }
   return out;
 }
@@ -68,7 +68,7 @@ void enrol(std::filesystem::path const& folder,
   auto const id = string_at(given, "terminalId");
   auto const secret = string_at(given, "secret");
   if (!is_plain(id) || !is_plain(secret) || !is_plain(server)) {
-    throw std::runtime_error{"the server did not answer as one that has terminals"};
+    throw std::runtime_error{"the server's response is not a terminal enrolment; check --server"};
   }
   auto const text =
       fmt::format("server = \"{}\"\nterminal = \"{}\"\nsecret = \"{}\"\n", server, id, secret);
@@ -80,12 +80,11 @@ void check_server(std::string const& url, bool may_be_plain) {
   auto const has_path = std::ranges::count(url, '/') != 2;
   if (!to || has_path || (to->scheme != "https" && to->scheme != "http")) {
     throw std::runtime_error{
-        "the server is https://HOST or https://HOST:PORT, and nothing behind it"};
+        "the server must be https://HOST or https://HOST:PORT, without a path"};
   }
   auto const is_here = to->host == "localhost" || to->host == "127.0.0.1" || to->host == "::1";
   if (to->scheme == "http" && !is_here && !may_be_plain) {
-    throw std::runtime_error{
-        "http:// shows everybody on the way who travels: use https://, or --plain"};
+    throw std::runtime_error{"http:// sends passenger data unencrypted: use https://, or --plain"};
   }
 }
 

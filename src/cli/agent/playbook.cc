@@ -13,10 +13,10 @@ namespace {
 constexpr auto kPlaybookDialect = toml_dialect{.syntax_error = "{file}:{line}: {reason}",
                                                .error = "{file}:{line}: {reason}",
                                                .unknown_key = "'{key}' is not known",
-                                               .wrong_type = "this is to be a text",
-                                               .not_table = "this is to be a table",
-                                               .not_list = "this is to be a list",
-                                               .not_text_item = "this is to be a text"};
+                                               .wrong_type = "expected a string",
+                                               .not_table = "expected a table",
+                                               .not_list = "expected a list",
+                                               .not_text_item = "expected a string"};
 
 std::map<std::string, std::string> read_pairs(toml_reader const& from, std::string_view name) {
   auto out = std::map<std::string, std::string>{};
@@ -52,11 +52,11 @@ condition read_condition(toml_reader const& from) {
                    : compared == "misses_some" ? misses_some
                                                : none;
   if (!compared.empty() && out.passengers == none) {
-    from.fail("passengers is has_all, has_none or misses_some");
+    from.fail("passengers must be has_all, has_none or misses_some");
   }
   auto const asks = !out.is.empty() || !out.above.empty() || out.passengers != none;
   if (out.field.empty() == asks || (out.code.empty() && out.shows.empty() && !asks)) {
-    from.fail("this says nothing: code, shows, or field with is, above or passengers");
+    from.fail("empty condition: give code, shows, or field with is, above or passengers");
   }
   return out;
 }
@@ -71,10 +71,10 @@ step read_step(toml_reader const& from) {
                   .done = read_each(from, "done", read_condition),
                   .not_done = read_each(from, "not_done", read_condition)};
   if (out.type.empty()) {
-    from.fail("a step types something");
+    from.fail("a step needs a command to type");
   }
   if (std::ranges::any_of(out.stop, [](condition const& c) { return c.why.empty(); })) {
-    from.fail("each 'stop' says why");
+    from.fail("each 'stop' needs a reason");
   }
   return out;
 }
@@ -89,7 +89,7 @@ play read_play(toml_reader const& from) {
     out.change = std::move(change);
   }
   if (out.change.has_value() == out.look.empty()) {
-    from.fail("whoever changes something has to 'look' whether it was done");
+    from.fail("a task that changes something needs a 'look' step to verify it");
   }
   if (!out.change && out.steps.empty()) {
     from.fail("this does nothing");

@@ -32,8 +32,9 @@ std::string system_name() {
 }
 
 std::string_view spoken(standing is) {
-  constexpr auto kWords = std::to_array<std::string_view>(
-      {"done", "failed", "to be done later", "was not done", "nobody knows", "to be looked at"});
+  constexpr auto kWords =
+      std::to_array<std::string_view>({"done", "failed", "to be done later", "was not done",
+                                       "outcome unknown", "needs verification"});
   return kWords.at(std::to_underlying(is));
 }
 
@@ -90,7 +91,7 @@ struct terminal::impl {
 void terminal::impl::rest(server_no const& why) {
   constexpr auto kWords = std::to_array<std::string_view>(
       {"is busy", "does not answer", "does not know this terminal, or has disabled it",
-       "does not understand", "says that this is none of ours"});
+       "does not understand", "says that the task is not assigned to this terminal"});
   if (is_over()) {
     return;
   }
@@ -125,13 +126,14 @@ void terminal::impl::finish_left() {
   if (!task || is_over()) {
     return;
   }
-  with.tell(fmt::format("{} was interrupted: looking whether it was done", task->id));
+  with.tell(fmt::format("{} was interrupted: verifying whether it was done", task->id));
   lease.begin(*task, terms.lease, with.steady.elapsed());
   report(*task, worker.settle(*task, terms.office));
 }
 
 void terminal::impl::work(handed_task const& task) {
-  with.tell(fmt::format("{} {}{}", task.id, task.type, task.only_look ? ", only looking" : ""));
+  with.tell(
+      fmt::format("{} {}{}", task.id, task.type, task.only_look ? ", verification only" : ""));
   report(task,
          task.only_look ? worker.verify(task, terms.office) : worker.perform(task, terms.office));
 }
@@ -141,7 +143,8 @@ void terminal::impl::report(handed_task const& task, outcome what) {
   while (what.is != standing::left) {
     auto const told = server.report(task, what, [this] { lease.look(); });
     if (told || told.error().why == server_no::kind::not_ours) {
-      with.tell(fmt::format("{}: reported, {}", task.id, told ? *told : "but it is not ours"));
+      with.tell(fmt::format("{}: reported, {}", task.id,
+                            told ? *told : "but it is no longer assigned to this terminal"));
       next_rest = kRestMin;
       record.clear();
       break;

@@ -32,7 +32,7 @@ std::string joined_texts(boost::json::value const& list) {
 std::string_view conflict_reason(boost::json::value const& departure) {
   auto const fate = member_text(departure, "fate");
   if (fate == "service_removed") {
-    return "the service is gone";
+    return "the service was removed";
   }
   return fate == "day_removed" ? "the service does not run on that day"
                                : "its stops or seats changed";
@@ -57,7 +57,7 @@ std::string departure_changes(boost::json::value const& departure) {
                                 shift < 0 ? "earlier" : "later"));
   }
   if (departure.at("coaches_changed").as_bool()) {
-    parts.emplace_back("other coaches");
+    parts.emplace_back("different formation");
   }
   return fmt::format("{}", fmt::join(parts, "; "));
 }

@@ -36,36 +36,42 @@ agent::playbook playbook_for(agent_arguments const& a, io& files) {
 }  // namespace
 
 void add_agent(CLI::App& app, agent_arguments& a, std::function<int()>& run) {
-  auto& command = *app.add_subcommand(
-      "agent", "do an agency's tasks at a host, until it is stopped: docs/agencies/terminals.md");
-  command.add_option("--folder", a.folder, "of this terminal alone")->capture_default_str();
-  auto* const server = command.add_option("--server", a.server, "https://HOST, to enrol at");
-  auto* const code = command.add_option("--code", a.code, "that invites this terminal; works once");
+  auto& command = *app.add_subcommand("agent",
+                                      "run an agency terminal that executes tasks on a reservation "
+                                      "system (see docs/agencies/terminals.md)");
+  command
+      .add_option("--folder", a.folder,
+                  "data folder of this terminal; do not share it with another")
+      ->capture_default_str();
+  auto* const server =
+      command.add_option("--server", a.server, "server to enrol with, as https://HOST");
+  auto* const code = command.add_option("--code", a.code, "single-use enrolment code");
   code->needs(server);
   server->needs(code);
-  command.add_flag("--plain", a.may_be_plain, "http:// will do: nobody listens on the way");
+  command.add_flag("--plain", a.may_be_plain,
+                   "allow unencrypted http://; use only on a trusted network");
   command
-      .add_option("--trusted-certificates", a.trusted, "PEM; else those that this machine trusts")
+      .add_option("--trusted-certificates", a.trusted,
+                  "trusted CA certificates (PEM); default: the system's")
       ->check(CLI::ExistingFile);
-  command.add_option("--playbook", a.playbook, "what is typed at the host (TOML)")
+  command.add_option("--playbook", a.playbook, "host commands to run for each task type (TOML)")
       ->check(CLI::ExistingFile);
-  command.add_option("--script", a.script, "a command line that works another host");
+  command.add_option("--script", a.script, "command that drives an external reservation system");
   command
-      .add_option("--driver", a.driver,
-                  "host: the server's own, or that of --script; sim: the same behind a bad line")
+      .add_option(
+          "--driver", a.driver,
+          "host: the server's own host, or that of --script; sim: the same with simulated faults")
       ->check(CLI::IsMember({"host", "sim"}))
       ->capture_default_str();
   command
-      .add_option("--faults", a.faults,
-                  "of --driver sim: how many of a hundred commands go wrong, and how")
+      .add_option("--faults", a.faults, "fault rates for --driver sim, as percentages of commands")
       ->capture_default_str();
-  command.add_flag("--pictures", a.sends_pictures, "send screens as pictures (SVG), not as text");
+  command.add_flag("--pictures", a.sends_pictures, "send screens as SVG images instead of text");
   command
-      .add_option("--wait", a.wait_seconds,
-                  "seconds that a question for tasks may wait; 0: ask often")
+      .add_option("--wait", a.wait_seconds, "long-poll timeout in seconds; 0 polls without waiting")
       ->check(CLI::Range(0, 25))
       ->capture_default_str();
-  command.add_flag("--show-playbook", a.shows_playbook, "print the program's own, and do nothing");
+  command.add_flag("--show-playbook", a.shows_playbook, "print the built-in playbook and exit");
   command.callback([&a, &run] { run = [&a] { return run_agent(a); }; });
 }
 

@@ -37,7 +37,7 @@ void backup_stopped(backup_arguments const& arguments) {
   auto const folder = data_folder{arguments.data};
   require_stores(folder.path());
   if (!std::filesystem::exists(folder.journal())) {
-    throw std::runtime_error{arguments.data.string() + " holds no journal"};
+    throw std::runtime_error{arguments.data.string() + " contains no journal"};
   }
   journal::backup(folder.path(), arguments.target);
   copy_closed_stores(folder.path(), arguments.target);

@@ -16,12 +16,12 @@ void add_activation_options(CLI::App& command, activation_arguments& a) {
                : "at most 1000 bytes of UTF-8";
   };
   command.add_flag("--dry-run", a.is_dry_run,
-                   "show the effect on sold tickets, and change nothing");
-  command.add_option("--comment", a.comment, "kept with the new catalog version")
+                   "show the effect on sold tickets without changing anything");
+  command.add_option("--comment", a.comment, "comment to store with the new catalog version")
       ->check(CLI::Validator{is_comment, ""});
   command
       .add_option("--on-conflict", a.on_conflict,
-                  "for tickets that would lose their train, stop or seat")
+                  "what to do with tickets that would lose their train, stop or seat")
       ->check(CLI::IsMember({"refuse", "move", "refund"}))
       ->capture_default_str();
 }
@@ -30,28 +30,32 @@ void add_catalog(CLI::App& app,
                  catalog_arguments& a,
                  std::function<int()>& run,
                  import_arguments::output& print) {
-  auto& group = *app.add_subcommand("catalog", "catalog versions: list, diff, rollback, export");
+  auto& group =
+      *app.add_subcommand("catalog", "list, compare, roll back and export catalog versions");
   group.require_subcommand(1);
   auto const add = [&](char const* name, char const* what,
                        int (*action)(catalog_arguments const&)) -> CLI::App& {
     auto& command = *group.add_subcommand(name, what);
-    command.add_option("--data", a.data, "the data folder")->capture_default_str();
+    command.add_option("--data", a.data, "data folder")->capture_default_str();
     command.callback([&a, &run, &print, action] {
       print = a.print;
       run = [&a, action] { return action(a); };
     });
     return command;
   };
-  auto& list = add("list", "the kept versions, newest first", list_catalog_versions);
+  auto& list = add("list", "list the stored versions, newest first", list_catalog_versions);
 
-  auto& diff = add("diff", "what a version changed", print_catalog_difference);
-  diff.add_option("version", a.version, "its number; else the newest")->check(CLI::PositiveNumber);
-  diff.add_option("--from", a.from, "the version to compare with; else its parent")
+  auto& diff = add("diff", "show what a version changed", print_catalog_difference);
+  diff.add_option("version", a.version, "version number; default: the latest")
+      ->check(CLI::PositiveNumber);
+  diff.add_option("--from", a.from, "version to compare with; default: its parent")
       ->check(CLI::PositiveNumber);
 
   auto& rollback =
-      add("rollback", "make a new version with the content of an earlier one", roll_back_catalog);
-  rollback.add_option("version", a.version, "its number")->required()->check(CLI::PositiveNumber);
+      add("rollback", "create a new version with the content of an earlier one", roll_back_catalog);
+  rollback.add_option("version", a.version, "version number")
+      ->required()
+      ->check(CLI::PositiveNumber);
   add_activation_options(rollback, a.activation);
 
   for (auto* const command : {&list, &diff, &rollback}) {
@@ -59,15 +63,14 @@ void add_catalog(CLI::App& app,
         "--json", [&a] { a.print = import_arguments::output::json; }, "print the result as JSON");
   }
 
-  auto& exported = add("export", "write a version as files", export_catalog);
-  exported.add_option("target", a.target, "a new or empty folder, or a .zip file")->required();
-  exported.add_option("--version", a.version, "its number; else the newest")
+  auto& exported = add("export", "export a version as timetable files", export_catalog);
+  exported.add_option("target", a.target, "new or empty folder, or a .zip file")->required();
+  exported.add_option("--version", a.version, "version number; default: the latest")
       ->check(CLI::PositiveNumber);
-  exported.add_option("--format", a.format)
+  exported.add_option("--format", a.format, "file format")
       ->check(CLI::IsMember({"native", "gtfs"}))
       ->capture_default_str();
-  exported.add_option("--site", a.site, "the publisher's address in a GTFS feed")
-      ->capture_default_str();
+  exported.add_option("--site", a.site, "publisher URL for a GTFS feed")->capture_default_str();
 }
 
 }  // namespace chepiao::app

@@ -19,7 +19,7 @@ class running_catalog final : public catalog_target {
     auto files = system_io{};
     auto found = version_store{files, folder_}.load(state.in_force);
     if (!found && state.in_force != catalog_version{}) {
-      throw std::runtime_error{"the catalog version in force is missing from " + folder_.string()};
+      throw std::runtime_error{"the active catalog version is missing from " + folder_.string()};
     }
     base_ = found ? *std::move(found) : stored_version{.info = {}, .content = empty_bundle()};
   }

@@ -25,7 +25,7 @@ void print_cluster(cluster::cluster_status const& status) {
   fmt::print("standbys  {}\n\n",
              status.replication.is_required
                  ? fmt::format("{} synchronous", status.replication.synchronous_standbys)
-                 : "none required: losing the database's machine loses data");
+                 : "none required: data is lost if the database server is lost");
   constexpr auto kRow = "{:<24} {:<9} {:<22} {:<8} {:>8} {:>8} {:>7}\n";
   fmt::print(kRow, "NODE", "ROLE", "ADDRESS", "RELEASE", "LAG", "CATALOG", "SEEN");
   for (auto const& node : status.nodes) {
@@ -62,24 +62,28 @@ CLI::Option* add_cluster_database(CLI::App& command, std::string& url) {
 void add_cluster_settings(CLI::App& serve, cluster_settings& a) {
   add_cluster_database(serve, a.database);
   serve.add_option("--key-file", a.key_file,
-                   "the cluster's master key, the same file on every node");
+                   "master key file of the cluster; must be the same on every node");
   serve.add_flag("--allow-no-standby", a.allows_no_standby,
-                 "lead although the database has no synchronous standby");
-  serve.add_option("--node", a.node, "this node's name; else the host's name and the port");
-  serve.add_option("--peer-listen", a.peer_listen,
-                   "HOST:PORT for other nodes; else any free port on the host of --listen");
+                 "allow this node to lead without a synchronous standby");
+  serve.add_option("--node", a.node, "name of this node; default: host name and port");
+  serve.add_option(
+      "--peer-listen", a.peer_listen,
+      "HOST:PORT to listen on for other nodes; default: a free port on the host of --listen");
   serve.add_option("--peer-address", a.peer_address,
-                   "HOST:PORT at which other nodes reach that port, if it differs");
-  serve.add_option("--lease-seconds", a.lease_seconds, "how long a silent leader keeps its place")
+                   "HOST:PORT that other nodes connect to, if it differs");
+  serve
+      .add_option("--lease-seconds", a.lease_seconds,
+                  "how long an unresponsive leader keeps its lease")
       ->check(CLI::Range(1, 600))
       ->capture_default_str();
 }
 
 void add_cluster(CLI::App& app, std::function<int()>& run) {
   auto const arguments = std::make_shared<cluster_status_arguments>();
-  auto& group = *app.add_subcommand("cluster", "several nodes on one PostgreSQL database");
+  auto& group =
+      *app.add_subcommand("cluster", "inspect a cluster of nodes that share a PostgreSQL database");
   group.require_subcommand(1);
-  auto& status = *group.add_subcommand("status", "the leader, the nodes and the standbys");
+  auto& status = *group.add_subcommand("status", "show the leader, nodes and standbys");
   add_cluster_database(status, arguments->database)->required();
   status.add_flag("--json", arguments->is_json, "print the result as JSON");
   status.callback(

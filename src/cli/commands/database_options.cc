@@ -8,9 +8,9 @@ namespace chepiao::app {
 
 void add_database_options(CLI::App& command, database_arguments& a) {
   auto* const url = command.add_option(
-      "--database", a.url, "PostgreSQL URL, in place of --data; or set CHEPIAO_DATABASE");
+      "--database", a.url, "PostgreSQL URL to use instead of --data; or set CHEPIAO_DATABASE");
   url->needs(
-      command.add_option("--key-file", a.key_file, "the cluster's key file")->excludes("--data"));
+      command.add_option("--key-file", a.key_file, "key file of the cluster")->excludes("--data"));
 }
 
 std::optional<postgres::database> database_of(database_arguments const& a) {

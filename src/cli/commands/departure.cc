@@ -23,7 +23,7 @@ std::string ask(std::filesystem::path const& data, std::string const& line) {
   auto answer = ask_server(data, line);
   if (!answer) {
     require_embedded_data(data);
-    throw std::runtime_error{"no server works in " + data.string() + "; start it first"};
+    throw std::runtime_error{"no server is running in " + data.string() + "; start it first"};
   }
   if (!answer->starts_with("ok")) {
     throw std::runtime_error{*answer};
@@ -67,8 +67,9 @@ class day_subcommand {
                  std::string const& description,
                  std::string const& done)
       : command_{*group.add_subcommand(name, description)} {
-    command_.add_option("--data", given_->data, "the data folder")->capture_default_str();
-    command_.add_option("departure", given_->departure, "such as 12-20261122")->required();
+    command_.add_option("--data", given_->data, "data folder")->capture_default_str();
+    command_.add_option("departure", given_->departure, "departure ID, such as 12-20261122")
+        ->required();
     command_.callback([&run, given = given_, name, done] {
       run = [given, name, done] {
         ask(given->data, fmt::format("{}-departure {} {}", name, given->departure,
@@ -100,11 +101,11 @@ class day_subcommand {
     };
     command_
         .add_option_function<std::vector<std::string>>(
-            "--seats", fill, "COACH/SEAT such as 05/12F, or a whole COACH")
+            "--seats", fill, "COACH/SEAT, such as 05/12F, or a whole COACH")
         ->expected(1, 100)
         ->required();
-    field("from", "station; default: the first");
-    field("to", "station; default: the last");
+    field("from", "first station; default: the origin");
+    field("to", "last station; default: the terminus");
   }
 
  private:
@@ -116,22 +117,24 @@ class day_subcommand {
 
 void add_day_operations(CLI::App& departure, std::function<int()>& run) {
   auto delay = day_subcommand{departure, run, "delay", "announce a delay", "the delay is set"};
-  delay.field<int>("minutes", "0 clears the delay")->check(CLI::Range(0, 48 * 60))->required();
-  delay.field("from", "the station from which it applies; default: the first");
+  delay.field<int>("minutes", "delay in minutes; 0 clears it")
+      ->check(CLI::Range(0, 48 * 60))
+      ->required();
+  delay.field("from", "first station affected; default: the origin");
   auto platform = day_subcommand{departure, run, "platform", "announce the platform at a station",
                                  "the platform is set"};
-  platform.field("station", "code or name")->required();
-  platform.field("platform", "such as 7A; an empty text clears it")->required();
+  platform.field("station", "station code or name")->required();
+  platform.field("platform", "platform, such as 7A; an empty string clears it")->required();
   day_subcommand{departure, run, "block", "withhold seats from sale",
                  "the seats are blocked; in a whole coach, those that are held or sold stay valid"}
       .seats();
-  day_subcommand{departure, run, "release", "put blocked seats on sale again",
+  day_subcommand{departure, run, "release", "put blocked seats back on sale",
                  "the seats are released"}
       .seats();
   [[maybe_unused]] auto const close = day_subcommand{
-      departure, run, "close", "stop selling it; tickets stay valid", "sales are closed"};
+      departure, run, "close", "close sales; existing tickets stay valid", "sales are closed"};
   [[maybe_unused]] auto const open =
-      day_subcommand{departure, run, "open", "sell it again", "sales are open"};
+      day_subcommand{departure, run, "open", "reopen sales", "sales are open"};
 }
 
 int change_departure(departure_arguments const& a) {
@@ -140,7 +143,7 @@ int change_departure(departure_arguments const& a) {
     line += ' ' + other;
   }
   ask(a.data, line);
-  fmt::print("done; passengers are seated anew, moved or refunded now\n");
+  fmt::print("done; passengers are being reseated, moved or refunded\n");
   return kDone;
 }
 

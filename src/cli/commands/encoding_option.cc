@@ -10,8 +10,8 @@ void add_encoding(CLI::App& command, std::string& encoding, std::string_view tab
   auto const standard_name = [](std::string& name) {
     auto const known = name.empty() ? name : encoding_named(name);
     if (!known) {
-      return fmt::format("{} is not known; use utf-8, utf-16le, gb18030, windows-1252 or the like",
-                         name);
+      return fmt::format(
+          "unknown encoding {}; use one such as utf-8, utf-16le, gb18030 or windows-1252", name);
     }
     name = *known;
     return std::string{};

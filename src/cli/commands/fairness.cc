@@ -32,7 +32,7 @@ std::uint64_t person_in(std::string const& text) {
   auto value = std::uint64_t{0};
   auto const [end, error] = std::from_chars(text.data(), text.data() + text.size(), value, 16);
   if (!text.empty() && (error != std::errc{} || end != text.data() + text.size())) {
-    throw std::runtime_error{text + " is no person of a record: they are 16 hex digits"};
+    throw std::runtime_error{text + " is not a participant ID; expected 16 hex digits"};
   }
   return value;
 }
@@ -62,8 +62,10 @@ boost::json::object to_json(fairness_report const& r) {
 
 void print_text(fairness_report const& r, std::string const& person) {
   fmt::print(
-      "sale {}: {}\n{} came, {} of them were drawn, {} were let in, {} purchases\n"
-      "longest time without anybody let in while people waited: {} s\nlast seal {}\n",
+      "sale {}: {}\n"
+      "{} joined, {} of them in the draw, {} admitted, {} purchases\n"
+      "longest gap between admissions while people waited: {} s\n"
+      "last chain hash {}\n",
       r.sale, r.name, r.entered, r.drawn, r.let_in, r.uses, r.lull_max.count() / 1000,
       to_hex(r.seal));
   for (auto const& f : r.findings) {
@@ -71,12 +73,12 @@ void print_text(fairness_report const& r, std::string const& person) {
   }
   if (!person.empty()) {
     if (!r.asked_for) {
-      fmt::print("{} never came\n", person);
+      fmt::print("{} never joined\n", person);
     } else if (r.asked_for->let_in_at) {
-      fmt::print("{} had place {}, let in at {}\n", person, r.asked_for->place,
+      fmt::print("{} had position {}, admitted at {}\n", person, r.asked_for->place,
                  to_rfc3339_utc(*r.asked_for->let_in_at));
     } else {
-      fmt::print("{} had place {}, not let in\n", person, r.asked_for->place);
+      fmt::print("{} had position {}, not admitted\n", person, r.asked_for->place);
     }
   }
   fmt::print("{}\n",
@@ -141,7 +143,7 @@ int check_folder(fairness_arguments const& a) {
   auto const folder = data_folder{a.data};
   require_stores(folder.path());
   if (!std::filesystem::exists(folder.path() / "hall.db")) {
-    fmt::print(stderr, "chepiao: {} holds no records of waiting rooms\n", a.data.string());
+    fmt::print(stderr, "chepiao: {} contains no waiting room records\n", a.data.string());
     return kBadUsage;
   }
   auto const records = hall_database{folder.path()};

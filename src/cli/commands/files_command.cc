@@ -80,7 +80,7 @@ int remove_database_file(files_arguments const& a) {
 
 void add_files(CLI::App& app, std::function<int()>& run) {
   auto const a = std::make_shared<files_arguments>();
-  auto& group = *app.add_subcommand("files", "the files in a cluster's database");
+  auto& group = *app.add_subcommand("files", "manage the files in a cluster's database");
   group.require_subcommand(1);
   auto const add = [&](char const* name, char const* what,
                        int (*action)(files_arguments const&)) -> CLI::App& {
@@ -91,12 +91,12 @@ void add_files(CLI::App& app, std::function<int()>& run) {
     command.callback([a, &run, action] { run = [a, action] { return action(*a); }; });
     return command;
   };
-  add("list", "their sizes and names", list_database_files);
+  add("list", "list the files and their sizes", list_database_files);
   add("put", "store quotas.toml or invoices.toml", put_database_file)
-      .add_option("file", a->file, "a file of that name")
+      .add_option("file", a->file, "path of quotas.toml or invoices.toml")
       ->required();
   add("remove", "remove quotas.toml or invoices.toml", remove_database_file)
-      .add_option("name", a->file, "its name")
+      .add_option("name", a->file, "file name")
       ->required();
 }
 

@@ -19,7 +19,7 @@ std::string grpc_address_problem(std::string const& address) {
     }
     return "";
   } catch (std::invalid_argument const&) {
-    return "give HOST:PORT, such as 127.0.0.1:50051";
+    return "expected HOST:PORT, such as 127.0.0.1:50051";
   }
 }
 
@@ -30,15 +30,17 @@ std::string pem_file_problem(std::string& name) {
 }  // namespace
 
 void add_grpc(CLI::App& command, grpc_settings& settings) {
-  auto* listen =
-      command.add_option("--grpc", settings.listen, "HOST:PORT for gRPC: docs/clients/grpc.md")
-          ->check(CLI::Validator{grpc_address_problem, ""});
-  auto* certificate = command
-                          .add_option("--grpc-certificate", settings.certificate,
-                                      "PEM chain; else that of --tls-certificate, or no TLS")
-                          ->check(CLI::Validator{pem_file_problem, "FILE"})
-                          ->needs(listen);
-  auto* key = command.add_option("--grpc-key", settings.key, "PEM key")
+  auto* listen = command
+                     .add_option("--grpc", settings.listen,
+                                 "HOST:PORT to serve gRPC on (see docs/clients/grpc.md)")
+                     ->check(CLI::Validator{grpc_address_problem, ""});
+  auto* certificate =
+      command
+          .add_option("--grpc-certificate", settings.certificate,
+                      "certificate chain (PEM); default: that of --tls-certificate, or no TLS")
+          ->check(CLI::Validator{pem_file_problem, "FILE"})
+          ->needs(listen);
+  auto* key = command.add_option("--grpc-key", settings.key, "private key (PEM)")
                   ->check(CLI::Validator{pem_file_problem, "FILE"});
   certificate->needs(key);
   key->needs(certificate);

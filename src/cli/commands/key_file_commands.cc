@@ -49,10 +49,10 @@ void add_key_file_commands(CLI::App& keys, std::function<int()>& run) {
                        int (*action)(std::filesystem::path const&)) {
     auto const file = std::make_shared<std::filesystem::path>();
     auto& command = *keys.add_subcommand(name, what);
-    command.add_option("file", *file, "the key file")->required();
+    command.add_option("file", *file, "key file")->required();
     command.callback([&run, file, action] { run = [file, action] { return action(*file); }; });
   };
-  add("create", "write the key file of a new cluster", create_key_file);
+  add("create", "create the key file for a new cluster", create_key_file);
   add("add", "add a new key to a cluster's key file, before `keys rotate`", add_key_to_file);
 }
 

@@ -54,10 +54,10 @@ int run_migration(migrate_arguments const& a) {
 void add_migrate(CLI::App& app, std::function<int()>& run) {
   auto const a = std::make_shared<migrate_arguments>();
   auto& command = *app.add_subcommand("migrate", "move all data between a folder and PostgreSQL");
-  command.add_option("--data", a->data, "the data folder")->capture_default_str();
+  command.add_option("--data", a->data, "data folder")->capture_default_str();
   auto* const to = command.add_option("--to", a->to, "PostgreSQL URL of an empty database");
   auto* const key_file = command.add_option("--key-file", a->key_file,
-                                            "the cluster's key file; --to creates it if needed");
+                                            "key file of the cluster; --to creates it if needed");
   command.add_option("--from", a->from, "PostgreSQL URL of a stopped cluster's database")
       ->excludes(to)
       ->needs(key_file);

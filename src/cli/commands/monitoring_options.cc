@@ -18,8 +18,9 @@ std::string collector_url_problem(std::string const& url) {
   auto const target = outbound::destination_in(url);
   auto const is_valid = target && (target->scheme == "http" || target->scheme == "https") &&
                         url.find('?') == std::string::npos;
-  return is_valid || url.empty() ? ""
-                                 : "give an http:// or https:// URL without a user name or a query";
+  return is_valid || url.empty()
+             ? ""
+             : "expected an http:// or https:// URL without a username or query";
 }
 
 std::string metrics_address_problem(std::string const& address) {
@@ -29,7 +30,7 @@ std::string metrics_address_problem(std::string const& address) {
     }
     return "";
   } catch (std::invalid_argument const&) {
-    return "give HOST:PORT, such as 127.0.0.1:9464";
+    return "expected HOST:PORT, such as 127.0.0.1:9464";
   }
 }
 
@@ -38,14 +39,15 @@ std::string ratio_problem(std::string const& text) {
   auto ratio = 0.0;
   return CLI::detail::lexical_cast(text, ratio) && ratio >= 0 && ratio <= 1
              ? ""
-             : "give a number from 0 to 1";
+             : "expected a number from 0 to 1";
 }
 
 }  // namespace
 
 void add_monitoring(CLI::App& command, monitoring_settings& settings) {
   command
-      .add_option("--log-format", settings.log_format, "json: one object a line, with trace ids")
+      .add_option("--log-format", settings.log_format,
+                  "log format; json writes one object per line, with trace IDs")
       ->check(CLI::IsMember({"text", "json"}))
       ->capture_default_str();
   command.add_flag("--log-requests", settings.log_requests,
@@ -53,16 +55,16 @@ void add_monitoring(CLI::App& command, monitoring_settings& settings) {
   command
       .add_option(
           "--otlp", settings.otlp,
-          "OpenTelemetry collector that takes traces over HTTP, such as http://localhost:4318")
+          "OpenTelemetry collector to send traces to over HTTP, such as http://localhost:4318")
       ->check(CLI::Validator{collector_url_problem, "URL"});
   command
       .add_option("--otlp-sample", settings.otlp_sample,
-                  "share of new traces to export, from 0 to 1")
+                  "fraction of new traces to export, from 0 to 1")
       ->check(CLI::Validator{ratio_problem, "RATIO"})
       ->capture_default_str();
   command
       .add_option("--metrics-listen", settings.metrics_listen,
-                  "HOST:PORT that serves /metrics in place of the public listener")
+                  "HOST:PORT to serve /metrics on instead of the public listener")
       ->check(CLI::Validator{metrics_address_problem, ""});
 }
 

@@ -47,7 +47,7 @@ int rebuild(rebuild_arguments const& arguments) {
     }
   });
   flush();
-  fmt::print("{} rows with {} records folded into the order store\n", log.end().seq, records);
+  fmt::print("rebuilt the order store from {} rows with {} records\n", log.end().seq, records);
   return kDone;
 }
 

@@ -126,7 +126,7 @@ void print_text(audit_report const& report, other_flaws const& flaws) {
     fmt::print("... and {} more findings\n", report.findings_total - report.findings.size());
   }
   if (flaws.logbook) {
-    fmt::print("logbook of staff: {}\n", *flaws.logbook);
+    fmt::print("audit log: {}\n", *flaws.logbook);
   }
   if (flaws.agencies) {
     fmt::print("agencies: {}\n", *flaws.agencies);
@@ -166,7 +166,7 @@ int verify(verify_arguments const& arguments) {
   if (!flaws.stores.empty()) {
     fmt::print(stderr, "chepiao: {}\n", describe(folder.path(), flaws.stores));
   } else if (!std::filesystem::exists(folder.journal())) {
-    fmt::print(stderr, "chepiao: {} holds no journal\n", arguments.data.string());
+    fmt::print(stderr, "chepiao: {} contains no journal\n", arguments.data.string());
     return kBadUsage;
   }
   // Opening a journal that is missing or empty would create one.

@@ -118,17 +118,16 @@ std::optional<std::string> flaw_since(std::string_view checkpoint,
                                       sql::connection& db) {
   auto const then = read_checkpoint(checkpoint_key(key), checkpoint);
   if (!then) {
-    return "the checkpoint is of another logbook";
+    return "the checkpoint belongs to another audit log";
   }
   if (then->number > end.number) {
     return fmt::format("entries {} to {} were taken away", end.number + 1, then->number);
   }
   auto sealed = db.prepare("SELECT seal FROM entries WHERE number = ?");
-  return then->number == 0 ||
-                 (fill(sealed, then->number).step() &&
-                  std::ranges::equal(sealed.blob(0), then->seal))
+  return then->number == 0 || (fill(sealed, then->number).step() &&
+                               std::ranges::equal(sealed.blob(0), then->seal))
              ? std::nullopt
-             : std::optional{fmt::format("entries 1 to {} were written anew", then->number)};
+             : std::optional{fmt::format("entries 1 to {} were rewritten", then->number)};
 }
 
 // The end is written after the entry: it may lag behind, and the chain tells of the rest.
@@ -157,7 +156,7 @@ struct logbook::impl {
     auto const stored_end = has_end_file() ? read_end(files, end_file) : db.query_text(kSelectEnd);
     flaw = flaw ? flaw : flaw_at_end(stored_end, key, end, db);
     if (flaw) {
-      throw std::runtime_error{"the logbook of staff is not whole: " + *flaw};
+      throw std::runtime_error{"the audit log is damaged: " + *flaw};
     }
     if (has_end_file()) {
       files.write_atomic(end_file, file_of(key, end));

@@ -42,7 +42,7 @@ std::string fault_in(kind const& what, values const& with) {
       return fmt::format("{} is missing", one.name);
     }
     if (!value.empty() && one.is_url && !is_web_address(value)) {
-      return fmt::format("{} is no address: https://...", one.name);
+      return fmt::format("{} is not a valid URL: use https://...", one.name);
     }
   }
   return what.fault == nullptr ? "" : what.fault(with);

@@ -19,7 +19,7 @@ bool is_folder(std::string const& server) {
 std::string mail_fault(values const& with) {
   for (auto const* key : {"from", "to"}) {
     if (!outbound::mail_address_in(with.at(key))) {
-      return std::string{key} + " is no e-mail address";
+      return std::string{key} + " is not an email address";
     }
   }
   auto const& server = with.at("server");

@@ -100,8 +100,7 @@ outbound::delivery notifier::impl::route(outbound::letter_row const& row,
     if (to) {
       to->send(what, id, std::move(done));
     } else {
-      done(
-          {.is = outbound::receipt::outcome::refused, .said = "there is no such channel any more"});
+      done({.is = outbound::receipt::outcome::refused, .said = "the channel was removed"});
     }
   };
   return {.destination = {}, .send = std::move(send)};

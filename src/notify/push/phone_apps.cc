@@ -43,7 +43,7 @@ std::string serverchan_fault(values const& with) {
   auto const& key = with.at("key");
   return key.starts_with("SCT") || serverchan_number(key)
              ? ""
-             : "key is no SendKey: those begin with SCT, or with sctp and a number";
+             : "key is not a SendKey: those begin with SCT, or with sctp and a number";
 }
 
 // https://sct.ftqq.com/sendkey (Turbo) and https://doc2.ft07.com/en/serverchan3/server/sdk (3)

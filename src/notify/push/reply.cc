@@ -27,11 +27,11 @@ receipt without_answer(no_answer why) {
     case no_answer::too_many:
       return {.is = try_again, .said = "too many calls at once"};
     case no_answer::unreachable:
-      return {.is = try_again, .said = "it cannot be reached"};
+      return {.is = try_again, .said = "the service is unreachable"};
     case no_answer::timed_out:
-      return {.is = try_again, .said = "it took too long"};
+      return {.is = try_again, .said = "the service timed out"};
     case no_answer::too_long:
-      return {.is = try_again, .said = "it said too much"};
+      return {.is = try_again, .said = "the response was too long"};
     case no_answer::stopping:
       return {.is = try_again, .said = "the program was stopped"};
   }
@@ -96,10 +96,10 @@ receipt judged(std::expected<outbound::answer, no_answer> const& got,
   if (is_good && code == form.fine) {
     auto const is_there = form.has_arrived == nullptr || form.has_arrived(object);
     return is_there ? receipt{.is = taken, .said = std::move(said)}
-                    : receipt{.is = refused, .said = "it knows nobody by this key"};
+                    : receipt{.is = refused, .said = "the service does not recognise this key"};
   }
   if (is_good && code.empty()) {  // somebody else: a proxy, the page of a network to sign in to
-    return {.is = try_again, .said = "something else answered"};
+    return {.is = try_again, .said = "unexpected response"};
   }
   auto const found = std::ranges::find_if(
       form.rules, [&](auto const& each) { return rule_matches(each, code, words); });

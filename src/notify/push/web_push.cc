@@ -65,7 +65,7 @@ std::vector<outbound::call> to_browser(message const& m, values const& with, too
 std::string web_push_fault(values const& with) {
   auto const key = from_base64url(with.at("p256dh"));
   if (!key || !is_p256_point(*key)) {
-    return "p256dh is no key of a browser";
+    return "p256dh is not a valid browser key";
   }
   auto const auth = from_base64url(with.at("auth"));
   return auth && auth->size() == kAuthSize ? "" : "auth is not what a browser gives";

@@ -52,7 +52,7 @@ std::vector<webhook_key> webhook_keys(std::string_view secret) {
 
 std::string webhook_fault(values const& with) {
   return webhook_keys(with.at("secret")).empty()
-             ? "secret begins with whsec_ but is no base64 after that"
+             ? "secret begins with whsec_, but the rest is not base64"
              : "";
 }
 

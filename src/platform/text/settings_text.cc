@@ -64,9 +64,9 @@ std::string settings_text(std::string_view bytes, std::string_view file_name) {
                       file_name, number, encoding.name)};
     }
     if (!encoding.certain && !is_ascii_text(line)) {
-      throw unreadable_settings{
-          fmt::format("{}: line {}: the encoding cannot be told for sure; save the file as UTF-8",
-                      file_name, number)};
+      throw unreadable_settings{fmt::format(
+          "{}: line {}: the encoding cannot be detected reliably; save the file as UTF-8",
+          file_name, number)};
     }
   }
   return text;

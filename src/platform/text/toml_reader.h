@@ -24,11 +24,11 @@ struct toml_dialect {
   std::string_view syntax_error = "{file}: line {line}: {reason}";
   std::string_view error = "{file}: {table}{reason}";
   // Reasons, from {key} and {line}.
-  std::string_view unknown_key = "{key} is not known here";
-  std::string_view wrong_type = "{key} is a text";
-  std::string_view not_table = "{key} is a table";
-  std::string_view not_list = "{key} is a list of texts";
-  std::string_view not_text_item = "{key} is a list of texts";
+  std::string_view unknown_key = "{key} is not a valid key here";
+  std::string_view wrong_type = "{key} must be a string";
+  std::string_view not_table = "{key} must be a table";
+  std::string_view not_list = "{key} must be a list of strings";
+  std::string_view not_text_item = "{key} must be a list of strings";
 
   bool single_value_is_list = false;
   bool allows_empty_items = true;

@@ -50,7 +50,7 @@ std::string field_reader::text(std::string_view name, std::size_t bytes_max) con
     return std::to_string(value->get_int64());
   }
   if (!value->is_string() || value->get_string().size() > bytes_max) {
-    fail(name, fmt::format("must be a text of at most {} bytes", bytes_max),
+    fail(name, fmt::format("must be text of at most {} bytes", bytes_max),
          fmt::format("应为不超过 {} 字节的文本", bytes_max));
   }
   return display_name(value->get_string());

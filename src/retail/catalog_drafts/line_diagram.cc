@@ -78,7 +78,7 @@ line_section reference_section(timetable const& t, diagram_line const& line) {
     auto const key = parse_key(line.service, 1).value_or(entity_key(1));
     auto const run = std::ranges::find(t.services, key[0], &service::key);
     if (run == t.services.end() || run->calls.empty()) {
-      reject_field("service", "There is no such service", "没有这个车次");
+      reject_field("service", "Service not found", "没有这个车次");
     }
     return {&*run, run->calls};
   }

@@ -114,16 +114,16 @@ std::string replaced_once(std::string text, std::string_view what, std::string_v
 std::string reason_in_chinese(std::string_view reason) {
   constexpr auto kPhrases = std::to_array<std::pair<std::string_view, std::string_view>>({
       {" is missing", " 不能为空"},
-      {" is not known here", " 不是已知的字段"},
+      {" is not a valid key here", " 不是已知的字段"},
       {" is not a selling setting", " 不是已知的售票设置"},
       {" is not known", " 无法识别"},
       {" is a whole number from ", " 应为整数，范围为 "},
       {" is a date: ", " 应为日期，如 "},
       {" is a time: ", " 应为时长，如 "},
-      {" is a list of texts", " 应为文本列表"},
+      {" must be a list of strings", " 应为文本列表"},
       {" is a list of tables", " 应为对象列表"},
-      {" is a table", " 应为对象"},
-      {" is a text", " 应为文本"},
+      {" must be a table", " 应为对象"},
+      {" must be a string", " 应为文本"},
       {" is out of range", " 超出范围"},
   });
   for (auto const& [en, zh] : kPhrases) {

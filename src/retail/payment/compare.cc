@@ -53,7 +53,7 @@ std::string to_text(difference const& d) {
     case kind::only_here:
       return fmt::format("{}, {}: not in the bill", what, amount_text(line));
     case kind::only_there:
-      return fmt::format("{}, {}: not in our books", what, amount_text(line));
+      return fmt::format("{}, {}: not in our ledger", what, amount_text(line));
     case kind::another_amount:
       return fmt::format("{}: {} here, {} in the bill", what, amount_text(d.ours),
                          amount_text(d.theirs));

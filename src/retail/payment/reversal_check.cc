@@ -85,7 +85,7 @@ reversal_summary check_reversals(provider& from,
     }
   }
   auto out = reversal_summary{.agrees = missing.empty(), .text = {}};
-  append_section(out.text, "reversals not in our books", missing);
+  append_section(out.text, "reversals not in our ledger", missing);
   append_section(out.text, "reversals recorded", recorded);
   return out;
 }

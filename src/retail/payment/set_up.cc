@@ -23,7 +23,7 @@ constexpr auto kFileNameMax = std::size_t{255};
 constexpr auto kProviderDialect = toml_dialect{.syntax_error = "{file}:{line}: {reason}",
                                                .unknown_key = "{key} is not known",
                                                .wrong_type = "{key} is missing",
-                                               .not_table = "{key} is no table"};
+                                               .not_table = "{key} must be a table"};
 
 std::string non_empty_or(toml_reader const& e, std::string_view key, std::string otherwise) {
   return e.has(key) ? e.required_text(key) : std::move(otherwise);
@@ -168,7 +168,7 @@ shop_front read_front(toml_reader const& e) {
   e.allow_keys({"name", "address", "alipay", "wechat_pay", "stripe"});
   auto front = shop_front{.name = e.required_text("name"), .address = e.required_text("address")};
   if (front.name.find_first_of(",\"\n`") != std::string::npos || front.name.size() > 60) {
-    e.fail("name has at most 60 bytes, no comma and no quotes: it stands in bills");
+    e.fail("name appears on bills, so it must be at most 60 bytes, without commas or quotes");
   }
   if (!front.address.starts_with("http") || front.address.ends_with('/')) {
     e.fail("address is a URL without a slash at its end");

@@ -55,8 +55,7 @@ class fairness_walk {
       auto const seal = sha256{}.update(seal_).update(page).finish();
       found_.at(out_.lines, 0);
       if (line != "seal " + to_hex(seal) || record.eof()) {
-        return found_.add("page_changed",
-                          "the lines before this seal are not those it was made of");
+        return found_.add("page_changed", "the lines before this chain hash do not match it");
       }
       read_page(lines);
       out_.seal = seal;
@@ -65,8 +64,8 @@ class fairness_walk {
       lines.clear();
     }
     found_.at(out_.lines, 0);
-    found_.demand(lines.empty(), "unsealed_end", "the last lines have no seal");
-    found_.demand(out_.sale != 0, "no_sale", "this is no record of a waiting room");
+    found_.demand(lines.empty(), "unsealed_end", "the last lines have no chain hash");
+    found_.demand(out_.sale != 0, "no_sale", "this is not a waiting room record");
   }
 
   void read(std::vector<admission_use> const& uses) {

@@ -34,7 +34,8 @@ void add_pipeline(metric_list& list, pipeline const& sales) {
                static_cast<double>(f.flush_microseconds_total) / 1e6);
   list.counter("chepiao_commands_refused_total", "Commands that a rule refused.", f.refusals);
   list.gauge("chepiao_commands_waiting", "Commands in the queue.", f.queue_depth);
-  list.gauge("chepiao_commands_waiting_max", "Beyond it even payments are refused.", f.queue_limit);
+  list.gauge("chepiao_commands_waiting_max", "Queue length beyond which even payments are refused.",
+             f.queue_limit);
   list.counter("chepiao_snapshots_total", "Snapshots written.", f.snapshots);
   list.counter("chepiao_snapshots_failed_total", "Snapshots that could not be written.",
                f.snapshots_failed);
@@ -50,8 +51,8 @@ void add_pipeline(metric_list& list, pipeline const& sales) {
 void add_projection(metric_list& list, projector const& projected, worker_pool const& readers) {
   list.gauge("chepiao_projection_applied_seq", "Journal position that the store has reached.",
              projected.applied_seq());
-  list.gauge("chepiao_projection_lag_batches", "Durable batches that the store has not yet.",
-             projected.lag_batches());
+  list.gauge("chepiao_projection_lag_batches",
+             "Durable batches that the store has not applied yet.", projected.lag_batches());
   list.counter("chepiao_projection_failures_total", "Transactions that the store refused.",
                projected.failures());
   list.gauge("chepiao_projection_given_up", "1 once the store waits for the next start.",
@@ -75,20 +76,20 @@ void add_people(metric_list& list, identity const& people) {
 }
 
 void add_letters(metric_list& list, outbound::outbox_figures const& f) {
-  list.gauge("chepiao_letters_waiting", "Letters that are still to be sent.", f.waiting);
-  list.counter("chepiao_letters_sent_total", "Letters that the mail server took.", f.sent);
+  list.gauge("chepiao_letters_waiting", "Emails waiting to be sent.", f.waiting);
+  list.counter("chepiao_letters_sent_total", "Emails accepted by the mail server.", f.sent);
   list.counter("chepiao_letters_postponed_total", "Attempts that are made again later.",
                f.postponed);
-  list.counter("chepiao_letters_failed_total", "Letters given up.", f.failed);
+  list.counter("chepiao_letters_failed_total", "Emails that failed permanently.", f.failed);
 }
 
 void add_hall(metric_list& list, waiting_hall const& hall) {
   auto const f = hall.figures();
-  list.gauge("chepiao_waiting_rooms_waiting", "People in line for a sale.", f.waiting);
-  list.gauge("chepiao_waiting_rooms_let_in", "People let in to sales that are not long over.",
-             f.let_in);
+  list.gauge("chepiao_waiting_rooms_waiting", "People in waiting rooms.", f.waiting);
+  list.gauge("chepiao_waiting_rooms_let_in",
+             "People admitted to current and recent on-sale events.", f.let_in);
   list.counter("chepiao_waiting_rooms_write_failures_total",
-               "Pages of their records that the disk did not take.", f.writes_failed);
+               "Pages of waiting room records that could not be written.", f.writes_failed);
 }
 
 MetricFamily by_word(std::string name,
@@ -107,7 +108,7 @@ MetricFamily by_word(std::string name,
 }
 
 void add_agencies(metric_list& list, agency_figures const& f) {
-  list.family(by_word("chepiao_agency_tasks", "Tasks of agencies that are not over.", "state",
+  list.family(by_word("chepiao_agency_tasks", "Unfinished agency tasks.", "state",
                       MetricType::Gauge, f.tasks));
   list.gauge("chepiao_agency_terminals_online", "Terminals that ask for tasks.",
              f.terminals_online);
@@ -116,13 +117,15 @@ void add_agencies(metric_list& list, agency_figures const& f) {
              "Last position of the agencies' journal known durable.", f.durable_seq);
   list.gauge("chepiao_agency_requests_waiting", "Requests that wait for the agencies' writer.",
              f.requests_waiting);
-  list.counter("chepiao_agency_overloaded_total", "Requests that it turned away.", f.requests_shed);
+  list.counter("chepiao_agency_overloaded_total", "Requests that the agencies' writer rejected.",
+               f.requests_shed);
   list.gauge("chepiao_host_sessions", "Host sessions in memory.", f.host_sessions);
   list.counter("chepiao_host_commands_total", "Requests to host sessions.", f.host_commands);
   list.counter("chepiao_host_refusals_total", "Of these, refused.", f.host_refusals);
   list.counter("chepiao_agency_failures_total", "Answers for agencies that failed.", f.failures);
-  list.family(by_word("chepiao_agency_distrusted_total", "Signed requests that were not believed.",
-                      "fault", MetricType::Counter, f.faults));
+  list.family(by_word("chepiao_agency_distrusted_total",
+                      "Signed requests that failed verification.", "fault", MetricType::Counter,
+                      f.faults));
 }
 
 void add_shed(metric_list& list, pipeline const& sales, load_shedder const& entrance) {
@@ -268,7 +271,7 @@ http::response metrics_response(metric_list const& list) {
 
 outcome get_metrics::operator()(http::request const&) const {
   auto list = metric_list{};
-  list.counter("chepiao_clock_jumps_total", "Times that the machine's clock was set meanwhile.",
+  list.counter("chepiao_clock_jumps_total", "Changes of the system clock since the start.",
                time.jumps());
   add_pipeline(list, sales);
   list.gauge("chepiao_catalog_version", "The number of the catalog version in force.",

@@ -126,7 +126,7 @@ void append_parameters(std::string& out,
   if (parameters == nullptr && body == nullptr) {
     return;
   }
-  out += "<table><tr><th>Input</th><th>in</th><th>type</th><th></th></tr>\n";
+  out += "<table><tr><th>Parameter</th><th>In</th><th>Type</th><th>Description</th></tr>\n";
   if (parameters != nullptr) {
     for (auto const& each : parameters->as_array()) {
       auto const& p = resolved(document, each.as_object());
@@ -146,7 +146,7 @@ void append_parameters(std::string& out,
 void append_responses(std::string& out,
                       json::object const& document,
                       json::object const& operation) {
-  out += "<table><tr><th>Answer</th><th></th><th></th></tr>\n";
+  out += "<table><tr><th>Response</th><th></th><th></th></tr>\n";
   for (auto const& [status, value] : operation.at("responses").as_object()) {
     auto const& told = resolved(document, value.as_object());
     out += fmt::format("<tr><td><code>{}</code></td><td>{}</td><td>{}</td></tr>\n",
@@ -221,7 +221,7 @@ std::string openapi_page(std::string_view openapi) {
       "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
       "<link rel=\"stylesheet\" href=\"/api/style.css\">\n{4}</head>\n<body>{5}"
       "<div id=\"plain\"><h1>{0} API {1}</h1>\n<p>{2}</p>\n"
-      "<p>For programs: <a href=\"/openapi.json\">openapi.json</a> (OpenAPI {3}).</p>\n",
+      "<p>Download: <a href=\"/openapi.json\">openapi.json</a> (OpenAPI {3}).</p>\n",
       markup_text(string_at(info, "title")), markup_text(string_at(info, "version")),
       markup_text(string_at(info, "description")), markup_text(string_at(document, "openapi")),
       kInteractiveHead, kInteractiveBody);
@@ -230,7 +230,7 @@ std::string openapi_page(std::string_view openapi) {
     out += fmt::format("<h2>{}</h2>\n", markup_text(string_at(tag.as_object(), "description")));
     append_operations(out, document, name);
   }
-  out += "<h2>Shapes</h2>\n";
+  out += "<h2>Schemas</h2>\n";
   for (auto const& [name, schema] : document.at("components").at("schemas").as_object()) {
     append_schema(out, name, schema.as_object());
   }

@@ -19,7 +19,7 @@ data_folder::data_folder(std::filesystem::path path, when_missing missing)
   }
   if (std::filesystem::exists(path_ / kUnfinishedRestore)) {
     throw std::runtime_error{"a restore into " + path_.string() +
-                             " did not end: empty the folder, and restore again"};
+                             " did not finish: empty the folder and restore again"};
   }
   auto const file = path_ / "lock";
   lock_ = ::open(file.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600);

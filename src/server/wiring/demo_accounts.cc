@@ -79,7 +79,7 @@ void demo_accounts::disarm() {
   }
   if (is_open_to_all("demo")) {
     spdlog::warn(
-        "this folder has the demo accounts with their public password: use a folder of its own");
+        "this folder has the demo accounts with their public password: use a separate folder");
   }
 }
 

@@ -9,7 +9,7 @@ namespace chepiao::app {
 
 listen_address parse_listen_address(std::string_view text) {
   auto const bad = [&] {
-    return std::invalid_argument{"--listen wants HOST:PORT, not \"" + std::string{text} + "\""};
+    return std::invalid_argument{"--listen must be HOST:PORT, not \"" + std::string{text} + "\""};
   };
   auto const colon = text.rfind(':');
   if (colon == std::string_view::npos || colon == 0) {

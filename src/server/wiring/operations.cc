@@ -215,7 +215,7 @@ std::string drive(operations const& with,
 
 std::string tell_keys(operations const& with, words) {
   auto const& keys = with.people.keys();
-  return fmt::format("ok\t{} sealed with the newest key{}",
+  return fmt::format("ok\t{} encrypted with the newest key{}",
                      keys.is_done() ? "all personal data is" : "personal data is being",
                      keys.was_rotated_since_start()
                          ? ", except in the outbox and the agency databases: restart the server "

@@ -29,7 +29,7 @@ std::unique_ptr<order_store> open_order_store(std::filesystem::path const& folde
     }
     reason = e.what();
   }
-  spdlog::warn("the order store is made again from the journal: {}", reason);
+  spdlog::warn("rebuilding the order store from the journal: {}", reason);
   order_store::erase_files(folder);
   return std::make_unique<order_store>(folder);
 }

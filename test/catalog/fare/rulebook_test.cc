@@ -132,7 +132,7 @@ TEST(rules_text, is_refused_with_line_and_reason) {
   EXPECT_THAT(why(set(1, "kinds = [\"G\"]")), HasSubstr("one set must be for all sales"));
   EXPECT_THAT(why(set(1, "valid_until = 2027-01-01")), HasSubstr("without an end"));
   EXPECT_THAT(why(set(1, "valid_until = 2025-01-01")), HasSubstr("before valid_from"));
-  EXPECT_THAT(why(set(1, "kind = [\"G\"]")), HasSubstr("kind is not known here"));
+  EXPECT_THAT(why(set(1, "kind = [\"G\"]")), HasSubstr("kind is not a valid key here"));
   EXPECT_THAT(why(set(0, "")), HasSubstr("id is a whole number from 1 to 65535"));
   EXPECT_THAT(why(set(1, "") + set(1, "")), HasSubstr("line 6, set: id 1 comes twice"));
   EXPECT_THAT(why("extends = \"built-in\"\n" + set(2, "")), HasSubstr("id 2 comes twice"));

@@ -65,7 +65,8 @@ TEST_F(change_table, says_which_line_is_wrong) {
             "changes.csv:3: no station has the code XXX");
   for (auto const* minutes : {"", "x", "-1", "1441", "5.5"}) {
     EXPECT_EQ(complaint(std::string{"from,to,minutes\nSHA,SHA,"} + minutes + "\n"),
-              "changes.csv:2: minutes are a whole number up to 1440, or - where nobody changes");
+              "changes.csv:2: minutes must be a whole number up to 1440, or - where changing "
+            "trains is not possible");
   }
 }
 

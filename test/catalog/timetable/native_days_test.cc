@@ -79,9 +79,9 @@ TEST(day_lists, keep_every_range_and_date) {
 }
 
 TEST(day_lists, name_the_item_that_is_ambiguous) {
-  EXPECT_THAT(in_june("1 2 Wdn"), HasSubstr(R"(days "wdn" is no weekday)"));
-  EXPECT_THAT(in_june("1111111"), HasSubstr("is no weekday"));
-  EXPECT_THAT(in_june("工作日"), HasSubstr("is no weekday"));
+  EXPECT_THAT(in_june("1 2 Wdn"), HasSubstr(R"(days "wdn" is not a weekday)"));
+  EXPECT_THAT(in_june("1111111"), HasSubstr("is not a weekday"));
+  EXPECT_THAT(in_june("工作日"), HasSubstr("is not a weekday"));
   EXPECT_THAT(in_june("2026/1/5"), HasSubstr("without a sign"));
   EXPECT_THAT(in_june("daily -01/02/2026"), HasSubstr(R"(days "-01/02/2026")"));
   EXPECT_THAT(in_june("2026-06-02..2026-06-03"), HasSubstr("no day of the week"));

@@ -30,14 +30,14 @@ TEST(playbook, of_the_program_knows_the_eight_operations) {
 }
 
 TEST(playbook, change_without_a_look_is_refused) {
-  EXPECT_EQ("mine.toml:1: whoever changes something has to 'look' whether it was done",
+  EXPECT_EQ("mine.toml:1: a task that changes something needs a 'look' step to verify it",
             complaint_about("[cancel_pnr]\nchange = \"XEPNR@{pnr}\"\n"));
 }
 
 TEST(playbook, slips_of_the_pen_are_told_with_their_line) {
   EXPECT_EQ("mine.toml:2: 'step' is not known; did you mean \"steps\"?",
             complaint_about("[query_av]\nstep = [{ type = \"AV\" }]\n"));
-  EXPECT_EQ("mine.toml:2: this says nothing: code, shows, or field with is, above or passengers",
+  EXPECT_EQ("mine.toml:2: empty condition: give code, shows, or field with is, above or passengers",
             complaint_about("[query_av]\nsteps = [{ type = \"AV\", stop = [{ why = \"x\" }] }]\n"));
   EXPECT_TRUE(complaint_about("[query_av\n").starts_with("mine.toml:1: "));
 }

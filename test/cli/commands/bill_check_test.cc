@@ -65,7 +65,7 @@ TEST_F(bills, tell_of_money_that_we_know_nothing_of) {
   EXPECT_TRUE(
       said.starts_with("failed: alipay 2026-11-22: 1 lines, 1 differ: payment " + to_text(what.id)))
       << said;
-  EXPECT_NE(said.find("not in our books"), std::string::npos) << said;
+  EXPECT_NE(said.find("not in our ledger"), std::string::npos) << said;
 }
 
 TEST_F(bills, do_not_have_what_we_made_up) {

@@ -98,7 +98,7 @@ TEST_F(logbook_of_staff, cannot_be_given_an_end_without_the_key) {
   tamper("DELETE FROM entries WHERE number > 2");
   auto forged = checkpoint_of(digest256{}, {.number = 2, .seal = {}});
   std::ofstream{folder.path() / "logbook.end"} << forged;
-  EXPECT_EQ(flaw(), "the checkpoint is of another logbook");
+  EXPECT_EQ(flaw(), "the checkpoint belongs to another audit log");
 }
 
 TEST_F(logbook_of_staff, cannot_be_put_back_when_somebody_kept_a_checkpoint) {
@@ -133,7 +133,7 @@ TEST_F(logbook_of_staff, cannot_be_made_anew_when_somebody_kept_a_checkpoint) {
     book.write({.at = {}, .who = {}, .peer = {}, .what = "nothing", .asked = {}, .outcome = {}});
   }
   EXPECT_EQ(flaw(), "none");
-  EXPECT_EQ(flaw_of_logbook(folder.path(), key, kept), "entries 1 to 4 were written anew");
+  EXPECT_EQ(flaw_of_logbook(folder.path(), key, kept), "entries 1 to 4 were rewritten");
 }
 
 TEST(checkpoint, can_be_read_with_the_public_key_alone) {

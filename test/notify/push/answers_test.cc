@@ -38,7 +38,7 @@ TEST(answers, mean_what_each_service_says) {
        "40001 bad pushkey"},
       {"pushdeer", 200, R"({"code":0,"content":{"result":["{\"success\":\"ok\"}"]}})", taken, "0"},
       {"pushdeer", 200, R"({"code":0,"content":{"result":false}})", refused,
-       "it knows nobody by this key"},
+       "the service does not recognise this key"},
       {"bark", 200, R"({"code":200,"message":"success"})", taken, "200 success"},
       {"bark", 400, R"({"code":400,"message":"failed to get device token"})", refused,
        "400 failed to get device token"},
@@ -49,9 +49,9 @@ TEST(answers, mean_what_each_service_says) {
       {"webhook", 410, "<html>", refused, "HTTP 410"},
       {"web_push", 201, "", taken, "HTTP 201"},
       // Somebody else than the service.
-      {"dingtalk", 200, "<html>Sign in to this network", try_again, "something else answered"},
+      {"dingtalk", 200, "<html>Sign in to this network", try_again, "unexpected response"},
       {"wecom", 502, "<html>", try_again, "HTTP 502"},
-      {"ntfy", 200, "[]", try_again, "something else answered"},
+      {"ntfy", 200, "[]", try_again, "unexpected response"},
   };
   for (auto const& e : examples) {
     auto const got = judged(test::saying(e.body, e.status), kind_named(e.kind)->replies, {});

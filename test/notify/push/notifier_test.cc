@@ -64,7 +64,7 @@ TEST_F(messages, are_tried_again_ever_less_often_for_a_day) {
   EXPECT_EQ((std::vector<milliseconds>{pauses.begin(), pauses.begin() + 6}),
             (std::vector<milliseconds>{15s, 1min, 4min, 16min, 1h, 1h}));
   EXPECT_EQ(last(told).state, message_state::failed);
-  EXPECT_EQ(last(told).said, "it cannot be reached");
+  EXPECT_EQ(last(told).said, "the service is unreachable");
   EXPECT_LE(here.time.now() - begun, 24h);
   EXPECT_GT(here.time.now() - begun, 22h);
 }
@@ -143,7 +143,7 @@ TEST_F(messages, follow_new_settings) {
   EXPECT_EQ(all[0].state, message_state::sent);
   EXPECT_EQ(all[1].channel, "old");
   EXPECT_EQ(all[1].state, message_state::failed);
-  EXPECT_EQ(all[1].said, "there is no such channel any more");
+  EXPECT_EQ(all[1].said, "the channel was removed");
 }
 
 TEST_F(messages, go_without_their_picture_where_it_is_refused) {

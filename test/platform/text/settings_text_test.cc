@@ -23,7 +23,7 @@ TEST(settings_text, gives_utf8_with_line_feeds) {
 TEST(settings_text, refuses_a_doubtful_value_but_not_a_doubtful_comment) {
   EXPECT_EQ(settings_error("a = 1 # CRH\xD0\xCD\n"), "");
   EXPECT_EQ(settings_error("a = 1\nb = '#CRH\xD0\xCD'\n"),
-            "a.toml: line 2: the encoding cannot be told for sure; save the file as UTF-8");
+            "a.toml: line 2: the encoding cannot be detected reliably; save the file as UTF-8");
   EXPECT_TRUE(settings_error("\uFEFFa = '\xFF'").starts_with("a.toml: line 1: some bytes are not"));
 }
 

@@ -54,12 +54,12 @@ TEST(toml_reader, names_file_line_table_and_key) {
     t.required_number("n", 1, 2);
   };
   EXPECT_EQ(toml_error(kWithLines, "\n[t]\n'{x}' = 1", check),
-            "a.toml:2:3 top.t: {x} is not known here");
-  EXPECT_EQ(toml_error(kWithLines, "[t]\ns = 1", check), "a.toml:1:2 top.t: s is a text");
+            "a.toml:2:3 top.t: {x} is not a valid key here");
+  EXPECT_EQ(toml_error(kWithLines, "[t]\ns = 1", check), "a.toml:1:2 top.t: s must be a string");
   EXPECT_EQ(toml_error(kWithLines, "[t]\ns = ''", check), "a.toml:1:1 top.t: s is missing");
   EXPECT_EQ(toml_error(kWithLines, "[t]\ns = 'x'\nn = 1.0", check),
             "a.toml:1:1 top.t: n is a whole number from 1 to 2");
-  EXPECT_EQ(toml_error(kWithLines, "t = 1", check), "a.toml:1:1 top: t is a table");
+  EXPECT_EQ(toml_error(kWithLines, "t = 1", check), "a.toml:1:1 top: t must be a table");
   EXPECT_TRUE(toml_error({}, "\n= 1", check).starts_with("a.toml: line 2: "));
 }
 

@@ -321,7 +321,7 @@ TEST_P(stripe_reversals, a_dispute_months_later_is_reconciled) {
   s.world.run_for(120 * kDay);
   ASSERT_TRUE(s.card.open_dispute(s.number));
   auto const opened = s.card.last_webhook;
-  EXPECT_THAT(s.reconcile(), HasSubstr("1 reversals not in our books: dispute dp_"));
+  EXPECT_THAT(s.reconcile(), HasSubstr("1 reversals not in our ledger: dispute dp_"));
   s.world.run_for(10s);
   ASSERT_TRUE(s.card.close_dispute(s.number, false));
   s.world.run_for(1s);
