@@ -6,7 +6,8 @@
 #include "sales/event/event.h"
 
 // The commands and events that never occur on the fixed railway. sim/money covers real providers
-// and waiting rooms, and sim/catalog covers catalog versions and operations on the day.
+// and waiting rooms, and sim/catalog covers catalog versions and operations on the day. Promo codes
+// are not simulated: see test/sales/engine/promo_codes_test.cc.
 
 namespace chepiao::sim {
 
@@ -30,6 +31,9 @@ constexpr auto kPlayedElsewhere = kOneOf<Body,
                                          set_sales_closed,
                                          activate_catalog,
                                          describe_departures,
+                                         create_promo_code,
+                                         edit_promo_code,
+                                         enable_promo_code,
                                          follow_catalog>;
 template <typename Event>
 constexpr auto kHappensElsewhere = kOneOf<Event,
@@ -47,6 +51,7 @@ constexpr auto kHappensElsewhere = kOneOf<Event,
                                           departure_described,
                                           departure_revised,
                                           departure_status_set,
-                                          seats_blocked>;
+                                          seats_blocked,
+                                          promo_code_defined>;
 
 }  // namespace chepiao::sim

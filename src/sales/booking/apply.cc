@@ -195,6 +195,9 @@ void book::apply(order_reserved const& e, instant at) {
                           .credit = worth(o, mask),
                           .fee = e.replaces->fee + e.replaces->difference_fee});
   }
+  if (e.promo) {
+    promos_.take(slot, e.account, *e.promo);
+  }
   add_tickets(slot, e.tickets);
 }
 
@@ -237,6 +240,7 @@ void book::give_up(std::uint32_t slot, order_status next, instant at) {
       unsell(o.first_ticket + i);
     }
     abandon_change(slot, at);
+    promos_.give_back(slot, owner(o));
   }
   --accounts_[o.account].open;
   note_if_over(slot, at);
@@ -265,6 +269,7 @@ void book::apply(payment_captured const& e, instant) {
   end_hold(slot, order_status::paid);
   auto& o = orders_[slot];
   o.method = e.method;
+  promos_.mark_paid(slot);
   ledger_.transfer(money(o), source_of(e.method), ledger_account::customer_funds, e.amount);
   if (waits) {
     waiting_.enqueue(slot);

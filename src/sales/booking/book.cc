@@ -232,7 +232,8 @@ order_view book::view(std::uint32_t slot, order_status status, std::uint64_t ref
                         .due = due(slot),
                         .replaces = {},
                         .waits_for = {},
-                        .is_test = is_test_order(*this, slot, status)};
+                        .is_test = is_test_order(*this, slot, status),
+                        .promo = promos_.use_of(slot)};
   if (auto const* const row = waiting_.find(slot); row != nullptr) {
     out.waits_for = waiting_view{.passengers = row->passengers,
                                  .wishes = row->wishes,

@@ -26,6 +26,7 @@
 #include "sales/booking/ledger.h"
 #include "sales/booking/order_row.h"
 #include "sales/booking/printed_seats.h"
+#include "sales/booking/promo_codes.h"
 #include "sales/booking/slot_index.h"
 #include "sales/booking/slot_pool.h"
 #include "sales/booking/ticket_history.h"
@@ -124,6 +125,7 @@ class book {
   // When money first moved since the books were closed; nothing when it did not.
   std::optional<instant> unclosed_since() const { return unclosed_since_; }
   class halls const& halls() const { return halls_; }
+  promo_codes const& promos() const { return promos_; }
   catalog_state const& catalog() const { return catalog_; }
   // What ticket `index` of the order was sold as, and what has become of that.
   ticket_route route_of(order_row const&, std::size_t index) const;
@@ -216,6 +218,7 @@ class book {
   void apply(departure_status_set const&, instant at);
   void apply(seats_blocked const&, instant at);
   void apply(order_affected const&, instant at);
+  void apply(promo_code_defined const& e, instant at) { promos_.define(e, at); }
   // After each record: did money move?
   void note_transfers(instant at);
 
@@ -235,6 +238,10 @@ class book {
   bool has_route_state() const;
   void save_routes(byte_writer&) const;
   void load_routes(byte_reader&);
+  // Since snapshot version 10.
+  void load_promos(byte_reader& in) {
+    promos_.load(in, [this](std::uint32_t slot) { return is_order(slot); });
+  }
   bool is_order(std::uint32_t slot) const { return slot < orders_.slots() && orders_[slot].used; }
   void seek_over();
 
@@ -309,6 +316,7 @@ class book {
   ledger ledger_;
   till till_;
   class halls halls_;
+  promo_codes promos_;
   std::optional<instant> unclosed_since_;
   catalog_state catalog_;
   std::map<std::uint32_t, ticket_history> histories_;  // by ticket slot

@@ -95,6 +95,10 @@ std::optional<second_purchase> bought_again(book const& b,
     return std::nullopt;
   }
   wish->order = second_id(o.id, payment);
+  // The expired order gave its use back, so this one needs another.
+  if (old.promo) {
+    wish->promo = promo_claim{.code = old.promo->code};
+  }
   auto held = hold_again(b, s, *wish, now);
   if (!held) {
     return std::nullopt;

@@ -69,6 +69,11 @@ result<outcome> decide(book const&, sale const&, open_hall const&, instant now);
 result<outcome> decide(book const&, sale const&, close_hall const&, instant now);
 result<outcome> decide(book const&, sale const&, end_halls const&, instant now);
 
+// Promo codes; no events when the code is so already.
+result<outcome> decide(book const&, sale const&, create_promo_code const&, instant now);
+result<outcome> decide(book const&, sale const&, edit_promo_code const&, instant now);
+result<outcome> decide(book const&, sale const&, enable_promo_code const&, instant now);
+
 // The operator does not run a departure, or not all of it. Refusals: unknown_departure, departed
 // (its run is over), not_served (what is to be run is not a part of what is run),
 // already_cancelled, invalid_field.

@@ -13,6 +13,7 @@
 #include "sales/booking/leg_tickets.h"
 #include "sales/booking/opening.h"
 #include "sales/booking/own_order.h"
+#include "sales/booking/promo_discount.h"
 #include "sales/booking/wanted_tickets.h"
 
 namespace chepiao {
@@ -68,6 +69,7 @@ quote_view cost_of(order_reserved const& made, instant now) {
   auto cost =
       quote_view{.order = made.order, .money = made.money, .lines = {}, .tickets = made.tickets};
   cost.asked_at = now;
+  cost.promo = made.promo;
   for (auto i = std::size_t{0}; i < made.tickets.size(); ++i) {
     auto const price = made.tickets[i].price;
     cost.lines.push_back({.tickets = std::uint64_t{1} << i, .price = price, .new_price = price});
@@ -130,6 +132,9 @@ result<outcome> hold(
     TRY(add_tickets(s, places[i], party, asked.legs[i], static_cast<std::uint8_t>(i), leg_field{i},
                     now, reserved.tickets, asked.channel));
   }
+  if (asked.promo) {
+    TRY(apply_promo_code(b.promos(), *asked.promo, now, reserved));
+  }
   if (asked.quoted) {
     TRY(check_quoted(asked.quoted, cost_of(reserved, now)));
   }
@@ -145,11 +150,12 @@ result<outcome> hold(
 }
 
 // A hold without legs takes its passengers' seats, prices and deadline over from the unpaid order
-// `instead_of`, which ends in the same record. The other seats of that order become free.
+// `instead_of`, which ends in the same record. The other seats of that order become free. An order
+// with a promo code cannot be reduced: its discount was given for all of its tickets.
 result<outcome> reduce_hold(book const& b, sale const& s, hold_seats asked, instant now) {
   auto const slot = TRY(own_order(b, asked.instead_of.value(), asked.account));
   auto const old = b.view(slot, order_status{b.order(slot).status}, 0);
-  if (old.status != order_status::reserved || old.replaces) {
+  if (old.status != order_status::reserved || old.replaces || old.promo) {
     return refuse(refusal_code::not_cancellable, "instead_of");
   }
   if (now >= old.expires_at) return refuse(refusal_code::hold_expired);

@@ -62,6 +62,7 @@ void book::remove(std::uint32_t slot) {
   catalog_.notified.erase(slot);
   till_.release(o.id);
   exchanges_.forget(slot);
+  promos_.forget(slot);
   order_slots_.erase(slot, [this](std::uint32_t s) { return hash_of(orders_[s].id); });
   orders_.remove(slot);
   auto& account = accounts_[o.account];

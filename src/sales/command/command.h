@@ -77,6 +77,12 @@ struct quoted_cost {
   instant valid_until{};
 };
 
+// A promo code that a buyer wants to use.
+struct promo_claim {
+  std::string code;       // normalized
+  bool by_guest = false;  // a guest has a new account each time, so no limit per account would hold
+};
+
 // Reserve seats for all passengers on all legs, or none at all. The caller draws the new order's
 // id.
 struct hold_seats {
@@ -93,6 +99,7 @@ struct hold_seats {
   // Of the same account: an order on the waitlist that ends as this one begins. Refused where its
   // deposit is paid (not_cancellable) or on its way (payment_pending).
   std::optional<order_id> instead_of{};
+  std::optional<promo_claim> promo{};
 };
 
 // Until when a request may get its seats.
@@ -296,6 +303,24 @@ struct close_hall {
   std::uint64_t sale = 0;
 };
 
+// Repeating one of the three commands below changes nothing and is not refused.
+
+// Refusals: invalid_field, promo_code_exists (with other terms), too_many_promo_codes.
+struct create_promo_code {
+  std::string code;  // normalized
+  promo_terms terms;
+};
+// Orders that have used it keep their discount. Refusals: invalid_field, unknown_promo_code.
+struct edit_promo_code {
+  std::string code;
+  promo_terms terms;
+};
+// Refusal: unknown_promo_code.
+struct enable_promo_code {
+  std::string code;
+  bool enabled = true;
+};
+
 // Timers: submitted by the pipeline when the engine says they are due.
 struct expire_holds {};
 struct forget_keys {};
@@ -352,6 +377,9 @@ using command_body = std::variant<hold_seats,
                                   set_sales_closed,
                                   activate_catalog,
                                   describe_departures,
+                                  create_promo_code,
+                                  edit_promo_code,
+                                  enable_promo_code,
                                   follow_catalog>;
 
 template <typename Body>

@@ -86,6 +86,7 @@ struct order_view {
   // One for each ticket. `sold.numbers` is empty if the route is unknown: the ticket is from
   // release 0.1.0, and its service had left the timetable before the upgrade.
   std::vector<ticket_route> routes{};
+  std::optional<promo_use> promo{};
 };
 
 // What a refund or a change would cost if it were asked for at this moment.
@@ -106,6 +107,15 @@ struct quote_view {
   minor_units to_pay{};
   minor_units to_return{};
   instant asked_at{};
+  std::optional<promo_use> promo{};  // of a new order
+};
+
+// A promo code and how often it has been used.
+struct promo_code_view {
+  promo_code_defined definition;
+  instant created_at{};
+  std::uint32_t uses = 0;    // by paid orders, and by those that await payment
+  std::uint32_t unpaid = 0;  // the latter
 };
 
 // Part of a payment that is due back to who paid.

@@ -46,6 +46,11 @@ struct sale_limits {
     accompanied,  // an adult travels with each child, in the same class and at least as far
     alone,
   };
+  enum class identity_rule : std::uint8_t {
+    required,
+    optional,  // an adult or a child needs only a name
+  };
+  enum class guest_rule : std::uint8_t { off, on };
 
   seconds hold_time{600};  // from RESERVED to EXPIRED
   int presale_days = 15;   // today is day 1
@@ -78,6 +83,9 @@ struct sale_limits {
   seconds fee_free_delay{60 * 60};
   seconds delay_notice{5 * 60};    // shorter delays are shown, but nobody is notified
   seconds connection_min{5 * 60};  // with less time to change trains, a connection is missed
+
+  identity_rule identity_documents = identity_rule::required;
+  guest_rule guest_checkout = guest_rule::off;  // whether people may buy without an account
 };
 
 inline seconds sale_time(sale_limits const& limits, station_id at) {

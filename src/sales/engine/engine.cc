@@ -17,11 +17,12 @@
 namespace chepiao {
 namespace {
 
-constexpr auto kSnapshotVersion = std::uint32_t{9};
+constexpr auto kSnapshotVersion = std::uint32_t{10};
 constexpr auto kOldestVersion = std::uint32_t{5};  // knew no gates
 constexpr auto kFirstWithPayments = std::uint32_t{7};
 constexpr auto kFirstWithReversals = std::uint32_t{8};
 constexpr auto kFirstWithRoutes = std::uint32_t{9};
+constexpr auto kFirstWithPromoCodes = std::uint32_t{10};
 
 // Keys are forgotten in handfuls, not one record each: a little later than they could be.
 milliseconds forgetting_slack(sale_limits const& limits) {
@@ -103,6 +104,16 @@ money_under_way engine::under_way(payment_id from, std::size_t max) const {
 
 minor_units engine::balance(account_id account) const {
   return state_->book.payments().balance(account, state_->rules().schedule.money);
+}
+
+std::vector<promo_code_view> engine::find_promo_codes(
+    std::optional<std::string> const& code) const {
+  auto const& promos = state_->book.promos();
+  if (!code) {
+    return promos.list();
+  }
+  auto const* const found = promos.find(*code);
+  return found == nullptr ? std::vector<promo_code_view>{} : std::vector{*found};
 }
 
 result<quote_view> engine::quote(hold_seats const& asked, instant now) const {
@@ -189,9 +200,11 @@ void engine::save(byte_writer& out) const {
   // A state is saved in the oldest version that can hold it, from 7 on, because recovery accepts a
   // snapshot only if its state saves to the same bytes.
   auto const& payments = state_->book.payments();
-  auto const version = state_->book.has_route_state()  ? kFirstWithRoutes
-                       : payments.has_reversal_state() ? kFirstWithReversals
-                                                       : kFirstWithPayments;
+  auto const& promos = state_->book.promos();
+  auto const version = promos.size() > 0                ? kFirstWithPromoCodes
+                       : state_->book.has_route_state() ? kFirstWithRoutes
+                       : payments.has_reversal_state()  ? kFirstWithReversals
+                                                        : kFirstWithPayments;
   out.put(version);
   state_->book.save(out);
   state_->keys.save(out);
@@ -201,6 +214,9 @@ void engine::save(byte_writer& out) const {
   }
   if (version >= kFirstWithRoutes) {
     state_->book.save_routes(out);
+  }
+  if (version >= kFirstWithPromoCodes) {
+    promos.save(out);
   }
 }
 
@@ -229,6 +245,9 @@ void engine::load(byte_reader& in) {
   }
   if (version >= kFirstWithRoutes) {
     fresh.load_routes(in);
+  }
+  if (version >= kFirstWithPromoCodes) {
+    fresh.load_promos(in);
   }
   fresh.seek_over();
   state_->book = std::move(fresh);

@@ -85,6 +85,8 @@ class engine {
   // In order of id, from there on, at most so many payments.
   money_under_way under_way(payment_id from, std::size_t max) const;
   minor_units balance(account_id) const;  // of the operator's currency
+  // That code, if it exists; without one, all of them in alphabetical order.
+  std::vector<promo_code_view> find_promo_codes(std::optional<std::string> const& code) const;
   // What it would cost; the refusals of the command.
   result<quote_view> quote(hold_seats const&, instant now) const;
   result<quote_view> quote(refund_tickets const&, instant now) const;

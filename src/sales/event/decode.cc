@@ -63,7 +63,8 @@ void decode_event(std::string_view bytes, std::vector<event>& out) {
       nested<w::kHallChangedFieldNumber>([&](auto group) { decode_hall_changed(group, out); }),
       nested<w::kCatalogChangedFieldNumber>(
           [&](auto group) { decode_catalog_changed(group, out); }),
-      repeated<w::kOrderAffectedFieldNumber, decode_order_affected>(out), other_kinds{});
+      repeated<w::kOrderAffectedFieldNumber, decode_order_affected>(out),
+      repeated<w::kPromoCodeDefinedFieldNumber, decode_promo_code_defined>(out), other_kinds{});
 }
 
 record decode_record(std::string_view bytes) {

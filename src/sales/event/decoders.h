@@ -20,6 +20,7 @@ dated_itinerary decode_route(std::string_view);
 leg_facts decode_leg(std::string_view);
 departure_status decode_status(std::string_view);
 seat_block decode_seat_block(std::string_view);
+promo_use decode_promo_use(std::string_view);
 
 departure_opened decode_departure_opened(std::string_view);
 order_reserved decode_order_reserved(std::string_view);
@@ -34,6 +35,7 @@ tickets_changed decode_tickets_changed(std::string_view);
 order_waitlisted decode_order_waitlisted(std::string_view);
 order_granted decode_order_granted(std::string_view);
 order_affected decode_order_affected(std::string_view);
+promo_code_defined decode_promo_code_defined(std::string_view);
 
 // Messages that are a choice between kinds of event. Each appends one.
 void decode_waitlist_changed(std::string_view, std::vector<event>&);

@@ -48,6 +48,9 @@ void put_fields(wire_writer& out, order_reserved const& in) {
   if (in.admitted) {
     put(out, w::kAdmittedFieldNumber, *in.admitted);
   }
+  if (in.promo) {
+    put(out, w::kPromoFieldNumber, *in.promo);
+  }
 }
 
 void put_fields(wire_writer& out, order_cancelled const& in) {
@@ -217,6 +220,9 @@ constexpr int field_of(catalog_followed const&) {
 }
 constexpr int field_of(order_affected const&) {
   return wire::Event::kOrderAffectedFieldNumber;
+}
+constexpr int field_of(promo_code_defined const&) {
+  return wire::Event::kPromoCodeDefinedFieldNumber;
 }
 
 void put(wire_writer& out, int field, event const& in) {

@@ -29,6 +29,7 @@ void put(wire_writer&, int field, dated_itinerary const&);
 void put(wire_writer&, int field, leg_facts const&);
 void put(wire_writer&, int field, departure_status const&);
 void put(wire_writer&, int field, seat_block const&);
+void put(wire_writer&, int field, promo_use const&);
 
 // The fields of an event's own message.
 void put_fields(wire_writer&, departure_opened const&);
@@ -59,5 +60,6 @@ void put_fields(wire_writer&, departure_revised const&);
 void put_fields(wire_writer&, departure_status_set const&);
 void put_fields(wire_writer&, seats_blocked const&);
 void put_fields(wire_writer&, order_affected const&);
+void put_fields(wire_writer&, promo_code_defined const&);
 
 }  // namespace chepiao

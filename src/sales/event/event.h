@@ -13,6 +13,7 @@
 #include "sales/event/catalog_version.h"
 #include "sales/event/departure_status.h"
 #include "sales/event/itinerary.h"
+#include "sales/event/promo_code.h"
 #include "sales/event/reversal.h"
 
 // What has happened. An event is a complete fact: the fold looks nothing up and decides nothing.
@@ -140,6 +141,7 @@ struct order_reserved {
   std::optional<exchange> replaces{};  // of a change: the owner's own tickets
   sales_channel channel{};
   std::optional<hall_admission> admitted{};
+  std::optional<promo_use> promo{};
   friend bool operator==(order_reserved const&, order_reserved const&) = default;
 };
 
@@ -567,6 +569,7 @@ using event = std::variant<departure_opened,
                            departure_revised,
                            departure_status_set,
                            seats_blocked,
-                           order_affected>;
+                           order_affected,
+                           promo_code_defined>;
 
 }  // namespace chepiao

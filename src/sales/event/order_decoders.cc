@@ -49,7 +49,8 @@ order_reserved decode_order_reserved(std::string_view bytes) {
       repeated<w::kTicketsFieldNumber, decode_ticket>(out.tickets),
       single<w::kReplacesFieldNumber, decode_exchange>(out.replaces),
       enum_or_first<w::kChannelFieldNumber>(out.channel, sales_channel::agency),
-      single<w::kAdmittedFieldNumber, decode_admission>(out.admitted));
+      single<w::kAdmittedFieldNumber, decode_admission>(out.admitted),
+      single<w::kPromoFieldNumber, decode_promo_use>(out.promo));
   return out;
 }
 

@@ -1,5 +1,8 @@
 #include "sales/orders/order_service.h"
 
+#include <algorithm>
+#include <cstdint>
+#include <type_traits>
 #include <utility>
 
 namespace chepiao::sales {
@@ -19,7 +22,21 @@ sales_channel channel_of(order_source source) {
   std::unreachable();
 }
 
+// The engine tells people apart by their document. A passenger without one gets a key that no other
+// order has, from the random bits of this order's id, so the real-name rules never match them.
+void add_stand_in_documents(order_id order, std::vector<passenger_ref>& passengers) {
+  constexpr auto kGoldenRatio = std::uint64_t{0x9E3779B97F4A7C15};
+  auto key = order.high * kGoldenRatio ^ order.low;
+  for (auto& each : passengers) {
+    key += kGoldenRatio;
+    if (each.document == document_hash{}) {
+      each.document = document_hash{std::max(key, std::uint64_t{1})};
+    }
+  }
+}
+
 hold_seats make_hold(order_source source, order_request request) {
+  add_stand_in_documents(request.order, request.passengers);
   return {.order = request.order,
           .account = request.account,
           .legs = std::move(request.legs),
@@ -28,7 +45,8 @@ hold_seats make_hold(order_source source, order_request request) {
           .accompanies = request.accompanies,
           .quoted = request.quoted,
           .admitted = request.admitted,
-          .instead_of = request.instead_of};
+          .instead_of = request.instead_of,
+          .promo = std::move(request.promo)};
 }
 
 }  // namespace
@@ -50,6 +68,9 @@ void order_service::submit(order_command request,
                            pipeline::on_reply done) const {
   std::visit(
       [&](auto& body) {
+        if constexpr (std::is_same_v<decltype(body), join_waitlist&>) {
+          add_stand_in_documents(body.order, body.passengers);
+        }
         auto const identity = identify(source_, body.account, key);
         engine_.submit({.identity = identity, .body = std::move(body)}, std::move(done));
       },

@@ -21,6 +21,7 @@ struct order_request {
   std::optional<quoted_cost> quoted{};
   std::optional<hall_admission> admitted{};
   std::optional<order_id> instead_of{};
+  std::optional<promo_claim> promo{};
 };
 
 // What else an account may ask about its orders. A hold is deliberately not among them.

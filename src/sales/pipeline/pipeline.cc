@@ -267,6 +267,9 @@ void pipeline::find_money(payment_id from, std::size_t max, on_money tell) {
 void pipeline::find_balance(account_id account, on_balance tell) {
   impl_->enqueue(balance_request{.account = account, .tell = std::move(tell)});
 }
+void pipeline::find_promo_codes(std::optional<std::string> code, on_promo_codes tell) {
+  impl_->enqueue(promo_codes_request{.code = std::move(code), .tell = std::move(tell)});
+}
 void pipeline::quote(hold_seats asked, on_quote tell) {
   impl_->enqueue(quote_request{.asked = std::move(asked), .tell = std::move(tell)});
 }

@@ -175,6 +175,9 @@ class pipeline {
   // What the account has paid in and not spent.
   using on_balance = std::move_only_function<void(result<minor_units>)>;
   void find_balance(account_id, on_balance);
+  // That promo code, if it exists; without one, all of them in alphabetical order.
+  using on_promo_codes = std::move_only_function<void(result<std::vector<promo_code_view>>)>;
+  void find_promo_codes(std::optional<std::string> code, on_promo_codes);
   // What the command would cost if it were decided now; its refusals.
   void quote(hold_seats, on_quote);
   void quote(refund_tickets, on_quote);

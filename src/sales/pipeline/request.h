@@ -3,8 +3,10 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <string>
 #include <utility>
 #include <variant>
+#include <vector>
 
 #include "platform/base/ids.h"
 #include "platform/base/result.h"
@@ -24,6 +26,7 @@ using on_departure = std::move_only_function<void(result<departure_view>)>;
 using on_payment = std::move_only_function<void(result<payment_view>)>;
 using on_money = std::move_only_function<void(result<money_under_way>)>;
 using on_balance = std::move_only_function<void(result<minor_units>)>;
+using on_promo_codes = std::move_only_function<void(result<std::vector<promo_code_view>>)>;
 using on_activation = std::move_only_function<void(result<activation_result>)>;
 using on_impact = std::move_only_function<void(result<catalog_impact>)>;
 
@@ -77,6 +80,10 @@ struct balance_request {
   account_id account{};
   on_balance tell;
 };
+struct promo_codes_request {
+  std::optional<std::string> code;  // none: all
+  on_promo_codes tell;
+};
 struct activation_request {
   activate_catalog asked;
   std::function<void()> switch_readers;  // may be empty
@@ -95,6 +102,7 @@ using request = std::variant<command_request,
                              payment_request,
                              money_request,
                              balance_request,
+                             promo_codes_request,
                              activation_request,
                              preview_request>;
 
@@ -127,6 +135,9 @@ inline urgency urgency_of(money_request const&) {
 }
 inline urgency urgency_of(balance_request const&) {
   return urgency::order_read;
+}
+inline urgency urgency_of(promo_codes_request const&) {
+  return urgency::money;  // a leaked code must be found and switched off during a rush
 }
 inline urgency urgency_of(activation_request const&) {
   return urgency::money;
@@ -179,6 +190,10 @@ struct waiting_balance {
   on_balance tell;
   result<minor_units> answer;
 };
+struct waiting_promo_codes {
+  on_promo_codes tell;
+  result<std::vector<promo_code_view>> answer;
+};
 struct waiting_activation {
   on_activation tell;
   result<activation_result> answer;
@@ -196,6 +211,7 @@ using waiting = std::variant<waiting_reply,
                              waiting_payment,
                              waiting_money,
                              waiting_balance,
+                             waiting_promo_codes,
                              waiting_activation,
                              waiting_impact>;
 

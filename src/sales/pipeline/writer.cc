@@ -210,6 +210,11 @@ void writer::take(balance_request& r) {
   answer(waiting_balance{.tell = std::move(r.tell), .answer = engine_.balance(r.account)});
 }
 
+void writer::take(promo_codes_request& r) {
+  answer(
+      waiting_promo_codes{.tell = std::move(r.tell), .answer = engine_.find_promo_codes(r.code)});
+}
+
 void writer::take(order_request& r) {
   answer(waiting_order{.tell = std::move(r.tell), .answer = find(r)});
 }

@@ -76,6 +76,7 @@ class writer {
   void take(payment_request&);
   void take(money_request&);
   void take(balance_request&);
+  void take(promo_codes_request&);
   void take(activation_request&);
   void take(preview_request&);
   void finish_activation();

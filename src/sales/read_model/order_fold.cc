@@ -76,7 +76,8 @@ order_fold::order_fold(sql::connection& db)
       insert_order_{
           db.prepare("INSERT INTO orders (order_no, id, account, status, currency, total, returned,"
                      " created_at, expires_at, refunded, every_ticket, changed, credit, replaces,"
-                     " waits_for) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)")},
+                     " waits_for, promo_code, discount)"
+                     " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)")},
       insert_ticket_{db.prepare("INSERT INTO tickets VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?,"
                                 " ?, ?, ?, ?, ?, ?, ?, ?, NULL, NULL, NULL, 0, 0, NULL)")},
       set_status_{db.prepare("UPDATE orders SET status = ?1 WHERE id = ?2")},
@@ -223,7 +224,8 @@ void order_fold::on(instant at, order_reserved const& e) {
                     .money = e.money,
                     .expires_at = e.expires_at,
                     .tickets = &e.tickets,
-                    .replaces = e.replaces ? &*e.replaces : nullptr});
+                    .replaces = e.replaces ? &*e.replaces : nullptr,
+                    .promo = e.promo ? &*e.promo : nullptr});
 }
 
 void order_fold::on(instant at, order_waitlisted const& e) {
@@ -542,6 +544,11 @@ void order_fold::insert_order(std::int64_t order_no, new_order const& o) {
       o.waits_for != nullptr ? stored_form(*o.waits_for) : std::vector<std::byte>{};
   bind_or_null(insert_order_, 14, replaces);
   bind_or_null(insert_order_, 15, waits_for);
+  if (o.promo != nullptr) {
+    insert_order_.bind_in_place(16, o.promo->code).bind(17, count(o.promo->discount));
+  } else {
+    insert_order_.bind_null(16).bind_null(17);
+  }
   insert_order_.run();
 }
 

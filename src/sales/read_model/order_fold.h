@@ -78,6 +78,7 @@ class order_fold {
   void on(instant, departure_status_set const& e) { routes_.on(e); }
   void on(instant, seats_blocked const&) {}
   void on(instant, order_affected const&);
+  void on(instant, promo_code_defined const&) {}
 
   // An order of this transaction. What it points to is of the records.
   struct new_order {
@@ -88,6 +89,7 @@ class order_fold {
     instant expires_at{};
     std::vector<held_ticket> const* tickets = nullptr;  // null: it waits for seats
     exchange const* replaces = nullptr;
+    promo_use const* promo = nullptr;
     order_waitlisted const* waits_for = nullptr;
     order_status status = order_status::reserved;
     minor_units returned{};

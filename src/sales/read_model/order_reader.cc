@@ -36,6 +36,9 @@ numbered_order order_in(sql::statement const& row) {
   if (!row.is_null(13)) {
     order.waits_for = stored_waiting(row.blob(13));
   }
+  if (!row.is_null(14)) {
+    order.promo = promo_use{std::string{row.text(14)}, minor_units{row.integer(15)}};
+  }
   return found;
 }
 
@@ -64,11 +67,11 @@ held_ticket ticket_in(sql::statement const& row) {
 
 constexpr auto kFind =
     "SELECT order_no, id, account, status, currency, total, returned, created_at, expires_at, "
-    "refunded, changed, credit, replaces, waits_for"
+    "refunded, changed, credit, replaces, waits_for, promo_code, discount"
     " FROM orders WHERE id = ?";
 constexpr auto kNewest =
     "SELECT order_no, id, account, status, currency, total, returned, created_at, expires_at, "
-    "refunded, changed, credit, replaces, waits_for"
+    "refunded, changed, credit, replaces, waits_for, promo_code, discount"
     " FROM orders WHERE account = ? AND order_no < ? ORDER BY order_no DESC LIMIT ?";
 constexpr auto kTickets =
     "SELECT passenger, document, type, leg, service, day, place_class, from_stop, to_stop, seat, "

@@ -151,11 +151,16 @@ UPDATE tickets AS t
   SET route_no = (SELECT r.route_no FROM routes r WHERE r.service = t.service AND r.day = t.day);
 )sql";
 
+constexpr auto kPromoColumns = R"sql(
+ALTER TABLE orders ADD promo_code TEXT;
+ALTER TABLE orders ADD discount   INTEGER;
+)sql";
+
 }  // namespace
 
 // A file of an earlier version is refused, and the server rebuilds it from the journal.
 std::vector<migration> order_migrations() {
-  return {{4, kTables}, {5, kReversalsTable}, {6, kRoutes}};
+  return {{4, kTables}, {5, kReversalsTable}, {6, kRoutes}, {7, kPromoColumns}};
 }
 
 std::vector<std::byte> stored_form(event const& happened) {

@@ -41,6 +41,7 @@ struct stored_order {
   std::optional<order_waitlisted> waits_for{};
   bool is_test = false;                // paid through the sandbox, or changed from such an order
   std::vector<ticket_route> routes{};  // as in order_view
+  std::optional<promo_use> promo{};
 };
 
 // Where a page of orders ends; empty text = start. Newest first.

@@ -21,6 +21,7 @@ order_view view_of(stored_order stored) {
                         .due = stored.total};
   out.is_test = stored.is_test;
   out.routes = std::move(stored.routes);
+  out.promo = std::move(stored.promo);
   if (stored.replaces) {
     out.replaces = exchange_view{.order = stored.replaces->order,
                                  .tickets = {},

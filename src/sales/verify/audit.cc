@@ -7,6 +7,7 @@
 #include "sales/verify/key_check.h"
 #include "sales/verify/money_check.h"
 #include "sales/verify/order_check.h"
+#include "sales/verify/promo_check.h"
 #include "sales/verify/seat_check.h"
 
 namespace chepiao {
@@ -24,12 +25,20 @@ class auditor {
   void fold(order_reserved const& e, instant at) {
     orders_.reserved(e, at, seats_, found_);
     halls_.reserved(e, at, found_);
+    promos_.reserved(e, at, found_);
   }
-  void fold(order_cancelled const& e, instant) { orders_.cancelled(e, seats_, found_); }
-  void fold(order_expired const& e, instant at) { orders_.expired(e, at, seats_, found_); }
+  void fold(order_cancelled const& e, instant) {
+    orders_.cancelled(e, seats_, found_);
+    promos_.ended(e.order);
+  }
+  void fold(order_expired const& e, instant at) {
+    orders_.expired(e, at, seats_, found_);
+    promos_.ended(e.order);
+  }
   void fold(payment_captured const& e, instant at) {
     orders_.captured(e, at, found_);
     money_.captured(e, found_);
+    promos_.paid(e.order);
   }
   void fold(order_ticketed const& e, instant) { orders_.ticketed(e, found_); }
   void fold(tickets_refunded const& e, instant) { orders_.refunded(e, seats_, found_); }
@@ -90,6 +99,7 @@ class auditor {
     catalog_.affected(e, found_);
     orders_.affected(e, found_);
   }
+  void fold(promo_code_defined const& e, instant) { promos_.defined(e); }
 
   audit_report report_;
   findings found_;
@@ -98,6 +108,7 @@ class auditor {
   key_check keys_;
   money_check money_;
   hall_check halls_;
+  promo_check promos_;
   catalog_check catalog_;
   instant last_{instant::min()};
 };

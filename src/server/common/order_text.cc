@@ -10,7 +10,9 @@
 #include "platform/text/json_text.h"
 #include "platform/text/utf8.h"
 #include "sales/live_catalog/offset_at.h"
+#include "server/common/document_json.h"
 #include "server/common/leg_facts_text.h"
+#include "server/common/promo_use_json.h"
 #include "server/common/order_legs_text.h"
 #include "server/common/place_class_text.h"
 #include "server/common/waiting_text.h"
@@ -25,11 +27,7 @@ void append_passenger(std::string& out, order_text const& with, held_ticket cons
   out += "{\"name\":";
   append_quoted(out, with.names_are_masked ? masked_name(name) : name);
   out += ",\"document_type\":";
-  if (known) {
-    append_quoted(out, api::text_of(known->document));
-  } else {
-    out += "null";
-  }
+  append_document_type(out, known ? known->document : document_type::none);
   out += ",\"document_number\":";
   append_quoted(out, known ? known->masked_number : "");
   out += ",\"type\":\"";
@@ -121,6 +119,8 @@ std::string_view text_of(document_type type) {
       return "taiwan_permit";
     case document_type::foreigner_residence:
       return "foreigner_residence";
+    case document_type::none:
+      return "";
   }
   std::unreachable();
 }
@@ -176,6 +176,7 @@ void order_text::append(std::string& out, order_view const& order) const {
   }
   out += ",\"total\":";
   append_money(out, order.total, order.money);
+  append_promo_use(out, order.promo, order.money);
   out += ",\"due\":";
   if (order.status == order_status::reserved || order.status == order_status::init) {
     append_money(out, order.due, order.money);

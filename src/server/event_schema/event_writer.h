@@ -54,6 +54,7 @@ struct event_writer {
   void operator()(catalog_activated const&) const;
   void operator()(hall_opened const&) const;
   void operator()(hall_closed const&) const;
+  void operator()(promo_code_defined const&) const;
 
   // The engine's own housekeeping.
   void operator()(keys_forgotten const&) const {}

@@ -51,4 +51,30 @@ void event_writer::operator()(hall_closed const& e) const {
                     {{"sale_id", std::to_string(e.sale)}});
 }
 
+void event_writer::operator()(promo_code_defined const& e) const {
+  auto const& terms = e.terms;
+  auto const time = [](std::optional<instant> at) {
+    return at ? boost::json::value(to_rfc3339_utc(*at)) : boost::json::value();
+  };
+  auto const date = [](std::optional<service_day> day) {
+    return day ? boost::json::value(to_text(*day)) : boost::json::value();
+  };
+  auto const number = [](std::int64_t n) {
+    return n > 0 ? boost::json::value(n) : boost::json::value();
+  };
+  out.add_operation("promo_code", e.code, "defined",
+                    {{"code", e.code},
+                     {"enabled", e.enabled},
+                     {"percent_off", number(terms.percent_off)},
+                     {"amount_off", number(count(terms.amount_off))},
+                     {"currency", terms.money.text()},
+                     {"valid_from", time(terms.valid_from)},
+                     {"valid_until", time(terms.valid_until)},
+                     {"first_travel_day", date(terms.first_travel_day)},
+                     {"last_travel_day", date(terms.last_travel_day)},
+                     {"minimum_total", number(count(terms.minimum_total))},
+                     {"max_uses", number(terms.max_uses)},
+                     {"max_uses_per_account", number(terms.max_uses_per_account)}});
+}
+
 }  // namespace chepiao::event_stream

@@ -106,6 +106,12 @@ void event_writer::operator()(order_reserved const& e) const {
     out.add(e.replaces->order, "change_started",
             {{"new_order_id", to_text(e.order)}, {"tickets", ticket_numbers(e.replaces->tickets)}});
   }
+  if (e.promo) {
+    out.add(e.order, "discounted",
+            {{"promo_code", e.promo->code},
+             {"currency", e.money.text()},
+             {"discount", count(e.promo->discount)}});
+  }
 }
 
 void event_writer::operator()(order_cancelled const& e) const {

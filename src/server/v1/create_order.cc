@@ -9,6 +9,7 @@
 #include "server/v1/new_party.h"
 #include "server/v1/order_routes.h"
 #include "server/v1/order_wish.h"
+#include "server/v1/promo_guesses.h"
 
 namespace chepiao::api::v1 {
 namespace {
@@ -54,13 +55,17 @@ void place_order(create_order const& with,
     }
     meaning += "\nat " + *token;
   }
+  auto const guesser = w.what.guesser;
   auto request = order_request_of(std::move(w.what), known, id);
   request.quoted = quoted;
   request.admitted = w.admitted;
   api_orders(with.sales)
       .place(std::move(request), request_key_of(w.key, w.asked, meaning),
-             [orders = with.orders, &sales = with.sales,
+             [orders = with.orders, &sales = with.sales, &guesses = with.guesses, guesser,
               reply = std::move(reply)](result<chepiao::reply> held) mutable {
+               if (!held && guesser) {
+                 guesses.note(*guesser, held.error());
+               }
                tell_new(orders, sales, std::move(reply), std::move(held));
              });
 }
@@ -71,6 +76,9 @@ void create_order::operator()(http::request request, reply_to reply) const {
   auto wanted = read(*this, std::move(request));
   if (!wanted) {
     return reply->respond(refused(wanted.error()));
+  }
+  if (auto limited = wanted->what.guesser ? guesses.check(*wanted->what.guesser) : std::nullopt) {
+    return reply->respond(*std::move(limited));
   }
   auto travellers = wanted->what.order.travellers;
   people.remember(wanted->what.account, std::move(travellers),

@@ -7,13 +7,13 @@
 #include <utility>
 
 #include "identity/accounts/document.h"
-#include "identity/accounts/personal_text.h"
-#include "identity/accounts/traveller_ids.h"
 #include "sales/command/refusals.h"
 #include "sales/inventory/relay.h"
 #include "sales/live_catalog/ride.h"
 #include "server/common/json_body.h"
 #include "server/common/stretch.h"
+#include "server/v1/promo_claim.h"
+#include "server/v1/traveller_body.h"
 
 namespace chepiao::api::v1 {
 namespace {
@@ -29,21 +29,6 @@ struct word {
   std::string_view text;
   Enum value;
 };
-
-constexpr auto kDocumentTypes = std::to_array<word<document_type>>({
-    {"resident_id", document_type::resident_id},
-    {"passport", document_type::passport},
-    {"hk_macau_permit", document_type::hk_macau_permit},
-    {"taiwan_permit", document_type::taiwan_permit},
-    {"foreigner_residence", document_type::foreigner_residence},
-});
-
-constexpr auto kPassengerTypes = std::to_array<word<passenger_type>>({
-    {"adult", passenger_type::adult},
-    {"child", passenger_type::child},
-    {"student", passenger_type::student},
-    {"disabled", passenger_type::disabled},
-});
 
 template <typename Words>
 auto one_of(json_fields const& fields, std::string_view name, Words const& words)
@@ -140,12 +125,14 @@ result<void> check_age(traveller const& who,
 
 result<void> read_passengers(new_order& order,
                              timetable const& schedule,
+                             sale_limits const& limits,
                              identity const& people,
                              json::array const& list) {
   auto const day = last_day(schedule, order.legs);
   for (auto i = std::size_t{0}; i < list.size(); ++i) {
     auto const path = path_in("passengers", i);
-    order.travellers.push_back(TRY(read_traveller(people, list[i], path)));
+    order.travellers.push_back(
+        TRY(read_traveller(people, limits.identity_documents, list[i], path)));
     order.on_lap.push_back(TRY(read_on_lap(list[i], path)));
     TRY(check_age(order.travellers.back(), order.on_lap.back(), day, path));
   }
@@ -153,26 +140,6 @@ result<void> read_passengers(new_order& order,
 }
 
 }  // namespace
-
-result<traveller> read_traveller(identity const& people,
-                                 json::value const& value,
-                                 std::string const& path) {
-  auto const fields = TRY(json_fields::of(value, path));
-  TRY(fields.only({"name", "document_type", "document_number", "type", "on_lap"}));
-  auto const name = TRY(personal_text(fields, "name"));
-  auto const document = one_of(fields, "document_type", kDocumentTypes);
-  if (!document) return refuse_field(field_reason::document_type_unknown, document.error().field);
-  auto const number = TRY(personal_text(fields, "document_number"));
-  auto const type =
-      fields.has("type") ? one_of(fields, "type", kPassengerTypes) : passenger_type::adult;
-  if (!type) return refuse_field(field_reason::passenger_type_unknown, type.error().field);
-  auto who = normal_form({.name = std::string{name},
-                          .document = *document,
-                          .document_number = std::string{number},
-                          .type = *type});
-  TRY(people.validate(who, path));
-  return who;
-}
 
 result<leg_request> read_leg(timetable const& schedule,
                              json_fields const& fields,
@@ -205,12 +172,13 @@ result<void> check_ages(std::vector<traveller> const& travellers, service_day da
 }
 
 result<std::vector<traveller>> read_travellers(timetable const& schedule,
+                                               sale_limits const& limits,
                                                identity const& people,
                                                std::vector<leg_request> journeys,
                                                json::array const& list) {
   auto all = new_order{};
   all.legs = std::move(journeys);
-  TRY(read_passengers(all, schedule, people, list));
+  TRY(read_passengers(all, schedule, limits, people, list));
   for (auto i = std::size_t{0}; i < all.on_lap.size(); ++i) {
     if (all.on_lap[i]) {
       return refuse(refusal_code::invalid_field, path_in("passengers", i) + ".on_lap");
@@ -226,8 +194,10 @@ result<new_order> read_new_order(timetable const& schedule,
   auto memory = json_memory{};
   auto const body = TRY(parse_body(request, memory));
   auto const fields = json_fields{body, ""};
-  TRY(fields.only({"legs", "passengers", "accompanies", "quote"}));
-  return read_new_order(schedule, limits, people, fields);
+  TRY(fields.only({"legs", "passengers", "accompanies", "quote", "promo_code"}));
+  auto order = TRY(read_new_order(schedule, limits, people, fields));
+  order.promo_code = TRY(read_promo_code(body));
+  return order;
 }
 
 result<new_order> read_new_order(timetable const& schedule,
@@ -247,7 +217,7 @@ result<new_order> read_new_order(timetable const& schedule,
     TRY(leg.only({"departure_id", "from", "to", "class", "seats", "wish", "standing", "relay"}));
     order.legs.push_back(TRY(read_leg(schedule, leg, path + ".", passengers->size())));
   }
-  TRY(read_passengers(order, schedule, people, *passengers));
+  TRY(read_passengers(order, schedule, limits, people, *passengers));
   if (fields.has("accompanies")) {
     order.accompanies = parse_order_id(TRY(fields.text("accompanies", kShortBytesMax)));
     if (!order.accompanies) return refuse(refusal_code::unknown_order, "accompanies");

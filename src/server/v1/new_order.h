@@ -24,6 +24,7 @@ struct new_order {
   std::vector<bool> on_lap;  // one for each traveller
   std::optional<order_id> accompanies{};
   std::optional<std::string> quote{};
+  std::optional<std::string> promo_code{};  // normalized
   std::string legs_meaning;  // canonical text, for the digest
 };
 
@@ -32,12 +33,6 @@ result<leg_request> read_leg(timetable const&,
                              json_fields const&,
                              std::string const& prefix,
                              std::size_t passengers);
-
-// A passenger of a body, whose fields are told of below `path`. Refusals: invalid_field, and those
-// of identity for a document.
-result<traveller> read_traveller(identity const&,
-                                 boost::json::value const&,
-                                 std::string const& path);
 
 // Everything that can be refused without knowing what is sold. Refusals: those of a body,
 // invalid_field, unknown_departure, unknown_station, unknown_class, not_served,
@@ -58,6 +53,7 @@ result<void> check_ages(std::vector<traveller> const&, service_day);
 // The people of a body who may all make these journeys, with places of their own. Refusals:
 // invalid_field, age_does_not_fit, and those of identity for a document.
 result<std::vector<traveller>> read_travellers(timetable const&,
+                                               sale_limits const&,
                                                identity const&,
                                                std::vector<leg_request> journeys,
                                                boost::json::array const&);

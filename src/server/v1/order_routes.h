@@ -17,6 +17,8 @@
 
 namespace chepiao::api::v1 {
 
+class promo_guesses;
+
 using outcome = result<http::response>;
 
 struct create_order {
@@ -28,6 +30,7 @@ struct create_order {
   rng& chance;
   doorkeeper doors;
   order_teller orders;
+  promo_guesses& guesses;
   void operator()(http::request, reply_to) const;
 };
 
@@ -40,6 +43,7 @@ struct quote_order {
   clock& time;
   rng& chance;
   wire_names const& names;
+  promo_guesses& guesses;
   void operator()(http::request, reply_to) const;
 };
 
@@ -104,6 +108,7 @@ struct order_dependencies {
   past_orders history;
   clock& time;
   rng& random;
+  promo_guesses& guesses;
 };
 route_table order_routes(order_dependencies const&);
 

@@ -3,7 +3,9 @@
 #include <utility>
 
 #include "server/common/caller.h"
+#include "server/common/guest_caller.h"
 #include "server/v1/new_party.h"
+#include "server/v1/promo_guesses.h"
 
 namespace chepiao::api::v1 {
 namespace {
@@ -24,8 +26,13 @@ result<order_wish> read_order_wish(timetable const& schedule,
                                    identity const& people,
                                    http::request const& request) {
   auto const account = TRY(account_of(people, request));
-  return order_wish{.account = account,
-                    .order = TRY(read_new_order(schedule, limits, people, request))};
+  auto wish = order_wish{.account = account,
+                         .order = TRY(read_new_order(schedule, limits, people, request)),
+                         .by_guest = is_guest_caller(request.caller)};
+  if (wish.order.promo_code) {
+    wish.guesser = promo_guesses::guesser_of(account, request);
+  }
+  return wish;
 }
 
 std::string meaning_of(new_order const& order, std::vector<known_traveller> const& known) {
@@ -38,6 +45,10 @@ std::string meaning_of(new_order const& order, std::vector<known_traveller> cons
   if (order.accompanies) {
     text += "\nalong ";
     append_text(text, *order.accompanies);
+  }
+  if (order.promo_code) {
+    text += "\npromo ";
+    text += *order.promo_code;
   }
   return text;
 }
@@ -58,6 +69,9 @@ sales::order_request order_request_of(order_wish&& wish,
                                       .legs = std::move(wish.order.legs),
                                       .passengers = {},
                                       .accompanies = wish.order.accompanies};
+  if (wish.order.promo_code) {
+    request.promo = promo_claim{.code = *wish.order.promo_code, .by_guest = wish.by_guest};
+  }
   request.passengers.reserve(known.size());
   for (auto i = std::size_t{0}; i < known.size(); ++i) {
     request.passengers.push_back(passenger_at(wish.order, known, i));

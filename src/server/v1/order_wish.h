@@ -1,9 +1,11 @@
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "catalog/timetable/timetable.h"
+#include "identity/abuse/rate_limits.h"
 #include "identity/accounts/identity.h"
 #include "platform/base/result.h"
 #include "platform/http_server/server.h"
@@ -17,6 +19,8 @@ namespace chepiao::api::v1 {
 struct order_wish {
   account_id account{};
   new_order order;
+  bool by_guest = false;
+  std::optional<asker> guesser{};  // if the order names a promo code
 };
 
 // Refusals: unauthenticated, and those of read_new_order.

@@ -4,9 +4,12 @@
 
 #include "platform/text/json_text.h"
 #include "server/common/answers.h"
+#include "server/common/caller.h"
+#include "server/common/promo_use_json.h"
 #include "server/common/quote_token.h"
 #include "server/v1/order_routes.h"
 #include "server/v1/order_wish.h"
+#include "server/v1/promo_guesses.h"
 
 namespace chepiao::api::v1 {
 namespace {
@@ -44,6 +47,7 @@ std::string order_quote_text(quote_order const& with,
   append_time(out, valid_until, seconds{0});
   out += ",\"total\":";
   append_money(out, cost.to_pay, cost.money);
+  append_promo_use(out, cost.promo, cost.money);
   out += ",\"tickets\":[";
   for (auto const& t : cost.tickets) {
     out += out.back() == '[' ? "" : ",";
@@ -63,6 +67,10 @@ void quote_order::operator()(http::request request, reply_to reply) const {
   if (wanted->order.quote) {
     return reply->respond(refused({refusal_code::invalid_field, "quote"}));
   }
+  auto const guesser = wanted->guesser;
+  if (auto limited = guesser ? guesses.check(*guesser) : std::nullopt) {
+    return reply->respond(*std::move(limited));
+  }
   auto known = people.ids_of(wanted->account, wanted->order.travellers);
   if (!known) {
     return reply->respond(refused(known.error()));
@@ -71,8 +79,15 @@ void quote_order::operator()(http::request request, reply_to reply) const {
   auto asked = order_request_of(std::move(*wanted), *known, chance.next_order_id(time.now()));
   api_orders(sales).quote(
       std::move(asked), [with = *this, known = *std::move(known), subject = std::move(subject),
-                         reply = std::move(reply)](result<quote_view> cost) mutable {
+                         guesser, reply = std::move(reply)](result<quote_view> cost) mutable {
+        // Again, because guesses that were sent at once have all passed the first check.
+        if (auto limited = guesser ? with.guesses.check(*guesser) : std::nullopt) {
+          return reply->respond(*std::move(limited));
+        }
         if (!cost) {
+          if (guesser) {
+            with.guesses.note(*guesser, cost.error());
+          }
           return reply->respond(refused(cost.error()));
         }
         auto const promise =

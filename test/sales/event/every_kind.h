@@ -360,4 +360,28 @@ inline std::vector<record> catalog_events() {
                  seats_blocked{id, {block}}}}};
 }
 
+inline std::vector<record> promo_events() {
+  auto const euro = currency{{'E', 'U', 'R'}};
+  auto const limited = promo_terms{.amount_off = minor_units{500},
+                                   .money = euro,
+                                   .valid_from = instant{milliseconds{1'000}},
+                                   .valid_until = instant{milliseconds{2'000}},
+                                   .first_travel_day = service_day{20'779},
+                                   .last_travel_day = service_day{20'780},
+                                   .minimum_total = minor_units{2'000},
+                                   .max_uses = 100,
+                                   .max_uses_per_account = 2};
+  return {record{.at = instant{milliseconds{3}},
+                 .identity = {},
+                 .result = {},
+                 .events = {promo_code_defined{"SPRING-26", limited, true},
+                            promo_code_defined{"TEN", {.percent_off = 10, .money = euro}, false},
+                            order_reserved{.order = {5, 6},
+                                           .account = account_id{7},
+                                           .money = euro,
+                                           .expires_at = instant{milliseconds{4}},
+                                           .tickets = {},
+                                           .promo = promo_use{"SPRING-26", minor_units{500}}}}}};
+}
+
 }  // namespace chepiao::test

@@ -56,5 +56,10 @@ TEST(golden_journal, catalog_versions_and_operations_decode_for_ever) {
   EXPECT_EQ(encode(test::catalog_events()), golden("journal-v1-catalog"));
 }
 
+TEST(golden_journal, promo_codes_decode_for_ever) {
+  EXPECT_EQ(decode(golden("journal-v1-promo")), test::promo_events());
+  EXPECT_EQ(encode(test::promo_events()), golden("journal-v1-promo"));
+}
+
 }  // namespace
 }  // namespace chepiao

@@ -234,7 +234,32 @@ order_reserved take(wire::OrderReserved const& in) {
                             .difference_fee = minor_units{old.difference_fee()}};
   }
   out.admitted = take_admission(in.has_admitted(), in.admitted());
+  if (in.has_promo()) {
+    out.promo = promo_use{known(in.promo()).code(), minor_units{in.promo().discount()}};
+  }
   return out;
+}
+
+promo_code_defined take(wire::PromoCodeDefined const& in) {
+  known(in);
+  auto const time = [](bool present, wire::TimeBound const& bound) {
+    return present ? std::optional{from_ms(known(bound).at_ms())} : std::nullopt;
+  };
+  auto const day = [](bool present, wire::DayBound const& bound) {
+    return present ? std::optional{service_day{known(bound).day()}} : std::nullopt;
+  };
+  return {.code = in.code(),
+          .terms = {.percent_off = narrow<std::uint8_t>(in.percent_off()),
+                    .amount_off = minor_units{in.amount_off()},
+                    .money = take_currency(in.currency()),
+                    .valid_from = time(in.has_valid_from(), in.valid_from()),
+                    .valid_until = time(in.has_valid_until(), in.valid_until()),
+                    .first_travel_day = day(in.has_first_travel_day(), in.first_travel_day()),
+                    .last_travel_day = day(in.has_last_travel_day(), in.last_travel_day()),
+                    .minimum_total = minor_units{in.minimum_total()},
+                    .max_uses = in.max_uses(),
+                    .max_uses_per_account = in.max_uses_per_account()},
+          .enabled = narrow<bool>(in.enabled())};
 }
 
 order_cancelled take(wire::OrderCancelled const& in) {
@@ -679,6 +704,8 @@ event take(wire::Event const& in) {
       return take(in.catalog_changed());
     case wire::Event::kOrderAffected:
       return take(in.order_affected());
+    case wire::Event::kPromoCodeDefined:
+      return take(in.promo_code_defined());
     case wire::Event::KIND_NOT_SET:
       break;
   }

@@ -277,6 +277,34 @@ struct put_event {
     if (in.admitted) {
       put(to->mutable_admitted(), *in.admitted);
     }
+    if (in.promo) {
+      to->mutable_promo()->set_code(in.promo->code);
+      to->mutable_promo()->set_discount(count(in.promo->discount));
+    }
+  }
+  void operator()(promo_code_defined const& in) const {
+    auto* const to = out->mutable_promo_code_defined();
+    auto const& terms = in.terms;
+    to->set_code(in.code);
+    to->set_enabled(in.enabled ? 1 : 0);
+    to->set_percent_off(terms.percent_off);
+    to->set_amount_off(count(terms.amount_off));
+    to->set_currency(terms.money.code.data(), terms.money.code.size());
+    if (terms.valid_from) {
+      to->mutable_valid_from()->set_at_ms(terms.valid_from->time_since_epoch().count());
+    }
+    if (terms.valid_until) {
+      to->mutable_valid_until()->set_at_ms(terms.valid_until->time_since_epoch().count());
+    }
+    if (terms.first_travel_day) {
+      to->mutable_first_travel_day()->set_day(terms.first_travel_day->days);
+    }
+    if (terms.last_travel_day) {
+      to->mutable_last_travel_day()->set_day(terms.last_travel_day->days);
+    }
+    to->set_minimum_total(count(terms.minimum_total));
+    to->set_max_uses(terms.max_uses);
+    to->set_max_uses_per_account(terms.max_uses_per_account);
   }
   void operator()(order_cancelled const& in) const {
     auto* const to = out->mutable_order_cancelled();

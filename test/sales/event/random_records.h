@@ -204,6 +204,23 @@ class random_events {
                ? std::nullopt
                : std::optional{hall_admission{number(), static_cast<std::uint32_t>(number())}};
   }
+  promo_code_defined promo_code() {
+    auto terms = promo_terms{.percent_off = static_cast<std::uint8_t>(number()),
+                             .amount_off = amount(),
+                             .money = {{'E', 'U', 'R'}},
+                             .minimum_total = amount(),
+                             .max_uses = static_cast<std::uint32_t>(number()),
+                             .max_uses_per_account = static_cast<std::uint32_t>(number())};
+    for (auto* const bound : {&terms.valid_from, &terms.valid_until}) {
+      *bound = flag() ? std::optional{moment()} : std::nullopt;
+    }
+    for (auto* const bound : {&terms.first_travel_day, &terms.last_travel_day}) {
+      if (flag()) {
+        *bound = service_day{static_cast<std::int32_t>(number())};
+      }
+    }
+    return {text(), terms, flag()};
+  }
   event any_event() {
     switch (chance_.below(std::variant_size_v<event>)) {
       case 0: {
@@ -228,6 +245,9 @@ class random_events {
                                   .admitted = admitted()};
         if (chance_.below(2) == 1) {
           out.replaces = old_tickets();
+        }
+        if (flag()) {
+          out.promo = promo_use{text(), amount()};
         }
         out.tickets.resize(chance_.below(6));
         std::generate(out.tickets.begin(), out.tickets.end(), [&] { return ticket(); });
@@ -348,6 +368,8 @@ class random_events {
                               indices(), indices(),
                               flag(),    span(),
                               leg()};
+      case 37:
+        return promo_code();
       default:
         return keys_forgotten{moment()};
     }

@@ -1,0 +1,32 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <utility>
+
+#include "sales/event/record.h"
+#include "sales/verify/findings.h"
+
+namespace chepiao {
+
+// Audit of promo codes: each use was within the limits and terms in force at that moment.
+class promo_check {
+ public:
+  void defined(promo_code_defined const& e) { codes_[e.code].definition = e; }
+  void reserved(order_reserved const&, instant at, findings&);
+  void paid(order_id order) { unpaid_.erase(order); }
+  void ended(order_id);  // cancelled or expired
+
+ private:
+  struct code {
+    promo_code_defined definition;
+    std::uint64_t uses = 0;
+    std::map<account_id, std::uint64_t> uses_by_account;
+  };
+
+  std::map<std::string, code> codes_;
+  std::map<order_id, std::pair<code*, account_id>> unpaid_;
+};
+
+}  // namespace chepiao

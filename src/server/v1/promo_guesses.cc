@@ -1,0 +1,57 @@
+#include "server/v1/promo_guesses.h"
+
+#include <algorithm>
+#include <chrono>
+#include <string>
+#include <tuple>
+
+#include "identity/abuse/refusals.h"
+#include "platform/ip/ip_address.h"
+#include "sales/command/promo_refusals.h"
+#include "server/common/answers.h"
+
+namespace chepiao::api::v1 {
+namespace {
+
+// The table is this limiter's own, so any one row will do.
+constexpr auto kGuessRow = errand::browse;
+
+rate_rules promo_guess_rules() {
+  auto rules = rate_rules{};
+  rules.rows[static_cast<std::size_t>(kGuessRow)] = {
+      .limits = {pace_limit{10, std::chrono::minutes{1}}, pace_limit{},
+                 pace_limit{100, std::chrono::seconds{10}}},
+      .known_percent = 100};
+  rules.remembered_max = 65'536;
+  return rules;
+}
+
+}  // namespace
+
+promo_guesses::promo_guesses(clock const& time, rng& random)
+    : time_{time}, limits_{promo_guess_rules(), {random.next_u64(), random.next_u64()}} {}
+
+asker promo_guesses::guesser_of(account_id account, http::request const& request) {
+  return {.account = account, .device = 0, .network = subscriber_of(request.peer)};
+}
+
+std::optional<http::response> promo_guesses::check(asker const& who) {
+  auto const now = time_.now();
+  auto const reached = limits_.look(who, kGuessRow, now);
+  if (!reached) {
+    return std::nullopt;
+  }
+  auto response = refused({refusal_code::rate_limited, "promo_code"});
+  auto const wait = std::max(std::chrono::ceil<seconds>(reached->until - now), seconds{1});
+  std::erase_if(response.headers, [](auto const& header) { return header.first == "Retry-After"; });
+  response.headers.emplace_back("Retry-After", std::to_string(wait.count()));
+  return response;
+}
+
+void promo_guesses::note(asker const& who, refusal const& why) {
+  if (why.code == refusal_code::unknown_promo_code) {
+    std::ignore = limits_.count(who, kGuessRow, time_.now());
+  }
+}
+
+}  // namespace chepiao::api::v1

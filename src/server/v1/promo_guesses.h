@@ -1,0 +1,31 @@
+#pragma once
+
+#include <optional>
+
+#include "identity/abuse/rate_limits.h"
+#include "platform/base/clock.h"
+#include "platform/base/refusal.h"
+#include "platform/base/rng.h"
+#include "platform/http_server/server.h"
+
+namespace chepiao::api::v1 {
+
+// Rate limit on guessing promo codes, by account and by address. Only unknown codes count, but past
+// the limit every code is refused, so that a right guess looks like a wrong one. Any thread.
+class promo_guesses {
+ public:
+  promo_guesses(clock const&, rng&);
+
+  static asker guesser_of(account_id, http::request const&);
+
+  // The response `rate_limited`, if they may not try a code now.
+  std::optional<http::response> check(asker const&);
+  // To be told each refusal of a request with a code.
+  void note(asker const&, refusal const&);
+
+ private:
+  clock const& time_;
+  rate_limits limits_;
+};
+
+}  // namespace chepiao::api::v1
