@@ -1,7 +1,11 @@
-function offsetAt(instant: number, timeZone: string | undefined): number {
+// What the clocks of a time zone show at an instant, to the second, as a datetime-local field takes it.
+export function wallClockIn(timeZone: string | undefined, instant: number | string): string {
   // Swedish dates are written as ISO 8601 has them.
-  const wallClock = new Date(instant).toLocaleString('sv-SE', { timeZone })
-  return Date.parse(`${wallClock.replace(' ', 'T')}Z`) - instant
+  return new Date(instant).toLocaleString('sv-SE', { timeZone }).replace(' ', 'T')
+}
+
+function offsetAt(instant: number, timeZone: string | undefined): number {
+  return Date.parse(`${wallClockIn(timeZone, instant)}Z`) - instant
 }
 
 // The instant that the value of a datetime-local field means in a time zone, in RFC 3339.

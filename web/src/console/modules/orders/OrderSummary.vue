@@ -18,6 +18,7 @@ const unlessZero = (sum?: Amount | null) => (sum?.amount ? money(sum) : undefine
 
 const items = computed(() => [
   { label: t('c.orders.total'), value: money(order.total) },
+  { label: t('c.promoCodes.discount'), value: order.discount && `${money(order.discount)} · ${order.promo_code}` },
   { label: t('c.orders.summary.due'), value: unlessZero(order.due) },
   { label: t('c.orders.summary.payBy'), value: order.hold_expires_at && format.dateTime(order.hold_expires_at) },
   { label: t('change.fee'), value: unlessZero(order.replaces?.fee) },

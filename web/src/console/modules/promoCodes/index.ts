@@ -1,0 +1,7 @@
+import { TicketPercent } from 'lucide-vue-next'
+import type { ConsoleModule } from '../../module'
+
+export default {
+  routes: [{ path: '/promo-codes', component: () => import('./PromoCodesPage.vue'), meta: { title: 'c.promoCodes.title', needs: 'listPromoCodes' } }],
+  nav: [{ group: 'pricing', path: '/promo-codes', icon: TicketPercent, order: 60 }],
+} satisfies ConsoleModule
