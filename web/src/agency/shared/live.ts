@@ -1,8 +1,8 @@
 // Live changes of tasks, terminals, the balance and the inbox.
 import { computed, onScopeDispose, reactive, watchEffect } from 'vue'
 import { createSharedComposable, useDocumentVisibility } from '@vueuse/core'
+import { readEvents } from '@/api/eventStream'
 import { useAccessStore } from '@/stores/access'
-import { readEvents } from './eventStream'
 import type { TaskState } from './tasks'
 
 export interface Change {

@@ -7,7 +7,7 @@ const bytesOf = (base64url: string) =>
 
 // Asks the person whether they want it. Throws when they do not, or when the browser cannot.
 export async function subscribedBrowser(key: string): Promise<Record<string, string>> {
-  await navigator.serviceWorker.register('/push-worker.js')
+  await navigator.serviceWorker.register('/shop-worker.js')
   const registration = await navigator.serviceWorker.ready
   const told = await registration.pushManager.subscribe({ userVisibleOnly: true, applicationServerKey: bytesOf(key) })
   const { endpoint, keys } = told.toJSON()
