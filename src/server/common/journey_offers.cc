@@ -38,6 +38,7 @@ std::vector<class_offer> journey_offer::through_classes() const {
       }
       known.available = std::min(known.available, same->available);
       known.price = sum(known.price, same->price);
+      known.standing = std::min(known.standing, same->standing);
       return false;
     });
   }

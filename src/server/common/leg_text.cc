@@ -17,7 +17,10 @@ class_offer offer_of(tariff const& prices,
   auto const fare = live_fare(prices, places.schedule, run, way, seats, places.counts, now);
   return {.place_class = seats.place_class,
           .available = places.available(run, seats, way.from, way.to),
-          .price = fare ? std::optional{fare->to_pay} : std::nullopt};
+          .price = fare ? std::optional{fare->to_pay} : std::nullopt,
+          .standing = places.lets_stand(seats)
+                          ? std::optional{places.standing(seats, way.from, way.to)}
+                          : std::nullopt};
 }
 
 void append_offer(std::string& out,
@@ -28,6 +31,10 @@ void append_offer(std::string& out,
   out += names.place_class(offer.place_class);
   out += ",\"available\":";
   append_number(out, offer.available);
+  if (offer.standing) {
+    out += ",\"standing\":";
+    append_number(out, *offer.standing);
+  }
   out += ",\"price\":";
   if (offer.price) {
     append_money(out, *offer.price, money);

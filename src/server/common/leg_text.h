@@ -25,6 +25,7 @@ struct class_offer {
   place_class_id place_class{};
   std::uint16_t available = 0;
   std::optional<minor_units> price;  // none: no fare, so that it cannot be bought
+  std::optional<std::uint16_t> standing = std::nullopt;  // none: the class lets nobody stand
 };
 
 inline std::int64_t minutes_between(instant from, instant to) {

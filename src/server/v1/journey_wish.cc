@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "catalog/timetable/local_dates.h"
+#include "platform/text/scan.h"
 #include "sales/command/refusals.h"
 #include "server/common/place_lookup.h"
 #include "server/common/query.h"
@@ -47,6 +48,32 @@ result<Value> one_of(http::request const& request,
   return refuse(refusal_code::invalid_field, std::string{name});
 }
 
+// HH:MM.
+result<std::optional<std::chrono::minutes>> query_time_of_day(http::request const& request,
+                                                              std::string_view name) {
+  auto const text = request.query_value(name);
+  if (!text) {
+    return std::nullopt;
+  }
+  if (text->size() == 5 && (*text)[2] == ':') {
+    auto const hour = parse_integer<unsigned>(text->substr(0, 2));
+    auto const minute = parse_integer<unsigned>(text->substr(3));
+    if (hour && minute && *hour < 24 && *minute < 60) {
+      return std::chrono::hours{*hour} + std::chrono::minutes{*minute};
+    }
+  }
+  return refuse(refusal_code::invalid_field, std::string{name});
+}
+
+result<instant> query_not_before(http::request const& request) {
+  auto const text = request.query_value("not_before");
+  auto const parsed = text ? parse_rfc3339(*text) : instant{};
+  if (!parsed) {
+    return refuse(refusal_code::invalid_field, "not_before");
+  }
+  return *parsed;
+}
+
 }  // namespace
 
 result<journey_places> read_places(timetable const& schedule,
@@ -77,6 +104,12 @@ result<journey_wish> read_wish(timetable const& schedule,
   auto const most = static_cast<std::size_t>(std::max(limits.passengers_per_order_max, 1));
   out.passengers = static_cast<std::uint16_t>(
       TRY(query_number(request, "passengers", {.least = 1, .most = most, .otherwise = 1})));
+  out.depart_after = TRY(query_time_of_day(request, "depart_after"));
+  out.arrive_by = TRY(query_time_of_day(request, "arrive_by"));
+  if (out.depart_after && out.arrive_by) {
+    return refuse(refusal_code::invalid_field, "arrive_by");
+  }
+  out.not_before = TRY(query_not_before(request));
   out.places = TRY(read_places(schedule, limits, request, now));
   return out;
 }
@@ -89,7 +122,8 @@ http::response refused_search(timetable const& schedule,
 
 bool wishes_more(http::request const& request) {
   return std::ranges::any_of(
-      std::array{"changes", "sort", "only_available", "passengers"},
+      std::array{"changes", "sort", "only_available", "passengers", "depart_after", "arrive_by",
+                 "not_before"},
       [&](char const* name) { return request.query_value(name).has_value(); });
 }
 

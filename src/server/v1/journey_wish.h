@@ -1,7 +1,9 @@
 #pragma once
 
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 #include "catalog/timetable/timetable.h"
@@ -30,6 +32,10 @@ struct journey_wish {
   journey_order order = journey_order::departure;
   bool only_available = false;
   std::uint16_t passengers = 1;  // how many seats together must be left to count as available
+  // Local times of day at the stations. With arrive_by, places.day is the date of arrival.
+  std::optional<std::chrono::minutes> depart_after;
+  std::optional<std::chrono::minutes> arrive_by;
+  instant not_before{};
 };
 
 // Most that anybody may ask for.

@@ -1,14 +1,14 @@
 #include <algorithm>
 #include <chrono>
 #include <limits>
+#include <span>
 #include <utility>
 #include <vector>
 
-#include "sales/availability/live_status.h"
 #include "server/common/answers.h"
-#include "server/common/bookable_legs.h"
 #include "server/common/journey_offers.h"
 #include "server/common/planned_text.h"
+#include "server/v1/journey_finder.h"
 #include "server/v1/journey_wish.h"
 #include "server/v1/search_routes.h"
 
@@ -16,65 +16,6 @@ namespace chepiao::api::v1 {
 namespace {
 
 constexpr std::size_t kShownMax = 50;
-
-leg_filter filter_of(plan_journeys const& with,
-                     journey_wish const& wish,
-                     sale_start const& start,
-                     live_places const& places) {
-  auto const on_sale = legs_on_sale{.schedule = with.schedule, .last_day = start.last_day()};
-  if (!wish.only_available) {
-    return on_sale;
-  }
-  return bookable_legs{.on_sale = on_sale,
-                       .prices = with.prices,
-                       .seats = with.sales.seats(),
-                       .passengers = wish.passengers,
-                       .start = &start,
-                       .places = places.quotas == nullptr ? nullptr : &places};
-}
-
-// All departures of the day, not only those that no other betters: as without any wish.
-std::vector<planned_journey> direct_ones(plan_journeys const& with,
-                                         journey_wish const& wish,
-                                         leg_filter const& filter,
-                                         instant now) {
-  auto const& places = wish.places;
-  auto out = std::vector<planned_journey>{};
-  for (auto const& way : direct_journeys(with.schedule, places.from, places.to, places.day)) {
-    if (way.departs > now && filter(way.departure, way.from, way.to)) {
-      out.push_back({.legs = {way}});
-    }
-  }
-  return out;
-}
-
-// Changes are planned around cancelled trains, which would hide slower ways that work. Cancelled
-// direct trains are still listed, so that nobody wonders where theirs is.
-std::vector<planned_journey> ones_with_changes(plan_journeys const& with,
-                                               journey_wish const& wish,
-                                               leg_filter const& filter,
-                                               instant now) {
-  auto const cancelled = [&with](departure_id id, stop_index from, stop_index to) {
-    return is_cancelled(with.sales.seats().find(id), *with.schedule.find(id.service), from, to);
-  };
-  auto out = with.plan({.from = wish.places.from,
-                        .to = wish.places.to,
-                        .date = wish.places.day,
-                        .not_before = now + milliseconds{1},
-                        .changes_max = wish.changes_max},
-                       [&](departure_id id, stop_index from, stop_index to) {
-                         return !cancelled(id, from, to) && filter(id, from, to);
-                       });
-  auto const is_listed = [&](departure_id id, stop_index from, stop_index to) {
-    return cancelled(id, from, to) && filter(id, from, to);
-  };
-  for (auto& each : direct_ones(with, wish, is_listed, now)) {
-    auto const later = std::ranges::find_if(
-        out, [&](planned_journey const& other) { return other.departs() > each.departs(); });
-    out.insert(later, std::move(each));
-  }
-  return out;
-}
 
 void sort_offers(std::vector<journey_offer>& all, journey_order order) {
   auto const rank = [order](journey_offer const& j) -> std::int64_t {
@@ -95,23 +36,29 @@ void sort_offers(std::vector<journey_offer>& all, journey_order order) {
   std::ranges::stable_sort(all, {}, rank);
 }
 
+// Of too many journeys, somebody who must arrive by a time wants the last ones.
+std::span<journey_offer const> shown_part(std::span<journey_offer const> all,
+                                          journey_wish const& wish) {
+  if (wish.changes_max == 0 || all.size() <= kShownMax) {
+    return all;
+  }
+  auto const is_by_time =
+      wish.order == journey_order::departure || wish.order == journey_order::arrival;
+  return wish.arrive_by && is_by_time ? all.last(kShownMax) : all.first(kShownMax);
+}
+
 http::response answer(plan_journeys const& with, journey_wish const& wish) {
-  auto const now = with.time.now();
-  auto const start = sale_start{with.schedule, with.limits, now};
-  auto const places = live_places{with.schedule, with.limits, with.quotas, now};
-  auto const filter = filter_of(with, wish, start, places);
-  auto ways = wish.changes_max == 0 ? direct_ones(with, wish, filter, now)
-                                    : ones_with_changes(with, wish, filter, now);
-  auto offers =
-      offers_of(places, with.prices, with.sales.seats(), std::move(ways), wish.passengers);
+  auto finder = journey_finder{with, wish, with.time.now()};
+  auto const day = wish.places.day;
+  auto offers = finder.offers(wish.changes_max == 0 ? finder.direct(day) : finder.best(day));
   sort_offers(offers, wish.order);
-  auto const more = wish.changes_max > 0 && offers.size() > kShownMax;
-  auto const shown = std::span{offers}.first(more ? kShownMax : offers.size());
+  auto const shown = shown_part(offers, wish);
+  auto const more = shown.size() < offers.size();
   auto const text = planned_text{.schedule = with.schedule,
                                  .names = with.names,
-                                 .start = start,
+                                 .start = finder.start(),
                                  .fares_assumed = with.prices.assumed};
-  return private_json(200, text(shown, wish.places.day, more));
+  return private_json(200, text(shown, day, more));
 }
 
 }  // namespace

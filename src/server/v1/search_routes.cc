@@ -1,16 +1,24 @@
 #include "server/v1/search_routes.h"
 
+#include "server/v1/lowest_fares.h"
+
 namespace chepiao::api::v1 {
 
 route_table search_routes(search_dependencies const& deps) {
+  auto const planning =
+      plan_journeys{deps.schedule, deps.prices, deps.limits,   deps.names, deps.sales,
+                    deps.time,     deps.plan,   deps.planners, deps.quotas};
   return {
       {"GET",
        "/api/v1/journeys",
        {.access = kPublic, .priority = urgency::browse, .rate_limit = errand::browse},
        search_journeys{{deps.schedule, deps.prices, deps.limits, deps.names, deps.sales, deps.time,
                         deps.searches, deps.quotas},
-                       {deps.schedule, deps.prices, deps.limits, deps.names, deps.sales, deps.time,
-                        deps.plan, deps.planners, deps.quotas}}},
+                       planning}},
+      {"GET",
+       "/api/v1/lowest-fares",
+       {.access = kPublic, .priority = urgency::browse, .rate_limit = errand::browse},
+       get_lowest_fares{planning, deps.searches}},
       {"GET",
        "/api/v1/departures/{id}",
        {.access = kPublic, .priority = urgency::browse, .rate_limit = errand::browse},

@@ -48,6 +48,7 @@ struct guarded_route {
 
 auto const kGuarded = std::vector<guarded_route>{
     {"GET", "/api/v1/journeys", 75ms},
+    {"GET", "/api/v1/lowest-fares", 75ms},
     {"GET", "/api/v1/departures/{id}", 75ms},
     {"GET", "/api/v1/departures/{id}/seats", 75ms},
     {"GET", "/api/v1/departures/{id}/availability", 75ms},

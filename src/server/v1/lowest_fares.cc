@@ -1,0 +1,243 @@
+#include "server/v1/lowest_fares.h"
+
+#include <algorithm>
+#include <array>
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <iterator>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include <fmt/format.h>
+
+#include "platform/text/json_text.h"
+#include "server/common/answers.h"
+#include "server/common/dated_answer.h"
+#include "server/common/query.h"
+#include "server/v1/journey_finder.h"
+#include "server/v1/journey_wish.h"
+
+namespace chepiao::api::v1 {
+namespace {
+
+// Each day with changes costs a run of the planner.
+constexpr auto kFareDays = number_range{.least = 1, .most = 42, .otherwise = 7};
+constexpr auto kFareDaysWithChanges = number_range{.least = 1, .most = 7, .otherwise = 7};
+
+// A day has the highest status of its journeys.
+enum class fare_status : std::uint8_t {
+  no_service,
+  not_bookable,
+  sold_out,
+  not_on_sale_yet,
+  available,
+};
+constexpr auto kFareStatusNames = std::to_array<std::string_view>(
+    {"no_service", "not_bookable", "sold_out", "not_on_sale_yet", "available"});
+
+struct lowest_fare {
+  fare_status status = fare_status::no_service;
+  std::optional<minor_units> price = std::nullopt;  // when available
+
+  void merge(lowest_fare const& other) {
+    status = std::max(status, other.status);
+    if (other.price && (!price || count(*other.price) < count(*price))) {
+      price = other.price;
+    }
+  }
+};
+
+// A standing place costs as much as a seat.
+lowest_fare lowest_fare_of_train(leg_offer const& train, std::uint16_t passengers) {
+  auto out = lowest_fare{.status = fare_status::sold_out};
+  for (auto const& each : train.classes) {
+    if (each.price && each.available + each.standing.value_or(0) >= passengers) {
+      out.merge({.status = fare_status::available, .price = each.price});
+    }
+  }
+  return out;
+}
+
+lowest_fare lowest_fare_of(journey_offer const& offer,
+                           sale_start const& start,
+                           std::uint16_t passengers) {
+  auto const is_cancelled_leg = [](leg_offer const& leg) { return leg.status.leg.cancelled; };
+  auto const is_for_sale = [](leg_offer const& leg) {
+    return leg.status.is_sold() && std::ranges::any_of(leg.classes, [](auto const& each) {
+             return each.price.has_value();
+           });
+  };
+  if (std::ranges::any_of(offer.legs, is_cancelled_leg)) {
+    return {.status = fare_status::no_service};
+  }
+  if (!std::ranges::all_of(offer.legs, is_for_sale)) {
+    return {.status = fare_status::not_bookable};
+  }
+  for (auto i = std::size_t{0}; i < offer.legs.size(); ++i) {
+    if (start(*offer.legs[i].run, offer.way.legs[i].departure, offer.way.legs[i].from)) {
+      return {.status = fare_status::not_on_sale_yet};
+    }
+  }
+  if (offer.legs.size() == 1) {
+    return lowest_fare_of_train(offer.legs.front(), passengers);
+  }
+  return {.status = offer.price ? fare_status::available : fare_status::sold_out,
+          .price = offer.price};
+}
+
+journey_wish with_only_available(journey_wish criteria, bool only_available) {
+  criteria.only_available = only_available;
+  return criteria;
+}
+
+// Searches days for their lowest fare.
+class fare_search {
+ public:
+  fare_search(plan_journeys const& deps, journey_wish const& criteria, instant now)
+      : any_criteria_{with_only_available(criteria, false)},
+        bookable_criteria_{with_only_available(criteria, true)},
+        any_{deps, any_criteria_, now},
+        bookable_{deps, bookable_criteria_, now} {}
+
+  std::vector<planned_journey> direct_trains(service_day day) {
+    return is_in_presale(day) ? any_.direct(day) : std::vector<planned_journey>{};
+  }
+
+  // Direct trains count apart: a slow one is often the cheapest, and the planner leaves it out.
+  lowest_fare operator()(service_day day) {
+    if (!is_in_presale(day)) {
+      return {.status = fare_status::not_on_sale_yet};
+    }
+    auto out = lowest_of(any_.direct(day));
+    if (any_criteria_.changes_max > 0) {
+      out.merge(lowest_of(bookable_.best(day)));
+      if (out.status == fare_status::no_service) {  // or is everything sold out?
+        out.merge(lowest_of(any_.best(day)));
+      }
+    }
+    return out;
+  }
+
+ private:
+  bool is_in_presale(service_day day) const { return day <= any_.start().last_day(); }
+
+  lowest_fare lowest_of(std::vector<planned_journey> journeys) const {
+    auto out = lowest_fare{};
+    for (auto const& offer : any_.offers(std::move(journeys))) {
+      out.merge(lowest_fare_of(offer, any_.start(), any_criteria_.passengers));
+    }
+    return out;
+  }
+
+  journey_wish any_criteria_;
+  journey_wish bookable_criteria_;
+  journey_finder any_;
+  journey_finder bookable_;
+};
+
+std::string lowest_fares_text(fare_search& search,
+                              service_day first,
+                              int days,
+                              currency const& money) {
+  auto out = std::string{R"({"days":[)"};
+  for (auto i = 0; i < days; ++i) {
+    auto const day = first + i;
+    auto const fare = search(day);
+    fmt::format_to(std::back_inserter(out), R"({}{{"date":"{}","status":"{}","price":)",
+                   i == 0 ? "" : ",", to_text(day),
+                   kFareStatusNames.at(std::to_underlying(fare.status)));
+    if (fare.price) {
+      append_money(out, *fare.price, money);
+    } else {
+      out += "null";
+    }
+    out += '}';
+  }
+  out += "]}";
+  return out;
+}
+
+// None with changes, where a sale or cancellation on any train can alter the response.
+// It has no space, unlike the keys of plain searches in the same cache.
+std::optional<std::string> fares_cache_key(journey_wish const& criteria, int days) {
+  if (criteria.changes_max > 0) {
+    return std::nullopt;
+  }
+  auto const unset = std::chrono::minutes{-1};
+  auto key = fmt::format("fares/{}/{}/{}/{}/{}/{}", to_text(criteria.places.day), days,
+                         criteria.passengers, criteria.depart_after.value_or(unset).count(),
+                         criteria.arrive_by.value_or(unset).count(),
+                         criteria.not_before.time_since_epoch().count());
+  for (auto const* const stations : {&criteria.places.from, &criteria.places.to}) {
+    key += '/';
+    for (auto const station : *stations) {
+      fmt::format_to(std::back_inserter(key), "{},", std::to_underlying(station));
+    }
+  }
+  return key;
+}
+
+// A cache entry without its body. Make it first: versions must be read before counts.
+search_answer fares_cache_entry(
+    plan_journeys const& deps, fare_search& search, service_day first, int days, instant now) {
+  auto trains = std::vector<direct_journey>{};
+  for (auto i = 0; i < days; ++i) {
+    for (auto const& each : search.direct_trains(first + i)) {
+      trains.push_back(each.legs.front());
+    }
+  }
+  auto entry = dated_answer{deps.schedule, deps.limits, deps.sales.seats(), deps.quotas, now}.over(
+      trains, [](auto const&...) {});
+  entry.from = now;  // the search has left out the trains that are gone
+  return entry;
+}
+
+http::response lowest_fares_response(get_lowest_fares const& handler,
+                                     journey_wish const& criteria,
+                                     int days) {
+  auto const& deps = handler.deps;
+  auto const now = deps.time.now();
+  auto search = fare_search{deps, criteria, now};
+  auto key = fares_cache_key(criteria, days);
+  if (!key) {
+    return private_json(200,
+                        lowest_fares_text(search, criteria.places.day, days, deps.schedule.money));
+  }
+  auto entry = fares_cache_entry(deps, search, criteria.places.day, days, now);
+  auto body = lowest_fares_text(search, criteria.places.day, days, deps.schedule.money);
+  entry.body = std::make_shared<std::string const>(body);
+  handler.cache.keep(std::move(*key), std::move(entry));
+  return private_json(200, std::move(body));
+}
+
+}  // namespace
+
+void get_lowest_fares::operator()(http::request const& request, reply_to reply) const {
+  auto const now = deps.time.now();
+  auto criteria = read_wish(deps.schedule, deps.limits, request, now);
+  if (!criteria) {
+    return reply->respond(refused_search(deps.schedule, request, criteria.error()));
+  }
+  auto const wanted =
+      query_number(request, "days", criteria->changes_max > 0 ? kFareDaysWithChanges : kFareDays);
+  if (!wanted) {
+    return reply->respond(refused(wanted.error()));
+  }
+  auto const days = static_cast<int>(*wanted);
+  if (auto const key = fares_cache_key(*criteria, days)) {
+    if (auto const cached = cache.find(*key, now, deps.sales.seats())) {
+      return reply->respond(private_json(200, *cached->body));
+    }
+  }
+  respond_from(deps.planners, urgency::browse, std::move(reply),
+               [handler = *this, criteria = std::move(*criteria), days] {
+                 return lowest_fares_response(handler, criteria, days);
+               });
+}
+
+}  // namespace chepiao::api::v1
