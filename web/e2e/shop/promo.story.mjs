@@ -29,7 +29,7 @@ export default async function ({ step, open, server, t }) {
   const refused = (code) => visible(buyer.page.getByText(t(`promo.problems.${code}`)).first())
   const pay = async (name) => {
     await buyer.page.getByRole('button', { name }).click()
-    await visible(buyer.page.locator('main img').first())
+    await visible(buyer.page.getByRole('article').getByRole('img'))
     return placedOrder(buyer)
   }
 

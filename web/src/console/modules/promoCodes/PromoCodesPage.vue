@@ -81,7 +81,7 @@ const actionsOf = (promo: PromoCode): (MenuAction | false)[] => [
     </form>
     <DataTable :label="t('c.promoCodes.title')" :columns="columns" :list="list" :row-key="(row) => row.code" :empty-heading="t('c.promoCodes.empty')" :empty-text="t('c.promoCodes.emptyText')">
       <template #code="{ row }">
-        <span class="block font-mono font-medium wrap-anywhere">{{ row.code }}</span>
+        <span class="block min-w-[10ch] font-mono font-medium wrap-anywhere max-sm:text-sm">{{ row.code }}</span>
         <StatusTag :tone="tones[row.status]">{{ t(`c.promoCodes.statuses.${row.status}`) }}</StatusTag>
       </template>
       <template #discount="{ row }">
