@@ -89,9 +89,9 @@ function changed(to: Order) {
     <template v-else-if="now">
       <fieldset class="card p-5">
         <legend class="sr-only">{{ $t('change.who') }}</legend>
-        <p class="mb-2 font-semibold">
+        <p class="mb-2 font-semibold break-keep">
           {{ now.service }} {{ placeName(now.from) }} → {{ placeName(now.to) }}
-          <span v-if="now.departs_at" class="font-normal text-muted">
+          <span v-if="now.departs_at" class="font-normal whitespace-nowrap text-muted">
             {{ dayText(dayOf(now.departs_at), 'long') }} {{ clockTime(now.departs_at) }}
           </span>
         </p>
@@ -112,7 +112,7 @@ function changed(to: Order) {
       <UiProblem v-if="problem" :problem="problem" :retry="load" />
       <UiLoading v-else-if="pending" :label="$t('common.loading')" />
       <UiEmpty v-else-if="journeys && !journeys.length" :heading="$t('journey.empty')" :text="$t('journey.emptyText')" />
-      <JourneyList v-else-if="journeys" :journeys="journeys" @choose="choose" />
+      <JourneyList v-else-if="journeys" :journeys="journeys" :party="{ passengers: chosen.length || 1, mayStand: false, mayWait: false }" @choose="choose" />
       <ChangeDialog
         v-if="picked && order"
         :order="order"

@@ -1,16 +1,21 @@
 import { flushPromises, mount } from '@vue/test-utils'
-import { createPinia } from 'pinia'
+import { createPinia, setActivePinia } from 'pinia'
 import { expect, it, vi } from 'vitest'
 import { createMemoryHistory, createRouter } from 'vue-router'
 import { api } from '@/api/endpoints'
 import { ApiError, problemOf } from '@/api/problem'
-import type { PlaceMatch } from '@/api/types'
+import type { PlaceMatch, Settings } from '@/api/types'
+import { useSettingsStore } from '@/stores/settings'
 import JourneysView from './JourneysView.vue'
 
 const beijing: PlaceMatch = { code: '北京', name: '北京', name_en: 'Beijing', kind: 'city' }
 const suggestions = ['苏州', '宿州'].map((name): PlaceMatch => ({ code: name, name, name_en: 'Suzhou', kind: 'city' }))
 
 it('lets the user choose between the places that an ambiguous name may mean', async () => {
+  setActivePinia(createPinia())
+  useSettingsStore().settings = { today: '2026-12-30', first_date: '2026-12-30', last_date: '2027-01-13', passengers_max: 5, legs_max: 4 } as Settings
+  vi.spyOn(api, 'lowestFares').mockResolvedValue([])
+  vi.spyOn(api, 'alerts').mockResolvedValue([])
   const body = { code: 'ambiguous_station', detail: 'Several match', detail_zh: '有多个', field: 'to', suggestions }
   vi.spyOn(api, 'journeys').mockRejectedValue(new ApiError(await problemOf(new Response(JSON.stringify(body), { status: 404 }))))
   vi.spyOn(api, 'stations').mockImplementation(async (q) => ({
@@ -18,7 +23,7 @@ it('lets the user choose between the places that an ambiguous name may mean', as
   }))
   const router = createRouter({ history: createMemoryHistory(), routes: [{ name: 'journeys', path: '/', component: JourneysView }] })
   await router.push({ name: 'journeys', query: { from: '北京', to: 'suzhou', date: '2026-12-31' } })
-  const view = mount(JourneysView, { global: { plugins: [router, createPinia()] } })
+  const view = mount(JourneysView, { global: { plugins: [router] } })
   await flushPromises()
   expect(view.find('h1').text()).toContain('Beijing')
   const buttons = view.findAll('[aria-label="Did you mean"] button')

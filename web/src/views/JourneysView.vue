@@ -1,17 +1,16 @@
 <script setup lang="ts">
-import { computed, watch } from 'vue'
-import { useRoute, useRouter } from 'vue-router'
-import { api } from '@/api/endpoints'
-import type { Journey } from '@/api/types'
-import { useLoad } from '@/composables/useLoad'
+import { computed, useTemplateRef, watch } from 'vue'
 import AlertList from '@/features/journey/AlertList.vue'
 import JourneyList from '@/features/journey/JourneyList.vue'
+import type { Party } from '@/features/journey/legOffers'
+import ChosenOutward from '@/features/search/ChosenOutward.vue'
 import DateStrip from '@/features/search/DateStrip.vue'
 import SearchSummary from '@/features/search/SearchSummary.vue'
+import { isArriveBy } from '@/features/search/trip'
+import { useJourneyResults } from '@/features/search/useJourneyResults'
+import { useTripSearch } from '@/features/search/useTripSearch'
 import PlaceSuggestions from '@/features/station/PlaceSuggestions.vue'
-import { useDraftStore } from '@/stores/draft'
 import { useSettingsStore } from '@/stores/settings'
-import { useStationStore } from '@/stores/stations'
 import UiButton from '@/ui/UiButton.vue'
 import UiChip from '@/ui/UiChip.vue'
 import UiEmpty from '@/ui/UiEmpty.vue'
@@ -19,82 +18,79 @@ import UiLoading from '@/ui/UiLoading.vue'
 import UiNotice from '@/ui/UiNotice.vue'
 import UiProblem from '@/ui/UiProblem.vue'
 
-const changesMax = 2
-
-const route = useRoute()
-const router = useRouter()
 const store = useSettingsStore()
-const stations = useStationStore()
-const draft = useDraftStore()
+const summary = useTemplateRef('summary')
+const list = useTemplateRef('list')
 
-const query = computed(() => ({
-  from: String(route.query['from'] ?? ''),
-  to: String(route.query['to'] ?? ''),
-  date: String(route.query['date'] ?? ''),
-}))
-const changes = computed(() => 'changes' in route.query)
-const ends = useLoad(async () => {
-  const [from, to] = await Promise.all([stations.byCode(query.value.from), stations.byCode(query.value.to)])
-  return { from, to }
-})
-const { data: found, problem, pending, load } = useLoad(async (signal) => {
-  // All direct departures, and what is better with changes.
-  const [direct, planned] = await Promise.all([
-    api.journeys(query.value, signal),
-    changes.value ? api.planned({ ...query.value, changes: changesMax }, signal) : undefined,
-  ])
-  return { journeys: [...direct, ...(planned?.journeys.filter(({ legs }) => legs.length > 1) ?? [])], more: planned?.more }
-})
-// The trains are shown also when the alerts cannot be loaded.
-const alerts = useLoad((signal) => api.alerts(query.value, signal).catch(() => []))
-const journeys = computed(() => found.value?.journeys)
+const { trip, outward, when, query, firstDate, search, setWhen, setChanges, choose, changeOutward } = useTripSearch()
+const { results, problem, load } = useJourneyResults(() => query.value)
 
+// A waitlist request is for one direction.
+const party = computed<Party>(() => ({ passengers: trip.value?.passengers ?? 1, mayStand: true, mayWait: !trip.value?.inbound }))
+
+// The other direction is a new page to the passenger, though its path is the same.
 watch(
-  () => route.query,
+  () => outward.value !== undefined,
   () => {
-    if (route.name !== 'journeys') return
-    void ends.load()
-    void load()
-    void alerts.load()
+    window.scrollTo({ top: 0, behavior: 'instant' })
+    summary.value?.focus()
   },
-  { immediate: true },
+  { flush: 'post' },
 )
-
-const search = ({ changes: wanted = changes.value, ...other }: { from?: string; to?: string; date?: string; changes?: boolean }) =>
-  router.push({ name: 'journeys', query: { ...query.value, ...other, ...(wanted ? { changes: '1' } : {}) } })
-
-function choose(journey: Journey, classes: string[]) {
-  draft.choose(journey, classes)
-  void router.push({ name: 'book' })
-}
 </script>
 
 <template>
-  <div class="space-y-5">
-    <SearchSummary :from="ends.data.value?.from" :to="ends.data.value?.to" :date="query.date" :changes="changes" @search="search" />
+  <UiLoading v-if="!trip || !when || !store.settings" :label="$t('common.loading')" />
+  <div v-else class="space-y-2 max-sm:-mt-4 sm:space-y-4">
+    <SearchSummary ref="summary" :trip="trip" :returning="Boolean(outward)" @search="search">
+      <button
+        v-if="results?.journeys.length"
+        type="button"
+        class="absolute end-0 z-10 min-h-11 rounded-[9px] bg-rail px-4 font-medium text-white not-focus:sr-only"
+        @click="list?.focusFirst()"
+      >
+        {{ $t('journey.skip') }}
+      </button>
+    </SearchSummary>
+    <ChosenOutward v-if="outward" :chosen="outward" @change="changeOutward" />
     <DateStrip
-      v-if="store.settings"
-      :model-value="query.date"
-      :first="store.settings.first_date"
+      :model-value="when.date"
+      :first="firstDate"
       :last="store.settings.last_date"
       :today="store.settings.today"
-      @update:model-value="search({ date: $event })"
+      :query="query"
+      @update:model-value="setWhen({ date: $event })"
     />
-    <UiChip :pressed="changes" @click="search({ changes: !changes })">{{ $t('search.withChanges') }}</UiChip>
-    <AlertList v-if="!problem && !alerts.pending.value" :alerts="alerts.data.value ?? []" />
     <template v-if="problem">
       <UiProblem :problem="problem" :retry="problem.suggestions ? undefined : load" />
       <PlaceSuggestions
         v-if="problem.suggestions?.length"
         :places="problem.suggestions"
-        @choose="search(problem.field === 'to' ? { to: $event.code } : { from: $event.code })"
+        @choose="search({ ...trip, [problem.field === 'to' ? 'to' : 'from']: $event.code })"
       />
     </template>
-    <UiLoading v-else-if="pending" :label="$t('common.loading')" />
-    <UiEmpty v-else-if="journeys && !journeys.length" :heading="$t('journey.empty')" :text="$t('journey.emptyText')">
-      <UiButton v-if="!changes" variant="quiet" @click="search({ changes: true })">{{ $t('journey.tryChanges') }}</UiButton>
-    </UiEmpty>
-    <JourneyList v-else-if="journeys" :journeys="journeys" @choose="choose" />
-    <UiNotice v-if="found?.more && !pending && !problem">{{ $t('journey.moreWithChanges') }}</UiNotice>
+    <UiLoading v-else-if="!results" :label="$t('common.loading')" />
+    <template v-else>
+      <AlertList :alerts="results.alerts" />
+      <UiEmpty v-if="!results.journeys.length" :heading="$t('journey.empty')" :text="$t(outward ? 'journey.emptyReturnText' : 'journey.emptyText')" />
+      <JourneyList
+        v-else
+        ref="list"
+        :journeys="results.journeys"
+        :party="party"
+        :arrive-by="isArriveBy(when)"
+        :each-way="Boolean(trip.inbound)"
+        @choose="choose"
+      >
+        <template #filters>
+          <UiChip :pressed="trip.changes" @click="setChanges(!trip.changes)">{{ $t('search.withChanges') }}</UiChip>
+        </template>
+        <UiNotice v-if="results.more">{{ $t('journey.moreWithChanges') }}</UiNotice>
+      </JourneyList>
+      <div class="flex flex-wrap justify-center gap-2 empty:hidden">
+        <UiButton v-if="when.time" @click="setWhen({ time: '' })">{{ $t('journey.tryAnyTime') }}</UiButton>
+        <UiButton v-if="!trip.changes" @click="setChanges(true)">{{ $t('journey.tryChanges') }}</UiButton>
+      </div>
+    </template>
   </div>
 </template>

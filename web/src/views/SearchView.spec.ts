@@ -13,5 +13,5 @@ it.each([true, false])('offers a search only if there are trains: %s', (hasTrain
   useSettingsStore().settings = { has_trains: hasTrains } as Settings
   const page = shallowMount(SearchView)
   expect(page.findComponent(SearchForm).exists()).toBe(hasTrains)
-  expect(page.text().includes('Nothing is on sale yet')).toBe(!hasTrains)
+  expect(page.text().includes('No tickets are on sale yet')).toBe(!hasTrains)
 })

@@ -1,39 +1,43 @@
 <script setup lang="ts">
+import { computed } from 'vue'
 import { useRouter } from 'vue-router'
 import GreenTrain from '@/features/search/GreenTrain.vue'
-import SearchForm, { type Search } from '@/features/search/SearchForm.vue'
+import SearchForm from '@/features/search/SearchForm.vue'
 import { recentSearches, rememberSearch, type RecentSearch } from '@/features/search/recent'
+import { tripParameters, wholeDay, type Trip } from '@/features/search/trip'
 import { placeName } from '@/i18n/placeName'
 import { useSettingsStore } from '@/stores/settings'
 
 const router = useRouter()
 const store = useSettingsStore()
 const recent = recentSearches()
+const isEmpty = computed(() => store.settings?.has_trains === false)
 
-function search({ from, to, date, changes }: Search) {
-  rememberSearch({ from, to })
-  void router.push({ name: 'journeys', query: { from: from.code, to: to.code, date, ...(changes ? { changes: '1' } : {}) } })
+function search(trip: Trip): void {
+  void router.push({ name: 'journeys', query: tripParameters(trip) })
 }
 
-const again = ({ from, to }: RecentSearch) => search({ from, to, date: store.clampDate(undefined), changes: false })
+function again({ from, to }: RecentSearch): void {
+  rememberSearch({ from, to })
+  search({ from: from.code, to: to.code, outward: wholeDay(store.clampDate(undefined)), passengers: 1, changes: false })
+}
 </script>
 
 <template>
   <div class="lg:pt-8">
-    <h1 class="text-4xl font-semibold tracking-tight sm:text-5xl">{{ $t('search.heading') }}</h1>
-    <p class="mt-2 mb-6 text-lg text-muted">{{ $t('search.intro') }}</p>
+    <h1 class="text-3xl font-semibold tracking-tight sm:text-5xl">{{ $t('search.heading') }}</h1>
+    <p class="mt-1 mb-4 text-muted sm:mt-2 sm:mb-6 sm:text-lg">{{ $t('search.intro') }}</p>
     <section class="card p-4 shadow-sm sm:p-6">
-      <p v-if="store.settings && !store.settings.has_trains" class="text-lg" role="status">{{ $t('search.nothingOnSale') }}</p>
-      <SearchForm v-else-if="store.settings" @search="search" />
-      <div v-else class="h-24" role="status" :aria-label="$t('common.loading')" />
+      <p v-if="isEmpty" class="text-lg" role="status">{{ $t('search.nothingOnSale') }}</p>
+      <SearchForm v-else @search="search" />
     </section>
-    <section v-if="recent.length && store.settings?.has_trains" class="mt-8">
+    <section v-if="recent.length && !isEmpty" class="mt-8">
       <h2 class="mb-3 text-muted">{{ $t('search.recent') }}</h2>
       <ul class="flex flex-wrap gap-3">
         <li v-for="item in recent" :key="`${item.from.code}-${item.to.code}`">
-          <button type="button" class="card flex min-h-12 items-center gap-3 px-4 font-medium hover:border-rail" @click="again(item)">
+          <button type="button" class="card flex min-h-12 items-center gap-3 px-4 py-1 text-start font-medium break-keep hover:border-rail" @click="again(item)">
             {{ placeName(item.from) }}
-            <span aria-hidden="true" class="h-px w-8 bg-line-strong" />
+            <span aria-hidden="true" class="h-px w-6 shrink-0 bg-line-strong" />
             {{ placeName(item.to) }}
           </button>
         </li>

@@ -10,15 +10,16 @@ defineEmits<{ choose: [] }>()
 <template>
   <button
     type="button"
+    data-choice
     :disabled="!cheapest || !!opensAt"
-    class="flex min-h-14 min-w-0 flex-col items-start justify-center rounded-[10px] border border-line px-3 py-2 text-start leading-snug transition-colors"
+    class="flex min-h-11 flex-col items-start justify-center rounded-lg border border-line px-2 py-1 text-start text-xs leading-tight whitespace-nowrap transition-colors sm:px-3 sm:py-2 sm:text-sm"
     :class="cheapest && !opensAt ? 'bg-white hover:border-rail hover:bg-rail-soft' : 'bg-paper text-muted'"
     @click="$emit('choose')"
   >
     <template v-if="cheapest">
-      <span class="text-[0.95rem]">{{ $t('journey.allLegs') }}</span>
-      <span class="text-lg font-semibold text-rail">{{ $t('journey.fromPrice', { price: money(cheapest.price) }) }}</span>
-      <span v-if="opensAt" class="text-sm font-medium text-warn">{{ $t('journey.onSaleAt', { time: clockTime(opensAt) }) }}</span>
+      <span>{{ $t('journey.allLegs') }}</span>
+      <span class="text-[0.9375rem] font-semibold text-rail sm:text-lg">{{ $t('journey.fromPrice', { price: money(cheapest.price) }) }}</span>
+      <span v-if="opensAt" class="font-medium text-warn">{{ $t('journey.onSaleAt', { time: clockTime(opensAt) }) }}</span>
     </template>
     <span v-else>{{ $t('journey.soldOut') }}</span>
   </button>

@@ -2,49 +2,35 @@ import { mount } from '@vue/test-utils'
 import { expect, it } from 'vitest'
 import type { ClassOffer } from '@/api/types'
 import ClassTile from './ClassTile.vue'
+import type { Party } from './legOffers'
 
-const offer = (changes: Partial<ClassOffer>): ClassOffer => ({
-  class: 'second', name: '二等座', name_en: 'Second class', available: 120, price: { amount: 55350, currency: 'CNY' }, ...changes,
-})
-const tile = (changes: Partial<ClassOffer>) => mount(ClassTile, { props: { offer: offer(changes) } })
+function tile(changes: Partial<ClassOffer>, party: Partial<Party> = {}, opensAt?: string) {
+  const offer = { class: 'second', name: '二等座', name_en: 'Second class', available: 120, price: { amount: 55350, currency: 'CNY' }, ...changes }
+  return mount(ClassTile, { props: { offer, opensAt, party: { passengers: 2, mayStand: true, mayWait: false, ...party } } })
+}
 
-it('shows name, price and how many seats are left', () => {
-  expect(tile({}).text()).toContain('Second class')
-  expect(tile({}).text()).toContain('¥553.50')
-  expect(tile({}).text()).toContain('120 left')
-  expect(tile({ available: 3 }).text()).toContain('Only 3 left')
+it('shows the class and its price', () => {
+  expect(tile({}).text()).toMatch(/Second class\s*¥553\.50/)
 })
 
-it('cannot be chosen when sold out or without a fare', async () => {
-  for (const changes of [{ available: 0 }, { price: null }]) {
-    const sold = tile(changes)
-    await sold.trigger('click')
-    expect(sold.attributes('disabled')).toBeDefined()
-    expect(sold.emitted('choose')).toBeUndefined()
-  }
-  expect(tile({ available: 0 }).text()).toContain('Sold out')
-  expect(tile({ price: null }).text()).toContain('No fare')
+it.each([
+  ['120 left', true, {}, {}],
+  ['Only 2 left', true, { available: 2 }, {}],
+  ['Not enough seats', false, { available: 1 }, {}],
+  ['Standing', true, { available: 1, standing: 1 }, {}],
+  ['Sold out', false, { available: 0, standing: 9 }, { mayStand: false }],
+  ['Waitlist', true, { available: 0 }, { mayWait: true }],
+  ['Not available', false, { available: 0, price: null }, { mayWait: true }],
+])('says "%s" to a party of two, who can choose it: %s', async (text, canChoose, offer, party) => {
+  const shown = tile(offer, party)
+  expect(shown.text()).toContain(text)
+  await shown.trigger('click')
+  expect(shown.emitted('choose') !== undefined).toBe(canChoose)
 })
 
-it('says from when it can be chosen when it is not on sale yet', async () => {
-  const early = mount(ClassTile, { props: { offer: offer({}), waits: true, opensAt: '2026-12-31T14:30:00+08:00' } })
-  expect(early.text()).toContain('On sale from 14:30')
+it('cannot be chosen before it goes on sale', () => {
+  const early = tile({}, { mayWait: true }, '2026-12-31T14:30:00+08:00')
+  expect(early.text()).toContain('On sale at 14:30')
   expect(early.text()).not.toContain('left')
-  await early.trigger('click')
-  expect(early.emitted('choose')).toBeUndefined()
-})
-
-it('tells its choice', async () => {
-  const free = tile({})
-  await free.trigger('click')
-  expect(free.emitted('choose')).toHaveLength(1)
-})
-
-it('can be waited for when sold out, where that is possible', async () => {
-  const sold = mount(ClassTile, { props: { offer: offer({ available: 0 }), waits: true } })
-  expect(sold.text()).toContain('Join the waitlist')
-  await sold.trigger('click')
-  expect(sold.emitted('choose')).toHaveLength(1)
-  const unpriced = mount(ClassTile, { props: { offer: offer({ available: 0, price: null }), waits: true } })
-  expect(unpriced.attributes('disabled')).toBeDefined()
+  expect(early.attributes('disabled')).toBeDefined()
 })

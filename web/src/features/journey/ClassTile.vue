@@ -1,46 +1,45 @@
 <script setup lang="ts">
+// A class with its price and what is left of it for the party. Nothing can be chosen before `opensAt`.
 import { computed } from 'vue'
+import { useI18n } from 'vue-i18n'
 import type { ClassOffer } from '@/api/types'
 import { useClassName } from '@/composables/useClassName'
 import { clockTime, money } from '@/i18n/format'
+import { availabilityOf, type Party } from './legOffers'
 
 const fewAtMost = 9
+const statusKeys = { standing: 'standing', waitlist: 'waitlist', too_few: 'tooFew', sold_out: 'soldOut', no_fare: 'noFare' }
 
-// With `waits`, a class that is sold out can be chosen too: to wait for it. Before `opensAt` nothing can.
-const { offer, waits = false, opensAt } = defineProps<{
-  offer: ClassOffer
-  selected?: boolean
-  waits?: boolean
-  opensAt?: string
-}>()
+const { offer, party, opensAt } = defineProps<{ offer: ClassOffer; party: Party; opensAt?: string }>()
 defineEmits<{ choose: [] }>()
 
+const { t } = useI18n()
 const className = useClassName()
-const sellable = computed(() => !opensAt && offer.price !== null && (offer.available > 0 || waits))
+const availability = computed(() => availabilityOf(offer, party))
+const enabled = computed(() => !opensAt && ['seats', 'standing', 'waitlist'].includes(availability.value))
+const isPlentiful = computed(() => !opensAt && availability.value === 'seats' && offer.available > fewAtMost)
+const status = computed(() => {
+  if (opensAt) return t('journey.onSaleAt', { time: clockTime(opensAt) })
+  if (availability.value !== 'seats') return t(`journey.${statusKeys[availability.value]}`)
+  return t(isPlentiful.value ? 'journey.left' : 'journey.few', { count: offer.available })
+})
 </script>
 
 <template>
   <button
     type="button"
-    :disabled="!sellable"
-    :aria-pressed="selected"
-    class="flex min-h-14 min-w-0 flex-col items-start justify-center rounded-[10px] border px-3 py-2 text-start leading-snug transition-colors"
-    :class="[
-      selected ? 'border-rail bg-rail-soft ring-1 ring-rail' : 'border-line',
-      sellable ? 'bg-white hover:border-rail hover:bg-rail-soft' : 'bg-paper text-muted',
-    ]"
+    data-choice
+    :disabled="!enabled"
+    class="relative flex min-h-11 flex-col items-start justify-between rounded-lg border border-line px-1.5 py-1 text-start text-xs leading-tight break-keep transition-colors sm:px-3 sm:py-2 sm:text-sm"
+    :class="enabled ? 'bg-white hover:border-rail hover:bg-rail-soft' : 'bg-paper text-muted'"
     @click="$emit('choose')"
   >
-    <span class="w-full truncate text-[0.95rem]">{{ className(offer) }}</span>
-    <span v-if="offer.price" class="text-lg font-semibold" :class="{ 'text-rail': sellable }">{{ money(offer.price) }}</span>
-    <span v-else>{{ $t('journey.noFare') }}</span>
-    <span v-if="opensAt" class="text-sm font-medium text-warn">{{ $t('journey.onSaleAt', { time: clockTime(opensAt) }) }}</span>
-    <span v-else-if="offer.available === 0" class="text-sm" :class="{ 'font-medium text-warn': sellable }">
-      {{ sellable ? $t('waitlist.join') : $t('journey.soldOut') }}
+    <span>{{ className(offer) }}</span>
+    <span class="flex flex-wrap items-baseline gap-x-1.5 sm:flex-col">
+      <span v-if="offer.price" class="text-[0.9375rem] font-semibold whitespace-nowrap sm:text-lg" :class="enabled && availability !== 'waitlist' ? 'text-rail' : 'text-muted'">
+        {{ money(offer.price) }}
+      </span>
+      <span :class="isPlentiful ? 'text-muted max-sm:sr-only' : { 'font-medium text-warn': enabled || opensAt }">{{ status }}</span>
     </span>
-    <span v-else-if="offer.available <= fewAtMost" class="text-sm font-medium" :class="{ 'text-warn': sellable }">
-      {{ $t('journey.few', { count: offer.available }) }}
-    </span>
-    <span v-else class="text-sm text-muted">{{ $t('journey.left', { count: offer.available }) }}</span>
   </button>
 </template>

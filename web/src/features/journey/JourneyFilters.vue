@@ -1,80 +1,77 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+// The filters that the journeys give a choice in, as one tab stop. The slot takes further chips.
+import { computed, useId } from 'vue'
 import { useI18n } from 'vue-i18n'
-import type { Journey } from '@/api/types'
+import type { Journey, Leg } from '@/api/types'
 import { useClassName } from '@/composables/useClassName'
+import RovingToolbar from '@/features/search/RovingToolbar.vue'
+import { placeName } from '@/i18n/placeName'
 import UiChip from '@/ui/UiChip.vue'
+import { filterCount, noFilter, periodOf, periods, type FilterList, type JourneyFilter } from './journeyFilter'
 import { legOffers } from './legOffers'
-import { noFilter, periodOf, periods, type JourneyFilter } from './journeyFilter'
+
+type Choice = [value: string, text: string]
 
 const { journeys } = defineProps<{ journeys: readonly Journey[] }>()
 const filter = defineModel<JourneyFilter>({ required: true })
 
 const { t, te } = useI18n()
 const className = useClassName()
+const id = useId()
 
-const kinds = computed(() => [...new Set(journeys.flatMap(({ legs }) => legs.map((leg) => leg.kind)))].sort())
-const classes = computed(() => {
+const stationChoice = (station: Leg['from'] | undefined): Choice => [station?.code ?? '', placeName(station)]
+const kindChoice = (kind: string): Choice => [kind, te(`journey.kinds.${kind}`) ? t(`journey.kinds.${kind}`) : kind]
+
+function group(list: FilterList, label: string, found: Choice[]): { list: FilterList; label: string; choices: Choice[] } {
+  const choices = new Map(found)
+  // One chosen on another day must stay visible, to be switched off.
+  for (const value of filter.value[list]) if (!choices.has(value)) choices.set(value, value)
+  return { list, label: t(label), choices: [...choices] }
+}
+
+const groups = computed(() => {
+  const usedPeriods = new Set<string>([...journeys.map(periodOf), ...filter.value.period])
   const offers = journeys.flatMap((journey) => journey.legs.flatMap((_, index) => legOffers(journey, index)))
-  return [...new Map(offers.map((offer) => [offer.class, className(offer)]))]
-})
-const used = computed(() => new Set(journeys.map(periodOf)))
-const any = computed(() => {
-  const { kinds, periods, classes, onlyAvailable } = filter.value
-  return kinds.length + periods.length + classes.length > 0 || onlyAvailable
+  const kinds = [...journeys.flatMap(({ legs }) => legs.map((leg) => leg.kind)), ...filter.value.kind].filter(Boolean).sort()
+  return [
+    group('from_station', 'journey.departureStation', journeys.map(({ legs }) => stationChoice(legs[0]?.from))),
+    group('to_station', 'journey.arrivalStation', journeys.map(({ legs }) => stationChoice(legs.at(-1)?.to))),
+    group('period', 'journey.time', periods.filter((period) => usedPeriods.has(period)).map((period) => [period, t(`journey.period.${period}`)])),
+    group('kind', 'journey.kind', kinds.map(kindChoice)),
+    group('class', 'journey.classes', offers.map((offer) => [offer.class, className(offer)])),
+  ].filter(({ list, choices }) => choices.length > 1 || filter.value[list].length > 0)
 })
 
-const kindName = (kind: string) => (te(`journey.kinds.${kind}`) ? t(`journey.kinds.${kind}`) : kind)
-
-function toggle<Key extends 'kinds' | 'periods' | 'classes'>(key: Key, value: JourneyFilter[Key][number]) {
-  const chosen = filter.value[key] as string[]
-  const next = chosen.includes(value) ? chosen.filter((other) => other !== value) : [...chosen, value]
-  filter.value = { ...filter.value, [key]: next }
+function toggle(list: FilterList, value: string): void {
+  const chosen = filter.value[list]
+  filter.value = { ...filter.value, [list]: chosen.includes(value) ? chosen.filter((other) => other !== value) : [...chosen, value] }
 }
 </script>
 
 <template>
-  <div class="space-y-5">
-    <UiChip :pressed="filter.onlyAvailable" @click="filter = { ...filter, onlyAvailable: !filter.onlyAvailable }">
-      {{ $t('journey.onlyAvailable') }}
-    </UiChip>
-    <fieldset v-if="kinds.length > 1">
-      <legend class="mb-2 text-sm text-muted">{{ $t('journey.kind') }}</legend>
+  <RovingToolbar :label="$t('journey.filters')" class="space-y-4 max-lg:[&_button]:scroll-mb-16">
+    <div class="flex flex-wrap gap-2">
+      <UiChip :pressed="filter.onlyAvailable" @click="filter = { ...filter, onlyAvailable: !filter.onlyAvailable }">
+        {{ $t('journey.onlyAvailable') }}
+      </UiChip>
+      <slot />
+    </div>
+    <div v-for="{ list, label, choices } in groups" :key="list" role="group" :aria-labelledby="`${id}-${list}`">
+      <p :id="`${id}-${list}`" class="mb-1.5 text-sm text-muted">{{ label }}</p>
       <div class="flex flex-wrap gap-2">
-        <UiChip v-for="kind in kinds" :key="kind" :pressed="filter.kinds.includes(kind)" @click="toggle('kinds', kind)">
-          {{ kindName(kind) }}
+        <UiChip v-for="[value, text] in choices" :key="value" :pressed="filter[list].includes(value)" class="px-3!" @click="toggle(list, value)">
+          <span class="text-start leading-tight break-keep whitespace-normal">{{ text }}</span>
         </UiChip>
       </div>
-    </fieldset>
-    <fieldset>
-      <legend class="mb-2 text-sm text-muted">{{ $t('journey.time') }}</legend>
-      <div class="flex flex-wrap gap-2">
-        <UiChip
-          v-for="period in periods"
-          :key="period"
-          :pressed="filter.periods.includes(period)"
-          :disabled="!used.has(period)"
-          @click="toggle('periods', period)"
-        >
-          {{ $t(`journey.period.${period}`) }}
-        </UiChip>
-      </div>
-    </fieldset>
-    <fieldset v-if="classes.length > 1">
-      <legend class="mb-2 text-sm text-muted">{{ $t('journey.classes') }}</legend>
-      <div class="flex flex-wrap gap-2">
-        <UiChip
-          v-for="[code, name] in classes"
-          :key="code"
-          :pressed="filter.classes.includes(code)"
-          @click="toggle('classes', code)"
-        >
-          {{ name }}
-        </UiChip>
-      </div>
-    </fieldset>
-    <button v-if="any" type="button" class="min-h-11 text-rail underline underline-offset-4" @click="filter = noFilter()">
+    </div>
+    <!-- Not removed or disabled when it has done its work, which would drop the focus. -->
+    <button
+      type="button"
+      :aria-disabled="!filterCount(filter)"
+      class="min-h-11 text-rail underline underline-offset-4 aria-disabled:text-muted aria-disabled:no-underline"
+      @click="filter = noFilter()"
+    >
       {{ $t('journey.reset') }}
     </button>
-  </div>
+  </RovingToolbar>
 </template>

@@ -8,8 +8,8 @@ import { departsAt } from './journeyFilter'
 import { legOffers } from './legOffers'
 import { staysOnBoard } from './throughService'
 
-// The legs of a journey with changes, one under the other, with the cheapest class of each.
-const { journey } = defineProps<{ journey: Journey }>()
+// The legs of a journey with changes, one under the other, with the cheapest class of each. With `brief`, phones show only the changes.
+const { journey } = defineProps<{ journey: Journey; brief?: boolean }>()
 
 const className = useClassName()
 const cheapest = (index: number) =>
@@ -19,16 +19,16 @@ const before = (index: number) => journey.legs[index - 1] as Leg
 </script>
 
 <template>
-  <ol>
-    <li v-for="(leg, index) in journey.legs" :key="leg.departure_id">
-      <p v-if="index > 0" class="my-1.5 border-s-2 border-dashed border-warn py-1 ps-3 text-sm text-warn">
+  <ol class="min-w-0 text-sm wrap-break-word break-keep">
+    <li v-for="(leg, index) in journey.legs" :key="leg.departure_id" :class="{ 'max-sm:hidden': brief && index === 0 }">
+      <p v-if="index > 0" class="border-s-2 border-dashed border-warn ps-2 text-xs text-warn sm:my-1 sm:text-sm">
         <ChangeNote :before="before(index)" :after="leg" :stay-on-board="staysOnBoard(journey, index)" />
       </p>
-      <div class="flex flex-wrap items-baseline justify-between gap-x-4 border-s-2 border-rail ps-3">
+      <div class="flex flex-wrap items-baseline justify-between gap-x-4 border-s-2 border-rail ps-2" :class="{ 'max-sm:hidden': brief }">
         <p>
           <span class="me-2 font-semibold">{{ leg.service }}</span>
           {{ placeName(leg.from) }} {{ clockTime(leg.departs_at) }} – {{ clockTime(leg.arrives_at)
-          }}<sup v-if="shift(leg.arrives_at)" class="ms-0.5 text-warn">{{ $t('journey.nextDay', { days: shift(leg.arrives_at) }, shift(leg.arrives_at)) }}</sup>
+          }}<sup v-if="shift(leg.arrives_at)" class="ms-0.5 whitespace-nowrap text-warn">{{ $t('journey.nextDay', { days: shift(leg.arrives_at) }, shift(leg.arrives_at)) }}</sup>
           {{ placeName(leg.to) }}
         </p>
         <p v-for="offer in [cheapest(index)].filter((known) => known !== undefined)" :key="offer.class" class="text-sm text-muted">

@@ -1,52 +1,81 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+// Journeys with their filters and order. `arriveBy` puts the latest arrival first. The `filters` slot takes further chips.
+import { computed, ref, useId, useTemplateRef } from 'vue'
+import { useI18n } from 'vue-i18n'
 import type { Journey } from '@/api/types'
+import SegmentedChoice from '@/features/search/SegmentedChoice.vue'
 import UiButton from '@/ui/UiButton.vue'
 import UiEmpty from '@/ui/UiEmpty.vue'
 import AssumedNote from './AssumedNote.vue'
 import JourneyCard from './JourneyCard.vue'
+import { filterCount, filtered, journeyKey, noFilter, sorted, type SortBy } from './journeyFilter'
 import JourneyFilters from './JourneyFilters.vue'
-import JourneySort from './JourneySort.vue'
-import { filtered, journeyKey, noFilter, sorted, type SortBy } from './journeyFilter'
+import type { Party } from './legOffers'
+import { useListOptions } from './useListOptions'
 
-const { journeys } = defineProps<{ journeys: readonly Journey[] }>()
+const { journeys, party, arriveBy } = defineProps<{ journeys: readonly Journey[]; party: Party; arriveBy?: boolean; eachWay?: boolean }>()
 defineEmits<{ choose: [journey: Journey, classes: string[]] }>()
 
-const filter = ref(noFilter())
-const sortBy = ref<SortBy>('departure')
+const { t } = useI18n()
+const filtersId = useId()
+const list = useTemplateRef<HTMLElement>('list')
+const filtersButton = useTemplateRef<{ $el: HTMLElement }>('filtersButton')
 const opened = ref<string>()
 const filtersShown = ref(false)
 
-const shown = computed(() => sorted(filtered(journeys, filter.value), sortBy.value))
+const sorts = computed<[SortBy, ...SortBy[]]>(() => [arriveBy ? 'arrival' : 'departure', 'duration', 'price'])
+const sortOptions = computed(() => sorts.value.map((value) => ({ value, text: t(`journey.sorts.${value}`) })))
+const { filter, sortBy } = useListOptions(() => sorts.value)
 
-const changing = computed(() => shown.value.some(({ legs }) => legs.length > 1))
+const shown = computed(() => sorted(filtered(journeys, filter.value, party), sortBy.value, filter.value, party))
+const hasChanges = computed(() => shown.value.some(({ legs }) => legs.length > 1))
 
-const toggle = (key: string) => (opened.value = opened.value === key ? undefined : key)
+function toggle(key: string): void {
+  opened.value = opened.value === key ? undefined : key
+}
+
+function closeFilters(): void {
+  filtersShown.value = false
+  filtersButton.value?.$el.focus()
+}
+
+function focusFirst(): void {
+  const target = list.value?.querySelector<HTMLElement>('[data-choice]:enabled') ?? list.value?.querySelector('button')
+  target?.focus()
+}
+
+defineExpose({ focusFirst })
 </script>
 
 <template>
-  <div class="grid gap-6 lg:grid-cols-[14rem_1fr]">
-    <aside>
-      <UiButton class="w-full lg:!hidden" :aria-expanded="filtersShown" aria-controls="filters" @click="filtersShown = !filtersShown">
-        {{ $t('journey.filters') }}
+  <div class="grid grid-cols-[auto_1fr] items-start gap-x-2 gap-y-1.5 lg:grid-cols-[15.5rem_1fr_auto] lg:grid-rows-[auto_1fr] lg:gap-x-6 lg:gap-y-3">
+    <UiButton
+      ref="filtersButton"
+      class="min-h-10.5! gap-1! px-3! text-sm max-[359px]:px-1.5! lg:hidden!"
+      :aria-expanded="filtersShown"
+      :aria-controls="filtersId"
+      @click="filtersShown = !filtersShown"
+    >
+      {{ $t('journey.filters') }}
+      <span v-if="filterCount(filter)" class="min-w-5 rounded-full bg-rail text-xs leading-5 text-white">{{ filterCount(filter) }}</span>
+    </UiButton>
+    <div :id="filtersId" class="max-lg:card max-lg:col-span-full max-lg:row-start-2 max-lg:p-3 lg:row-span-2" :class="{ 'max-lg:hidden': !filtersShown }">
+      <JourneyFilters v-model="filter" :journeys="journeys"><slot name="filters" /></JourneyFilters>
+      <UiButton variant="primary" class="sticky bottom-2 w-full lg:hidden!" @click="closeFilters">
+        {{ $t('journey.show', { count: shown.length }, shown.length) }}
       </UiButton>
-      <div id="filters" class="max-lg:mt-4 lg:sticky lg:top-6" :class="{ 'max-lg:hidden': !filtersShown }">
-        <JourneyFilters v-model="filter" :journeys="journeys" />
-      </div>
-    </aside>
-    <section class="min-w-0 space-y-3">
-      <div class="flex flex-wrap items-center justify-between gap-2">
-        <p class="text-muted" role="status">{{ $t(changing ? 'journey.countAll' : 'journey.count', { count: shown.length }, shown.length) }}</p>
-        <JourneySort v-model="sortBy" />
-      </div>
-      <AssumedNote
-        :fares="shown.some((journey) => journey.fares_assumed)"
-        :formation="shown.some((journey) => journey.formation_assumed)"
-      />
+    </div>
+    <SegmentedChoice v-model="sortBy" :label="$t('journey.sort')" :options="sortOptions" class="col-start-2 row-start-1 lg:col-start-3" />
+    <p class="text-[0.8125rem] text-muted max-lg:col-span-full lg:col-start-2 lg:row-start-1 lg:self-center lg:text-base" role="status">
+      {{ $t(hasChanges ? 'journey.countAll' : 'journey.count', { count: shown.length }, shown.length) }} ·
+      {{ $t(eachWay ? 'journey.perPersonEachWay' : 'journey.perPerson') }}
+    </p>
+    <div ref="list" class="col-span-2 min-w-0 space-y-2 sm:space-y-3">
       <JourneyCard
         v-for="journey in shown"
         :key="journeyKey(journey)"
         :journey="journey"
+        :party="party"
         :open="opened === journeyKey(journey)"
         @toggle="toggle(journeyKey(journey))"
         @choose="$emit('choose', journey, $event)"
@@ -54,6 +83,8 @@ const toggle = (key: string) => (opened.value = opened.value === key ? undefined
       <UiEmpty v-if="!shown.length" :heading="$t('journey.emptyFiltered')" :text="$t('journey.emptyFilteredText')">
         <UiButton variant="quiet" @click="filter = noFilter()">{{ $t('journey.reset') }}</UiButton>
       </UiEmpty>
-    </section>
+      <AssumedNote :fares="shown.some((journey) => journey.fares_assumed)" :formation="shown.some((journey) => journey.formation_assumed)" />
+      <slot />
+    </div>
   </div>
 </template>

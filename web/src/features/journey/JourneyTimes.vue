@@ -6,6 +6,7 @@ import { placeName } from '@/i18n/placeName'
 import { arrivesAt, departsAt } from './journeyFilter'
 import { trainChanges } from './throughService'
 
+// The ends of a journey. The slot replaces the train numbers.
 const { journey } = defineProps<{ journey: Journey }>()
 
 const from = computed(() => placeName(journey.legs[0]?.from))
@@ -16,31 +17,39 @@ const count = computed(() => trainChanges(journey))
 </script>
 
 <template>
-  <div class="grid grid-cols-[auto_minmax(4.5rem,1fr)_auto] items-start gap-x-4">
-    <div>
-      <p class="board-time">{{ clockTime(departsAt(journey)) }}</p>
-      <p class="mt-1 wrap-anywhere">{{ from }}</p>
-    </div>
-    <div class="min-w-0 pt-0.5 text-center text-sm text-muted">
-      <p class="font-semibold wrap-break-word text-ink">{{ journey.legs.map((leg) => leg.service).join(' · ') }}</p>
-      <div class="my-1 flex items-center text-rail" aria-hidden="true">
-        <span class="size-2 shrink-0 rounded-full border-2 border-current" />
-        <template v-for="change in changes" :key="change">
-          <span class="h-0.5 grow bg-current" />
-          <span class="size-2 shrink-0 rounded-full border-2 border-current" />
-        </template>
-        <span class="h-0.5 grow bg-current" />
-        <span class="size-2 shrink-0 rounded-full bg-current" />
+  <div>
+    <div class="grid grid-cols-[auto_1fr_auto] items-center gap-x-2 sm:gap-x-4">
+      <p class="board-time max-sm:text-[1.375rem]!">{{ clockTime(departsAt(journey)) }}</p>
+      <div class="min-w-0 text-[0.8125rem] leading-tight text-muted sm:text-sm">
+        <p class="flex flex-wrap items-center justify-center gap-x-2 text-center">
+          <slot>
+            <span class="font-semibold text-ink">{{ journey.legs.map((leg) => leg.service).join(' · ') }}</span>
+          </slot>
+          <span class="whitespace-nowrap">{{ duration(journey.duration_minutes) }}</span>
+          <span v-if="changes.length" class="whitespace-nowrap">{{ count ? $t('journey.changes', { count }, count) : $t('journey.throughService') }}</span>
+        </p>
+        <div class="mt-0.5 flex items-center text-rail" aria-hidden="true">
+          <span class="size-1.5 shrink-0 rounded-full border border-current" />
+          <template v-for="change in changes" :key="change">
+            <span class="h-px grow bg-current" />
+            <span class="size-1.5 shrink-0 rounded-full border border-current" />
+          </template>
+          <span class="h-px grow bg-current" />
+          <span class="size-1.5 shrink-0 rounded-full bg-current" />
+        </div>
       </div>
-      <p>{{ duration(journey.duration_minutes) }}</p>
-      <p v-if="changes.length">{{ count ? $t('journey.changes', { count }, count) : $t('journey.throughService') }}</p>
-    </div>
-    <div class="text-end">
-      <p class="board-time">
+      <p class="board-time whitespace-nowrap max-sm:text-[1.375rem]!">
         {{ clockTime(arrivesAt(journey))
-        }}<sup v-if="days" class="ms-1 text-xs font-normal tracking-normal whitespace-nowrap text-warn max-sm:block max-sm:pt-2">{{ $t('journey.nextDay', { days }, days) }}</sup>
+        }}<sup v-if="days" class="ms-0.5 text-xs font-medium tracking-normal text-warn" :title="$t('journey.nextDay', { days }, days)">
+          <span aria-hidden="true">+{{ days }}</span>
+          <span class="sr-only">{{ $t('journey.nextDay', { days }, days) }}</span>
+        </sup>
       </p>
-      <p class="mt-1 wrap-anywhere">{{ to }}</p>
     </div>
+    <!-- A row of their own gives long names the whole width. -->
+    <p class="flex flex-wrap gap-x-3 text-sm leading-snug wrap-break-word break-keep sm:text-base">
+      <span class="grow basis-[min-content]">{{ from }}</span>
+      <span class="grow basis-[min-content] text-end">{{ to }}</span>
+    </p>
   </div>
 </template>

@@ -36,7 +36,7 @@ const stops = computed(() => {
       <li
         v-for="stop in stops"
         :key="stop.index"
-        class="grid min-h-9 break-inside-avoid grid-cols-[3.2rem_3.2rem_1.25rem_1fr] items-center gap-1"
+        class="grid min-h-9 break-inside-avoid grid-cols-[2.6rem_2.9rem_1.25rem_minmax(0,1fr)] items-center gap-1"
         :class="stop.ridden ? 'text-ink' : 'text-muted'"
       >
         <span class="text-end text-sm">{{ stop.arrives_at ? clockTime(stop.arrives_at) : '' }}</span>
@@ -48,7 +48,7 @@ const stops = computed(() => {
             :class="[stop.ridden ? 'border-rail' : 'border-line-strong', { '!bg-rail': stop.ends }]"
           />
         </span>
-        <span class="flex flex-wrap items-baseline gap-x-2">
+        <span class="flex flex-wrap items-baseline gap-x-2 wrap-break-word break-keep max-sm:text-sm">
           <span :class="{ 'font-semibold': stop.ends }">{{ placeName(stop) }}</span>
           <span v-if="stop.status === 'cancelled'" class="text-sm text-danger">{{ $t('leg.badges.cancelled') }}</span>
           <span v-else-if="stop.status === 'delayed'" class="text-sm text-warn">{{ $t('journey.late', { delay: duration(stop.delay) }) }}</span>

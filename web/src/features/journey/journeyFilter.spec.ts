@@ -1,7 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import type { Journey } from '@/api/types'
 import { sampleLeg } from '@/test-samples'
-import { filtered, noFilter, sorted } from './journeyFilter'
+import { filtered as filteredFor, noFilter, sorted as sortedFor, type JourneyFilter, type SortBy } from './journeyFilter'
+
+const party = (passengers: number) => ({ passengers, mayStand: true, mayWait: true })
+const filtered = (journeys: Journey[], filter: JourneyFilter, passengers = 1) => filteredFor(journeys, filter, party(passengers))
+const sorted = (journeys: Journey[], by: SortBy, passengers = 1) => sortedFor(journeys, by, noFilter(), party(passengers))
 
 interface Sketch { at: string; minutes: number; kind: string; price: number | null; left: number }
 
@@ -26,6 +30,11 @@ describe('sort', () => {
     expect(sorted(all, 'price')).toEqual([dawn, noon, night])
     expect(sorted([night, { ...night }], 'price')).toHaveLength(2)
   })
+
+  it('ranks only prices that the party can book', () => {
+    const roomy = journey({ at: '13:00', minutes: 300, kind: 'G', price: 900, left: 6 })
+    expect(sorted([dawn, roomy], 'price', 6)).toEqual([roomy, dawn])
+  })
 })
 
 // A journey with a change has its classes at the legs.
@@ -43,8 +52,9 @@ describe('journeys with changes', () => {
   const second = { at: '08:00', minutes: 60, kind: 'K', price: 80, left: 0 }
 
   it('cost what their legs cost together', () => {
-    const both = changing(first, second)
-    expect(sorted([noon, both, dawn], 'price')).toEqual([dawn, both, noon])
+    const both = changing(first, { ...second, left: 1 })
+    const dear = journey({ ...first, price: 181 })
+    expect(sorted([dear, both, dawn], 'price')).toEqual([dawn, both, dear])
   })
 
   it('are available when every leg is', () => {
@@ -54,8 +64,8 @@ describe('journeys with changes', () => {
   })
 
   it('go by the classes of each leg', () => {
-    expect(filtered([changing(first, second)], { ...noFilter(), classes: ['second'] })).toHaveLength(1)
-    expect(filtered([changing(first, second)], { ...noFilter(), classes: ['first'] })).toEqual([])
+    expect(filtered([changing(first, second)], { ...noFilter(), class: ['second'] })).toHaveLength(1)
+    expect(filtered([changing(first, second)], { ...noFilter(), class: ['first'] })).toEqual([])
   })
 })
 
@@ -63,12 +73,13 @@ describe('filter', () => {
   it('lets all through at first', () => expect(filtered(all, noFilter())).toEqual(all))
 
   it('goes by kind, time and class', () => {
-    expect(filtered(all, { ...noFilter(), kinds: ['G', 'K'] })).toEqual([noon, dawn])
-    expect(filtered(all, { ...noFilter(), periods: ['evening'] })).toEqual([night])
-    expect(filtered(all, { ...noFilter(), classes: ['first'] })).toEqual([])
+    expect(filtered(all, { ...noFilter(), kind: ['G', 'K'] })).toEqual([noon, dawn])
+    expect(filtered(all, { ...noFilter(), period: ['evening'] })).toEqual([night])
+    expect(filtered(all, { ...noFilter(), class: ['first'] })).toEqual([])
   })
 
   it('hides what is sold out or has no fare', () => {
     expect(filtered(all, { ...noFilter(), onlyAvailable: true })).toEqual([dawn])
+    expect(filtered(all, { ...noFilter(), onlyAvailable: true }, 6)).toEqual([])
   })
 })

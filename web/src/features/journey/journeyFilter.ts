@@ -1,21 +1,21 @@
-import type { Journey } from '@/api/types'
+import type { ClassOffer, Journey } from '@/api/types'
 import { clockTime } from '@/i18n/format'
-import { isSold, legOffers, sellable } from './legOffers'
+import { hasRoom, isSold, legOffers, type Party } from './legOffers'
 
-export type SortBy = 'departure' | 'duration' | 'price'
+export type SortBy = 'departure' | 'arrival' | 'duration' | 'price' // arrival: the latest first
 export type Period = 'dawn' | 'forenoon' | 'afternoon' | 'evening'
 
-export const sorts: readonly SortBy[] = ['departure', 'duration', 'price']
 export const periods: readonly Period[] = ['dawn', 'forenoon', 'afternoon', 'evening']
 
-export interface JourneyFilter {
-  kinds: string[]
-  periods: Period[]
-  classes: string[]
-  onlyAvailable: boolean
-}
+// The names are those of the parameters in the address.
+export const filterLists = ['from_station', 'to_station', 'period', 'kind', 'class'] as const
+export type FilterList = (typeof filterLists)[number]
 
-export const noFilter = (): JourneyFilter => ({ kinds: [], periods: [], classes: [], onlyAvailable: false })
+// An empty list lets everything through.
+export type JourneyFilter = Record<FilterList, string[]> & { onlyAvailable: boolean }
+
+export const noFilter = (): JourneyFilter => ({ from_station: [], to_station: [], period: [], kind: [], class: [], onlyAvailable: false })
+export const filterCount = (filter: JourneyFilter): number => filterLists.flatMap((list) => filter[list]).length + Number(filter.onlyAvailable)
 
 export const journeyKey = ({ legs }: Journey) =>
   legs.map((leg) => `${leg.departure_id}:${leg.from.code}-${leg.to.code}`).join('+')
@@ -27,33 +27,41 @@ export const periodOf = (journey: Journey): Period => {
   return periods[quarter] ?? 'evening'
 }
 
-// Of the cheapest class of each leg.
-const lowestPrice = (journey: Journey) =>
-  journey.legs
-    .map((_, index) => Math.min(...legOffers(journey, index).flatMap(({ price }) => (price ? [price.amount] : []))))
+const passes = (list: readonly string[], value: string | undefined): boolean => !list.length || list.includes(value ?? '')
+
+// For each leg, the classes that the filter lets through.
+function offersByLeg(journey: Journey, filter: JourneyFilter, party: Party): ClassOffer[][] {
+  return journey.legs.map((leg, index) =>
+    legOffers(journey, index).filter((offer) => passes(filter.class, offer.class) && (!filter.onlyAvailable || (isSold(leg) && hasRoom(offer, party)))),
+  )
+}
+
+export function filtered(journeys: readonly Journey[], filter: JourneyFilter, party: Party): Journey[] {
+  return journeys.filter(
+    (journey) =>
+      passes(filter.from_station, journey.legs[0]?.from.code) &&
+      passes(filter.to_station, journey.legs.at(-1)?.to.code) &&
+      passes(filter.period, periodOf(journey)) &&
+      journey.legs.every((leg) => passes(filter.kind, leg.kind)) &&
+      offersByLeg(journey, filter, party).every((offers) => offers.length > 0),
+  )
+}
+
+// Infinity when it cannot be booked.
+const lowestPrice = (journey: Journey, filter: JourneyFilter, party: Party): number =>
+  offersByLeg(journey, { ...filter, onlyAvailable: true }, party)
+    .map((offers) => Math.min(...offers.map(({ price }) => price?.amount ?? Infinity)))
     .reduce((sum, amount) => sum + amount, 0)
 
-export function filtered(journeys: readonly Journey[], { kinds, periods, classes, onlyAvailable }: JourneyFilter) {
-  return journeys.filter((journey) => {
-    if (kinds.length && !journey.legs.every((leg) => kinds.includes(leg.kind))) return false
-    if (periods.length && !periods.includes(periodOf(journey))) return false
-    return journey.legs.every((leg, index) => {
-      const wanted = legOffers(journey, index).filter((offer) => !classes.length || classes.includes(offer.class))
-      return wanted.length > 0 && (!onlyAvailable || (isSold(leg) && wanted.some(sellable)))
-    })
-  })
+export function sorted(journeys: readonly Journey[], by: SortBy, filter: JourneyFilter, party: Party): Journey[] {
+  const ranks: Record<SortBy, (journey: Journey) => number> = {
+    departure: (journey) => Date.parse(departsAt(journey)),
+    arrival: (journey) => -Date.parse(arrivesAt(journey)),
+    duration: (journey) => journey.duration_minutes,
+    price: (journey) => lowestPrice(journey, filter, party),
+  }
+  return [...journeys].sort((a, b) => compare(ranks[by](a), ranks[by](b)) || compare(ranks.departure(a), ranks.departure(b)))
 }
 
-export function sorted(journeys: readonly Journey[], by: SortBy): Journey[] {
-  const rank = {
-    departure: (journey: Journey) => Date.parse(departsAt(journey)),
-    duration: (journey: Journey) => journey.duration_minutes,
-    price: lowestPrice,
-  }[by]
-  return [...journeys].sort((a, b) => compare(rank(a), rank(b)) || byTime(a, b))
-}
-
-const byTime = (a: Journey, b: Journey) => compare(Date.parse(departsAt(a)), Date.parse(departsAt(b)))
-
-// Infinity (no price at all) minus itself is no number, so ranks are compared and not subtracted.
+// Infinity minus itself is no number, so ranks are compared and not subtracted.
 const compare = (a: number, b: number) => (a < b ? -1 : a > b ? 1 : 0)

@@ -1,55 +1,56 @@
 <script setup lang="ts">
-import { nextTick, onBeforeUnmount, onMounted, ref, useTemplateRef } from 'vue'
-import UiField from '@/ui/UiField.vue'
+// A form field for a date. `show` reports the days in its calendar, so that the parent can supply their `fares`.
+import { computed, ref, useTemplateRef } from 'vue'
+import { useI18n } from 'vue-i18n'
 import { dayText, weekdayText } from '@/i18n/format'
+import UiField from '@/ui/UiField.vue'
 import DateGrid from './DateGrid.vue'
+import DatePopover from './DatePopover.vue'
+import type { DayRange, Fares } from './fares'
 
-defineProps<{ label: string; first: string; last: string; today: string }>()
+const { today } = defineProps<{ label: string; first: string; last: string; today: string; fares?: Fares; note?: string }>()
+const emit = defineEmits<{ show: [DayRange | undefined] }>()
 const date = defineModel<string>({ required: true })
 
+const { t } = useI18n()
+const dayName = computed(() => date.value && (date.value === today ? t('date.today') : weekdayText(date.value)))
 const open = ref(false)
-const root = useTemplateRef<HTMLElement>('root')
+const button = useTemplateRef<HTMLElement>('button')
+const focus = (): void => button.value?.focus()
 
-async function close() {
-  if (!open.value) return
+function hide(): void {
   open.value = false
-  await nextTick()
-  root.value?.querySelector('button')?.focus()
+  emit('show', undefined)
 }
 
-function closeOutside(event: Event) {
-  if (!root.value?.contains(event.target as Node)) open.value = false
+function close(day = date.value): void {
+  date.value = day
+  hide()
+  focus()
 }
 
-onMounted(() => document.addEventListener('pointerdown', closeOutside))
-onBeforeUnmount(() => document.removeEventListener('pointerdown', closeOutside))
+defineExpose({ focus })
 </script>
 
 <template>
-  <div ref="root" class="relative" @keydown.esc="close">
+  <div class="relative">
     <UiField v-slot="{ id }" :label="label">
       <button
         :id="id"
+        ref="button"
         type="button"
         aria-haspopup="dialog"
         :aria-expanded="open"
-        :aria-label="`${label} ${dayText(date, 'long')}`"
-        class="control flex min-h-14 items-center justify-between gap-2 text-xl font-semibold"
-        @click="open = !open"
+        :aria-label="date ? `${label} ${dayText(date)} ${dayName}` : label"
+        class="control flex min-h-13 items-center justify-between gap-2 text-lg font-semibold whitespace-nowrap"
+        @click="open ? hide() : (open = first !== '')"
       >
-        <span class="whitespace-nowrap">{{ date && dayText(date) }}</span>
-        <span class="text-base font-normal text-muted">{{
-          date === today ? $t('date.today') : date && weekdayText(date)
-        }}</span>
+        <span>{{ date && `${dayText(date)} ` }}</span>
+        <span class="text-base font-normal text-muted">{{ dayName }}</span>
       </button>
     </UiField>
-    <div
-      v-if="open"
-      role="dialog"
-      :aria-label="$t('date.choose')"
-      class="absolute end-0 top-full z-10 mt-1 w-84 max-w-[calc(100vw-2rem)] rounded-xl border border-line bg-card p-3 shadow-lg"
-    >
-      <DateGrid v-model="date" :first="first" :last="last" :today="today" @chosen="close" />
-    </div>
+    <DatePopover v-if="open" @cancel="close()" @leave="hide">
+      <DateGrid :date="date" :first="first" :last="last" :today="today" :fares="fares" :note="note" @choose="close" @show="emit('show', $event)" />
+    </DatePopover>
   </div>
 </template>

@@ -1,76 +1,88 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+// The search form. It is complete before the settings arrive, so that the page does not shift when they do.
+import { computed, nextTick, ref, useTemplateRef } from 'vue'
+import { useI18n } from 'vue-i18n'
 import type { Station } from '@/api/types'
-import StationBox from '@/features/station/StationBox.vue'
 import { useSettingsStore } from '@/stores/settings'
 import UiButton from '@/ui/UiButton.vue'
-import DateField from './DateField.vue'
+import { rememberSearch } from './recent'
+import SegmentedChoice from './SegmentedChoice.vue'
+import StationFields from './StationFields.vue'
+import { inboundQuery, outwardQuery, wholeDay, type Trip, type When } from './trip'
+import WhenFields from './WhenFields.vue'
 
-export interface Search {
-  from: Station
-  to: Station
-  date: string
-  changes: boolean
-}
+const { initial } = defineProps<{ initial?: { trip: Trip; from: Station; to: Station } }>()
+const emit = defineEmits<{ search: [Trip] }>()
 
-// With `direct`, changes are not offered.
-const { initial } = defineProps<{ initial?: Partial<Search>; direct?: boolean }>()
-const emit = defineEmits<{ search: [Search] }>()
+const { t } = useI18n()
+const store = useSettingsStore()
+const form = useTemplateRef<HTMLElement>('form')
+const outwardFields = useTemplateRef('outwardFields')
 
-const { settings, clampDate } = useSettingsStore()
+const tripType = ref<'single' | 'return'>(initial?.trip.inbound ? 'return' : 'single')
 const from = ref(initial?.from)
 const to = ref(initial?.to)
-const date = ref(clampDate(initial?.date))
-const changes = ref(initial?.changes ?? false)
-const tried = ref(false)
+const outwardInput = ref(initial?.trip.outward ?? wholeDay(''))
+const inboundInput = ref(initial?.trip.inbound ?? wholeDay(''))
+const passengers = ref(initial?.trip.passengers ?? 1)
+const changes = ref(initial?.trip.changes ?? false)
+const submitted = ref(false)
 
-function swap() {
-  const before = from.value
-  from.value = to.value
-  to.value = before
-}
+const tripTypes = computed(() => (['single', 'return'] as const).map((value) => ({ value, text: t(`search.tripTypes.${value}`) })))
+const legsMax = computed(() => store.settings?.legs_max ?? 2)
+const outward = computed<When>(() => ({ ...outwardInput.value, date: store.clampDate(outwardInput.value.date) }))
+const inbound = computed<When | undefined>(() => {
+  if (tripType.value === 'single') return undefined
+  const { date } = inboundInput.value
+  return { ...inboundInput.value, date: date > outward.value.date ? store.clampDate(date) : outward.value.date }
+})
+const trip = computed<Trip | undefined>(() => {
+  if (!from.value || !to.value || from.value.code === to.value.code) return undefined
+  return { from: from.value.code, to: to.value.code, outward: outward.value, inbound: inbound.value, passengers: passengers.value, changes: changes.value }
+})
 
-function submit() {
-  tried.value = true
-  if (!from.value || !to.value || from.value.code === to.value.code) return
-  emit('search', { from: from.value, to: to.value, date: date.value, changes: changes.value })
+async function submit(): Promise<void> {
+  submitted.value = true
+  if (trip.value && from.value && to.value) {
+    rememberSearch({ from: from.value, to: to.value })
+    return emit('search', trip.value)
+  }
+  await nextTick()
+  form.value?.querySelector<HTMLElement>('[aria-invalid=true]')?.focus()
 }
 </script>
 
 <template>
-  <form class="grid items-start gap-3 lg:grid-cols-[1fr_auto_1fr_15rem_auto]" novalidate @submit.prevent="submit">
-    <StationBox v-model="from" :label="$t('search.from')" :error="tried && !from ? $t('search.missing') : undefined" />
-    <div class="relative h-0 lg:h-auto lg:pt-[1.875rem]">
-      <button
-        type="button"
-        :aria-label="$t('search.swap')"
-        class="absolute end-3 -top-3 z-[5] grid size-11 place-items-center rounded-full border border-line-strong bg-card text-rail hover:border-rail hover:bg-rail-soft lg:static"
-        @click="swap"
-      >
-        <svg viewBox="0 0 24 24" class="size-5 rotate-90 lg:rotate-0" fill="none" stroke="currentColor" stroke-width="2" aria-hidden="true">
-          <path d="M4 8h15m-4-4 4 4-4 4M20 16H5m4-4-4 4 4 4" stroke-linecap="round" stroke-linejoin="round" />
-        </svg>
-      </button>
+  <form ref="form" role="search" class="space-y-3 sm:space-y-4" novalidate @submit.prevent="submit">
+    <SegmentedChoice v-if="legsMax > 1" v-model="tripType" :label="$t('search.tripType')" :options="tripTypes" class="sm:w-56" />
+    <StationFields v-model:from="from" v-model:to="to" :submitted="submitted" @accept="outwardFields?.focus()" />
+    <div class="grid gap-x-15 gap-y-3 md:grid-cols-2">
+      <WhenFields
+        ref="outwardFields"
+        :model-value="outward"
+        :direction="inbound ? 'outward' : 'single'"
+        :first="store.settings?.first_date ?? ''"
+        :query="trip && outwardQuery(trip, legsMax)"
+        @update:model-value="outwardInput = $event"
+      />
+      <WhenFields
+        v-if="inbound"
+        :model-value="inbound"
+        direction="inbound"
+        :first="outward.date"
+        :query="trip && inboundQuery(trip, inbound, legsMax - 1)"
+        @update:model-value="inboundInput = $event"
+      />
+      <div class="flex flex-wrap content-end items-center gap-x-4 gap-y-3" :class="{ 'md:col-span-2': inbound }">
+        <select v-model="passengers" :aria-label="$t('search.passengers')" class="control w-36! px-2! xl:min-h-13!">
+          <option v-for="count in store.passengersMax" :key="count" :value="count">{{ $t('search.passengerCount', { count }, count) }}</option>
+        </select>
+        <label class="flex min-h-11 cursor-pointer items-center gap-2 whitespace-nowrap">
+          <input v-model="changes" type="checkbox" class="size-6 accent-rail" />
+          {{ $t('search.withChanges') }}
+        </label>
+        <UiButton type="submit" variant="primary" class="ms-auto min-h-13 px-7 text-lg max-md:w-full">{{ $t('search.submit') }}</UiButton>
+      </div>
     </div>
-    <StationBox
-      v-model="to"
-      :label="$t('search.to')"
-      :error="
-        tried && !to ? $t('search.missing') : to && from?.code === to.code ? $t('search.same') : undefined
-      "
-    />
-    <DateField
-      v-if="settings"
-      v-model="date"
-      :label="$t('search.date')"
-      :first="settings.first_date"
-      :last="settings.last_date"
-      :today="settings.today"
-    />
-    <UiButton type="submit" variant="primary" class="min-h-14 px-7 text-lg lg:mt-6">{{ $t('search.submit') }}</UiButton>
-    <label v-if="!direct" class="flex min-h-11 cursor-pointer items-center gap-3 lg:col-span-full">
-      <input v-model="changes" type="checkbox" class="size-5 accent-rail" />
-      {{ $t('search.withChanges') }}
-    </label>
   </form>
 </template>

@@ -92,7 +92,7 @@ it.each([
   await flushPromises()
   expect(chosen(box)).toEqual([])
   expect(box.find('input').element.value).toBe(text)
-  expect(box.text()).toContain('Please choose a station')
+  expect(box.text()).toContain('Choose a station')
   await box.find('input').trigger('focus')
   await flushPromises()
   await box.find('input').trigger('keydown', { key: 'Enter' })
@@ -107,6 +107,15 @@ it('does not take an option of the earlier text when Enter comes before the answ
   expect(chosen(box)).toEqual([west])
 })
 
+it('keeps its station when Enter is pressed without typing', async () => {
+  const box = mount(StationBox, { props: { label: 'From', modelValue: west } })
+  await box.find('input').trigger('focus')
+  await flushPromises()
+  await box.find('input').trigger('keydown', { key: 'Enter' })
+  expect(chosen(box)).toEqual([])
+  expect(box.emitted('accept')).toHaveLength(1)
+})
+
 it('names the chosen station in the language of the page', async () => {
   const box = mount(StationBox, { props: { label: 'From', modelValue: south } })
   expect(box.find('input').element.value).toBe('Beijing South')
@@ -117,13 +126,13 @@ it('names the chosen station in the language of the page', async () => {
 
 it('says when nothing is found, and leaves no false choice', async () => {
   const box = await typed('zzz')
-  expect(box.text()).toContain('Nothing found for “zzz”')
+  expect(box.text()).toContain('No stations match “zzz”')
   await box.find('input').trigger('blur')
   await flushPromises()
   expect(box.find('input').element.value).toBe('')
 })
 
 it('says when more stations match than it lists', async () => {
-  expect((await typed('b')).text()).toContain('More stations match')
-  expect((await typed('bj')).text()).not.toContain('More stations match')
+  expect((await typed('b')).text()).toContain('Keep typing')
+  expect((await typed('bj')).text()).not.toContain('Keep typing')
 })

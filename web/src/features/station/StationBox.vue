@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref, useId, watch } from 'vue'
+import { computed, ref, useId, useTemplateRef, watch } from 'vue'
 import type { Station } from '@/api/types'
 import { locale } from '@/i18n'
 import { placeName } from '@/i18n/placeName'
@@ -9,12 +9,16 @@ import { useStationSearch } from './useStationSearch'
 
 defineProps<{ label: string; error?: string }>()
 const station = defineModel<Station | undefined>({ required: true })
+const emit = defineEmits<{ accept: [] }>() // Enter was pressed, and the form may move on
 
 const listId = useId()
 const text = ref(placeName(station.value))
 const open = ref(false)
 const typed = ref(false)
 const active = ref(0)
+const input = useTemplateRef<HTMLInputElement>('input')
+let hasMoved = false // through the options, since the field got the focus
+let settlingText: string | undefined
 const { options, more, doubt, answered, problem, find, findNow } = useStationSearch()
 
 const activeId = computed(() => (open.value && options.value[active.value] ? `${listId}-${active.value}` : undefined))
@@ -34,6 +38,7 @@ watch(options, () => (active.value = 0))
 function show(event: FocusEvent) {
   ;(event.target as HTMLInputElement).select()
   open.value = true
+  hasMoved = false
   void findNow(typed.value ? text.value : '')
 }
 
@@ -52,6 +57,7 @@ function pick(next: Station) {
 
 function move(step: number) {
   const count = options.value.length
+  hasMoved = true
   if (open.value && count) active.value = (active.value + step + count) % count
   open.value = true
 }
@@ -61,9 +67,21 @@ function enter(event: KeyboardEvent) {
   // The options are still those of an earlier text.
   const outdated = typed.value && answered.value !== text.value
   const option = options.value[active.value]
-  if (outdated || option) event.preventDefault()
-  if (outdated) void settle()
+  const keepsStation = station.value && !typed.value && !hasMoved
+  if (!outdated && !option && !keepsStation) return
+  event.preventDefault()
+  if (keepsStation) open.value = false
+  else if (outdated) void settleOnce()
   else if (option) pick(option)
+  emit('accept')
+}
+
+// Enter and the blur that follows it must not start two lookups, as the second would abort the first.
+async function settleOnce(): Promise<void> {
+  if (settlingText === text.value) return
+  settlingText = text.value
+  await settle()
+  settlingText = undefined
 }
 
 // What was typed counts as its best match, so that leaving the field by Tab is enough. An ambiguous
@@ -80,8 +98,10 @@ async function settle() {
 
 function leave() {
   open.value = false
-  if (typed.value) void settle()
+  if (typed.value) void settleOnce()
 }
+
+defineExpose({ focus: (): void => input.value?.focus() })
 </script>
 
 <template>
@@ -89,6 +109,7 @@ function leave() {
     <UiField v-slot="{ id, describedBy, invalid }" :label="label" :error="unconfirmed ? $t('search.missing') : error">
       <input
         :id="id"
+        ref="input"
         v-model="text"
         role="combobox"
         aria-autocomplete="list"
@@ -101,7 +122,7 @@ function leave() {
         autocomplete="off"
         autocapitalize="off"
         spellcheck="false"
-        class="control min-h-14 text-xl font-semibold placeholder:font-normal placeholder:text-muted"
+        class="control min-h-13 text-lg font-semibold text-ellipsis placeholder:font-normal placeholder:text-muted"
         @focus="show"
         @input="type"
         @blur="leave"
@@ -125,14 +146,14 @@ function leave() {
           :key="option.code"
           role="option"
           :aria-selected="index === active"
-          class="flex min-h-11 cursor-pointer items-center justify-between gap-3 px-4"
+          class="flex min-h-11 cursor-pointer flex-wrap content-center items-baseline justify-between gap-x-3 px-4 py-1 break-keep"
           :class="{ 'bg-rail-soft': index === active }"
           @pointerdown.prevent
           @pointermove="active = index"
           @click="pick(option)"
         >
-          <span class="max-w-3/4 shrink-0 font-medium">{{ placeName(option) }}</span>
-          <span class="truncate text-sm text-muted">{{ [otherName(option), option.whole && $t('search.wholeCity')].filter(Boolean).join(' · ') }}</span>
+          <span class="font-medium">{{ placeName(option) }}</span>
+          <span class="text-sm text-muted">{{ [otherName(option), option.whole && $t('search.wholeCity')].filter(Boolean).join(' · ') }}</span>
         </li>
       </ul>
       <p v-if="typed && more" class="px-4 pb-3 text-sm text-muted">{{ $t('search.moreStations') }}</p>

@@ -1,13 +1,20 @@
-import { onScopeDispose, ref, shallowRef } from 'vue'
+import { inject, onScopeDispose, ref, shallowRef, type InjectionKey } from 'vue'
 import { useStationStore } from '@/stores/stations'
 import { asProblem, type Problem } from '@/api/problem'
+import type { Stations } from '@/api/types'
 import { optionsFor, type Place } from './wholeCity'
 
 const typingPauseMs = 120
 
+// Where a station picker looks for stations. The default is the shop's API.
+export interface StationSource {
+  find: (query: string, signal?: AbortSignal) => Promise<Stations>
+}
+export const stationSourceKey: InjectionKey<StationSource> = Symbol('stationSource')
+
 // The newest question wins: earlier ones are aborted.
 export function useStationSearch() {
-  const stations = useStationStore()
+  const stations = inject(stationSourceKey, (): StationSource => useStationStore(), true)
   const options = shallowRef<Place[]>([])
   const more = ref(false)
   // Why the first option is only a guess, which the user has to confirm.

@@ -1,0 +1,43 @@
+<script setup lang="ts">
+// The outward journey, above the trains for the return.
+import { computed } from 'vue'
+import { useClassName } from '@/composables/useClassName'
+import { arrivesAt, departsAt } from '@/features/journey/journeyFilter'
+import { legOffers } from '@/features/journey/legOffers'
+import { clockTime, dayOf, dayShift, dayText, money } from '@/i18n/format'
+import type { Chosen } from '@/stores/draft'
+
+const { chosen } = defineProps<{ chosen: Chosen }>()
+defineEmits<{ change: [] }>()
+
+const className = useClassName()
+const journey = computed(() => chosen.journey)
+const days = computed(() => dayShift(departsAt(journey.value), arrivesAt(journey.value)))
+const offers = computed(() => chosen.classes.flatMap((code, index) => legOffers(journey.value, index).find((offer) => offer.class === code) ?? []))
+const classNames = computed(() => [...new Set(offers.value.map(className))].join(' / '))
+const price = computed(() => {
+  const first = offers.value[0]?.price
+  return first && money({ ...first, amount: offers.value.reduce((sum, offer) => sum + (offer.price?.amount ?? 0), 0) })
+})
+</script>
+
+<template>
+  <section :aria-label="$t('journey.directions.outward')" class="flex items-center justify-between gap-2 rounded-[10px] bg-rail-soft ps-3 text-sm text-rail-deep">
+    <p class="flex min-w-0 flex-wrap gap-x-2 py-1 leading-snug break-keep">
+      <span class="font-semibold">
+        {{ $t('journey.directions.outward') }} {{ dayText(dayOf(departsAt(journey))) }}
+        {{ clockTime(departsAt(journey)) }}–{{ clockTime(arrivesAt(journey)) }}
+        <span v-if="days" class="font-normal whitespace-nowrap">{{ $t('journey.nextDay', { days }, days) }}</span>
+      </span>
+      <span>{{ journey.legs.map((leg) => leg.service).join(' · ') }} · {{ classNames }} · {{ price }}</span>
+    </p>
+    <button
+      type="button"
+      :aria-label="$t('journey.changeOutward')"
+      class="min-h-11 shrink-0 px-3 font-medium underline underline-offset-4"
+      @click="$emit('change')"
+    >
+      {{ $t('journey.change') }}
+    </button>
+  </section>
+</template>

@@ -1,0 +1,27 @@
+import type { LowestFare } from '@/api/types'
+import { money, type Amount } from '@/i18n/format'
+
+export type Fares = ReadonlyMap<string, LowestFare> // by date
+
+export interface DayRange {
+  first: string
+  last: string
+}
+
+const cellCharactersMax = 6
+
+// The days with the lowest price; none when all prices are the same.
+export function cheapestDays(fares: Fares | undefined, days: readonly string[]): string[] {
+  const amountOn = (day: string): number | undefined => fares?.get(day)?.price?.amount
+  const amounts = days.flatMap((day) => amountOn(day) ?? [])
+  const lowest = Math.min(...amounts)
+  return amounts.some((amount) => amount > lowest) ? days.filter((day) => amountOn(day) === lowest) : []
+}
+
+// A price that fits a calendar cell. It is rounded up, so that it never promises too much.
+export function shortPrice(price: Amount): string {
+  const scale = 10 ** (price.exponent ?? 2)
+  const whole = Math.ceil(price.amount / scale)
+  const texts = [money(price), money({ ...price, amount: whole * scale }), String(whole)]
+  return texts.find(({ length }) => length <= cellCharactersMax) ?? `${Math.ceil(whole / 1000)}k`
+}

@@ -1,0 +1,65 @@
+import { computed, watch, type ComputedRef, type ShallowRef } from 'vue'
+import { api } from '@/api/endpoints'
+import type { Problem } from '@/api/problem'
+import type { Alert, Journey, JourneyQuery } from '@/api/types'
+import { useLoad } from '@/composables/useLoad'
+import { journeyKey } from '@/features/journey/journeyFilter'
+
+export interface JourneyResults {
+  journeys: Journey[]
+  more: boolean
+  alerts: Alert[]
+}
+
+interface Loaded extends JourneyResults {
+  key: string
+  at: number
+}
+
+const recentCount = 4
+const recentMs = 5 * 60_000
+
+// Back shows these at once, so that the browser can restore the scroll position, while fresh ones load.
+let recent: Loaded[] = []
+
+// The server lists at most 50 journeys with changes. The cheapest must be among ours, as the date strip shows its price.
+async function fetchWithChanges(query: JourneyQuery, signal: AbortSignal): Promise<Omit<JourneyResults, 'alerts'>> {
+  if (!query.changes) return { journeys: [], more: false }
+  const { journeys, more = false } = await api.planned(query, signal)
+  const cheapest = more ? (await api.planned({ ...query, sort: 'price' }, signal)).journeys : []
+  const unique = new Map([...journeys, ...cheapest].map((journey) => [journeyKey(journey), journey]))
+  return { journeys: [...unique.values()].filter(({ legs }) => legs.length > 1), more }
+}
+
+async function fetchResults(query: JourneyQuery, signal: AbortSignal): Promise<JourneyResults> {
+  const { from, to, date, depart_after, arrive_by, not_before } = query
+  const [direct, planned, alerts] = await Promise.all([
+    // Without the optional parameters, the server can respond from its cache.
+    api.journeys({ from, to, date, depart_after, arrive_by, not_before }, signal),
+    fetchWithChanges(query, signal),
+    api.alerts({ from, to, date }, signal).catch(() => []), // trains are shown without them
+  ])
+  return { journeys: [...direct, ...planned.journeys], more: planned.more, alerts }
+}
+
+// All direct trains for the query, the journeys with changes that beat them, and the alerts. `results` is undefined while loading.
+export function useJourneyResults(query: () => JourneyQuery | undefined): {
+  results: ComputedRef<JourneyResults | undefined>
+  problem: ShallowRef<Problem | undefined>
+  load: () => Promise<void>
+} {
+  const key = computed(() => JSON.stringify(query()))
+  const { data, problem, load } = useLoad(async (signal): Promise<Loaded | undefined> => {
+    const criteria = query()
+    if (!criteria) return undefined
+    const loaded = { key: key.value, at: Date.now(), ...(await fetchResults(criteria, signal)) }
+    recent = [loaded, ...recent.filter((each) => each.key !== loaded.key)].slice(0, recentCount)
+    return loaded
+  })
+  watch(key, load, { immediate: true })
+
+  const results = computed(() =>
+    data.value?.key === key.value ? data.value : recent.find((each) => each.key === key.value && Date.now() - each.at < recentMs),
+  )
+  return { results, problem, load }
+}

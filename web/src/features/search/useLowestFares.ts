@@ -1,0 +1,39 @@
+import { onScopeDispose, shallowRef, watch, type ShallowRef } from 'vue'
+import { api } from '@/api/endpoints'
+import type { JourneyQuery, LowestFare } from '@/api/types'
+import { addDays, daysBetween } from '@/i18n/format'
+import type { DayRange, Fares } from './fares'
+
+// What the server accepts in one request.
+const daysMax = 42
+const daysMaxWithChanges = 7
+
+// The lowest fare of each day in `range`. They are a hint: when they cannot be loaded, the days show no price.
+export function useLowestFares(query: () => JourneyQuery | undefined, range: () => DayRange | undefined): ShallowRef<Fares> {
+  const fares = shallowRef<Fares>(new Map())
+  let controller: AbortController | undefined
+
+  async function load(criteria: JourneyQuery, { first, last }: DayRange, signal: AbortSignal): Promise<void> {
+    const step = criteria.changes ? daysMaxWithChanges : daysMax
+    for (let date = first; date <= last; date = addDays(date, step)) {
+      const days = await api.lowestFares({ ...criteria, date, days: Math.min(step, daysBetween(date, last) + 1) }, signal).catch(() => undefined)
+      if (!days || signal.aborted) return
+      fares.value = new Map([...fares.value, ...days.map((day): [string, LowestFare] => [day.date, day])])
+    }
+  }
+
+  watch(
+    [() => JSON.stringify({ ...query(), date: undefined }), () => JSON.stringify(range())],
+    ([criteriaKey], [previousKey]) => {
+      controller?.abort()
+      controller = new AbortController()
+      if (criteriaKey !== previousKey) fares.value = new Map()
+      const criteria = query()
+      const days = range()
+      if (criteria && days) void load(criteria, days, controller.signal)
+    },
+    { immediate: true },
+  )
+  onScopeDispose(() => controller?.abort())
+  return fares
+}

@@ -1,0 +1,90 @@
+import { computed, type ComputedRef } from 'vue'
+import { useRoute, useRouter, type LocationQueryRaw } from 'vue-router'
+import type { Journey, JourneyQuery } from '@/api/types'
+import { arrivesAt, journeyKey } from '@/features/journey/journeyFilter'
+import { isBlank } from '@/features/passenger/passengerRules'
+import { dayOf } from '@/i18n/format'
+import { useDraftStore, type Chosen } from '@/stores/draft'
+import { useSettingsStore } from '@/stores/settings'
+import { inboundQuery, outwardQuery, readTrip, tripParameters, type Trip, type When } from './trip'
+
+export interface TripSearch {
+  trip: ComputedRef<Trip | undefined> // once the settings have arrived
+  outward: ComputedRef<Chosen | undefined> // while the return is being chosen
+  when: ComputedRef<When | undefined> // of the direction being chosen
+  query: ComputedRef<JourneyQuery | undefined>
+  firstDate: ComputedRef<string>
+  search: (trip: Trip) => void
+  setWhen: (change: Partial<When>) => void
+  setChanges: (changes: boolean) => void
+  choose: (journey: Journey, classes: string[]) => void
+  changeOutward: () => void
+}
+
+const later = (a: string, b: string): string => (a > b ? a : b)
+// Stations differ between routes, and so between the two directions.
+const noStationFilters = { from_station: undefined, to_station: undefined }
+
+function justAfterArrival({ legs }: Journey): string {
+  const latest = Math.max(...legs.flatMap((leg) => [Date.parse(leg.arrives_at), Date.parse(leg.expected_arrives_at)]))
+  return new Date(latest + 60_000).toISOString()
+}
+
+// The state of the results page, all of it in the address. `outward` there names the journey in the draft.
+export function useTripSearch(): TripSearch {
+  const route = useRoute()
+  const router = useRouter()
+  const store = useSettingsStore()
+  const draft = useDraftStore()
+
+  // The route changes before this page is unmounted.
+  const trip = computed<Trip | undefined>((previous) => (route.name === 'journeys' ? store.settings && readTrip(route.query, store.settings) : previous))
+  const outward = computed<Chosen | undefined>((previous) => {
+    if (route.name !== 'journeys') return previous
+    return trip.value?.inbound && draft.chosen && journeyKey(draft.chosen.journey) === route.query['outward'] ? draft.chosen : undefined
+  })
+  const firstDate = computed(() => (outward.value ? store.clampDate(dayOf(arrivesAt(outward.value.journey))) : (store.settings?.first_date ?? '')))
+  const when = computed(() => (outward.value ? trip.value?.inbound : trip.value?.outward))
+  const query = computed<JourneyQuery | undefined>(() => {
+    if (!trip.value || !store.settings) return undefined
+    const { legs_max } = store.settings
+    if (!outward.value || !trip.value.inbound) return outwardQuery(trip.value, legs_max)
+    const { journey } = outward.value
+    return { ...inboundQuery(trip.value, trip.value.inbound, legs_max - journey.legs.length), not_before: justAfterArrival(journey) }
+  })
+
+  function go(change: Partial<Trip>, more: LocationQueryRaw = {}): void {
+    if (trip.value) void router.push({ name: 'journeys', query: { ...route.query, ...tripParameters({ ...trip.value, ...change }), ...more } })
+  }
+
+  const inboundFrom = (date: string): When | undefined => trip.value?.inbound && { ...trip.value.inbound, date: later(trip.value.inbound.date, date) }
+
+  function search(next: Trip): void {
+    const isSameRoute = next.from === trip.value?.from && next.to === trip.value.to && !outward.value
+    go({ inbound: undefined, ...next }, { outward: undefined, ...(!isSameRoute && noStationFilters) })
+  }
+
+  function setWhen(change: Partial<When>): void {
+    if (!when.value) return
+    const next = { ...when.value, ...change }
+    if (outward.value) go({ inbound: next })
+    else go({ outward: next, inbound: inboundFrom(next.date) }, { outward: undefined })
+  }
+
+  function choose(journey: Journey, classes: string[]): void {
+    if (!trip.value) return
+    // Passengers whose details were already typed in are kept.
+    draft.setPassengerCount(Math.max(trip.value.passengers, draft.passengers.filter((each) => !isBlank(each)).length))
+    if (outward.value) draft.chooseInbound(journey, classes)
+    else draft.choose(journey, classes)
+    if (draft.inbound || !trip.value.inbound) return void router.push({ name: 'book' })
+    const inbound = inboundFrom(store.clampDate(dayOf(arrivesAt(journey))))
+    go({ inbound }, { outward: journeyKey(journey), period: undefined, ...noStationFilters })
+  }
+
+  return {
+    trip, outward, when, query, firstDate, search, setWhen, choose,
+    setChanges: (changes) => go({ changes }),
+    changeOutward: () => go({}, { outward: undefined, period: undefined, ...noStationFilters }),
+  }
+}
