@@ -78,13 +78,13 @@ function remove(): void {
           <UiButton @click="applyAgain">{{ t('promo.apply') }}</UiButton>
         </div>
       </UiField>
-      <div class="flex flex-wrap items-center justify-between gap-x-3">
+      <div class="mt-1.5 flex items-center justify-between gap-x-2">
         <p role="status" class="text-sm">
           <span v-if="error" class="sr-only">{{ error }}</span>
           <span v-else-if="isCurrent && discount" class="font-medium text-rail-deep">{{ t('promo.applied', { amount: money(discount) }) }}</span>
           <span v-else-if="isCurrent" class="text-muted">{{ t('promo.waiting') }}</span>
         </p>
-        <UiButton v-if="code && !problem" variant="quiet" class="text-sm" @click="remove">{{ t('promo.remove') }}</UiButton>
+        <UiButton v-if="code && !problem" variant="quiet" class="-mr-4 text-sm" @click="remove">{{ t('promo.remove') }}</UiButton>
       </div>
     </div>
   </div>
