@@ -166,8 +166,8 @@ TEST(python_config, says_what_has_no_counterpart) {
        {"line 3: ", "OUT_PUT_LOG_TO_FILE_PATH: line 38: ", "CLUSTER_ENABLED: ",
         "AUTO_CODE_PLATFORM: ", "NOTIFICATION_BY_VOICE_CODE: ", "USER_HEARTBEAT_INTERVAL: ",
         "USER_ACCOUNTS: 'zhou' signs in by password", "WEB_PORT: ", "'members': '7' is not a name",
-        "'members': person 1 is named twice", "QUERY_JOBS: job 'no seats': 'classes'",
-        "QUERY_JOBS: job 'no dates': 'dates'"}) {
+        "'members': person 1 is named twice", "QUERY_JOBS: job 'no seats': [invalid_setting] 缺少 'classes'",
+        "QUERY_JOBS: job 'no dates': [invalid_setting] 'dates'"}) {
     EXPECT_TRUE(tells_of(got, words)) << words << " in\n" << notes_in(got);
   }
   EXPECT_EQ(got.notes.size(), 12) << notes_in(got);

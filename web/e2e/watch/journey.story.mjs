@@ -119,11 +119,11 @@ export default async function ({ server, language, t, step, open }) {
   })
 
   await step('follows the link, pays in the shop and finds the job paid', async () => {
-    // With VITE_URL the shop's pages are on another port than the one that the server names.
-    const site = `http://127.0.0.1:${server.shop.program.port}`
-    if (site !== server.shop.url) await context.route(`${site}/**`, (route) => route.fulfill({ status: 302, headers: { location: route.request().url().replace(site, server.shop.url) } }))
+    const orderUrl = await link('w.jobs.pay').getAttribute('href')
     const [shop] = await Promise.all([context.waitForEvent('page'), link('w.jobs.pay').click()])
     shop.setDefaultTimeout(60_000)
+    // The development server's pages are on another port than the one that the link names.
+    if (process.env.VITE_URL) await shop.goto(server.shop.url + new URL(orderUrl).pathname)
     await shop.locator('[autocomplete=username]').fill('demo')
     await shop.locator('[autocomplete=current-password]').fill(demoPassword)
     await shop.keyboard.press('Enter')

@@ -5,6 +5,7 @@ import { dayText, instantText } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 import LogText from '../log/LogText.vue'
 import type { Job, OrderStatus } from '../types'
+import LocalTime from '../ui/LocalTime.vue'
 import StatusBadge, { type Tone } from '../ui/StatusBadge.vue'
 import JobActions from './JobActions.vue'
 import { classCodes } from './jobForm'
@@ -49,10 +50,15 @@ const details = computed(() => {
       <StatusBadge :tone="status[1]">{{ $t(`w.jobs.status.${status[0]}`) }}</StatusBadge>
     </div>
     <div class="-mt-2 wrap-anywhere">
-      <p v-for="(way, index) in job.wish.ways" :key="index" class="text-xl font-semibold">{{ placeName(stationOf(way.from)) }} → {{ placeName(stationOf(way.to)) }}</p>
+      <p v-for="(way, index) in job.wish.ways" :key="index" class="text-xl font-semibold">
+        <span class="inline-block">{{ placeName(stationOf(way.from)) }}</span> → <span class="inline-block">{{ placeName(stationOf(way.to)) }}</span>
+      </p>
       <p class="mt-1 text-muted">{{ details }}</p>
     </div>
-    <p v-if="lastLine && !job.order" class="text-[0.95rem]"><LogText :line="lastLine" /></p>
+    <p v-if="lastLine && !job.order" class="text-[0.95rem]">
+      <LocalTime :at="lastLine.at" class="me-2 text-muted" />
+      <LogText :line="lastLine" />
+    </p>
     <JobOrder :job="job" :status="orderStatus" />
     <JobActions :job="job" />
   </li>
