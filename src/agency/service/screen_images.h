@@ -15,11 +15,11 @@
 #include <vector>
 
 #include "agency/dispatch/ids.h"
-#include "agency/service/image_header.h"
 #include "platform/base/instant.h"
 #include "platform/base/io.h"
 #include "platform/base/result.h"
 #include "platform/crypto/cipher.h"
+#include "platform/text/image_header.h"
 
 namespace chepiao::agency {
 

@@ -41,7 +41,7 @@ result<told> get_screen_image(asking const& a) {
   if (!file) {
     return refuse(refusal_code::not_found);
   }
-  auto const is_png = image->header.format == agency::image_format::png;
+  auto const is_png = image->header.format == image_format::png;
   return told{.file = http::response{
                   .content_type = is_png ? "image/png" : "image/jpeg",
                   .headers = {{"Cache-Control", "no-store"},

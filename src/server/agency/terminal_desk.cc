@@ -196,7 +196,7 @@ result<told> get_screens(asking const& a) {
     images.push_back(
         json::object{{"image_id", std::to_string(each.number)},
                      {"at", time_text(a.all, each.at())},
-                     {"kind", each.header.format == agency::image_format::png ? "png" : "jpeg"},
+                     {"kind", each.header.format == image_format::png ? "png" : "jpeg"},
                      {"width", each.header.width},
                      {"height", each.header.height},
                      {"bytes", each.bytes}});

@@ -32,15 +32,13 @@ result<std::string> decode_image(std::string_view text) {
   return std::string{chars_of(*bytes)};
 }
 
-result<screen_upload> accept_image(agency_cloud& all,
-                                   agency::image_format format,
-                                   std::string_view text) {
+result<screen_upload> accept_image(agency_cloud& all, image_format format, std::string_view text) {
   auto reservation = all.images.reserve(text.size());
   if (!reservation) {
     return refuse(refusal_code::overloaded);
   }
   auto file = TRY(decode_image(text));
-  auto const header = agency::read_image_header(file);
+  auto const header = read_image_header(file);
   if (!header || header->format != format ||
       std::max(header->width, header->height) > agency::kImageSideMax) {
     return refuse(refusal_code::invalid_field, "screen.body");
@@ -67,8 +65,7 @@ result<screen_upload> accept_screen(agency_cloud& all,
     return refuse(refusal_code::invalid_field, "screen.body");
   }
   if (kind == "png" || is_jpeg) {
-    return accept_image(all, is_jpeg ? agency::image_format::jpeg : agency::image_format::png,
-                        body->as_string());
+    return accept_image(all, is_jpeg ? image_format::jpeg : image_format::png, body->as_string());
   }
   using form = offices::terminal_screen::form;
   auto screen = offices::terminal_screen{.at = all.with.time.now(),

@@ -22,7 +22,7 @@ constexpr auto kEncodedImageBytesMax = agency::kImageBytesMax * 3 / 2;
 
 // A checked PNG or JPEG that is not stored yet.
 struct pending_image {
-  agency::image_header header{};
+  image_header header{};
   std::string file{};
   std::shared_ptr<void> reservation{};
 };
