@@ -90,11 +90,29 @@ CREATE TABLE pending_erasures (
   email BLOB NOT NULL) STRICT;  -- encrypted
 )sql";
 
+constexpr auto kShopTables = R"sql(
+CREATE TABLE shop_color (
+  id INTEGER PRIMARY KEY CHECK (id = 1),
+  color TEXT NOT NULL) STRICT;  -- #rrggbb
+CREATE TABLE shop_images (
+  name TEXT PRIMARY KEY,
+  file BLOB NOT NULL) STRICT;
+CREATE TABLE shop_pages (
+  slug TEXT PRIMARY KEY,
+  sort_order INTEGER NOT NULL,
+  title_zh TEXT NOT NULL,
+  title_en TEXT NOT NULL,
+  text_zh TEXT NOT NULL,        -- Markdown
+  text_en TEXT NOT NULL,
+  updated_at INTEGER NOT NULL) STRICT;
+)sql";
+
 }  // namespace
 
 back_office_db::back_office_db(std::filesystem::path const& data_folder)
-    : db_{open_database(data_folder / "back_office.db",
-                        durability::every_commit,
-                        {{1, kBackOfficeTables}, {2, kExemptionAndErasureTables}})} {}
+    : db_{open_database(
+          data_folder / "back_office.db",
+          durability::every_commit,
+          {{1, kBackOfficeTables}, {2, kExemptionAndErasureTables}, {3, kShopTables}})} {}
 
 }  // namespace chepiao

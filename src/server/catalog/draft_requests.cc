@@ -12,16 +12,6 @@
 namespace chepiao::api::admin {
 namespace {
 
-http::response draft_problem(draft_error const& error) {
-  auto answer = refused(error.why);
-  auto body = boost::json::parse(answer.body).as_object();
-  for (auto const& [name, value] : error.json()) {
-    body[name] = value;
-  }
-  answer.body = boost::json::serialize(body);
-  return answer;
-}
-
 http::response draft_answer_of(draft_service const& drafts,
                                draft_handler const& handle,
                                http::request const& request) {
@@ -41,6 +31,16 @@ http::response draft_answer_of(draft_service const& drafts,
 }
 
 }  // namespace
+
+http::response draft_problem(draft_error const& error) {
+  auto answer = refused(error.why);
+  auto body = boost::json::parse(answer.body).as_object();
+  for (auto const& [name, value] : error.json()) {
+    body[name] = value;
+  }
+  answer.body = boost::json::serialize(body);
+  return answer;
+}
 
 boost::json::object draft_body(http::request const& request) {
   auto memory = json_memory{};

@@ -26,6 +26,7 @@ Value or_draft_error(result<Value> outcome) {
   return *std::move(outcome);
 }
 
+http::response draft_problem(draft_error const&);
 boost::json::object draft_body(http::request const&);
 precondition precondition_of(http::request const&);
 entity_page entity_page_of(http::request const&);

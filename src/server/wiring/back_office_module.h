@@ -5,6 +5,7 @@
 #include "platform/runtime/worker_pool.h"
 #include "retail/back_office/back_office_db.h"
 #include "retail/counter/counter_services.h"
+#include "retail/shop/shop_store.h"
 #include "sales/reporting/reporting_store.h"
 #include "server/wiring/sales_modules.h"
 #include "server/wiring/server_module.h"
@@ -24,6 +25,7 @@ class back_office_module final : public server_module {
   void backup(std::filesystem::path const&) override;
 
   back_office_db records;
+  shop_store shop{records};
   reporting_store reporting;
   cipher const note_cipher;
   counter_services counter;
