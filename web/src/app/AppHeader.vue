@@ -1,41 +1,47 @@
 <script setup lang="ts">
 import AccountMenu from '@/features/account/AccountMenu.vue'
 import OrdersLink from '@/features/notice/OrdersLink.vue'
-import { useSettingsStore } from '@/stores/settings'
+import ShopBrand from '@/features/shop/ShopBrand.vue'
+import { useShopStore } from '@/features/shop/store'
 import LanguageSwitch from './LanguageSwitch.vue'
-import LogoMark from './LogoMark.vue'
 import SandboxWarning from './SandboxWarning.vue'
 
-const store = useSettingsStore()
+const store = useShopStore()
 </script>
 
 <template>
-  <header class="bg-rail-deep text-white">
-    <a
-      href="#main"
-      class="sr-only focus:not-sr-only focus:absolute focus:z-20 focus:m-2 focus:rounded focus:bg-white focus:p-3 focus:text-rail-deep"
-    >
+  <header class="bg-header text-on-header print:hidden">
+    <a href="#main" class="sr-only focus:not-sr-only focus:absolute focus:z-20 focus:m-1 focus:rounded focus:bg-white focus:p-2 focus:text-ink">
       {{ $t('app.skip') }}
     </a>
-    <div class="mx-auto flex h-16 max-w-6xl items-center gap-1 px-3 sm:gap-4 sm:px-6">
-      <RouterLink to="/" class="on-rail flex min-h-11 items-center gap-2 rounded px-1 text-xl font-semibold tracking-wide">
-        <LogoMark class="size-8" />
-        {{ $t('app.name') }}
+    <div class="mx-auto flex h-12 max-w-6xl items-center gap-1 ps-3 pe-2 sm:h-16 sm:gap-4 sm:px-5">
+      <!-- It waits for the operator's name, so that the default does not flash. -->
+      <RouterLink v-if="store.shop || store.problem" to="/" class="flex min-h-11 min-w-0 items-center rounded px-1 focus-visible:-outline-offset-2 focus-visible:outline-on-header">
+        <ShopBrand :name="store.name" :logo="store.shop?.appearance.images.logo" :color="store.shop?.appearance.color" />
       </RouterLink>
-      <nav class="ms-auto flex items-center whitespace-nowrap sm:gap-2">
+      <nav :aria-label="$t('app.navigation')" class="ms-auto flex shrink-0 items-center whitespace-nowrap max-sm:text-sm sm:gap-2">
         <OrdersLink />
         <AccountMenu />
         <LanguageSwitch />
       </nav>
     </div>
-    <div class="h-[3px] bg-stripe" />
+    <div class="h-[3px] bg-[var(--header-stripe,var(--color-stripe))]" />
     <SandboxWarning />
-    <p v-if="store.settings?.sample_data" class="bg-warn-soft px-4 py-2 text-center text-sm text-warn">{{ $t('app.sample') }}</p>
   </header>
 </template>
 
 <style>
+/* A control in the header. Only the text colour is sure to stand out from the operator's colour. */
 .on-rail:focus-visible {
-  outline-color: var(--color-stripe);
+  outline-color: var(--color-on-header);
+  outline-offset: -2px;
+}
+
+@media (hover: hover) {
+  .on-rail:hover {
+    background: none;
+    text-decoration: underline;
+    text-underline-offset: 6px;
+  }
 }
 </style>

@@ -5,13 +5,18 @@ import type { PaymentMethod, Settings } from '@/api/types'
 import { useSettingsStore } from '@/stores/settings'
 import SandboxWarning from './SandboxWarning.vue'
 
-function textWith(methods: PaymentMethod[]) {
+function textWith(methods: PaymentMethod[], isSample = false) {
   setActivePinia(createPinia())
-  useSettingsStore().settings = { payment_methods: methods } as Settings
+  useSettingsStore().settings = { payment_methods: methods, sample_data: isSample } as Settings
   return mount(SandboxWarning).text()
 }
 
 it('warns only while the sandbox is offered', () => {
   expect(textWith(['alipay', 'sandbox'])).toContain('Test mode')
   expect(textWith(['alipay', 'balance'])).toBe('')
+})
+
+it('says in the same line that the timetable is a sample', () => {
+  expect(textWith(['alipay'], true)).toBe('Sample timetable: these trains are not real')
+  expect(textWith(['sandbox'], true)).toBe('Demo: sample trains and test payments')
 })

@@ -1,11 +1,16 @@
 <script setup lang="ts">
+// One line that says what is not real: the timetable, the payments or both.
+import { computed } from 'vue'
 import { useSettingsStore } from '@/stores/settings'
 
 const store = useSettingsStore()
+const message = computed(() => {
+  const hasSandbox = store.settings?.payment_methods.includes('sandbox')
+  if (store.settings?.sample_data) return hasSandbox ? 'app.sampleAndSandbox' : 'app.sample'
+  return hasSandbox ? 'app.sandbox' : undefined
+})
 </script>
 
 <template>
-  <p v-if="store.settings?.payment_methods.includes('sandbox')" class="bg-warn-soft px-4 py-2 text-center text-sm font-medium text-warn">
-    {{ $t('app.sandbox') }}
-  </p>
+  <p v-if="message" class="bg-warn-soft px-2 py-1 text-center text-xs font-medium text-warn sm:text-sm">{{ $t(message) }}</p>
 </template>

@@ -1,0 +1,18 @@
+// Addresses and languages of the pages that the operator writes.
+import { locale, type Locale } from '@/i18n'
+import type { ShopText } from './api'
+
+// All other slugs are help pages.
+export const legalSlugs = ['terms', 'privacy-notice'] as const
+export type LegalSlug = (typeof legalSlugs)[number]
+
+export const isLegal = (slug: string): slug is LegalSlug => legalSlugs.some((each) => each === slug)
+export const pathOf = (slug: string): string => (isLegal(slug) ? `/${slug}` : `/help/${slug}`)
+
+// The reader's language, or the other one if the text is missing in it.
+export function languageOf(text: ShopText): Locale {
+  const other = locale.value === 'zh' ? 'en' : 'zh'
+  return text[locale.value] ? locale.value : other
+}
+
+export const languageTag = (language: Locale): string => (language === 'zh' ? 'zh-CN' : 'en')
