@@ -100,7 +100,7 @@ refusal_row const* number_fault(document_type type,
                                 std::string_view normal,
                                 std::chrono::sys_days today) {
   if (normal.empty()) {
-    return &field_reason::document_number_missing;
+    return type == document_type::none ? nullptr : &field_reason::document_number_missing;
   }
   switch (type) {
     case document_type::resident_id:
@@ -115,6 +115,8 @@ refusal_row const* number_fault(document_type type,
       return is_taiwan_permit(normal) ? nullptr : &field_reason::taiwan_permit_shape;
     case document_type::foreigner_residence:
       return is_residence_card(normal) ? nullptr : &field_reason::foreigner_residence_shape;
+    case document_type::none:
+      break;
   }
   return &field_reason::document_type_unknown;
 }

@@ -96,7 +96,7 @@ result<void> check(traveller const& t, std::string_view prefix, std::chrono::sys
   if (auto const* const fault = line_fault(visible_text(t.name), kNameRule)) {
     return refuse_field(*fault, below(prefix, "name"));
   }
-  if (t.document > document_type::foreigner_residence) {
+  if (t.document > document_type::none) {
     return refuse_field(field_reason::document_type_unknown, below(prefix, "document_type"));
   }
   if (auto const* const fault = number_fault(t.document, normal_number(t.document_number), today)) {

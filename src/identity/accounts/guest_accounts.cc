@@ -75,13 +75,21 @@ void guest_accounts::create(account_id clerk,
                             std::string_view key,
                             guest_contact const& contact,
                             std::move_only_function<void(result<account_id>)> callback) {
-  auto rows = rows_for_guest(with_, id_for(clerk, key), contact);
+  store(id_for(clerk, key), contact, [](identity_db&) {}, std::move(callback));
+}
+
+void guest_accounts::store(account_id account,
+                           guest_contact const& contact,
+                           std::move_only_function<void(identity_db&)> also,
+                           std::move_only_function<void(result<account_id>)> callback) const {
+  auto rows = rows_for_guest(with_, account, contact);
   if (!rows) {
     return callback(std::unexpected{std::move(rows).error()});
   }
   decide<account_id>(
       with_.writes,
-      [this, rows = *std::move(rows)](identity_db& db) -> result<account_id> {
+      [this, rows = *std::move(rows),
+       also = std::move(also)](identity_db& db) mutable -> result<account_id> {
         auto const id = rows.account.id;
         if (auto const stored = db.customers.find(id)) {
           return is_same_guest(with_, *stored, rows) ? result<account_id>{id}
@@ -89,13 +97,14 @@ void guest_accounts::create(account_id clerk,
         }
         db.accounts.insert(rows.account);
         db.customers.mark_guest(id);
-        // A guest cannot follow a confirmation link, so the address given in person counts.
+        // A guest cannot follow a confirmation link, so the address counts as given.
         if (!rows.plain_email.empty()) {
           db.contacts.set_confirmed(id, rows.account.created_at);
         }
         if (rows.phone) {
           db.persons.set_phone(id, *rows.phone);
         }
+        also(db);
         return id;
       },
       std::move(callback));

@@ -34,6 +34,12 @@ class guest_accounts {
               guest_contact const&,
               std::move_only_function<void(result<account_id>)>);
 
+  // The same under a given id. `also` runs in the transaction that inserts the account.
+  void store(account_id,
+             guest_contact const&,
+             std::move_only_function<void(identity_db&)> also,
+             std::move_only_function<void(result<account_id>)>) const;
+
  private:
   identity_means const with_;
 };

@@ -19,6 +19,7 @@
 #include "identity/accounts/first_administrator.h"
 #include "identity/accounts/form.h"
 #include "identity/accounts/guest_accounts.h"
+#include "identity/accounts/guest_checkouts.h"
 #include "identity/accounts/hashing_pool.h"
 #include "identity/accounts/identity_jobs.h"
 #include "identity/accounts/invoice_book.h"
@@ -155,6 +156,7 @@ struct identity::impl {
   personal_data personal{means, recent, sessions};
   customer_directory customers{means, access, sessions};
   guest_accounts guests{means};
+  guest_checkouts checkouts{means, guests};
   first_administrator first_run{means, access};
   key_keeper keeper{key_in(folder), files, seals, means};
   // The last two: they go to work at once.
@@ -376,6 +378,10 @@ guest_accounts& identity::guests() const {
   return impl_->guests;
 }
 
+guest_checkouts& identity::checkouts() const {
+  return impl_->checkouts;
+}
+
 first_administrator& identity::first_run() const {
   return impl_->first_run;
 }
@@ -405,8 +411,13 @@ result<std::vector<known_traveller>> identity::ids_of(
   for (auto const& given : travellers) {
     TRY(validate(given, "passengers[" + std::to_string(out.size()) + "]"));
     auto const t = normal_form(given);
-    out.push_back({.passenger = passenger_of(impl_->keys, account, t),
-                   .document_key = document_of(impl_->keys, t)});
+    auto id = passenger_of(impl_->keys, account, t);
+    // Without documents, equal names are different people.
+    while (t.document == document_type::none &&
+           std::ranges::find(out, id, &known_traveller::passenger) != out.end()) {
+      id = namesake_of(impl_->keys, id);
+    }
+    out.push_back({.passenger = id, .document_key = document_of(impl_->keys, t)});
   }
   return out;
 }

@@ -36,7 +36,8 @@ enum class document_type : std::uint8_t {
   passport,
   hk_macau_permit,
   taiwan_permit,
-  foreigner_residence
+  foreigner_residence,
+  none,  // where the operator makes documents optional; the number is empty
 };
 
 struct new_account {
@@ -74,7 +75,7 @@ struct traveller {
 
 struct known_traveller {
   passenger_id passenger{};
-  document_hash document_key{};
+  document_hash document_key{};  // 0 without a document
 };
 
 // What may be shown of a traveller: the name, and the document number with all but its ends masked.
@@ -113,6 +114,7 @@ class customer_search;
 class device_sign_ins;
 class first_administrator;
 class guest_accounts;
+class guest_checkouts;
 class second_factors;
 class session_book;
 
@@ -171,6 +173,7 @@ class identity {
   customer_directory& customers() const;
   customer_search const& search() const;
   guest_accounts& guests() const;
+  guest_checkouts& checkouts() const;
   first_administrator& first_run() const;
 
   // Nothing for an account that is not there. Reads the database.

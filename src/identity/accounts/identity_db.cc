@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "identity/accounts/guest_checkouts.h"
 #include "identity/accounts/last_sign_in.h"
 #include "platform/crypto/hash.h"
 #include "platform/db/open_database.h"
@@ -64,7 +65,8 @@ std::vector<migration> identity_migrations(std::string const& fingerprint) {
           {3, fmt::format("{}{}", fmt::join(kOfVersion3, ""), kStaffBecomesAdministrator)},
           {4, fmt::format("{}{}", kNotificationTable, kListingColumn)},
           {5, fmt::format("{}{}", kCustomerColumns, kSearchColumns)},
-          {6, kLastSignInTable}};
+          {6, kLastSignInTable},
+          {7, kGuestReviewColumn}};
 }
 
 }  // namespace

@@ -32,7 +32,10 @@ std::vector<known_person> read(identity_db& db,
 
 // Somebody may have travelled as a student and as an adult.
 bool is_same_person(traveller const& one, traveller const& other) {
-  return one.document == other.document && one.document_number == other.document_number;
+  // Without documents, only the type tells a child from a parent of the same name.
+  return one.document == other.document && one.document_number == other.document_number &&
+         (one.document != document_type::none ||
+          (one.name == other.name && one.type == other.type));
 }
 
 // Orders keep the name that they were bought with, so only a row that none uses is erased.

@@ -36,7 +36,16 @@ passenger_id passenger_of(key_ring const& keys, account_id account, traveller co
   return passenger_id{id_of(keys.passenger, message)};
 }
 
+passenger_id namesake_of(key_ring const& keys, passenger_id previous) {
+  auto message = byte_writer{};
+  message.put(previous);
+  return passenger_id{id_of(keys.passenger, message)};
+}
+
 document_hash document_of(key_ring const& keys, traveller const& t) {
+  if (t.document == document_type::none) {
+    return document_hash{};
+  }
   auto message = byte_writer{};
   message.reserve(kUsualSize);
   message.put(t.document);

@@ -39,8 +39,9 @@ enum class letter_kind : std::uint8_t {
   connection_missed,  // offer; late_train with its departs, arrives and delay
   report,             // report, period, schedule; has an attachment
   agency_notice,      // title, details, link; may have more: how many similar ones it stands for
+  order_link,         // journey: a guest's lost link, sent again
 };
-constexpr auto kLastLetterKind = letter_kind::agency_notice;
+constexpr auto kLastLetterKind = letter_kind::order_link;
 
 // Whether it tells of a change to a train on which the tickets stay.
 constexpr bool is_train_change(letter_kind kind) {
@@ -49,6 +50,8 @@ constexpr bool is_train_change(letter_kind kind) {
 
 // The optional fact that marks a message about test tickets.
 inline constexpr auto kTestFact = "test";
+// The optional fact with the signed link that opens a guest's order.
+inline constexpr auto kOrderLinkFact = "order_link";
 // The optional facts of an attached file: its bytes, its media type, and a name in plain ASCII.
 inline constexpr auto kAttachmentFact = "attachment";
 inline constexpr auto kAttachmentTypeFact = "attachment_type";

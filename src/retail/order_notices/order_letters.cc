@@ -165,6 +165,9 @@ void order_letters::impl::write(order_news news, std::vector<letter>& out) {
   try {
     for (auto const& to : with.who(order->account, news.kind)) {
       if (auto one = letter_about(with.catalog.current()->schedule(), news, *order, to)) {
+        if (with.add_link) {
+          with.add_link(*order, *one);
+        }
         out.push_back(*std::move(one));
       }
     }

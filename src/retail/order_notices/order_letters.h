@@ -45,6 +45,8 @@ class order_letters final : public durable_listener {
     // Called once when letters are so far behind that the rest is written after a restart. Any
     // thread; must not block.
     std::function<void()> on_given_up = {};
+    // Adds a guest's link to a message about the order. Blocks on the disk at the most.
+    std::function<void(stored_order const&, outbound::letter&)> add_link = {};
   };
 
   // To be added to the pipeline after `begins_after`. With the journal's end where there were no

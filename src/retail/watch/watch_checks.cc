@@ -50,7 +50,8 @@ result<void> check_watch_party(watch_wish const& wish, sale_limits const& limits
     return refuse(refusal_code::too_many_passengers, "passengers");
   }
   for (auto each = party.begin(); each != party.end(); ++each) {
-    if (std::ranges::find(party.begin(), each, each->document, &passenger_ref::document) != each) {
+    if (each->document != document_hash{} &&
+        std::ranges::find(party.begin(), each, each->document, &passenger_ref::document) != each) {
       return refuse(refusal_code::duplicate_passenger,
                     fmt::format("passengers[{}].document_number", each - party.begin()));
     }

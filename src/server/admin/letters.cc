@@ -71,6 +71,8 @@ std::string_view word_for(letter_kind kind) {
       return "report";
     case letter_kind::agency_notice:
       return "agency_notice";
+    case letter_kind::order_link:
+      return "order_link";
   }
   std::unreachable();
 }

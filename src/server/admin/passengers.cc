@@ -5,6 +5,7 @@
 #include "platform/text/json_text.h"
 #include "server/admin/order_routes.h"
 #include "server/common/answers.h"
+#include "server/common/document_json.h"
 #include "server/common/order_text.h"
 
 namespace chepiao::api::admin {
@@ -19,11 +20,7 @@ http::response told(identity const& people, order_view const& order) {
     out += "\",\"name\":";
     append_quoted(out, who ? who->name : "");
     out += ",\"document_type\":";
-    if (who) {
-      append_quoted(out, text_of(who->document));
-    } else {
-      out += "null";
-    }
+    append_document_type(out, who ? who->document : document_type::none);
     out += ",\"document_number\":";
     append_quoted(out, who ? who->document_number : "");
     out += '}';

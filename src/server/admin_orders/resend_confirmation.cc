@@ -4,6 +4,7 @@
 #include "retail/documents/ticket_pdf.h"
 #include "retail/order_notes/refusals.h"
 #include "retail/order_notices/confirmation_email.h"
+#include "retail/order_notices/guest_link.h"
 #include "server/admin_orders/order_console.h"
 #include "server/common/caller.h"
 
@@ -31,10 +32,11 @@ result<void> send_confirmation(context const& with, stored_order const& order) {
   }
   auto stored = std::promise<result<void>>{};
   auto done = stored.get_future();
-  with.mail->post(confirmation_email(order, to, pdf_of(printed, language)),
-                  [stored = std::move(stored)](result<void> posted) mutable {
-                    stored.set_value(std::move(posted));
-                  });
+  auto email = confirmation_email(order, to, pdf_of(printed, language));
+  add_guest_link(with.text.people, order, email);
+  with.mail->post(std::move(email), [stored = std::move(stored)](result<void> posted) mutable {
+    stored.set_value(std::move(posted));
+  });
   return done.get();
 }
 

@@ -5,9 +5,12 @@
 #include <utility>
 
 #include "identity/accounts/api_clients.h"
+#include "identity/accounts/customer_directory.h"
+#include "identity/accounts/guest_checkouts.h"
 #include "identity/accounts/session_book.h"
 #include "platform/db/sql.h"
 #include "platform/text/ascii.h"
+#include "server/common/guest_caller.h"
 
 namespace chepiao::api {
 namespace {
@@ -32,8 +35,12 @@ bool says_once_who_asks(http::request const& request) {
 
 result<http::principal> signed_in_caller(identity const& accounts, http::request const& request) {
   using state = http::principal::state;
-  auto const caller =
-      request.caller.is == state::unresolved ? authenticate(accounts, request) : request.caller;
+  auto const is_unresolved = request.caller.is == state::unresolved;
+  auto const caller = is_unresolved ? authenticate(accounts, request) : request.caller;
+  // Only the middleware chain restricts a guest to its operations.
+  if (is_unresolved && is_guest_caller(caller)) {
+    return refuse(refusal_code::unauthenticated);
+  }
   if (caller.is == state::authenticated) {
     return caller;
   }
@@ -70,6 +77,12 @@ http::principal authenticate(identity const& accounts, http::request const& requ
         caller.is = state::authenticated;
         caller.account = *account;
       }
+    } else if (guest_checkouts::is_token(*token)) {
+      auto const grant = accounts.checkouts().verify(*token);
+      if (grant && !accounts.customers().is_disabled(grant->account)) {
+        caller.is = state::authenticated;
+        caller.account = grant->account;
+      }
     } else if (auto const open = accounts.sessions().find(*token)) {
       caller.is = state::authenticated;
       caller.account = open->account;
@@ -84,7 +97,7 @@ http::principal authenticate(identity const& accounts, http::request const& requ
 
 result<open_session> session_of(identity const& accounts, http::request const& request) {
   auto const caller = TRY(signed_in_caller(accounts, request));
-  if (caller.is_api_client) {
+  if (caller.is_api_client || is_guest_caller(caller)) {
     return refuse(refusal_code::unauthenticated);
   }
   return open_session{.account = caller.account,

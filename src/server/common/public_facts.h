@@ -20,6 +20,7 @@ struct public_facts {
   std::string provider_zh = {};             // who else one can sign in with; empty: nobody
   std::string provider_en = {};
   bool agency_only = false;  // the server dispatches agencies' tasks and needs no timetable
+  bool has_mail = false;
 };
 
 }  // namespace chepiao::api

@@ -47,8 +47,10 @@ result<http::response> get_customer(customer_dependencies const& deps,
   for (auto const& [id, who] :
        deps.accounts.personal().travellers_of(found.id, kTravellersShownMax)) {
     auto const shown = masked(who);
+    auto const document =
+        who.document == document_type::none ? json::value{} : json::value(text_of(who.document));
     travellers.push_back({{"name", shown.name},
-                          {"document_type", text_of(shown.document)},
+                          {"document_type", document},
                           {"document_number", shown.masked_number},
                           {"type", text_of(shown.type)}});
   }

@@ -5,8 +5,10 @@
 #include <utility>
 
 #include "identity/accounts/access_control.h"
+#include "identity/accounts/guest_refusals.h"
 #include "server/common/answers.h"
 #include "server/common/caller.h"
+#include "server/common/guest_caller.h"
 
 namespace chepiao::api {
 namespace {
@@ -16,8 +18,12 @@ struct permission_check {
   permission required;
   bool every_user_has_it;
   bool allows_api_clients;
+  bool allows_guests;
 
   result<void> operator()(http::request const& request) const {
+    if (is_guest_caller(request.caller) && !allows_guests) {
+      return refuse(refusal_code::account_required);
+    }
     auto const is_client = request.caller.is_api_client;
     if (is_client && !allows_api_clients) {
       return refuse(refusal_code::not_allowed);
@@ -47,7 +53,8 @@ permission_check permission_check_for(identity const& accounts, route_access acc
       .required = *required,
       .every_user_has_it =
           permissions_of(standard_role::customer).test(std::to_underlying(*required)),
-      .allows_api_clients = access.allows_api_clients};
+      .allows_api_clients = access.allows_api_clients,
+      .allows_guests = is_guest_operation(access.permission)};
 }
 
 }  // namespace

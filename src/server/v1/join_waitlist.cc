@@ -22,7 +22,7 @@ struct waiting_request {
 result<waiting_request> read(join_waitlist_endpoint const& with, http::request request) {
   auto const account = TRY(account_of(with.people, request));
   auto key = std::string{TRY(idempotency_key(request))};
-  auto body = TRY(read_waitlist_body(with.schedule, with.limits.waitlist, with.people, request));
+  auto body = TRY(read_waitlist_body(with.schedule, with.limits, with.people, request));
   auto wanted = std::vector<departure_id>{};
   for (auto const& wish : body.wishes) {
     wanted.push_back(wish.departure);

@@ -9,9 +9,10 @@
 #include "platform/text/json_text.h"
 #include "server/common/answers.h"
 #include "server/common/caller.h"
+#include "server/common/document_json.h"
 #include "server/common/json_body.h"
 #include "server/common/order_text.h"
-#include "server/v1/new_order.h"
+#include "server/v1/traveller_body.h"
 
 namespace chepiao::api::v1 {
 namespace {
@@ -35,21 +36,21 @@ http::response everybody_of(identity const& people, account_id account) {
   return private_json(200, out + "]}");
 }
 
-result<traveller> traveller_in(identity const& people, http::request const& request) {
+result<traveller> traveller_in(own_travellers const& with, http::request const& request) {
   auto memory = json_memory{};
   auto const body = TRY(parse_body(request, memory));
-  return read_traveller(people, body, "");
+  return read_traveller(with.people, with.documents, body, "");
 }
 
-void add_traveller(identity const& people,
+void add_traveller(own_travellers const& with,
                    account_id account,
                    http::request const& request,
                    reply_to reply) {
-  auto const who = traveller_in(people, request);
+  auto const who = traveller_in(with, request);
   if (!who) {
     return reply->respond(refused(who.error()));
   }
-  people.personal().name_traveller(
+  with.people.personal().name_traveller(
       account, *who, [who = *who, reply = std::move(reply)](result<passenger_id> const& id) {
         if (!id) {
           return reply->respond(refused(id.error()));
@@ -73,9 +74,9 @@ std::optional<passenger_id> traveller_id_in(std::string_view text) {
 void append_members(std::string& out, traveller const& who) {
   out += "\"name\":";
   append_quoted(out, who.name);
-  out += ",\"document_type\":\"";
-  out += api::text_of(who.document);
-  out += "\",\"document_number\":";
+  out += ",\"document_type\":";
+  append_document_type(out, who.document);
+  out += ",\"document_number\":";
   append_quoted(out, who.document_number);
   out += ",\"type\":\"";
   out += api::text_of(who.type);
@@ -92,7 +93,7 @@ void own_travellers::operator()(http::request const& request, reply_to reply) co
                         [&from = people, who = *account] { return everybody_of(from, who); });
   }
   if (asked == what::add) {
-    return add_traveller(people, *account, request, std::move(reply));
+    return add_traveller(*this, *account, request, std::move(reply));
   }
   auto const id = traveller_id_in(request.captures.at(0));
   if (!id) {

@@ -6,6 +6,7 @@
 #include "identity/accounts/identity.h"
 #include "platform/http_server/server.h"
 #include "platform/runtime/worker_pool.h"
+#include "sales/command/sale_limits.h"
 #include "server/middleware/route.h"
 
 namespace chepiao::api::v1 {
@@ -16,6 +17,7 @@ struct own_travellers {
   what asked{};
   identity const& people;
   worker_pool& readers;
+  sale_limits::identity_rule documents{};  // for `add`
   void operator()(http::request const&, reply_to) const;
 };
 

@@ -14,7 +14,7 @@ route_table personal_data_routes(personal_data_dependencies const& deps) {
       {"POST",
        "/api/v1/me/travellers",
        {.access = person_needs("addTraveller"), .priority = urgency::order_read},
-       own_travellers{own_travellers::what::add, deps.accounts, deps.readers},
+       own_travellers{own_travellers::what::add, deps.accounts, deps.readers, deps.documents},
        kBodyBytesMax},
       {"DELETE",
        "/api/v1/me/travellers/{id}",

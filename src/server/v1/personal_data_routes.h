@@ -10,6 +10,7 @@
 #include "platform/base/clock.h"
 #include "platform/runtime/worker_pool.h"
 #include "retail/watch/watchman.h"
+#include "sales/command/sale_limits.h"
 #include "server/common/order_text.h"
 #include "server/middleware/route.h"
 #include "server/v1/past_orders.h"
@@ -70,6 +71,7 @@ struct personal_data_dependencies {
   get_personal_data data_export;
   erase_account erasure;
   worker_pool& readers;
+  sale_limits::identity_rule documents{};
 };
 route_table personal_data_routes(personal_data_dependencies const&);
 

@@ -101,9 +101,10 @@ result<waiting_limit> read_until(json_fields const& fields) {
 }  // namespace
 
 result<waitlist_body> read_waitlist_body(timetable const& schedule,
-                                         waitlist_limits const& limits,
+                                         sale_limits const& rules,
                                          identity const& people,
                                          http::request const& request) {
+  auto const& limits = rules.waitlist;
   auto memory = json_memory{};
   auto body = TRY(parse_body(request, memory));
   auto const fields = json_fields{body, ""};
@@ -123,7 +124,8 @@ result<waitlist_body> read_waitlist_body(timetable const& schedule,
   }
   out.until = TRY(read_until(fields));
   out.added_trains = fields.has("added_trains") && TRY(fields.flag("added_trains"));
-  out.travellers = TRY(read_travellers(schedule, people, journeys_of(out.wishes), *passengers));
+  out.travellers =
+      TRY(read_travellers(schedule, rules, people, journeys_of(out.wishes), *passengers));
   body.erase("passengers");
   out.meaning = canonical_text(body);
   return out;

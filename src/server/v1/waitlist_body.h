@@ -25,7 +25,7 @@ struct waitlist_body {
 // invalid_field, unknown_departure, unknown_station, unknown_class, not_served,
 // too_many_passengers, too_many_wishes.
 result<waitlist_body> read_waitlist_body(timetable const&,
-                                         waitlist_limits const&,
+                                         sale_limits const&,
                                          identity const&,
                                          http::request const&);
 

@@ -207,7 +207,7 @@ result<watch_body> read_watch_body(timetable const& schedule,
   if (std::cmp_greater(passengers->size(), limits.passengers_per_order_max)) {
     return refuse(refusal_code::too_many_passengers, "passengers");
   }
-  out.travellers = TRY(read_travellers(schedule, people, {}, *passengers));
+  out.travellers = TRY(read_travellers(schedule, limits, people, {}, *passengers));
   if (!out.wish.only_tell) {
     // The job orders without the dates of birth, so the ticket type must be right on every day.
     TRY(check_ages(out.travellers, std::ranges::max(out.wish.boarding_days())));

@@ -14,6 +14,8 @@
 #include "retail/watch/watchman.h"
 #include "server/wiring/agency_module.h"
 #include "server/wiring/back_office_module.h"
+#include "server/wiring/guest_retention.h"
+#include "server/wiring/sales_modules.h"
 
 namespace chepiao::app {
 namespace {
@@ -30,13 +32,17 @@ erasure_module::erasure_module(module_environment const& env,
                                back_office_module& back_office,
                                watchman& watch,
                                outbound::outbox* mail,
-                               agency_module& agencies)
+                               agency_module& agencies,
+                               pipeline const& sales,
+                               read_model_module& read_model)
     : env_{env},
       accounts_{accounts},
       records_{back_office.records},
       watch_{watch},
       mail_{mail},
       agencies_{agencies},
+      sales_{sales},
+      read_model_{read_model},
       pending_{back_office.records, back_office.note_cipher} {}
 
 void erasure_module::start() {
@@ -54,8 +60,19 @@ void erasure_module::erase_notes(account_id account) {
   order_notes{records_, accounts_, env_.random}.erase_customer(account);
 }
 
+bool erasure_module::erase_old_guests() {
+  // A read model that is being rebuilt would make a guest with a journey ahead look idle.
+  if (!read_model_.projection.wait_for(sales_.figures().durable_seq, milliseconds{500})) {
+    return false;
+  }
+  // Any email to such a guest has long left the outbox, so no address is recorded.
+  return review_guests(accounts_, *read_model_.orders, env_.time.now(), kErasuresPerRun,
+                       [this](account_id guest) { begin(guest, ""); }) == kErasuresPerRun;
+}
+
 milliseconds erasure_module::complete_pending() {
   try {
+    auto const has_more_guests = erase_old_guests();
     auto removed = std::size_t{0};
     for (auto const& each : pending_.oldest(kErasuresPerRun)) {
       auto const is_over = accounts_.username_of(each.account)
@@ -66,7 +83,7 @@ milliseconds erasure_module::complete_pending() {
         ++removed;
       }
     }
-    return removed == kErasuresPerRun ? milliseconds{0} : kErasureInterval;
+    return has_more_guests || removed == kErasuresPerRun ? milliseconds{0} : kErasureInterval;
   } catch (std::exception const& e) {
     spdlog::warn("an account erasure is not complete yet: {}", e.what());
     return kErasureInterval;

@@ -8,6 +8,7 @@
 
 namespace chepiao {
 class identity;
+class pipeline;
 class watchman;
 }  // namespace chepiao
 
@@ -15,10 +16,12 @@ namespace chepiao::app {
 
 class agency_module;
 class back_office_module;
+class read_model_module;
 
 // Completion of account erasures. A request erases the account and then its data in each other
 // store, so a crash or a failure can separate them. Each erasure is therefore recorded first, and
-// its steps are repeated until all have succeeded. Thread: "erasures", at start and every minute.
+// its steps are repeated until all have succeeded. It also erases online guests whose retention has
+// ended. Thread: "erasures", at start and every minute.
 class erasure_module final : public server_module {
  public:
   erasure_module(module_environment const&,
@@ -26,7 +29,9 @@ class erasure_module final : public server_module {
                  back_office_module&,
                  watchman&,
                  outbound::outbox* mail,
-                 agency_module&);
+                 agency_module&,
+                 pipeline const&,
+                 read_model_module&);
   void start() override;
   void stop() override { worker_.stop(); }
 
@@ -36,6 +41,7 @@ class erasure_module final : public server_module {
 
  private:
   milliseconds complete_pending();
+  bool erase_old_guests();  // true if more are due
   bool complete(pending_erasure const&);
   void erase_notes(account_id);
 
@@ -45,6 +51,8 @@ class erasure_module final : public server_module {
   watchman& watch_;
   outbound::outbox* const mail_;
   agency_module& agencies_;
+  pipeline const& sales_;
+  read_model_module& read_model_;
   pending_erasures pending_;
   bell_thread worker_{"erasures", {.sleep_max = milliseconds{60'000}}};
 };

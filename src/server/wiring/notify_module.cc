@@ -1,7 +1,9 @@
 #include "server/wiring/notify_module.h"
 
 #include "identity/accounts/account_desk.h"
+#include "identity/accounts/guest_checkouts.h"
 #include "identity/accounts/key_keeper.h"
+#include "retail/order_notices/guest_link.h"
 
 namespace chepiao::app {
 
@@ -20,7 +22,9 @@ notify_module::notify_module(module_environment const& env,
             .site = env.config.site,
             .files = env.files,
             .time = env.time,
-            .chance = env.random}},
+            .chance = env.random,
+            .current_operator_name =
+                [&catalog = env.catalog] { return catalog.current()->schedule().name; }}},
       accounts_{accounts},
       mail_{post.has_mail() ? &post.box() : env.overrides.mail} {
   auto* const account_mail =
@@ -28,6 +32,11 @@ notify_module::notify_module(module_environment const& env,
   if (account_mail != nullptr) {
     accounts.accounts().send_letters_by(*account_mail, env.config.site);
   }
+  accounts.checkouts().set_site(env.config.site);
+}
+
+void notify_module::add_guest_link(stored_order const& order, outbound::letter& email) const {
+  chepiao::add_guest_link(accounts_, order, email);
 }
 
 std::vector<recipient> notify_module::recipients(account_id account, outbound::letter_kind kind) {

@@ -18,8 +18,8 @@ namespace {
 
 void log_notices_given_up() {
   spdlog::error(
-      "letters about orders are far behind: see to the mail server, "
-      "then restart, and the rest is written");
+      "order emails are far behind: fix the mail server, "
+      "then restart to send the rest");
 }
 
 }  // namespace
@@ -92,7 +92,7 @@ bool watch_module::notify(timetable const& schedule, News const& news, outbound:
     }
     return all_stored;
   } catch (std::exception const& e) {  // the account's settings cannot be read
-    spdlog::error("no letter about a watch job yet: {}", e.what());
+    spdlog::error("the email about a watch job was not queued yet: {}", e.what());
     return false;
   }
 }
@@ -112,7 +112,8 @@ order_notices_module::order_notices_module(module_environment const& env,
               .box = notify.post.box(),
               .who = std::bind_front(&notify_module::recipients, &notify),
               .only_pushed = !notify.post.has_mail(),
-              .on_given_up = log_notices_given_up},
+              .on_given_up = log_notices_given_up,
+              .add_link = std::bind_front(&notify_module::add_guest_link, &notify)},
              resumes_after} {}
 
 void payments_module::start() {

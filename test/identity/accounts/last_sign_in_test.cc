@@ -56,7 +56,9 @@ TEST_F(last_sign_ins, start_from_the_sessions_of_an_older_database) {
   world.time.advance(seconds{60});
   ASSERT_TRUE(world.sign_in("wei"));
   world.close();
-  database().execute("DROP TABLE last_sign_ins; PRAGMA user_version = 5");
+  database().execute(
+      "DROP INDEX accounts_by_guest_review; ALTER TABLE accounts DROP COLUMN guest_review_at;"
+      "DROP TABLE last_sign_ins; PRAGMA user_version = 5");
   world.open();
   EXPECT_EQ(last().at, world.time.now());
   EXPECT_EQ(last().address, "");

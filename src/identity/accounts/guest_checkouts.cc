@@ -1,0 +1,170 @@
+#include "identity/accounts/guest_checkouts.h"
+
+#include <algorithm>
+#include <span>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "identity/accounts/customer.h"
+#include "identity/accounts/decision.h"
+#include "identity/accounts/email_address.h"
+#include "identity/accounts/guest_refusals.h"
+#include "identity/accounts/last_sign_in.h"
+#include "identity/accounts/token.h"
+#include "platform/base/bytes.h"
+#include "platform/crypto/hash.h"
+#include "platform/db/values.h"
+#include "platform/text/base64url.h"
+
+namespace chepiao {
+namespace {
+
+constexpr auto kGuestTokenPrefix = std::string_view{"guest."};
+// The account, the order (zero for none) and the expiry, followed by their signature.
+constexpr auto kGuestClaimBytes = std::size_t{32};
+// The longest presale period and the lifetime of a link.
+constexpr auto kGuestSessionLifetime = std::chrono::days{60} + kGuestLinkLifetime;
+constexpr auto kLinkEmailsPerGuest =
+    peer_limit::settings{.burst = 3, .interval = std::chrono::hours{4}};
+
+std::vector<account_id> guest_ids_in(sql::statement& query) {
+  auto out = std::vector<account_id>{};
+  while (query.step()) {
+    out.push_back(value_at<account_id>(query, 0));
+  }
+  return out;
+}
+
+void set_guest_review(identity_db& db, account_id account, instant at) {
+  run_once(db.connection, "UPDATE accounts SET guest_review_at = ? WHERE id = ?", at, account);
+}
+
+}  // namespace
+
+guest_checkouts::guest_checkouts(identity_means const& with, guest_accounts const& accounts)
+    : with_{with}, accounts_{accounts}, link_emails_{kLinkEmailsPerGuest} {}
+
+void guest_checkouts::begin(guest_contact const& contact,
+                            std::string peer,
+                            std::move_only_function<void(result<guest_session>)> callback) {
+  // A walk-in may have no address, but this guest has nothing else.
+  if (auto email = normal_email(contact.email); !email) {
+    return callback(std::unexpected{std::move(email).error()});
+  }
+  auto const now = with_.time.now();
+  auto const grant = guest_grant{.account = new_account_id(with_.random),
+                                 .order = {},
+                                 .expires_at = now + kGuestSessionLifetime};
+  auto opened = guest_session{.account = grant.account,
+                              .token = token_for(grant),
+                              .ordering_ends_at = now + kGuestOrderingTime,
+                              .expires_at = grant.expires_at};
+  accounts_.store(
+      grant.account, contact,
+      [this, account = grant.account, peer = std::move(peer), now](identity_db& db) {
+        set_guest_review(db, account, now + kUnpaidGuestRetention);
+        record_sign_in(db.connection, with_.seals, account, peer, now);
+      },
+      [opened = std::move(opened),
+       callback = std::move(callback)](result<account_id> const& stored) mutable {
+        callback(stored ? result<guest_session>{std::move(opened)}
+                        : std::unexpected{stored.error()});
+      });
+}
+
+bool guest_checkouts::is_token(std::string_view text) {
+  return text.starts_with(kGuestTokenPrefix);
+}
+
+std::string guest_checkouts::token_for(guest_grant const& grant) const {
+  auto const order = grant.order.value_or(order_id{});
+  auto token = byte_writer{};
+  token.put(grant.account);
+  token.put(order.high);
+  token.put(order.low);
+  token.put(grant.expires_at.time_since_epoch().count());
+  auto message = byte_writer{};
+  // No other message under this key starts with these two texts.
+  message.put_text("");
+  message.put_text("guest token");
+  message.put_bytes(token.bytes());
+  token.put_bytes(with_.keys.link.of(message.bytes()));
+  return fmt::format("{}{}", kGuestTokenPrefix, to_base64url(token.bytes()));
+}
+
+result<guest_grant> guest_checkouts::verify(std::string_view token) const {
+  auto const bytes =
+      is_token(token) ? from_base64url(token.substr(kGuestTokenPrefix.size())) : std::nullopt;
+  if (!bytes || bytes->size() != kGuestClaimBytes + sizeof(digest256)) {
+    return refuse(refusal_code::guest_link_invalid);
+  }
+  auto claims = byte_reader{*bytes};
+  auto grant = guest_grant{.account = claims.get<account_id>(), .order = {}, .expires_at = {}};
+  auto const order =
+      order_id{.high = claims.get<std::uint64_t>(), .low = claims.get<std::uint64_t>()};
+  if (order != order_id{}) {
+    grant.order = order;
+  }
+  grant.expires_at = instant{milliseconds{claims.get<std::int64_t>()}};
+  auto const expected = token_for(grant);
+  if (!equal_in_constant_time(std::as_bytes(std::span{token}),
+                              std::as_bytes(std::span{expected}))) {
+    return refuse(refusal_code::guest_link_invalid);
+  }
+  if (with_.time.now() >= grant.expires_at) {
+    return refuse(refusal_code::guest_link_expired);
+  }
+  return grant;
+}
+
+std::string guest_checkouts::link_for(guest_grant const& grant) const {
+  return fmt::format("{}/booking#token={}", site_, token_for(grant));
+}
+
+bool guest_checkouts::admit_link_email(account_id account) {
+  return link_emails_.admit(customer_id_text(account), with_.time.now());
+}
+
+std::optional<instant> guest_checkouts::started_at(account_id account) const {
+  return with_.readers.with([&](identity_db& db) -> std::optional<instant> {
+    auto row = db.connection.prepare(
+        "SELECT created_at FROM accounts WHERE id = ? AND guest_review_at IS NOT NULL");
+    return fill(row, account).step() ? std::optional{value_at<instant>(row, 0)} : std::nullopt;
+  });
+}
+
+std::vector<account_id> guest_checkouts::with_email(std::string_view normal,
+                                                    std::size_t limit) const {
+  auto const key = email_key(with_.keys, normal);
+  return with_.readers.with([&](identity_db& db) {
+    auto query = db.connection.prepare(
+        "SELECT id FROM accounts INDEXED BY accounts_by_email"
+        " WHERE email_key = ? AND is_guest = 1 AND guest_review_at IS NOT NULL"
+        " ORDER BY created_at DESC LIMIT ?");
+    return guest_ids_in(fill(query, key, limit));
+  });
+}
+
+std::vector<account_id> guest_checkouts::due_for_review(std::size_t limit) const {
+  auto const now = with_.time.now();
+  return with_.readers.with([&](identity_db& db) {
+    auto query = db.connection.prepare(
+        "SELECT id FROM accounts WHERE guest_review_at <= ? ORDER BY guest_review_at LIMIT ?");
+    return guest_ids_in(fill(query, now, limit));
+  });
+}
+
+void guest_checkouts::postpone_review(account_id account,
+                                      instant until,
+                                      std::move_only_function<void(result<void>)> callback) {
+  decide<void>(
+      with_.writes,
+      [account, until](identity_db& db) -> result<void> {
+        set_guest_review(db, account, until);
+        return {};
+      },
+      std::move(callback));
+}
+
+}  // namespace chepiao
