@@ -1,5 +1,5 @@
 // Replies of the notification services whose HTTP status or code alone misleads, with the outcome that `chepiao watch test` must print.
-const [sent, retried, refused] = ['sent', 'not sent now', 'refused']
+const [sent, retried, refused] = ['sent', 'not sent', 'refused']
 
 export const replies = [
   ['dingtalk', retried, 200, { errcode: 660026, errmsg: 'sending too many messages per minute' }],
