@@ -53,24 +53,6 @@ export default async function ({ step, open, server, t, language }) {
     assert(changeRow.includes(t('terms.noFee')), changeRow)
   })
 
-  await step('the berth map is one tab stop, worked by arrow keys', async () => {
-    await openBooking(buyer, { from: 'BJP', to: 'SHH', date: day(10), service: 'Z281', classCode: 'hard_sleeper' })
-    await page.getByLabel(t('seat.choose')).check()
-    await visible(page.getByRole('grid'))
-    const press = async (...keys) => {
-      for (const key of keys) await page.keyboard.press(key)
-    }
-    await press('Tab', 'End', 'Home', 'Tab')
-    assert.equal(await focusedSeat(), '1L')
-    await press('ArrowUp', 'ArrowRight', 'Enter')
-    assert.equal(await seat(buyer, '2M').getAttribute('aria-pressed'), 'true')
-    await press('End', 'Home')
-    assert.equal(await focusedSeat(), '1M')
-    await buyer.inspect('berths')
-    await press('Tab')
-    assert.equal(await focusedSeat(), undefined)
-  })
-
   await step('a sold-out class sells a standing ticket', async () => {
     await sellOut(day(6), 'G1', 'second')
     await openBooking(buyer, { date: day(6), service: 'G1' })
@@ -213,5 +195,23 @@ export default async function ({ step, open, server, t, language }) {
     const currentFee = async (query) => (await api('GET', path + query)).refunds[0].percent
     assert.deepEqual([await currentFee(''), await currentFee('?sold_at=2019-06-01T00:00:00Z')], [0, 5])
     for (const query of ['prices=-1', 'prices=1,,2', 'sold_at=yesterday']) await assert.rejects(api('GET', `${path}?${query}`), /422/)
+  })
+
+  await step('the berth map is one tab stop, worked by arrow keys', async () => {
+    await openBooking(buyer, { from: 'BJP', to: 'SHH', date: day(10), service: 'Z281', classCode: 'hard_sleeper' })
+    await page.getByLabel(t('seat.choose')).check()
+    await visible(page.getByRole('grid'))
+    const press = async (...keys) => {
+      for (const key of keys) await page.keyboard.press(key)
+    }
+    await press('Tab', 'End', 'Home', 'Tab')
+    assert.equal(await focusedSeat(), '1L')
+    await press('ArrowUp', 'ArrowRight', 'Enter')
+    assert.equal(await seat(buyer, '2M').getAttribute('aria-pressed'), 'true')
+    await press('End', 'Home')
+    assert.equal(await focusedSeat(), '1M')
+    await buyer.inspect('berths')
+    await press('Tab')
+    assert.equal(await focusedSeat(), undefined)
   })
 }

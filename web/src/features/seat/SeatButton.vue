@@ -2,17 +2,19 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { Seat } from '@/api/types'
+import { isBerth } from './coachPlan'
 
-const { seat, coach, picked } = defineProps<{ seat: Seat; coach: string; picked: boolean; text: string; tabStop: boolean }>()
+const { seat, coach, picked, text } = defineProps<{ seat: Seat; coach: string; picked: boolean; text: string; tabStop: boolean }>()
 defineEmits<{ toggle: [] }>()
 
 const { t } = useI18n()
 // A taken seat stays focusable, so that the arrow keys move one seat at a time.
 const taken = computed(() => seat.status === 'taken')
 const name = computed(() =>
-  t('seat.name', {
+  t(isBerth(seat) ? 'seat.berthName' : 'seat.name', {
     coach,
-    seat: seat.label,
+    // The name must contain the visible text, for voice control.
+    seat: isBerth(seat) ? text : seat.label,
     position: t(`seat.position.${seat.position}`),
     status: t(picked ? 'seat.selected' : taken.value ? 'seat.taken' : 'seat.free'),
   }),

@@ -1,6 +1,7 @@
 export const zh = {
   accept: '改选此座',
   auto: '系统分配（同行人尽量相邻）',
+  berthName: '{coach} 车 {seat}铺，{status}',
   choose: '在线选座',
   coach: '车厢',
   coachFree: '{number} 车，余 {count}',
@@ -35,6 +36,7 @@ export const zh = {
 export const en: typeof zh = {
   accept: 'Take this seat | Take these seats',
   auto: 'Any seats, together if possible',
+  berthName: 'Coach {coach}, {seat} berth, {status}',
   choose: 'Choose on the seat map',
   coach: 'Coach',
   coachFree: 'Coach {number}, {count} left',
