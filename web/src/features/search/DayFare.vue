@@ -8,7 +8,7 @@ defineProps<{ fare: LowestFare | undefined; cheapest: boolean; short?: boolean }
 </script>
 
 <template>
-  <span class="block min-h-lh rounded whitespace-nowrap" :class="{ 'bg-stripe text-on-stripe': cheapest, 'px-0.5 sm:px-1.5': !short }" :data-fare="fare?.status">
+  <span class="block min-h-lh rounded whitespace-nowrap" :class="{ 'bg-stripe text-on-stripe': cheapest, 'px-0.5 sm:px-1.5': !short, 'min-[360px]:px-0.5': short }" :data-fare="fare?.status">
     <template v-if="fare?.price">
       <span aria-hidden="true" class="font-semibold">{{ short ? shortPrice(fare.price) : money(fare.price) }}</span>
       <span class="sr-only">, {{ $t('journey.fromPrice', { price: money(fare.price) }) }}{{ cheapest ? `, ${$t('date.cheapest')}` : '' }}</span>
