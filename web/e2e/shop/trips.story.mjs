@@ -118,6 +118,7 @@ export default async function ({ server, t, step, open }) {
     await visible(page.getByText(t('trip.offline')))
     await inspect('offline-trips')
     await card(back).click()
+    await page.waitForURL(`**/orders/${back.order_id}`)
     await page.reload()
     const content = Buffer.from((await barcodeOnScreen(person)).replace(/^CP1/, ''), 'base64url')
     assert.equal(content.subarray(0, 16).swap64().toString('hex'), back.order_id)

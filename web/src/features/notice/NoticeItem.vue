@@ -33,7 +33,7 @@ const link = 'inline-flex min-h-11 items-center text-rail underline underline-of
       <span v-if="fresh" class="me-1 rounded-full bg-stripe px-2 py-0.5 text-sm font-medium text-on-stripe">{{ $t('notice.fresh') }}</span>
       {{ $t(`notice.kinds.${notice.kind}`) }}
       {{ details }}
-      <template v-if="notice.returned.amount">{{ $t('notice.returned', { amount: money(notice.returned) }) }}</template>
+      {{ notice.returned.amount ? $t('notice.returned', { amount: money(notice.returned) }) : '' }}
       <span class="text-sm whitespace-nowrap text-muted">{{ instantText(notice.at, store.settings?.zone) }}</span>
     </p>
     <div class="flex flex-wrap items-center gap-x-5 text-sm">

@@ -44,7 +44,7 @@ const names = computed(() => {
         <p class="wrap-anywhere">{{ names }}</p>
         <p v-if="remainder">{{ $t('trip.ticketsLeft', { left: remainder.left, total: remainder.total }) }}</p>
         <p v-if="order.refunded.amount">{{ $t('order.refunded', { amount: money(order.refunded) }) }}</p>
-        <p>{{ $t('order.reference') }} <span class="font-mono font-semibold tracking-wider text-ink">{{ order.reference }}</span></p>
+        <p>{{ $t('trip.reference') }} <span class="font-mono font-semibold tracking-wider text-ink">{{ order.reference }}</span></p>
       </div>
       <div class="shrink-0 text-end">
         <StatusBadge :order="order" />

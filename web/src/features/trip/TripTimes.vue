@@ -26,12 +26,12 @@ const ends = computed(() => [
 <template>
   <p class="text-sm text-muted">
     <span v-if="label" class="font-semibold text-rail">{{ label }} · </span>
-    <span v-if="ride.departs_at" class="font-semibold text-ink">{{ dayText(dayOf(ride.departs_at)) }} {{ weekdayText(dayOf(ride.departs_at)) }} · </span>
+    <span v-if="ride.departs_at" class="font-semibold text-ink">{{ $t('trip.date', { day: dayText(dayOf(ride.departs_at)), weekday: weekdayText(dayOf(ride.departs_at)) }) }} · </span>
     {{ ride.service }}
   </p>
-  <div class="mt-1 grid grid-cols-[1fr_auto_1fr] gap-x-3">
+  <div class="mt-1 grid grid-cols-[auto_1fr_auto] gap-x-2">
     <template v-for="({ station, at, was, days }, index) in ends" :key="index">
-      <span v-if="index" class="pt-1 text-rail" aria-hidden="true">→</span>
+      <span v-if="index" class="pt-1 text-center text-rail" aria-hidden="true">→</span>
       <p class="min-w-0" :class="{ 'text-end': index }">
         <span v-if="at" class="block">
           <span class="text-2xl font-semibold" :class="{ 'line-through': cancelled, 'text-warn': was && was !== at }">{{ clockTime(at) }}</span>

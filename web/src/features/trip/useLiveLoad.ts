@@ -41,6 +41,8 @@ export function useLiveLoad({ load, restore, isGuest }: Source): LiveLoad {
     try {
       await load()
       loadedAt = new Date().toISOString()
+      // The server is back, so the stream need not wait for its next attempt.
+      if (offlineSince.value) reconnect()
       problem.value = offlineSince.value = undefined
       if (settings.problem) void settings.load()
     } catch (error) {
@@ -53,7 +55,7 @@ export function useLiveLoad({ load, restore, isGuest }: Source): LiveLoad {
 
   const timer = setTimeout(() => void showSavedCopy(), navigator.onLine ? restoreAfterMs : 0)
   void reload().then(() => clearTimeout(timer))
-  useTripChanges(() => {
+  const reconnect = useTripChanges(() => {
     void reload()
     if (!isGuest?.()) void syncAccountTrips()
   }, isGuest)

@@ -31,8 +31,8 @@ async function poll(onChange: () => void, signal: AbortSignal): Promise<void> {
 }
 
 // Calls `onChange` when an order, its train or a watch job may have changed, also after any gap in the connection.
-// A hidden tab holds no connection. Guests have no stream, and poll.
-export function useTripChanges(onChange: () => void, isGuest: () => boolean = () => false): void {
+// A hidden tab holds no connection. Guests have no stream, and poll. Returns a function that reconnects at once.
+export function useTripChanges(onChange: () => void, isGuest: () => boolean = () => false): () => void {
   const session = useSessionStore()
   const restarts = ref(0)
   const restart = (): void => void ++restarts.value
@@ -53,4 +53,5 @@ export function useTripChanges(onChange: () => void, isGuest: () => boolean = ()
   addEventListener('online', restart, { signal: listening.signal })
   addEventListener('offline', restart, { signal: listening.signal })
   onScopeDispose(() => listening.abort())
+  return restart
 }

@@ -1,5 +1,6 @@
 export const zh = {
   book: '查询车票',
+  date: '{day} {weekday}',
   empty: {
     past: '暂无历史行程',
     upcoming: '暂无待出行的行程',
@@ -17,6 +18,7 @@ export const zh = {
   outward: '去程',
   payBy: '请在 {time} 前支付 {amount}',
   platform: '{platform} 站台',
+  reference: '预订号',
   return: '返程',
   savedAt: '以下内容保存于 {time}，此后的变动不会显示。',
   scheduled: '原定',
@@ -31,6 +33,7 @@ export const zh = {
 
 export const en: typeof zh = {
   book: 'Find a train',
+  date: '{weekday} {day}',
   empty: {
     past: 'No past trips',
     upcoming: 'No upcoming trips',
@@ -48,6 +51,7 @@ export const en: typeof zh = {
   outward: 'Outward',
   payBy: 'Pay {amount} by {time}',
   platform: 'Platform {platform}',
+  reference: 'Reference',
   return: 'Return',
   savedAt: 'Saved on {time}. Later changes aren’t shown.',
   scheduled: 'Scheduled',
