@@ -139,6 +139,13 @@ export default async function ({ open, step, t, server, language }) {
     assert(manifest.icons.every(({ src }) => src.startsWith('/api/v1/shop/images/')))
   })
 
+  await step('the registration form links to the terms', async () => {
+    await passenger.goto('/sign-in')
+    await passenger.button(t('account.newHere')).click()
+    await visible(page.locator('main form a[href="/terms"][target=_blank]'))
+    await passenger.inspect('registration')
+  })
+
   await step('dark mode and a narrow phone keep the header readable', async () => {
     await page.emulateMedia({ colorScheme: 'dark' })
     await footerLink('help.terms').click()

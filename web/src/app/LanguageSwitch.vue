@@ -10,7 +10,7 @@ const other = computed(() => (locale.value === 'zh' ? 'en' : 'zh'))
 </script>
 
 <template>
-  <button type="button" :lang="languages[other].tag" :aria-label="languages[other].name" class="on-rail min-h-11 rounded px-2 sm:px-3" @click="setLocale(other)">
+  <button type="button" :lang="languages[other].tag" class="on-rail min-h-11 rounded px-2 sm:px-3" @click="setLocale(other)">
     <span class="sm:hidden">{{ languages[other].short }}</span>
     <span class="max-sm:hidden">{{ languages[other].name }}</span>
   </button>
