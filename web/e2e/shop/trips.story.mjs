@@ -124,7 +124,7 @@ export default async function ({ server, t, step, open }) {
     assert.equal(content.subarray(0, 16).swap64().toString('hex'), back.order_id)
     await inspect('offline-tickets')
     await page.getByRole('button', { name: t('ticket.enlarge') }).first().click()
-    assert.equal(await page.getByRole('dialog').getByRole('img').evaluate((code) => getComputedStyle(code).backgroundColor), 'rgb(255, 255, 255)')
+    assert.equal(await page.getByRole('dialog').getByRole('img').first().evaluate((code) => getComputedStyle(code).backgroundColor), 'rgb(255, 255, 255)')
     await inspect('offline-barcode')
     await page.keyboard.press('Escape')
   })

@@ -76,12 +76,12 @@ watch(change.problem, (now) => now?.code.startsWith('quote_') && void load())
         <dt class="text-muted">{{ $t('change.difference') }}</dt>
         <dd>{{ money(sum(quote, (line) => line.difference_fee)) }}</dd>
       </div>
-      <p class="pt-2 text-lg font-semibold">
-        <template v-if="quote.to_pay.amount">{{ $t('change.pay', { amount: money(quote.to_pay) }) }}</template>
-        <template v-else-if="quote.to_return.amount">{{ $t('change.return', { amount: money(quote.to_return) }) }}</template>
-        <template v-else>{{ $t('change.free') }}</template>
-      </p>
     </dl>
+    <p v-if="quote" class="pt-3 text-lg font-semibold">
+      <template v-if="quote.to_pay.amount">{{ $t('change.pay', { amount: money(quote.to_pay) }) }}</template>
+      <template v-else-if="quote.to_return.amount">{{ $t('change.return', { amount: money(quote.to_return) }) }}</template>
+      <template v-else>{{ $t('change.free') }}</template>
+    </p>
     <p class="mt-3 text-sm text-muted">{{ $t('change.seats') }}</p>
     <UiProblem :problem="change.problem.value ?? problem" class="my-4" />
     <div class="mt-4 flex flex-wrap justify-end gap-3">
