@@ -131,11 +131,22 @@ void keep_default_account(console_desk const& at, std::string const& added) {
   }
 }
 
-bool depends_on(upstream::seen_job const& job, std::string const& account) {
-  auto const& record = job.so_far;
-  return std::ranges::find(job.wish.accounts, account) != job.wish.accounts.end() ||
-         (!record.asked.empty() && record.asked_by == account) ||
+// An order of unknown outcome, or a waitlist entry, which only this account can look up.
+bool has_open_request(upstream::job_record const& record, std::string const& account) {
+  return (!record.asked.empty() && record.asked_by == account) ||
          (!record.waiting.empty() && record.waiting_by == account);
+}
+
+bool depends_on(upstream::seen_job const& job, std::string const& account) {
+  return std::ranges::find(job.wish.accounts, account) != job.wish.accounts.end() ||
+         has_open_request(job.so_far, account);
+}
+
+http::response account_in_use(std::string const& job) {
+  constexpr auto kConflict = 409;
+  auto const zh = fmt::format("任务“{}”正在使用此账号，请先修改或删除该任务", job);
+  auto const en = fmt::format("The job '{}' uses this account; edit or delete it first", job);
+  return console_error(kConflict, {.code = "account_in_use", .zh = zh, .en = en});
 }
 
 // Only the keys of the kind pass, so none is a KEY_file.
@@ -209,17 +220,31 @@ http::response update_account(console_desk& at, http::request const& request) {
   if (!lists_name(at.whose.plan().accounts, name)) {
     return not_told(refusal_code::unknown_account);
   }
-  return write_from_body(at, request, [&](json::object const& body) {
+  auto conflict = std::string{};
+  auto response = write_from_body(at, request, [&](json::object const& body) {
     allow_only(body, {"sign_in", "username", "password", "document_end"});
     auto const files = at.whose.account_files();
     auto entry = stored_entry(files, "account", name);
+    auto const username = [&entry] { return entry["username"].value_or(std::string{}); };
+    auto const old_username = username();
     apply_account(body, entry);
+    if (username() != old_username) {
+      // The job would look for its order under the new user, not find it, and order again.
+      for (auto const& job : upstream::read_watch_folder(files.folder()).journeys) {
+        if (has_open_request(at.whose.records().job(job.name), name)) {
+          conflict = job.name;
+          return;
+        }
+      }
+      entry.erase("cookies");
+      entry.erase("cookies_file");
+    }
     files.change(name, entry_text("account", entry));
   });
+  return conflict.empty() ? std::move(response) : account_in_use(conflict);
 }
 
 http::response delete_account(console_desk& at, http::request const& request) {
-  constexpr auto kConflict = 409;
   auto const& name = request.captures.at(0);
   if (!lists_name(at.whose.plan().accounts, name)) {
     return not_told(refusal_code::unknown_account);
@@ -237,12 +262,7 @@ http::response delete_account(console_desk& at, http::request const& request) {
     files.remove(name);
     drop_session(at, name);
   });
-  if (conflict.empty()) {
-    return response;
-  }
-  auto const zh = fmt::format("任务“{}”正在使用此账号，请先修改或删除该任务", conflict);
-  auto const en = fmt::format("The job '{}' uses this account; edit or delete it first", conflict);
-  return console_error(kConflict, {.code = "account_in_use", .zh = zh, .en = en});
+  return conflict.empty() ? std::move(response) : account_in_use(conflict);
 }
 
 http::response list_channel_kinds(console_desk&, http::request const&) {

@@ -323,6 +323,13 @@ TEST(watch_console, edits_accounts_and_never_returns_a_password) {
   at.send("POST", "/api/jobs", R"({"name":"trip","accounts":["mum"],"dates":["2026-12-30"],
     "ways":[{"from":"a","to":"b"}],"people":["p"],"classes":["second"]})");
   EXPECT_THAT(at.send("DELETE", path).body, HasSubstr("account_in_use"));
+  at.assistant.records().take_up("trip", "");
+  ASSERT_TRUE(at.assistant.records().begin_order("trip", "G1 2026-12-30", "mum", instant{}));
+  EXPECT_EQ(at.send("PUT", path, R"({"sign_in":"password","username":"w","password":"q"})").status,
+            409);
+  EXPECT_NE(at.send("PUT", path, R"({"sign_in":"password","username":"v","password":"r"})").status,
+            409);
+  at.assistant.records().end_asking("trip");
   at.send("DELETE", "/api/jobs/trip");
   EXPECT_EQ(at.send("DELETE", path).status, 204);
   EXPECT_EQ(at.send("DELETE", "/api/accounts/mine").status, 422);  // written by hand
