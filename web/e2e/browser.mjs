@@ -7,8 +7,6 @@ import { isOverloaded } from '../../test/drill/retry-overloaded.mjs'
 const pictures = process.env.SCREENSHOT_DIR
 if (pictures) mkdirSync(pictures, { recursive: true })
 
-export const base = process.env.BASE_URL ?? 'http://127.0.0.1:8080'
-
 export const devices = {
   desktop: { locale: 'zh-CN', viewport: { width: 1280, height: 900 } },
   phone: { locale: 'en-GB', viewport: { width: 390, height: 844 }, deviceScaleFactor: 2, hasTouch: true, isMobile: true },

@@ -6,8 +6,8 @@ import { createServer } from 'node:net'
 import { join } from 'node:path'
 import { Client, day, departureOn, order } from '../../test/drill/client.mjs'
 import { importLine, newFolder, removeFolder, Server } from '../../test/drill/server.mjs'
-import { texts } from './texts.mjs'
 import { Checks } from './checks.mjs'
+import { translator } from './console/messages.mjs'
 
 const build = new URL('../../build/', import.meta.url).pathname
 process.env.SCREENSHOT_DIR ??= join(build, 'screenshots')
@@ -15,10 +15,7 @@ const { devices, fitWidth, launch, open, visible } = await import('./browser.mjs
 
 const insideWeChat = 'Mozilla/5.0 (Linux; Android 14) AppleWebKit/537.36 Chrome/122.0 Mobile Safari/537.36 MicroMessenger/8.0.49'
 const password = 'correct horse battery'
-const words = {
-  zh: { locale: 'zh-CN', wechat: '微信支付', alipay: '支付宝', card: '银行卡', link: '订单链接', copy: '复制链接', copied: '链接已复制', scan: /扫码付款/ },
-  en: { locale: 'en-GB', wechat: 'WeChat Pay', alipay: 'Alipay', card: 'Bank card', link: 'Link to this order', copy: 'Copy link', copied: 'Link copied', scan: /^Scan with/ },
-}
+const locales = { zh: 'zh-CN', en: 'en-GB' }
 
 // The emulators and the server must know each other's port before either starts.
 async function freePorts(count) {
@@ -46,7 +43,7 @@ try {
   importLine(folder, { seats: 100 })
   await server.start()
   browser = await launch()
-  for (const language of Object.keys(words)) await buy(language)
+  for (const language of Object.keys(locales)) await buy(language)
 } finally {
   await browser?.close()
   client.close()
@@ -57,7 +54,7 @@ try {
 process.exit(checks.report())
 
 async function buy(language) {
-  const t = { ...texts[language], ...words[language] }
+  const t = await translator(language)
   const username = `buyer-${language}`
   const token = await client.signIn(username, password)
   const departure = await departureOn(client, 'S0', 'S4', day(1))
@@ -67,16 +64,16 @@ async function buy(language) {
   let current
   async function visit(name, device, url) {
     await current?.context.close()
-    current = await open(browser, `wechat-pay-${language}-${name}`, { ...device, locale: t.locale })
+    current = await open(browser, `wechat-pay-${language}-${name}`, { ...device, locale: locales[language] })
     const { page } = current
     await page.goto(url)
-    await page.getByLabel(t.username).fill(username)
-    await page.getByLabel(t.password, { exact: true }).fill(password)
-    await page.getByLabel(t.password, { exact: true }).press('Enter')
-    await page.getByRole('radio', { name: t.wechat }).check()
+    await page.getByLabel(t('account.username')).fill(username)
+    await page.getByLabel(t('account.password'), { exact: true }).fill(password)
+    await page.getByLabel(t('account.password'), { exact: true }).press('Enter')
+    await page.getByRole('radio', { name: t('payment.methods.wechat_pay') }).check()
     // A full-page screenshot resets Chromium's touch emulation, and the phone would then count as a computer.
     const picture = (of) => current.picture(of, { fullPage: false })
-    return { page, picture, pay: page.getByRole('button', { name: t.pay }) }
+    return { page, picture, pay: page.getByRole('button', { name: new RegExp(`^${t('order.pay').trim()}`) }) }
   }
 
   checks.begin(language, () => current.picture('failed'))
@@ -91,7 +88,7 @@ async function buy(language) {
     await page.getByRole('button', { name: 'Pay 付款' }).click()
     await picture('cashier')
     await page.getByRole('link', { name: 'Back to the shop' }).click()
-    await visible(page.getByText(t.ticketed, { exact: true }))
+    await visible(page.getByText(t('order.status.TICKETED'), { exact: true }))
   }
 
   await checks.step('a phone reaches the cashier with the origin as its Referer, and gets the ticket', async () => {
@@ -108,16 +105,16 @@ async function buy(language) {
   await checks.step('inside WeChat the buyer gets a link to open in a browser', async () => {
     const url = await hold()
     const { page, pay, picture } = await visit('inside', { ...devices.phone, userAgent: insideWeChat }, url)
-    link = await page.getByLabel(t.link).inputValue()
+    link = await page.getByLabel(t('payment.otherBrowser.link')).inputValue()
     assert.equal(link, url)
     assert.ok(await pay.isDisabled())
     await fitWidth(page)
     await picture('order')
-    await page.getByRole('button', { name: t.copy }).click()
-    await visible(page.getByRole('button', { name: t.copied }))
-    await page.getByRole('radio', { name: t.alipay }).check()
+    await page.getByRole('button', { name: t('payment.otherBrowser.copy') }).click()
+    await visible(page.getByRole('button', { name: t('payment.otherBrowser.copied') }))
+    await page.getByRole('radio', { name: t('payment.methods.alipay') }).check()
     assert.ok(await pay.isDisabled())
-    await page.getByRole('radio', { name: t.card }).check()
+    await page.getByRole('radio', { name: t('payment.methods.stripe') }).check()
     assert.ok(await pay.isEnabled())
   })
 
@@ -126,7 +123,7 @@ async function buy(language) {
   await checks.step("WeChat's browser on a computer shows a QR code", async () => {
     const { page, pay, picture } = await visit('desktop', { ...devices.desktop, userAgent: insideWeChat }, await hold())
     await pay.click()
-    await visible(page.getByRole('heading', { name: t.scan }))
+    await visible(page.getByRole('heading', { name: t('payment.scan', { method: t('payment.methods.wechat_pay') }) }))
     await picture('code')
   })
   await current?.context.close()

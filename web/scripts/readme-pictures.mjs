@@ -1,0 +1,62 @@
+// Takes the README's screenshots from the demo. Usage: CHEPIAO=build/dev/chepiao node web/scripts/readme-pictures.mjs
+import { fileURLToPath } from 'node:url'
+import { startAgencyServer } from '../e2e/agency/fixture.mjs'
+import { launch, visible } from '../e2e/browser.mjs'
+import { openPerson } from '../e2e/console/harness.mjs'
+import { translator } from '../e2e/console/messages.mjs'
+import { enterPassenger, openBooking } from '../e2e/shop/booking.steps.mjs'
+import { buy, dateIn, findLeg } from '../e2e/shop/trips.steps.mjs'
+
+const server = await startAgencyServer()
+const browser = await launch()
+
+async function open(application, language, device, username) {
+  const setting = { application, browser, url: server.url, name: 'readme', language, device, t: await translator(language) }
+  return openPerson(setting, { username, options: { deviceScaleFactor: device === 'phone' ? 2 : 1 } })
+}
+
+async function save({ page, loaded }, name) {
+  await loaded()
+  await page.screenshot({ path: fileURLToPath(new URL(`../../docs/images/${name}.png`, import.meta.url)), animations: 'disabled' })
+}
+
+try {
+  const desktop = await open('shop', 'zh', 'desktop', 'demo')
+  const phone = await open('shop', 'en', 'phone', 'demo')
+  const date = await dateIn(desktop.api, 3)
+  const { leg } = await findLeg(desktop.api, { train: 'G1', days: 3 })
+  for (const count of [5, 2, 4, 3, 5, 5, 4, 5]) await buy(desktop.api, [leg], count)
+
+  for (const [person, name] of [[desktop, 'results-zh'], [phone, 'results-phone']]) {
+    await Promise.all([person.page.waitForResponse('**/lowest-fares*'), person.goto(`/journeys?from=VNP&to=AOH&date=${date}`)])
+    await visible(person.page.getByRole('article'))
+    await save(person, name)
+  }
+
+  await openBooking(desktop, { date, service: 'G1' })
+  await enterPassenger(desktop, '王小明')
+  await desktop.page.getByLabel(desktop.t('seat.choose')).check()
+  await desktop.page.locator('[data-seat][aria-pressed=false]:not([aria-disabled=true])').first().click()
+  await desktop.page.locator('[data-seat][aria-pressed=true]').evaluate((seat) => seat.scrollIntoView({ block: 'center', behavior: 'instant' }))
+  await save(desktop, 'seats-zh')
+
+  await phone.goto(`/orders/${(await buy(phone.api, [leg])).order_id}`)
+  await visible(phone.page.getByRole('img', { name: phone.t('ticket.code').trim() }).locator('path, rect'))
+  await save(phone, 'ticket-phone')
+
+  const staff = await open('console', 'en', 'desktop', 'staff')
+  await staff.goto(`/departures/${leg.departure_id}`)
+  await save(staff, 'console')
+
+  for (const pnr of ['NB7K2M', 'HX4R9T', 'KD2W6P']) {
+    await server.north.runTask()
+    await server.north.runTask({ type: 'extract_pnr', params: { pnr }, result: { pnr } })
+  }
+  await server.north.runTask({ status: 'FAILED', error_message: 'no such flight' })
+  const agent = await open('agency', 'en', 'desktop', 'north-admin')
+  await agent.goto('/tasks')
+  await save(agent, 'agency')
+} finally {
+  await browser.close()
+  await server.stop()
+}
