@@ -33,6 +33,22 @@ export function connectSession(source: SessionSource) {
   session = source
 }
 
+interface GuestSource {
+  // The guest token to send in place of the session's, if the request is a guest's.
+  tokenFor: (method: string, path: string) => string | undefined
+  // The token has placed or changed an order, and opens the result.
+  created: (token: string, orderId: string) => void
+  rejected: (token: string, path: string) => void
+}
+
+let guests: GuestSource | undefined
+// A challenge belongs to whoever was asked for it.
+let challengedGuest: string | undefined
+
+export function connectGuest(source: GuestSource): void {
+  guests = source
+}
+
 // Who behaves like a program is asked to show something: what is sent along with the request then.
 let solveChallenge: () => Promise<string | undefined> = async () => undefined
 
@@ -145,17 +161,22 @@ async function read<Body>(body: Promise<Body>, signal?: AbortSignal): Promise<Bo
 }
 
 async function send(method: string, path: string, call: Call, isSecondTry = false): Promise<Response> {
-  const bearer = call.anonymous ? undefined : await session.token()
+  const guest = path === '/challenges' ? challengedGuest : guests?.tokenFor(method, path)
+  const bearer = call.anonymous ? undefined : (guest ?? (await session.token()))
   const repeatable = !('ifMatch' in call) && (method !== 'POST' || call.key !== undefined)
   const response = await reach(url(path, call.query), request(method, call, bearer), repeatable)
   noteServerDate(response.headers.get('date'))
+  const created = response.headers.get('location')?.match(/\/orders\/([^/]+)$/)?.[1]
+  if (guest && created) guests?.created(guest, created)
   if (response.ok) return response
   const problem = await problemOf(response)
   const wasRejected = problem.code === 'unauthenticated' && bearer !== undefined
+  if (wasRejected && guest) guests?.rejected(guest, path)
   // It was not done, so it may be asked again.
-  if (wasRejected && (await session.renewed(bearer)) && !isSecondTry) return send(method, path, call, true)
+  else if (wasRejected && (await session.renewed(bearer)) && !isSecondTry) return send(method, path, call, true)
   if (problem.code === 'challenge_required' && !call.answer) {
-    const answer = await solveChallenge()
+    challengedGuest = guest
+    const answer = await solveChallenge().finally(() => (challengedGuest = undefined))
     if (answer) return send(method, path, { ...call, answer })
   }
   throw new ApiError(problem)

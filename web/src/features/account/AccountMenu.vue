@@ -2,12 +2,14 @@
 import { onBeforeUnmount, onMounted, ref, useTemplateRef } from 'vue'
 import { useRouter } from 'vue-router'
 import { useAsyncAction } from '@/composables/useAsyncAction'
+import { useGuestStore } from '@/features/guest/guestStore'
 import { useAccessStore } from '@/stores/access'
 import { useSessionStore } from '@/stores/session'
 import UiChevron from '@/ui/UiChevron.vue'
 
 const session = useSessionStore()
 const access = useAccessStore()
+const guest = useGuestStore()
 const router = useRouter()
 const open = ref(false)
 const root = useTemplateRef<HTMLElement>('root')
@@ -49,8 +51,11 @@ onBeforeUnmount(() => document.removeEventListener('click', closeOutside))
       <span class="truncate max-sm:hidden">{{ session.username }}</span>
       <UiChevron :up="open" />
     </button>
-    <div v-if="open" class="absolute end-0 top-full z-20 mt-2 min-w-40 rounded-xl border border-line bg-card p-1 text-ink shadow-lg">
+    <div v-if="open" class="absolute end-0 top-full z-20 mt-2 w-max max-w-[calc(100vw-5rem)] min-w-40 rounded-xl border border-line bg-card p-1 text-ink shadow-lg">
       <p class="px-4 py-2 text-sm text-muted">{{ session.username }}</p>
+      <RouterLink v-if="guest.orderIds.length" :to="{ name: 'find-booking' }" class="flex min-h-11 items-center rounded-lg px-4 hover:bg-paper" @click="open = false">
+        {{ $t('guest.onDevice') }}
+      </RouterLink>
       <RouterLink to="/watch" class="flex min-h-11 items-center rounded-lg px-4 hover:bg-paper" @click="open = false">
         {{ $t('watch.heading') }}
       </RouterLink>

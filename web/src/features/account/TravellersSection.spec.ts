@@ -21,22 +21,22 @@ async function shown(list: KnownTraveller[]) {
 it.each([['CNY', 'resident_id'], ['EUR', 'passport']])('starts with the usual document where fares are in %s', async (currency, document) => {
   useSettingsStore().settings = { currency } as Settings
   const { section, button } = await shown([])
-  await button('Add traveller').trigger('click')
-  expect(section.findAll('select')[1]?.element.value).toBe(document)
+  await button('Add passenger').trigger('click')
+  expect(section.findAll('select')[0]?.element.value).toBe(document)
 })
 
 it('names somebody before anybody buys for them', async () => {
   const add = vi.spyOn(api, 'addTraveller').mockResolvedValue(ann)
   const { section, button } = await shown([])
-  expect(section.text()).toContain('Nobody yet')
-  await button('Add traveller').trigger('click')
+  expect(section.text()).toContain('No saved passengers yet')
+  await button('Add passenger').trigger('click')
   await section.get('form').trigger('submit')
   expect(add).not.toHaveBeenCalled()
-  expect(section.text()).toContain('Please enter the name')
+  expect(section.text()).toContain('Enter the passenger’s name')
 
   const [name, number] = section.findAll('input')
   await name!.setValue(' Ann ')
-  await section.findAll('select')[1]!.setValue('passport')
+  await section.findAll('select')[0]!.setValue('passport')
   await number!.setValue('e1234567')
   vi.mocked(api.travellers).mockResolvedValue([ann])
   await section.get('form').trigger('submit')

@@ -4,7 +4,7 @@ import { api } from '@/api/endpoints'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import { useLoad } from '@/composables/useLoad'
 import PassengerForm from '@/features/passenger/PassengerForm.vue'
-import { normalNumber, passengerErrors } from '@/features/passenger/passengerRules'
+import { passengerBody, passengerErrors } from '@/features/passenger/passengerRules'
 import { blankPassenger } from '@/stores/draft'
 import UiButton from '@/ui/UiButton.vue'
 import UiProblem from '@/ui/UiProblem.vue'
@@ -20,7 +20,7 @@ const errors = computed(() => passengerErrors([typed.value])[0] ?? {})
 const { run: add, pending: adding, problem: addProblem } = useAsyncAction(async () => {
   tried.value = true
   if (Object.keys(errors.value).length) return
-  await api.addTraveller({ ...typed.value, name: typed.value.name.trim(), document_number: normalNumber(typed.value.document_number) })
+  await api.addTraveller(passengerBody(typed.value))
   typed.value = blankPassenger()
   open.value = tried.value = false
   await load()
@@ -45,7 +45,8 @@ const { run: remove, pending: removing, problem: removeProblem } = useAsyncActio
       <li v-for="each in travellers" :key="each.traveller_id" class="flex items-center justify-between gap-3 py-3">
         <div class="min-w-0">
           <p class="truncate font-medium">{{ each.name }}</p>
-          <p class="text-sm text-muted">{{ $t(`passenger.documents.${each.document_type}`) }} …{{ each.document_number.slice(-4) }}</p>
+          <p v-if="each.document_type" class="text-sm text-muted">{{ $t(`passenger.documents.${each.document_type}`) }} …{{ each.document_number.slice(-4) }}</p>
+          <p v-else class="text-sm text-muted">{{ $t(`passenger.types.${each.type}`) }}</p>
         </div>
         <UiButton :disabled="removing" :aria-label="$t('traveller.removeOne', { name: each.name })" @click="remove(each.traveller_id)">
           {{ $t('traveller.remove') }}

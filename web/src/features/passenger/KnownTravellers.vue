@@ -7,9 +7,10 @@ import { blankPassenger } from '@/stores/draft'
 import UiButton from '@/ui/UiButton.vue'
 import UiChip from '@/ui/UiChip.vue'
 import UiProblem from '@/ui/UiProblem.vue'
-import { isBlank, isSamePerson } from './passengerRules'
+import { defaultDocument } from './defaultDocument'
+import { isBlank, isSamePerson, personKey } from './passengerRules'
 
-// Whom the account knows: chosen and taken back by a touch.
+// The account's saved passengers, as toggles.
 const { max } = defineProps<{ max: number }>()
 const passengers = defineModel<NewPassenger[]>({ required: true })
 
@@ -17,7 +18,7 @@ const known = shallowRef<NewPassenger[]>()
 const { run: load, pending, problem } = useAsyncAction(async () => {
   const all = await api.travellers()
   known.value = all
-    .map(({ name, document_type, document_number, type }) => ({ name, document_type, document_number, type }))
+    .map(({ name, document_type, document_number, type }) => ({ name, document_type: document_type ?? defaultDocument(), document_number, type }))
     .sort((one, other) => one.name.localeCompare(other.name))
 })
 
@@ -41,11 +42,11 @@ function toggle(who: NewPassenger) {
     <p v-else-if="!known.length" role="status" class="text-sm text-muted">{{ $t('passenger.knownNone') }}</p>
     <div v-else role="group" :aria-label="$t('passenger.known')" class="flex max-h-60 flex-wrap gap-2 overflow-y-auto">
       <UiChip
-        v-for="who in known" :key="who.document_type + who.document_number" :pressed="isChosen(who)" :disabled="!isChosen(who) && isFull()"
+        v-for="who in known" :key="personKey(who)" :pressed="isChosen(who)" :disabled="!isChosen(who) && isFull()"
         class="max-w-full" @click="toggle(who)"
       >
         <span class="truncate">{{ who.name }}</span>
-        <span class="ms-2 text-sm text-muted">…{{ who.document_number.slice(-4) }}</span>
+        <span class="ms-2 text-sm text-muted">{{ who.document_number ? `…${who.document_number.slice(-4)}` : $t(`passenger.types.${who.type}`) }}</span>
       </UiChip>
     </div>
     <UiProblem :problem="problem" class="mt-3" />

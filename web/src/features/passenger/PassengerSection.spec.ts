@@ -16,7 +16,7 @@ async function sectionFor(passengers: NewPassenger[], max = 5) {
     props: { max, errors: [], modelValue: passengers, 'onUpdate:modelValue': (modelValue: NewPassenger[]) => section.setProps({ modelValue }) },
   })
   const button = (text: string) => section.findAll('button').find((each) => each.text().startsWith(text))!
-  await button('Choose earlier passengers').trigger('click')
+  await button('Choose saved passengers').trigger('click')
   await flushPromises()
   return { chosen: () => section.props('modelValue'), button }
 }
@@ -51,5 +51,5 @@ it('knows nobody before somebody has signed in', () => {
   localStorage.clear()
   setActivePinia(createPinia())
   const section = mount(PassengerSection, { props: { max: 5, errors: [], modelValue: [blankPassenger()] } })
-  expect(section.text()).not.toContain('Choose earlier passengers')
+  expect(section.text()).not.toContain('Choose saved passengers')
 })

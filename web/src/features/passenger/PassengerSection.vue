@@ -1,8 +1,10 @@
 <script setup lang="ts">
+import { nextTick, useTemplateRef } from 'vue'
 import type { NewPassenger } from '@/api/types'
 import { blankPassenger } from '@/stores/draft'
 import { useSessionStore } from '@/stores/session'
 import UiButton from '@/ui/UiButton.vue'
+import { documentsRequired } from './defaultDocument'
 import KnownTravellers from './KnownTravellers.vue'
 import PassengerForm from './PassengerForm.vue'
 import type { PassengerErrors } from './passengerRules'
@@ -10,19 +12,27 @@ import type { PassengerErrors } from './passengerRules'
 defineProps<{ max: number; errors: readonly PassengerErrors[] }>()
 const passengers = defineModel<NewPassenger[]>({ required: true })
 const session = useSessionStore()
+const list = useTemplateRef('list')
 
 const set = (index: number, next: NewPassenger) =>
   (passengers.value = passengers.value.map((passenger, at) => (at === index ? next : passenger)))
-const add = () => (passengers.value = [...passengers.value, blankPassenger()])
-const remove = (index: number) => (passengers.value = passengers.value.filter((_, at) => at !== index))
+
+// The pressed button may be gone afterwards, so the focus moves to a name.
+async function replaceAll(next: NewPassenger[], focusIndex: number): Promise<void> {
+  passengers.value = next
+  await nextTick()
+  list.value?.children[focusIndex]?.querySelector('input')?.focus()
+}
+const add = (): Promise<void> => replaceAll([...passengers.value, blankPassenger()], passengers.value.length)
+const remove = (index: number): Promise<void> => replaceAll(passengers.value.filter((_, at) => at !== index), Math.max(index - 1, 0))
 </script>
 
 <template>
   <section class="card p-4 sm:p-6">
     <h2 class="mb-1 text-xl font-semibold">{{ $t('passenger.heading') }}</h2>
-    <p class="mb-2 text-sm text-muted">{{ $t('passenger.nameHint') }}</p>
+    <p class="mb-2 text-sm text-muted">{{ $t(documentsRequired() ? 'passenger.nameHint' : 'passenger.nameOnlyHint') }}</p>
     <KnownTravellers v-if="session.signedIn" v-model="passengers" :max="max" class="my-3" />
-    <div class="divide-y divide-line">
+    <div ref="list" class="divide-y divide-line">
       <PassengerForm
         v-for="(passenger, index) in passengers"
         :key="index"

@@ -6,3 +6,5 @@ import { useSettingsStore } from '@/stores/settings'
 export function defaultDocument(): DocumentType {
   return (useSettingsStore().settings?.currency ?? 'CNY') === 'CNY' ? 'resident_id' : 'passport'
 }
+
+export const documentsRequired = (): boolean => useSettingsStore().settings?.documents_required ?? true

@@ -1,8 +1,20 @@
-import { expect, it } from 'vitest'
-import type { NewPassenger } from '@/api/types'
+import { createPinia, setActivePinia } from 'pinia'
+import { beforeEach, expect, it } from 'vitest'
+import type { NewPassenger, Settings } from '@/api/types'
+import { useSettingsStore } from '@/stores/settings'
 import { passengerErrors, passengerField } from './passengerRules'
 
 const li: NewPassenger = { name: '李华', document_type: 'resident_id', document_number: '11010519491231002X', type: 'adult' }
+
+beforeEach(() => void setActivePinia(createPinia()))
+
+it('takes namesakes without documents where those are optional, but no such student', () => {
+  useSettingsStore().settings = { documents_required: false } as Settings
+  const nameOnly = { ...li, document_number: ' ' }
+  expect(passengerErrors([nameOnly, nameOnly, { ...nameOnly, type: 'student' }, { ...li, document_number: '1' }])).toEqual([
+    {}, {}, { document_number: 'numberMissing' }, { document_number: 'numberResident' },
+  ])
+})
 
 it('finds nothing wrong with good passengers', () => {
   const passport: NewPassenger = { name: 'Ann', document_type: 'passport', document_number: ' e1234567 ', type: 'child' }

@@ -1,4 +1,5 @@
 import type { DocumentType, NewPassenger, PassengerType } from '@/api/types'
+import { documentsRequired } from './defaultDocument'
 import { isResidentId } from './residentId'
 
 export const documentTypes: readonly DocumentType[] = [
@@ -43,15 +44,24 @@ export const normalNumber = (number: string) =>
     .toUpperCase()
 
 export const isBlank = ({ name, document_number }: NewPassenger) => !name.trim() && !document_number.trim()
-export const isSamePerson = (one: NewPassenger, other: NewPassenger) => documentOf(one) === documentOf(other)
-const documentOf = ({ document_type, document_number }: NewPassenger) => `${document_type} ${normalNumber(document_number)}`
+export const hasDocument = ({ document_number }: NewPassenger): boolean => normalNumber(document_number) !== ''
+export const needsDocument = ({ type }: NewPassenger): boolean => documentsRequired() || type === 'student' || type === 'disabled'
+
+// What tells saved passengers apart: the document, or without one the name and type.
+export const personKey = (who: NewPassenger): string =>
+  hasDocument(who) ? `${who.document_type} ${normalNumber(who.document_number)}` : `${who.type} ${who.name.trim()}`
+export const isSamePerson = (one: NewPassenger, other: NewPassenger): boolean => personKey(one) === personKey(other)
+
+// A passenger as it is sent. An empty number means that there is no document.
+export const passengerBody = (who: NewPassenger): NewPassenger => ({ ...who, name: who.name.trim(), document_number: normalNumber(who.document_number) })
 
 export function passengerErrors(passengers: readonly NewPassenger[]): PassengerErrors[] {
-  const documents = passengers.map(documentOf)
+  const documents = passengers.map(personKey)
   return passengers.map((passenger, index) => {
     const errors: PassengerErrors = {}
     if (!visible.test(passenger.name)) errors.name = 'nameMissing'
     else if ([...passenger.name.trim()].length > nameLengthMax) errors.name = 'nameTooLong'
+    if (!hasDocument(passenger) && !needsDocument(passenger)) return errors
     const wrong = numberError(passenger) ?? (documents.indexOf(documents[index] ?? '') < index ? 'numberDuplicate' : undefined)
     if (wrong) errors.document_number = wrong
     return errors

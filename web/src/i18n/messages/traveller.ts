@@ -1,19 +1,19 @@
 export const zh = {
   add: '添加乘车人',
   heading: '常用乘车人',
-  none: '还没有人',
-  remove: '移除',
-  removeOne: '移除 {name}',
+  none: '暂无常用乘车人',
+  remove: '删除',
+  removeOne: '删除 {name}',
   save: '保存',
-  why: '订票时可直接选择。用您的账号登录的程序只能为这些人购票。移除后，已购车票上的姓名不变。',
+  why: '购票时可直接选择。删除乘车人不影响已购车票。',
 }
 
 export const en: typeof zh = {
-  add: 'Add traveller',
-  heading: 'My travellers',
-  none: 'Nobody yet',
+  add: 'Add passenger',
+  heading: 'Saved passengers',
+  none: 'No saved passengers yet',
   remove: 'Remove',
   removeOne: 'Remove {name}',
   save: 'Save',
-  why: 'Choose them when you book. Programs that you sign in here buy for these people only. Tickets keep the name of who is removed.',
+  why: 'Save passengers to book faster. Removing one doesn’t affect tickets you’ve already bought.',
 }

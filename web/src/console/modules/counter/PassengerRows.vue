@@ -4,7 +4,7 @@ import { computed, nextTick, useTemplateRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { X } from 'lucide-vue-next'
 import type { NewPassenger } from '@/api/types'
-import { documentTypes, normalNumber, passengerTypes } from '@/features/passenger/passengerRules'
+import { documentTypes, needsDocument, normalNumber, passengerTypes } from '@/features/passenger/passengerRules'
 import { isResidentId } from '@/features/passenger/residentId'
 import UiSelect from '@/ui/UiSelect.vue'
 import CheckField from '../../ui/CheckField.vue'
@@ -52,7 +52,7 @@ defineExpose({ focus })
   <div ref="root" class="space-y-3" @keydown="press">
     <div v-for="(passenger, row) in passengers" :key="row" role="group" :aria-label="$t('passenger.nth', { n: row + 1 })" class="grid grid-cols-2 items-start gap-x-3 gap-y-2 md:grid-cols-[4fr_5fr_5fr_3fr_auto]">
       <FormField v-model="passenger.name" :label="$t('passenger.name')" :error="errors[row]?.['name']" autocomplete="off" />
-      <FormField v-model="passenger.document_number" :label="$t('passenger.number')" :error="errors[row]?.['document_number']" autocomplete="off" @input="guessDocument(passenger)" />
+      <FormField v-model="passenger.document_number" :label="$t(needsDocument(passenger) ? 'passenger.number' : 'passenger.numberOptional')" :error="errors[row]?.['document_number']" autocomplete="off" @input="guessDocument(passenger)" />
       <UiSelect v-model="passenger.document_type" :label="$t('passenger.document')" :options="documents" />
       <div class="min-w-0">
         <UiSelect v-model="passenger.type" :label="$t('passenger.type')" :options="types" :error="errors[row]?.['type'] ?? errors[row]?.['on_lap']" />

@@ -36,7 +36,7 @@ const hold = useDurableRequest('sale', counterApi.hold, { isHarmless: true })
 const last = useSessionStorage<{ from?: Station }>('chepiao.counter.last', {}, { flush: 'sync' })
 const blankPassenger = (): NewPassenger => ({ name: '', document_type: defaultDocument(), document_number: '', type: 'adult' })
 const offer = shallowRef<Offer>()
-const passengers = ref<NewPassenger[]>(hold.resumed?.passengers.map((each) => ({ type: 'adult', ...each })) ?? [blankPassenger()])
+const passengers = ref<NewPassenger[]>(hold.resumed?.passengers.map((each) => ({ ...blankPassenger(), ...each })) ?? [blankPassenger()])
 const contact = reactive({ email: hold.resumed?.email ?? '', phone: hold.resumed?.phone ?? '' })
 const tried = ref(false)
 

@@ -34,7 +34,7 @@ const detailsOf = (c: CustomerDetail) => [
 ]
 const travellerColumns = computed((): Column<CustomerDetail['travellers'][number]>[] => [
   { id: 'name', header: t('passenger.name') },
-  { id: 'document_type', header: t('passenger.document'), text: (row) => t(`passenger.documents.${row.document_type}`), secondary: true },
+  { id: 'document_type', header: t('passenger.document'), text: (row) => (row.document_type ? t(`passenger.documents.${row.document_type}`) : ''), secondary: true },
   { id: 'document_number', header: t('passenger.number') },
   { id: 'type', header: t('c.customers.passengerType'), text: (row) => t(`passenger.types.${row.type}`), secondary: true },
 ])

@@ -3,7 +3,7 @@ import type zh from './zh'
 export default {
   title: 'Customers',
   one: 'Customer',
-  guest: 'Walk-in',
+  guest: 'Guest',
   searchLabel: 'Name, document number, email, phone or username',
   searchHint: 'Enter the whole value. Each access is logged.',
   clearSearch: 'Show all customers',

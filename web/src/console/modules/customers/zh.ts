@@ -1,7 +1,7 @@
 export default {
   title: '客户',
   one: '客户资料',
-  guest: '窗口散客',
+  guest: '散客',
   searchLabel: '姓名、证件号、邮箱、手机号或用户名',
   searchHint: '请输入完整内容。每次查看都会记入操作日志。',
   clearSearch: '显示全部客户',

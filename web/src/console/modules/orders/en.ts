@@ -14,7 +14,7 @@ export default {
   moreWishes: '+{count} alternative | +{count} alternatives',
   passengers: 'Passengers',
   customer: 'Customer',
-  walkIn: 'Walk-in',
+  walkIn: 'Guest',
   erased: 'Erased',
   channel: 'Channel',
   channels: { web: 'Online', counter: 'Counter', agency: 'Agency' },

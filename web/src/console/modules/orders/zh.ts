@@ -12,7 +12,7 @@ export default {
   moreWishes: '另有 {count} 个备选',
   passengers: '乘车人',
   customer: '客户',
-  walkIn: '窗口散客',
+  walkIn: '散客',
   erased: '已删除',
   channel: '渠道',
   channels: { web: '线上', counter: '窗口', agency: '代理' },

@@ -1,0 +1,41 @@
+<script setup lang="ts">
+import { ref, watch } from 'vue'
+import SignInDialog from '@/features/account/SignInDialog.vue'
+import UiTextField from '@/ui/UiTextField.vue'
+import { useGuestStore } from './guestStore'
+import { useBuyer } from './useBuyer'
+
+const guest = useGuestStore()
+const { isGuest, prepare } = useBuyer()
+const signingIn = ref(false)
+
+guest.emailError = undefined
+watch(() => guest.email, () => (guest.emailError = undefined), { flush: 'sync' })
+
+// The exact price and promo codes need a guest. A failure shows when the form is submitted.
+const beginEarly = (): void => void (guest.email.trim() && prepare().catch(() => undefined))
+</script>
+
+<template>
+  <section v-if="isGuest" class="card p-4 sm:p-6">
+    <h2 class="mb-3 text-xl font-semibold">{{ $t('guest.contact') }}</h2>
+    <UiTextField
+      v-model="guest.email"
+      type="email"
+      autocomplete="email"
+      class="max-w-md"
+      :label="$t('guest.email')"
+      :hint="$t('guest.emailHint')"
+      :error="guest.emailError && $t(`guest.${guest.emailError}`)"
+      @focusout="beginEarly"
+    />
+    <p class="mt-1 -mb-2 text-sm text-muted">
+      {{ $t('guest.haveAccount') }}
+      <button type="button" class="min-h-11 px-1 font-medium text-rail underline underline-offset-4" @click="signingIn = true">{{ $t('guest.signIn') }}</button>
+    </p>
+    <!-- The dialog has a form of its own, and this section lies inside the booking form. -->
+    <Teleport to="body">
+      <SignInDialog v-if="signingIn" @done="signingIn = false" @close="signingIn = false" />
+    </Teleport>
+  </section>
+</template>

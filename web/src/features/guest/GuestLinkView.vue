@@ -1,0 +1,38 @@
+<script setup lang="ts">
+import { computed, watch } from 'vue'
+import { useRoute, useRouter } from 'vue-router'
+import { useLoad } from '@/composables/useLoad'
+import UiLoading from '@/ui/UiLoading.vue'
+import UiProblem from '@/ui/UiProblem.vue'
+import { currentOrder, openGuestOrders } from './openGuestOrders'
+import ResendLinkForm from './ResendLinkForm.vue'
+
+// The page that an emailed link opens. The token is in the fragment, which browsers do not send.
+const route = useRoute()
+const router = useRouter()
+
+const { data: isEmpty, problem, load } = useLoad(async () => {
+  const link = new URLSearchParams(route.hash.slice(1))
+  const token = link.get('token')
+  const orders = token ? await openGuestOrders(token) : []
+  const order = orders.find(({ order_id }) => order_id === link.get('order')) ?? currentOrder(orders)
+  if (order) await router.replace({ name: 'order', params: { id: order.order_id } })
+  return !order
+})
+watch(() => route.hash, () => route.name === 'guest-link' && void load(), { immediate: true })
+
+const failure = computed(() => {
+  if (problem.value?.code === 'guest_link_expired') return 'expired'
+  return isEmpty.value || problem.value?.code === 'guest_link_invalid' || problem.value?.field === 'token' ? 'invalid' : undefined
+})
+</script>
+
+<template>
+  <div class="mx-auto max-w-lg space-y-5">
+    <h1 class="text-3xl font-semibold tracking-tight">{{ $t(failure ? `guest.${failure}Heading` : 'guest.opening') }}</h1>
+    <p v-if="failure" role="alert" class="text-muted">{{ $t(`guest.${failure}Text`) }}</p>
+    <UiProblem v-else-if="problem" :problem="problem" :retry="load" />
+    <UiLoading v-else :label="$t('common.loading')" />
+    <ResendLinkForm v-if="failure" />
+  </div>
+</template>

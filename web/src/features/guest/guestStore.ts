@@ -1,0 +1,97 @@
+import { computed, ref, shallowRef } from 'vue'
+import { defineStore } from 'pinia'
+import { connectGuest } from '@/api/client'
+import { serverNow } from '@/api/clock'
+import { useSessionStore } from '@/stores/session'
+
+export interface GuestAccess {
+  token: string
+  expiresAt: string
+}
+
+// The guest under which this browser places orders.
+export interface GuestCheckout extends GuestAccess {
+  email: string
+  orderingEndsAt: string
+}
+
+interface Stored {
+  checkout?: GuestCheckout
+  orders: Record<string, GuestAccess>
+}
+
+const storageKey = 'chepiao.guest'
+const isAhead = (time: string): boolean => Date.parse(time) > serverNow()
+const orderIn = (path: string): string | undefined => /^\/orders\/([^/]+)/.exec(path)?.[1]
+
+// The guest tokens of this browser, by the order that each opens. They are kept apart from the session, so a
+// signed-in user can open a guest's link and stay signed in.
+export const useGuestStore = defineStore('guest', () => {
+  const session = useSessionStore()
+  const stored = shallowRef(read())
+  const checkout = computed(() => stored.value.checkout)
+  const orderIds = computed(() => Object.keys(stored.value.orders))
+  const tokens = computed(() => [...new Set(Object.values(stored.value.orders).map(({ token }) => token))])
+
+  // The email field of the booking page.
+  const email = ref(checkout.value?.email ?? '')
+  const emailError = ref<'emailMissing' | 'emailInvalid'>()
+
+  function write(next: Stored): void {
+    stored.value = next
+    if (next.checkout || Object.keys(next.orders).length) localStorage.setItem(storageKey, JSON.stringify(next))
+    else localStorage.removeItem(storageKey)
+  }
+
+  const canOpen = (orderId: string): boolean => Object.hasOwn(stored.value.orders, orderId)
+  const tokenOf = (orderId: string | undefined): string | undefined => (orderId ? stored.value.orders[orderId]?.token : undefined)
+  const emailOf = (orderId: string): string | undefined => (tokenOf(orderId) === checkout.value?.token ? checkout.value?.email : undefined)
+  // For going on in another browser before there is an email.
+  const linkTo = (orderId: string): string | undefined => (canOpen(orderId) ? `${location.origin}/booking#token=${tokenOf(orderId)}&order=${orderId}` : undefined)
+  const setCheckout = (next: GuestCheckout | undefined): void => write({ ...stored.value, checkout: next })
+
+  function addOrders(ids: string[], { token, expiresAt }: GuestAccess): void {
+    write({ ...stored.value, orders: { ...stored.value.orders, ...Object.fromEntries(ids.map((id) => [id, { token, expiresAt }])) } })
+  }
+
+  function removeToken(token: string): void {
+    write({ ...stored.value, orders: Object.fromEntries(Object.entries(stored.value.orders).filter(([, each]) => each.token !== token)) })
+  }
+
+  function forgetAll(): void {
+    write({ orders: {} })
+    email.value = ''
+    dispatchEvent(new Event('chepiao:guest-forgotten'))
+  }
+
+  connectGuest({
+    tokenFor(method, path) {
+      if (method === 'POST' && ['/orders', '/order-quotes'].includes(path)) return session.signedIn ? undefined : checkout.value?.token
+      // A payment is followed on the page of its order.
+      return tokenOf(orderIn(path.startsWith('/payments/') ? location.pathname : path))
+    },
+    created(token, orderId) {
+      const access = [checkout.value, ...Object.values(stored.value.orders)].find((each) => each?.token === token)
+      if (access) addOrders([orderId], access)
+    },
+    rejected: (token, path) => (['/orders', '/order-quotes'].includes(path) ? setCheckout(undefined) : removeToken(token)),
+  })
+
+  addEventListener('storage', (event) => {
+    if (event.key === storageKey) stored.value = read()
+  })
+
+  return { checkout, orderIds, tokens, email, emailError, canOpen, emailOf, linkTo, setCheckout, addOrders, removeToken, forgetAll }
+})
+
+function read(): Stored {
+  try {
+    const { checkout, orders } = JSON.parse(localStorage.getItem(storageKey) ?? '') as Stored
+    return {
+      checkout: checkout && isAhead(checkout.orderingEndsAt) ? checkout : undefined,
+      orders: Object.fromEntries(Object.entries(orders).filter(([, { expiresAt }]) => isAhead(expiresAt))),
+    }
+  } catch {
+    return { orders: {} }
+  }
+}

@@ -1,0 +1,63 @@
+import { computed, type ComputedRef } from 'vue'
+import { serverNow } from '@/api/clock'
+import { ApiError } from '@/api/problem'
+import { locale } from '@/i18n'
+import { useSessionStore } from '@/stores/session'
+import { useSettingsStore } from '@/stores/settings'
+import { emailError } from './emailError'
+import { guestApi } from './guestApi'
+import { useGuestStore } from './guestStore'
+
+type Readiness = 'ready' | 'sign-in' | 'invalid'
+
+interface Buyer {
+  isGuest: ComputedRef<boolean>
+  canQuote: ComputedRef<boolean>
+  // Makes sure that an order can be sent: somebody is signed in, or there is a guest for the typed address.
+  prepare: (needs?: { needsAccount: boolean }) => Promise<Readiness>
+}
+
+// An order and its retries must all be sent under one guest.
+const orderingMarginMs = 3_600_000
+
+// Leaving the email field and submitting the form can both ask for a guest. They must get the same one.
+let queue: Promise<unknown> = Promise.resolve()
+
+// Who places the order on the booking page: the signed-in user or a guest.
+export function useBuyer(): Buyer {
+  const session = useSessionStore()
+  const settings = useSettingsStore()
+  const guest = useGuestStore()
+  const isGuest = computed(() => !session.signedIn && settings.settings?.guest_checkout === true)
+  const hasCheckout = (): boolean =>
+    guest.checkout?.email.toLowerCase() === guest.email.trim().toLowerCase() && Date.parse(guest.checkout.orderingEndsAt) - orderingMarginMs > serverNow()
+
+  async function begin(): Promise<Readiness> {
+    guest.emailError = emailError(guest.email)
+    if (guest.emailError) return 'invalid'
+    if (hasCheckout()) return 'ready'
+    const email = guest.email.trim()
+    try {
+      const { token, expires_at, ordering_ends_at } = await guestApi.begin({ email, language: locale.value })
+      guest.setCheckout({ email, token, expiresAt: expires_at, orderingEndsAt: ordering_ends_at })
+      return 'ready'
+    } catch (error) {
+      if (!(error instanceof ApiError)) throw error
+      if (error.problem.code === 'guest_checkout_off') {
+        await settings.load()
+        return 'sign-in'
+      }
+      if (error.problem.field !== 'email') throw error
+      guest.emailError = 'emailInvalid'
+      return 'invalid'
+    }
+  }
+
+  async function prepare({ needsAccount } = { needsAccount: false }): Promise<Readiness> {
+    if (session.signedIn) return 'ready'
+    if (needsAccount || !isGuest.value) return 'sign-in'
+    return (queue = queue.then(begin, begin))
+  }
+
+  return { isGuest, canQuote: computed(() => session.signedIn || (isGuest.value && hasCheckout())), prepare }
+}
