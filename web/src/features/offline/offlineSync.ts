@@ -43,4 +43,10 @@ export async function saveGuestOrder(order: Order, canOpen: (orderId: string) =>
   await saveTrips('guest', { owner: '', savedAt, trips }, () => canOpen(order.order_id))
 }
 
-export const clearGuestOrders = (): Promise<void> => clearSavedTrips('guest')
+// Removes the guest orders that this browser can no longer open.
+export async function pruneGuestOrders(canOpen: (orderId: string) => boolean): Promise<void> {
+  const saved = await readSavedTrips('guest')
+  const trips = saved?.trips.filter(({ order }) => canOpen(order.order_id)) ?? []
+  if (!trips.length) await clearSavedTrips('guest')
+  else if (saved && trips.length < saved.trips.length) await saveTrips('guest', { owner: '', savedAt: saved.savedAt, trips }, () => true)
+}

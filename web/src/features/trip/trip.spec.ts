@@ -44,7 +44,7 @@ it('polls while it has no stream, and rests in a hidden tab', async () => {
   setActivePinia(createPinia())
   vi.spyOn(api, 'signIn').mockResolvedValue({ token: 't', expires_at: '2099-01-01T00:00:00Z' })
   await useSessionStore().signIn({ username: 'demo', password: 'demo-password' })
-  vi.mocked(readEvents).mockRejectedValue(new Error('too many streams'))
+  vi.mocked(readEvents).mockRejectedValue(new Error('the server is away'))
   const onChange = vi.fn()
   const scope = effectScope()
   scope.run(() => useTripChanges(onChange))

@@ -1,9 +1,11 @@
 import { onScopeDispose, ref, watch } from 'vue'
 import { readEvents } from '@/api/eventStream'
+import { ApiError } from '@/api/problem'
 import { useSessionStore } from '@/stores/session'
 
 const firstRetryMs = 500
 const lastRetryMs = 5000
+const refusedRetryMs = 30_000
 const guestPollMs = 3000
 
 const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms))
@@ -13,13 +15,13 @@ async function followStream(onChange: () => void, signal: AbortSignal): Promise<
   let retryMs = firstRetryMs
   while (!signal.aborted) {
     let hasConnected = false
-    await readEvents('/trips/events', signal, () => {
+    const problem = await readEvents('/trips/events', signal, () => {
       hasConnected = true
       onChange()
-    }).catch(() => undefined)
+    }).catch((error: unknown) => (error instanceof ApiError ? error.problem : undefined))
     if (!hasConnected && !signal.aborted) onChange()
     retryMs = hasConnected ? firstRetryMs : Math.min(retryMs * 2, lastRetryMs)
-    await pause(retryMs * (0.5 + Math.random()))
+    await pause((problem?.code === 'too_many_streams' ? refusedRetryMs : retryMs) * (0.5 + Math.random()))
   }
 }
 
