@@ -7,7 +7,8 @@ export type OrderRequest = { order: NewOrder } | { waitlist: NewWaiting }
 export interface PendingOrder {
   request: OrderRequest
   key: string
-  scope: string // the buyer and the trains
+  buyer: string // keys are scoped by account
+  trains: string
   sentAt: number
 }
 
@@ -19,10 +20,10 @@ export const storePendingOrder = (pending: PendingOrder): void => sessionStorage
 
 export const forgetPendingOrder = (): void => sessionStorage.removeItem(storageKey)
 
-export function readPendingOrder(scope: string): PendingOrder | undefined {
+export function readPendingOrder(buyer: string, trains: string): PendingOrder | undefined {
   try {
     const stored = JSON.parse(sessionStorage.getItem(storageKey) ?? 'null') as PendingOrder | null
-    if (stored?.scope === scope && Date.now() - stored.sentAt < lifetimeMs) return stored
+    if (stored?.buyer === buyer && stored.trains === trains && Date.now() - stored.sentAt < lifetimeMs) return stored
   } catch {
     // Unreadable: as if nothing were stored.
   }

@@ -1,7 +1,7 @@
 import { computed, reactive, shallowRef, watch, type ComputedRef } from 'vue'
 import type { ClassOffer, Leg, SeatChoice } from '@/api/types'
 import { useLiveAvailability } from '@/composables/useLiveAvailability'
-import { isSold } from '@/features/journey/legOffers'
+import { isSold, legOffers } from '@/features/journey/legOffers'
 import { useDraftStore } from '@/stores/draft'
 
 // What a passenger can do when a class has too few seats for the party.
@@ -47,21 +47,24 @@ export function useBookingLegs(frozen: () => boolean): BookingLegs {
   const live = computed(() =>
     draft.chosenJourneys.flatMap(({ journey, classes }, journeyIndex) => {
       const { legsOf, classesOf } = journeyIndex === 0 ? outward : inbound
-      return legsOf(journey).map((leg, legIndex) => ({ journeyIndex, legIndex, leg, offers: classesOf(journey, legIndex), classCode: classes[legIndex] ?? '' }))
+      return legsOf(journey).map((leg, legIndex) => ({
+        journeyIndex, legIndex, leg, offers: classesOf(journey, legIndex), searched: legOffers(journey, legIndex), classCode: classes[legIndex] ?? '',
+      }))
     }),
   )
   const snapshot = shallowRef(live.value)
   watch(frozen, () => (snapshot.value = live.value), { flush: 'sync' })
 
   const legs = computed(() =>
-    (frozen() ? snapshot.value : live.value).map((each, _, all): BookingLeg => {
+    (frozen() ? snapshot.value : live.value).map(({ searched, ...each }, _, all): BookingLeg => {
       const passengers = draft.passengers.length
       const key = `${each.journeyIndex} ${each.leg.departure_id} ${each.classCode}`
       const offer = each.offers.find((known) => known.class === each.classCode)
       const tooFewSeats = isSold(each.leg) && offer !== undefined && offer.available < passengers
       const fallbacks = tooFewSeats ? fallbacksOf(offer, passengers, all.length) : []
-      // Nobody stands without having said so.
-      const fallback = fallbacks.find((one) => one === chosenFallbacks.get(key)) ?? fallbacks.find((one) => one === 'waitlist')
+      // Standing is preselected only for a class that said so when it was selected, not for one that sold out since.
+      const [advertised] = fallbacksOf(searched.find((known) => known.class === each.classCode), passengers, all.length)
+      const fallback = fallbacks.find((one) => one === (chosenFallbacks.get(key) ?? advertised)) ?? fallbacks.find((one) => one === 'waitlist')
       return { ...each, key, offer, tooFewSeats, fallbacks, fallback, seats: tooFewSeats ? [] : (seats.get(key) ?? []).slice(0, passengers) }
     }),
   )

@@ -17,10 +17,16 @@ const journeyOf = (departure_id: string, offer = second) => ({
 })
 const placed = vi.fn()
 let scope: EffectScope
+let sendAvailability: (event: { data: string }) => void // to the last leg
 
 beforeEach(async () => {
   vi.useFakeTimers()
-  vi.stubGlobal('EventSource', class { addEventListener() {} close() {} })
+  vi.stubGlobal('EventSource', class {
+    addEventListener(type: string, listener: typeof sendAvailability) {
+      if (type === 'availability') sendAvailability = listener
+    }
+    close() {}
+  })
   sessionStorage.clear()
   placed.mockClear()
   setActivePinia(createPinia())
@@ -91,9 +97,16 @@ it('orders both directions at once, at the price shown', async () => {
   expect(calls().map(([{ legs, quote }]) => [legs.map((leg) => leg.departure_id), quote])).toEqual([[['1-20261220', '2-20261222'], 'q1']])
 })
 
-it('orders a standing ticket only after the passenger agreed', async () => {
-  useDraftStore().chooseInbound(journeyOf('2-20261222', { ...second, available: 0, standing: 5 }), ['second'])
+it('preselects standing for a class that was selected as such', async () => {
+  useDraftStore().choose(journeyOf('1-20261220', { ...second, available: 0, standing: 5 }), ['second'])
+  await (await filledIn()).submit()
+  expect(calls()[0]?.[0].legs[0]?.standing).toBe('if_no_seat')
+})
+
+it('asks before ordering a standing ticket in a class that has sold out meanwhile', async () => {
+  useDraftStore().chooseInbound(journeyOf('2-20261222', { ...second, standing: 5 }), ['second'])
   const { submit, legs, selectFallback } = await filledIn()
+  sendAvailability({ data: JSON.stringify({ ...sampleLeg(), classes: [{ class: 'second', available: 0 }] }) })
   await submit()
   expect(calls()).toEqual([])
   selectFallback(legs.value[1]!, 'standing')
@@ -149,4 +162,37 @@ it('does not repeat a request for a train that is no longer selected', async () 
   reload()
   await vi.advanceTimersByTimeAsync(10_000)
   expect(calls()).toHaveLength(1)
+})
+
+it.each([refusal('unauthenticated', undefined, 401), refusal('admission_invalid', undefined, 403), refusal('challenge_required', undefined, 403)])(
+  'keeps the key and the quote when a repeat meets %s',
+  async (early) => {
+    vi.mocked(api.createOrder).mockRejectedValueOnce(new ApiError(networkProblem)).mockRejectedValueOnce(early)
+    const { submit, quote } = await filledIn()
+    vi.mocked(api.quoteOrder).mockResolvedValue(quoteOf('q2'))
+    await submit()
+    await vi.advanceTimersByTimeAsync(10_000)
+    expect(quote.value?.quote).toBe('q2')
+    await submit()
+    expect(calls()).toEqual([calls()[0], calls()[0], calls()[0]])
+  },
+)
+
+it('does not repeat a request under another account', async () => {
+  vi.mocked(api.createOrder).mockRejectedValueOnce(new ApiError(networkProblem))
+  const { submit, unconfirmed } = await filledIn()
+  await submit()
+  await useSessionStore().signIn({ username: 'demo2', password: 'demo-password' })
+  await vi.advanceTimersByTimeAsync(10_000)
+  expect([calls().length, unconfirmed.value]).toEqual([1, false])
+})
+
+it.each([['RESERVED', 1], ['TICKETED', 0]] as const)('on coming back, opens an order that is %s %i times', async (status, times) => {
+  vi.mocked(api.createOrder).mockRejectedValueOnce(new ApiError(networkProblem))
+  vi.spyOn(api, 'order').mockResolvedValue({ ...sampleOrder(), status })
+  await (await filledIn()).submit()
+  const { pending } = reload()
+  await settle()
+  expect(placed).toHaveBeenCalledTimes(times)
+  expect(pending.value).toBe(times === 1)
 })

@@ -32,7 +32,7 @@ export const zh = {
   total: '合计',
   unpaidOrders: '查看未支付订单',
   waitlistChoice: '候补购票',
-  waitlistHint: '先付预付款，有票时自动出票；未兑现全额退款。',
+  waitlistHint: '预付票款，有票即出，未兑现全额退。',
 }
 
 export const en: typeof zh = {

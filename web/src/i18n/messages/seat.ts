@@ -64,6 +64,6 @@ export const en: typeof zh = {
     window: 'window',
   },
   selected: 'Selected',
-  short: { lower_berth: 'Lower', middle_berth: 'Middle', upper_berth: 'Upper' },
+  short: { lower_berth: 'Low', middle_berth: 'Mid', upper_berth: 'Top' },
   taken: 'Taken',
 }

@@ -38,7 +38,7 @@ export const en: typeof zh = {
   addedTrainsHint: 'Same stations, date and class, and no more expensive than your deposit.',
   addedTrainsToo: 'Includes extra trains added to the timetable.',
   ahead: '{count} request ahead of you | {count} requests ahead of you',
-  bookInstead: 'Available: book now',
+  bookInstead: 'Book now',
   cutOff: 'Waitlist deadline',
   cutOffs: {
     days: '{count} day before departure | {count} days before departure',
