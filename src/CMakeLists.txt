@@ -110,6 +110,7 @@ chepiao_library(identity/oidc
 
 chepiao_domain(retail USES identity)
 chepiao_library(retail/back_office PUBLIC platform/crypto platform/db)
+chepiao_library(retail/shop PUBLIC platform/text PRIVATE retail/back_office)
 chepiao_library(retail/counter
   PUBLIC platform/crypto platform/runtime retail/back_office sales/pipeline sales/reporting)
 chepiao_library(retail/documents
@@ -133,6 +134,9 @@ chepiao_library(retail/settings
   PUBLIC retail/back_office retail/catalog_versions
   PRIVATE retail/catalog_drafts
   EXTERNAL Boost::json)
+chepiao_library(retail/trips
+  PUBLIC platform/db platform/runtime sales/read_model
+  PRIVATE platform/text)
 chepiao_library(retail/watch_rules PUBLIC sales/command PRIVATE catalog/timetable)
 chepiao_library(retail/watch
   PUBLIC catalog/routing platform/db retail/watch_rules sales/availability sales/orders
@@ -193,7 +197,7 @@ chepiao_library(server/common
   EXTERNAL Boost::json)
 chepiao_library(server/middleware PUBLIC identity/abuse identity/audit_log server/common)
 chepiao_library(server/v1
-  PUBLIC identity/oidc retail/realtime retail/watch server/middleware
+  PUBLIC identity/oidc retail/realtime retail/trips retail/watch server/middleware
   PRIVATE platform/render retail/order_notices
   EXTERNAL Boost::json)
 chepiao_library(server/departures
@@ -229,6 +233,10 @@ chepiao_library(server/settings
   PUBLIC server/middleware
   PRIVATE retail/settings server/catalog
   EXTERNAL Boost::json spdlog::spdlog)
+chepiao_library(server/shop
+  PUBLIC retail/shop server/middleware
+  PRIVATE server/catalog
+  EXTERNAL Boost::json)
 chepiao_library(server/agency
   PUBLIC server/middleware
   PRIVATE agency/nlu agency/reports agency/service server/v1
@@ -238,8 +246,7 @@ chepiao_library(server/compat12306
   PRIVATE platform/render
   EXTERNAL Boost::json)
 chepiao_library(server/grpc
-  PUBLIC platform/http_server
-  PRIVATE platform/runtime
+  PUBLIC platform/http_server platform/runtime
   EXTERNAL Boost::json protobuf::libprotobuf spdlog::spdlog)
 chepiao_library(server/ops
   PUBLIC server/middleware server/telemetry
@@ -257,10 +264,11 @@ chepiao_library(server/follower PUBLIC server/middleware EXTERNAL Boost::json sp
 chepiao_library(server/wiring
   PUBLIC identity/abuse identity/oidc retail/back_office retail/catalog_drafts retail/realtime
     retail/counter retail/reports sales/reporting server/common server/event_relay server/telemetry
+    retail/shop
   PRIVATE agency/service retail/order_notes retail/order_notices sales/order_index
     server/admin_orders server/admin server/agency server/catalog
     server/compat12306 server/grpc server/customers server/pricing server/settings
-    sales/dashboard server/dashboard server/departures server/ops
+    sales/dashboard server/dashboard server/departures server/ops server/shop
     platform/cluster platform/http_proxy server/counter server/follower server/reports
   EXTERNAL Boost::json OpenSSL::Crypto SQLite::SQLite3 spdlog::spdlog)
 

@@ -32,7 +32,7 @@ set_tests_properties(drill/cluster PROPERTIES RUN_SERIAL TRUE)
 chepiao_suite(cluster/followers PROGRAMS chepiao SECONDS 30 COMMAND node test/cluster/followers.mjs)
 chepiao_suite(cluster/leadership PROGRAMS chepiao SECONDS 20 COMMAND node test/cluster/leadership.mjs)
 
-foreach(drill IN ITEMS agency-tasks agency-terminals counter durable-requests reports watch-jobs)
+foreach(drill IN ITEMS agency-tasks agency-terminals counter durable-requests guest-checkout reports watch-jobs)
   chepiao_suite(postgres/drill-${drill} PROGRAMS chepiao SECONDS 20
                 COMMAND bash tools/with-postgres.sh node test/drill/run.mjs --short --postgres ${drill})
 endforeach()
@@ -48,8 +48,7 @@ chepiao_suite(deploy PROGRAMS chepiao INPUTS deploy SECONDS 5 COMMAND node test/
 chepiao_suite(manual/examples PROGRAMS chepiao INPUTS . SECONDS 20 COMMAND node test/docs/run.mjs)
 chepiao_suite(manual/reference PROGRAMS chepiao INPUTS . COMMAND node tools/generate-reference.mjs --check)
 
-chepiao_suite(web/browser PROGRAMS chepiao INPUTS web SECONDS 150 COMMAND bash tools/browser-test.sh)
-foreach(application IN ITEMS console agency shop)
+foreach(application IN ITEMS console agency shop watch)
   file(GLOB stories CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/web/e2e/${application}/*.story.mjs")
   list(TRANSFORM stories REPLACE ".*/(.*)\\.story\\.mjs" "\\1")
   string(REPLACE agency agency-console group ${application})
@@ -64,6 +63,7 @@ chepiao_suite(web/components INPUTS web SECONDS 40
 chepiao_suite(web/contract INPUTS web COMMAND bash tools/check-contract.sh)
 
 chepiao_suite(tools/layers INPUTS src COMMAND node test/dev/layers.mjs)
+chepiao_suite(tools/wording INPUTS . COMMAND node test/dev/wording.mjs)
 chepiao_suite(tools/postinst PROGRAMS chepiao INPUTS deploy COMMAND node test/dev/postinst.mjs)
 chepiao_suite(tools/runner COMMAND node test/dev/runner.mjs)
 chepiao_suite(tools/commands PROGRAMS ${drill_programs} chepiao_sim chepiao_agency_sim chepiao_money chepiao_crash

@@ -4,6 +4,7 @@ import tailwindcss from '@tailwindcss/vite'
 import vue from '@vitejs/plugin-vue'
 import type { Plugin } from 'vite'
 import { defineConfig } from 'vitest/config'
+import { shopFiles } from './shopFiles.plugin'
 
 const backend = process.env.CHEPIAO_URL ?? 'http://127.0.0.1:8080'
 
@@ -14,6 +15,8 @@ const consoleEntry: Plugin = {
     server.middlewares.use((request, _response, next) => {
       const entry = /^\/(console|agency)(\/[^.?]*)?(\?|$)/.exec(request.url ?? '')?.[1]
       if (entry) request.url = `/${entry}.html`
+      // Vite would answer the shop's route /watch with watch.html, the console of `chepiao watch`.
+      else if (/^\/watch(\?|$)/.test(request.url ?? '')) request.url = '/index.html'
       next()
     })
   },
@@ -37,7 +40,7 @@ const apiReference: Plugin = {
 }
 
 export default defineConfig({
-  plugins: [vue(), tailwindcss(), consoleEntry, apiReference],
+  plugins: [vue(), tailwindcss(), consoleEntry, apiReference, shopFiles],
   resolve: { alias: { '@': fileURLToPath(new URL('./src', import.meta.url)) } },
   define: {
     __VUE_OPTIONS_API__: false,
@@ -52,10 +55,12 @@ export default defineConfig({
     reportCompressedSize: false,
     // The charts are one chunk, which only pages with a chart load.
     chunkSizeWarningLimit: 800,
-    rollupOptions: { input: ['index.html', 'console.html', 'agency.html'] },
+    // `chepiao watch` reads from it which files its entry needs.
+    manifest: 'vite-manifest.json',
+    rollupOptions: { input: ['index.html', 'console.html', 'agency.html', 'watch.html'] },
   },
   server: {
-    proxy: { '/openapi.json': backend, '/api': backend },
+    proxy: { '/openapi.json': backend, '/api': backend, '/manifest.webmanifest': backend, '/theme.css': backend },
     // The agency console shows samples from these folders.
     fs: { allow: ['.', '../clients/python/examples', '../docs/agencies'] },
   },

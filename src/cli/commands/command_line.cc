@@ -42,7 +42,7 @@ struct chosen {
 };
 
 void add_data(CLI::App& command, std::filesystem::path& data) {
-  command.add_option("--data", data, "the data folder")->capture_default_str();
+  command.add_option("--data", data, "data folder")->capture_default_str();
 }
 
 void add_json(CLI::App& command, import_arguments::output& print) {
@@ -51,7 +51,7 @@ void add_json(CLI::App& command, import_arguments::output& print) {
 }
 
 void add_import(CLI::App& app, import_arguments& a, chosen& choice) {
-  auto& import = *app.add_subcommand("import", "read a timetable: gtfs, cn or native");
+  auto& import = *app.add_subcommand("import", "import a timetable");
   import.require_subcommand(1);
   struct form {
     char const* name;
@@ -60,25 +60,29 @@ void add_import(CLI::App& app, import_arguments& a, chosen& choice) {
     import_arguments::format format;
   };
   for (auto const& f :
-       {form{"gtfs", "a GTFS feed, zip or folder", "PATH", import_arguments::format::gtfs},
-        form{"cn", "the national tables (info.csv ...)", "DIR", import_arguments::format::cn},
-        form{"native", "our own format, docs/reference/timetable-format.md", "DIR",
+       {form{"gtfs", "import a GTFS feed from a zip file or folder", "PATH",
+             import_arguments::format::gtfs},
+        form{"cn", "import China Railway tables (info.csv and others)", "DIR",
+             import_arguments::format::cn},
+        form{"native", "import the native format (see docs/reference/timetable-format.md)", "DIR",
              import_arguments::format::native}}) {
     auto& command = *import.add_subcommand(f.name, f.what);
-    command.add_option("path", a.source, "where the feed is")->required()->type_name(f.path);
+    command.add_option("path", a.source, "file or folder to import")->required()->type_name(f.path);
     command.add_option("--mapping", a.mapping, "formations by kind of service (TOML)");
     command.add_option("--rules", a.rules,
-                       "rules of refund and change (TOML); else rules.toml of the source");
+                       "refund and change rules (TOML); default: rules.toml in the source");
     if (f.format == import_arguments::format::gtfs) {
-      command.add_option("--fare-map", a.fare_map, "classes and riders of the feed's fares (TOML)");
+      command.add_option("--fare-map", a.fare_map,
+                         "map the feed's fares to classes and passenger types (TOML)");
     }
     if (f.format == import_arguments::format::cn) {
-      command.add_option("--stations", a.stations, "12306 station list: codes and pinyin");
+      command.add_option("--stations", a.stations, "12306 station list with codes and pinyin");
     }
     add_encoding(command, a.encoding, "the tables");
     add_activation_options(command, a.activation);
     command.add_option("--at", a.activation.at,
-                       "import it then: '2027-01-05 04:00' in the operator's zone, or RFC 3339");
+                       "schedule the import for '2027-01-05 04:00' in the operator's time zone, or "
+                       "an RFC 3339 time");
     add_data(command, a.data);
     add_json(command, a.print);
     command.callback([&a, &choice, format = f.format] {
@@ -90,10 +94,10 @@ void add_import(CLI::App& app, import_arguments& a, chosen& choice) {
 }
 
 void add_demo(CLI::App& app, demo_arguments& d, chosen& choice) {
-  auto& command =
-      *app.add_subcommand("demo", "try it: a sample network, demo accounts, play money");
+  auto& command = *app.add_subcommand(
+      "demo", "run a demo with a sample network, demo accounts and test payments");
   add_data(command, d.data);
-  command.add_option("--port", d.port, "on this machine only; 0 takes any free one")
+  command.add_option("--port", d.port, "port on localhost; 0 picks a free port")
       ->check(CLI::Range(0, 65'535))
       ->capture_default_str();
   command.callback([&] { choice.run = [&d] { return run_demo(d); }; });
@@ -101,13 +105,15 @@ void add_demo(CLI::App& app, demo_arguments& d, chosen& choice) {
 
 void add_fairness(CLI::App& verify, fairness_arguments& f, chosen& choice) {
   auto& command =
-      *verify.add_subcommand("fairness", "was a sale with a waiting room fair? From its record");
-  command.add_option("record", f.record, "a published record; else those of the data folder")
+      *verify.add_subcommand("fairness", "check that a waiting room admitted buyers fairly");
+  command
+      .add_option("record", f.record,
+                  "published record to check; default: the records in the data folder")
       ->type_name("FILE");
   add_data(command, f.data);
-  command.add_option("--sale", f.sale, "only this one of the data folder");
-  command.add_option("--person", f.person, "tell where this person of the record stood");
-  command.add_option("--publish", f.publish, "write the record to this file, for everybody")
+  command.add_option("--sale", f.sale, "check only this on-sale event");
+  command.add_option("--person", f.person, "show the queue position of this participant");
+  command.add_option("--publish", f.publish, "write the public record to this file")
       ->needs("--sale");
   add_json(command, f.print);
   command.callback([&] {
@@ -124,12 +130,13 @@ void add_keeping(CLI::App& app,
                  rebuild_arguments& p,
                  chosen& choice) {
   auto const cluster = std::make_shared<restore_options>();
-  auto& verify_command = *app.add_subcommand("verify", "walk the journal: chain, rules, sums");
+  auto& verify_command =
+      *app.add_subcommand("verify", "check the journal's hash chain, invariants and balances");
   add_data(verify_command, v.data);
   add_database_options(verify_command, cluster->database);
   add_json(verify_command, v.print);
   verify_command.add_option("--checkpoint", v.checkpoints,
-                            "a line that was signed then: the logbook still holds all up to it");
+                            "signed checkpoint; verify that the audit log is intact up to it");
   verify_command.callback([&, cluster] {
     if (verify_command.get_subcommands().empty()) {
       choice.print = v.print;
@@ -138,34 +145,33 @@ void add_keeping(CLI::App& app,
   });
   add_fairness(verify_command, f, choice);
 
-  auto& backup_command = *app.add_subcommand("backup", "copy the data folder, checked");
+  auto& backup_command = *app.add_subcommand("backup", "create and verify a backup");
   add_data(backup_command, b.data);
-  backup_command.add_option("target", b.target, "a new or empty folder")->required();
+  backup_command.add_option("target", b.target, "new or empty folder for the backup")->required();
   add_database_options(backup_command, cluster->database);
   backup_command.callback(
       [&, cluster] { choice.run = [&b, cluster] { return backup(b, cluster->database); }; });
 
-  auto& restore_command = *app.add_subcommand("restore", "take a backup into use, checked");
+  auto& restore_command = *app.add_subcommand("restore", "verify and restore a backup");
   add_data(restore_command, r.data);
-  restore_command.add_option("source", r.source, "a backup")->required();
+  restore_command.add_option("source", r.source, "backup folder")->required();
   add_database_options(restore_command, cluster->database);
   restore_command.add_option("--until", cluster->until,
-                             "end the sales journal at this row, or at this RFC 3339 time");
+                             "restore the sales journal only up to this row or RFC 3339 time");
   restore_command.callback(
       [&, cluster] { choice.run = [&r, cluster] { return restore(r, *cluster); }; });
 
   auto& rebuild_command =
-      *app.add_subcommand("rebuild", "make the read models again from the journal");
+      *app.add_subcommand("rebuild", "rebuild the read models from the journal");
   add_data(rebuild_command, p.data);
   rebuild_command.callback([&] { choice.run = [&p] { return rebuild(p); }; });
 }
 
 void add_accept_loss(CLI::App& app, accept_loss_arguments& a, chosen& choice) {
   auto& command =
-      *app.add_subcommand("accept-loss", "go on without a lost store of which there is no copy");
+      *app.add_subcommand("accept-loss", "continue without a lost store that has no backup");
   add_data(command, a.data);
-  command.add_option("files", a.files, "the lost stores, as `chepiao verify` names them")
-      ->required();
+  command.add_option("files", a.files, "lost stores, as reported by `chepiao verify`")->required();
   command.callback([&] { choice.run = [&a] { return accept_loss(a); }; });
 }
 
@@ -173,23 +179,25 @@ void add_accept_loss(CLI::App& app, accept_loss_arguments& a, chosen& choice) {
 void add_departure(CLI::App& app, departure_arguments& d, chosen& choice) {
   using how = departure_arguments::how;
   auto& group = *app.add_subcommand(
-      "departure", "delays, platforms, blocked seats, cancellations and other coaches");
+      "departure",
+      "manage a departure: delays, platforms, blocked seats, cancellation and formation");
   group.require_subcommand(1);
   auto const add_common = [&](CLI::App& command) {
     add_data(command, d.data);
-    command.add_option("departure", d.departure, "such as 12-20261122")->required();
+    command.add_option("departure", d.departure, "departure ID, such as 12-20261122")->required();
     command
-        .add_option("--move-to", d.replacements,
-                    "departures that may take its passengers, best first; else they are refunded")
+        .add_option(
+            "--move-to", d.replacements,
+            "departures to move passengers to, in order of preference; anyone left is refunded")
         ->expected(1, 16);
   };
-  auto& cancel = *group.add_subcommand("cancel", "it does not run");
+  auto& cancel = *group.add_subcommand("cancel", "cancel a departure");
   add_common(cancel);
   cancel.callback([&] {
     d.change = how::cancel;
     choice.run = [&d] { return change_departure(d); };
   });
-  auto& shorten = *group.add_subcommand("shorten", "it runs between two of its stations only");
+  auto& shorten = *group.add_subcommand("shorten", "run a departure over part of its route only");
   add_common(shorten);
   shorten.add_option("--from", d.from, "station code")->required();
   shorten.add_option("--to", d.to, "station code")->required();
@@ -200,15 +208,16 @@ void add_departure(CLI::App& app, departure_arguments& d, chosen& choice) {
 }
 
 void add_restock(CLI::App& app, departure_arguments& d, chosen& choice) {
-  auto& restock =
-      *app.get_subcommand("departure")->add_subcommand("restock", "it runs with other coaches");
+  auto& restock = *app.get_subcommand("departure")
+                       ->add_subcommand("restock", "change the formation of a departure");
   add_data(restock, d.data);
-  restock.add_option("departure", d.departure, "such as 12-20261122")->required();
-  restock.add_option("--formation", d.formation, "one that a service of the timetable has")
+  restock.add_option("departure", d.departure, "departure ID, such as 12-20261122")->required();
+  restock.add_option("--formation", d.formation, "name of a formation that the timetable uses")
       ->required();
   restock
       .add_option("--move-to", d.replacements,
-                  "departures for whom there is no seat left, best first; else they are refunded")
+                  "departures for passengers who no longer have a seat, in order of preference; "
+                  "anyone left is refunded")
       ->expected(1, 16);
   restock.callback([&] {
     d.change = departure_arguments::how::restock;
@@ -217,26 +226,27 @@ void add_restock(CLI::App& app, departure_arguments& d, chosen& choice) {
 }
 
 void add_staff(CLI::App& app, staff_arguments& s, chosen& choice) {
-  auto& group =
-      *app.add_subcommand("staff", "who may do what for the operator: list, appoint, dismiss");
+  auto& group = *app.add_subcommand("staff", "list staff, and grant or revoke their roles");
   add_data(group, s.data);
   group.callback([&s, &choice] { choice.run = [&s] { return change_staff(s); }; });
   for (auto const* change : {"appoint", "dismiss"}) {
-    auto& command = *group.add_subcommand(change, "an account, by its user name");
+    auto& command = *group.add_subcommand(change, change == std::string_view{"appoint"}
+                                                      ? "grant a role to an account"
+                                                      : "revoke an account's staff roles");
     add_data(command, s.data);
-    command.add_option("username", s.username)->required();
+    command.add_option("username", s.username, "username of the account")->required();
     command.callback([&s, change] { s.change = change; });
   }
   auto& appoint = *group.get_subcommand("appoint");
-  appoint.add_option("--role", s.role, "docs/operations/accounts-and-access.md lists them")
+  appoint
+      .add_option("--role", s.role, "role to grant (see docs/operations/accounts-and-access.md)")
       ->capture_default_str();
-  appoint.add_option("--scope", s.scope, "/ is the whole operator, /acme an agency of it")
+  appoint.add_option("--scope", s.scope, "/ for the whole operator, or /NAME for one agency")
       ->capture_default_str();
 }
 
 void add_jobs(CLI::App& app, jobs_arguments& j, chosen& choice) {
-  auto& group =
-      *app.add_subcommand("jobs", "what a server does each day: list, run, pause, resume");
+  auto& group = *app.add_subcommand("jobs", "list, run, pause and resume daily jobs");
   group.fallthrough();  // --data is understood after "run", too
   add_data(group, j.data);
   group.callback([&j, &choice] {
@@ -245,14 +255,14 @@ void add_jobs(CLI::App& app, jobs_arguments& j, chosen& choice) {
     }
   });
   for (auto const* order : {"run", "pause", "resume"}) {
-    auto& command = *group.add_subcommand(order, "a job, by its name");
-    command.add_option("name", j.name)->required();
+    auto& command = *group.add_subcommand(order, fmt::format("{} a daily job", order));
+    command.add_option("name", j.name, "job name")->required();
     command.callback([&j, order] { j.order = order; });
   }
 }
 
 void add_keys(CLI::App& app, keys_arguments& k, chosen& choice) {
-  auto& group = *app.add_subcommand("keys", "the keys of personal data: how far their exchange is");
+  auto& group = *app.add_subcommand("keys", "show the progress of encryption key rotation");
   group.fallthrough();  // --data is understood after "rotate", too
   add_data(group, k.data);
   group.callback([&k, &choice] {
@@ -261,7 +271,8 @@ void add_keys(CLI::App& app, keys_arguments& k, chosen& choice) {
     }
   });
   add_key_file_commands(group, choice.run);
-  group.add_subcommand("rotate", "new keys; what is kept is sealed anew while the server goes on")
+  group
+      .add_subcommand("rotate", "rotate the keys and re-encrypt stored data while the server runs")
       ->callback([&k] { k.asked = keys_arguments::order::rotate; });
 }
 
@@ -301,7 +312,7 @@ int run_chosen(chosen const& choice) {
 }  // namespace
 
 int run(int argc, char** argv) {
-  auto app = CLI::App{"chepiao: sells seats on trains and coaches", "chepiao"};
+  auto app = CLI::App{"chepiao: ticketing for trains and coaches", "chepiao"};
   app.require_subcommand(1);
   app.set_version_flag("--version", CHEPIAO_VERSION);
   auto choice = chosen{};

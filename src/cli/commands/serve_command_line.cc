@@ -25,38 +25,41 @@ CLI::Validator file_or_none() {
 
 void add_changes(CLI::App& command, serve_arguments& a) {
   constexpr auto kDayMinutes = 24 * 60;
-  command.add_option("--change-minutes", a.change_minutes, "least time to change at a station")
+  command
+      .add_option("--change-minutes", a.change_minutes, "minimum connection time within a station")
       ->check(CLI::Range(0, kDayMinutes))
       ->capture_default_str();
   command
       .add_option("--city-change-minutes", a.city_change_minutes,
-                  "the same between two stations of a city")
+                  "minimum connection time between two stations in a city")
       ->check(CLI::Range(0, kDayMinutes))
       ->capture_default_str();
   command
       .add_option("--change-wait-hours", a.change_wait_hours_max,
-                  "most time between two trains of a journey")
+                  "maximum wait between two trains of a journey")
       ->check(CLI::Range(1, 48))
       ->capture_default_str();
   command
       .add_option("--changes-table", a.changes_table,
-                  "CSV of exceptions: from, to, minutes (docs/reference/timetable-format.md)")
+                  "CSV of connection times that override the defaults: from, to, minutes (see "
+                  "docs/reference/timetable-format.md)")
       ->check(file_or_none());
 }
 
 void add_daily(CLI::App& command, serve_arguments& a) {
   command
       .add_option("--sale-times", a.sale_times,
-                  "CSV: station, time at which the newest day goes on sale there "
-                  "(docs/reference/timetable-format.md)")
+                  "CSV of the time of day at which each station releases tickets for a new date "
+                  "(see docs/reference/timetable-format.md)")
       ->check(file_or_none());
   add_encoding(command, a.encoding, "--changes-table and --sale-times");
   command
-      .add_option("--sign-on", a.sign_on,
-                  "an OpenID provider: docs/operations/accounts-and-access.md")
+      .add_option(
+          "--sign-on", a.sign_on,
+          "OpenID Connect provider for single sign-on (see docs/operations/accounts-and-access.md)")
       ->check(CLI::ExistingFile);
-  auto* backups = command.add_option("--backups", a.backups, "folder for a backup each night");
-  command.add_option("--backups-kept", a.backups_kept, "so many days back; older ones are removed")
+  auto* backups = command.add_option("--backups", a.backups, "folder for nightly backups");
+  command.add_option("--backups-kept", a.backups_kept, "days to keep backups for")
       ->check(CLI::Range(1, 1000))
       ->capture_default_str()
       ->needs(backups);
@@ -65,45 +68,49 @@ void add_daily(CLI::App& command, serve_arguments& a) {
 void add_mail(CLI::App& command, serve_arguments& a) {
   auto* server = command.add_option("--mail-server", a.mail.server,
                                     "smtp://HOST, smtps://HOST, or a folder for .eml files");
-  command.add_option("--mail-from", a.mail.from, "sender of letters: 'NAME <ADDRESS>'")
+  command.add_option("--mail-from", a.mail.from, "sender of emails, as 'NAME <ADDRESS>'")
       ->needs(server);
-  auto* user = command.add_option("--mail-user", a.mail.user)->needs(server);
-  command.add_option("--mail-password-file", a.mail.password, "the file that holds it")
+  auto* user = command.add_option("--mail-user", a.mail.user, "SMTP username")->needs(server);
+  command
+      .add_option("--mail-password-file", a.mail.password, "file that contains the SMTP password")
       ->check(file_or_none())
       ->needs(user);
   command
       .add_flag("--mail-without-tls", a.mail.without_tls,
-                "letters go unencrypted: for a relay on this machine")
+                "send email unencrypted; use only with a local relay")
       ->needs(server);
   command.add_option("--site", a.site,
-                     "https://HOST where people find the web application, for links in messages "
-                     "and as the Web Push contact; else the address listened on");
-  command.add_option("--trusted-certificates", a.trusted,
-                     "PEM file for calls to providers and mail servers; else the system's");
+                     "public URL of the web application, for links in messages and as the Web Push "
+                     "contact; default: the listen address");
+  command.add_option(
+      "--trusted-certificates", a.trusted,
+      "trusted CA certificates (PEM) for providers and mail servers; default: the system's");
 }
 
 void add_wire12306(CLI::App& command, serve_arguments& a) {
   auto* wire = command.add_option("--wire12306", a.wire12306,
-                                  "HOST:PORT where existing 12306 clients are served, over TLS: "
-                                  "docs/clients/12306-compatibility.md");
-  auto* certificate = command
-                          .add_option("--wire12306-certificate", a.wire12306_certificate,
-                                      "PEM chain; else one is made in the data folder")
-                          ->check(file_or_none())
-                          ->needs(wire);
-  auto* key =
-      command.add_option("--wire12306-key", a.wire12306_key, "PEM key")->check(file_or_none());
+                                  "HOST:PORT to serve existing 12306 clients on, over TLS (see "
+                                  "docs/clients/12306-compatibility.md)");
+  auto* certificate =
+      command
+          .add_option("--wire12306-certificate", a.wire12306_certificate,
+                      "certificate chain (PEM); default: one generated in the data folder")
+          ->check(file_or_none())
+          ->needs(wire);
+  auto* key = command.add_option("--wire12306-key", a.wire12306_key, "private key (PEM)")
+                  ->check(file_or_none());
   certificate->needs(key);
   key->needs(certificate);
   command
       .add_option("--wire12306-dialect", a.wire12306_dialect,
-                  "0 or N, as submitOrderRequest says it; auto: as each client asks")
+                  "success value of submitOrderRequest, 0 or N; auto detects it for each client")
       ->check(CLI::IsMember({"auto", "0", "N"}))
       ->capture_default_str()
       ->needs(wire);
   command
       .add_option("--wire12306-letter", a.wire12306_letter,
-                  "A to Z: of the only query for left tickets; others are told its name")
+                  "letter (A to Z) of the leftTicket query path; requests to other paths are given "
+                  "the right one")
       ->check(CLI::Validator{[](std::string const& text) {
                                auto const is_one =
                                    text.size() == 1 && text[0] >= 'A' && text[0] <= 'Z';
@@ -113,7 +120,7 @@ void add_wire12306(CLI::App& command, serve_arguments& a) {
       ->needs(wire);
   command
       .add_option("--wire12306-check", a.wire12306_check,
-                  "what signing in by password takes besides, for clients to try")
+                  "extra verification step at password sign-in, for testing clients")
       ->check(CLI::IsMember({"none", "message", "slider"}))
       ->capture_default_str()
       ->needs(wire);
@@ -121,31 +128,32 @@ void add_wire12306(CLI::App& command, serve_arguments& a) {
 
 void add_realtime(CLI::App& command, realtime_settings& a) {
   command.add_option("--gtfs-rt-url", a.urls,
-                     "a GTFS Realtime feed of trip updates or alerts; may be repeated: "
-                     "docs/reference/gtfs-realtime.md");
-  command.add_option("--gtfs-rt-seconds", a.interval_seconds, "time between two fetches")
+                     "GTFS Realtime feed of trip updates or alerts; may be repeated (see "
+                     "docs/reference/gtfs-realtime.md)");
+  command.add_option("--gtfs-rt-seconds", a.interval_seconds, "polling interval")
       ->check(CLI::Range(1, 600))
       ->capture_default_str();
   command
       .add_option("--gtfs-rt-header-file", a.header_file,
-                  "lines of 'Name: value' to send to every feed, such as an API key")
+                  "file of 'Name: value' headers to send to every feed, such as an API key")
       ->check(file_or_none());
   command
-      .add_option("--gtfs-rt-cancellations", a.cancellations,
-                  "what a cancelled trip does; cancel also refunds its passengers, and is final")
+      .add_option(
+          "--gtfs-rt-cancellations", a.cancellations,
+          "action for a cancelled trip; cancel also refunds its passengers and cannot be undone")
       ->check(CLI::IsMember({"close-sales", "cancel"}))
       ->capture_default_str();
   command
       .add_option("--gtfs-rt-cancel-seconds", a.cancel_after_seconds,
-                  "how long a feed must report a cancellation before it is carried out")
+                  "how long a feed must report a cancellation before it is applied")
       ->check(CLI::Range(0, 86'400))
       ->capture_default_str();
 }
 
 void add_host_lines(CLI::App& command, serve_arguments& a) {
   command.add_option("--host-lines", a.host_lines,
-                     "HOST:PORT where programs type host commands line by line, over TLS: "
-                     "docs/agencies/host-commands.md");
+                     "HOST:PORT for line-based host command sessions, over TLS (see "
+                     "docs/agencies/host-commands.md)");
 }
 
 // What holds when nobody says otherwise, as comments: a newer release may have better defaults.
@@ -158,83 +166,98 @@ int print_settings(CLI::App const& serve) {
 }
 
 void add_settings(CLI::App& command, serve_arguments& a) {
-  command.add_option("--data", a.data, "the data folder")->capture_default_str();
+  command.add_option("--data", a.data, "data folder")->capture_default_str();
   command
       .add_option("--config", a.settings,
-                  "settings from a TOML file; `chepiao settings` prints one")
+                  "read settings from a TOML file; `chepiao settings` prints a template")
       ->check(CLI::ExistingFile)
       ->configurable(false);
-  command.add_option("--listen", a.listen, "HOST:PORT; port 0 takes any free one")
+  command.add_option("--listen", a.listen, "HOST:PORT to listen on; port 0 picks a free port")
       ->capture_default_str();
   command.add_flag_callback(
       "--demo", [&a] { a.run = serve_arguments::mode::demo; },
-      "demo accounts, and a note that the data is a sample");
-  command.add_flag("--agency-only", a.agency_only,
-                   "only dispatch agencies' tasks, with no timetable: docs/agencies/flights.md");
-  command.add_option("--hold-seconds", a.hold_seconds, "time to pay")
+      "create demo accounts and label the data as a sample");
+  command.add_flag(
+      "--agency-only", a.agency_only,
+      "only dispatch agency tasks, without a timetable (see docs/agencies/flights.md)");
+  command.add_option("--hold-seconds", a.hold_seconds, "how long seats are held for payment")
       ->check(CLI::Range(1, 86'400))
       ->capture_default_str();
-  command.add_option("--presale-days", a.presale_days, "days on sale, today included")
+  command.add_option("--presale-days", a.presale_days, "number of days on sale, including today")
       ->check(CLI::Range(1, 60))
       ->capture_default_str();
-  command.add_option("--passengers-per-order", a.passengers_per_order_max)
+  command
+      .add_option("--passengers-per-order", a.passengers_per_order_max,
+                  "maximum number of passengers in one order")
       ->check(CLI::Range(1, 16))
       ->capture_default_str();
-  command.add_option("--unpaid-orders-per-account", a.unpaid_orders_per_account_max)
+  command
+      .add_option("--unpaid-orders-per-account", a.unpaid_orders_per_account_max,
+                  "maximum number of unpaid orders per account")
       ->check(CLI::Range(1, 1'000'000))
       ->capture_default_str();
-  command.add_option("--open-orders-per-account", a.open_orders_per_account_max)
+  command
+      .add_option("--open-orders-per-account", a.open_orders_per_account_max,
+                  "maximum number of held or ticketed orders per account")
       ->check(CLI::Range(1, 1'000'000'000))
       ->capture_default_str();
   command
-      .add_option("--cancellations-per-day", a.cancellations_per_day_max, "of an account; 0: any")
+      .add_option("--cancellations-per-day", a.cancellations_per_day_max,
+                  "cancellations allowed per account per day; 0 for no limit")
       ->check(CLI::Range(0, 1'000'000))
       ->capture_default_str();
   command
       .add_option("--unpaid", a.unpaid,
-                  "counted: an order that nobody paid in time counts as cancelled")
+                  "counted: an order that expires unpaid counts as a cancellation")
       ->check(CLI::IsMember({"forgiven", "counted"}))
       ->capture_default_str();
   command
-      .add_option("--documents", a.documents,
-                  "one-journey: no document travels twice at a time; any: it may")
+      .add_option(
+          "--documents", a.documents,
+          "one-journey: an ID document cannot hold overlapping journeys; any: no restriction")
       ->check(CLI::IsMember({"one-journey", "any"}))
       ->capture_default_str();
-  command.add_option("--children", a.children, "accompanied by an adult, or alone")
+  command
+      .add_option("--children", a.children,
+                  "whether children must be accompanied by an adult or may travel alone")
       ->check(CLI::IsMember({"accompanied", "alone"}))
       ->capture_default_str();
   command
       .add_option("--standing-percent", a.standing_percent_max,
-                  "of a class's seats, at the most, whatever the timetable says")
+                  "limit on standing tickets, as a percentage of a class's seats; caps the "
+                  "timetable's figure")
       ->check(CLI::Range(0, 100))
       ->capture_default_str();
   command.add_flag_callback(
       "--unguarded", [&a] { a.guarded = false; },
-      "serve programs like people: no limits by account, device and address, no challenges");
+      "disable bot mitigation: no challenges, and no limits by account, device or address");
   command.add_option("--proxy", a.proxies,
-                     "address or range of a proxy whose X-Forwarded-For is to be believed");
+                     "address or range of a proxy whose X-Forwarded-For is trusted");
   command.add_option("--callback-network", a.callback_networks,
-                     "address or range inside your network that agencies' callbacks may reach");
+                     "private address or range that agency callbacks may reach");
   command
       .add_option("--callback-port", a.callback_ports,
-                  "port that agencies' callbacks may reach, besides 80, 443 and 8443")
+                  "port that agency callbacks may reach, besides 80, 443 and 8443")
       ->check(CLI::Range(1, 65535));
   command
-      .add_option("--payments", a.payments,
-                  "payment providers (TOML, docs/operations/payments.md); else only the sandbox")
+      .add_option(
+          "--payments", a.payments,
+          "payment providers (TOML; see docs/operations/payments.md); default: only the sandbox")
       ->check(file_or_none());
   command
       .add_option("--sandbox", a.sandbox,
-                  "test tickets without payment; auto: with --demo, or without --payments")
+                  "issue test tickets without payment; auto: on with --demo or without --payments")
       ->check(CLI::IsMember({"auto", "off"}))
       ->capture_default_str();
-  command.add_option("--io-threads", a.io_threads, "0: one per core but one, and two at least")
+  command
+      .add_option("--io-threads", a.io_threads,
+                  "number of I/O threads; 0 uses all cores but one, and at least two")
       ->check(CLI::Range(0, 64))
       ->capture_default_str();
-  command.add_option("--connections", a.connections_max, "at the most")
+  command.add_option("--connections", a.connections_max, "maximum number of open connections")
       ->check(CLI::Range(1, 1'000'000))
       ->capture_default_str();
-  command.add_option("--queue", a.queue_max, "commands waiting at the most")
+  command.add_option("--queue", a.queue_max, "maximum number of queued commands")
       ->check(CLI::Range(1, 1'000'000))
       ->capture_default_str();
   add_changes(command, a);
@@ -246,12 +269,14 @@ void add_settings(CLI::App& command, serve_arguments& a) {
   add_realtime(command, a.realtime);
   add_event_settings(command, a.events);
   add_cluster_settings(command, a.cluster);
-  auto* certificate = command.add_option("--tls-certificate", a.tls_certificate, "PEM chain")
-                          ->check(file_or_none());
-  auto* key = command.add_option("--tls-key", a.tls_key, "PEM key")->check(file_or_none());
+  auto* certificate =
+      command.add_option("--tls-certificate", a.tls_certificate, "certificate chain (PEM)")
+          ->check(file_or_none());
+  auto* key =
+      command.add_option("--tls-key", a.tls_key, "private key (PEM)")->check(file_or_none());
   certificate->needs(key);
   key->needs(certificate);
-  command.add_option("--log-level", a.log_level)
+  command.add_option("--log-level", a.log_level, "lowest severity to log")
       ->check(CLI::IsMember({"debug", "info", "warn", "error"}))
       ->capture_default_str();
   add_monitoring(command, a.monitoring);
@@ -260,7 +285,7 @@ void add_settings(CLI::App& command, serve_arguments& a) {
 }  // namespace
 
 void add_serve(CLI::App& app, serve_arguments& a, std::function<int()>& run) {
-  auto& command = *app.add_subcommand("serve", "sell: HTTP, API and web");
+  auto& command = *app.add_subcommand("serve", "run the server: API and web application");
   add_settings(command, a);
   command.callback([&a, &command, &run] {
     run = [&a, &command] {
@@ -268,7 +293,7 @@ void add_serve(CLI::App& app, serve_arguments& a, std::function<int()>& run) {
       return serve(a);
     };
   });
-  app.add_subcommand("settings", "print every setting of serve, as a file for its --config")
+  app.add_subcommand("settings", "print all settings of serve as a file for --config")
       ->callback([&command, &run] { run = [&command] { return print_settings(command); }; });
   auto& check = *app.add_subcommand(
       "check", "test the payment providers, email, single sign-on and event delivery of serve");

@@ -8,6 +8,7 @@
 #include "catalog/fare/refusals.h"
 #include "identity/abuse/refusals.h"
 #include "identity/accounts/customer_refusals.h"
+#include "identity/accounts/guest_refusals.h"
 #include "identity/accounts/refusals.h"
 #include "retail/catalog_drafts/refusals.h"
 #include "retail/catalog_versions/refusals.h"
@@ -16,6 +17,7 @@
 #include "retail/payment/refusals.h"
 #include "retail/reports/refusals.h"
 #include "retail/watch/refusals.h"
+#include "sales/command/promo_refusals.h"
 #include "sales/command/refusals.h"
 #include "sales/inventory/refusals.h"
 #include "server/common/cluster_refusals.h"
@@ -29,9 +31,10 @@ std::span<refusal_id const> all_refusals() {
     using namespace refusal_code;
     auto all = std::vector<refusal_id>{};
     for (auto const table : std::initializer_list<std::span<refusal_row const>>{
-             kCommon, kAccount, kCustomer, kMember, kTerminals, kAbuse, kFare, kInventory, kSales,
-             kCatalogVersions, kCatalogDrafts, kCounter, kOrderNotes, kPayment, kReports, kWatch,
-             kTaskActions, kApi, kFollower}) {
+             kCommon,  kAccount,    kCustomer,  kGuestCheckout, kMember,          kTerminals,
+             kAbuse,   kFare,       kInventory, kSales,         kCatalogVersions, kCatalogDrafts,
+             kCounter, kOrderNotes, kPayment,   kReports,       kWatch,           kTaskActions,
+             kPromo,   kApi,        kFollower}) {
       for (auto const& row : table) {
         all.emplace_back(row);
       }

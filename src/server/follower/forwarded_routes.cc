@@ -37,6 +37,9 @@ std::size_t body_max_of(std::string_view method, std::string_view pattern) {
            : pattern.ends_with("/edits") ? 4 * kMebibyte
                                          : kMebibyte;
   }
+  if (pattern.starts_with("/api/v1/admin/shop/")) {
+    return kMebibyte;
+  }
   if (pattern == "/api/report_result" || pattern == "/api/v1/agent/heartbeat") {
     return kScreenshotBodyBytesMax;
   }

@@ -117,6 +117,10 @@ outcome get_settings::operator()(http::request const&) const {
   append_flag(out, "fares_assumed", prices.assumed);
   append_flag(out, "demo", facts.demo);
   append_flag(out, "agency_only", facts.agency_only);
+  append_flag(out, "documents_required",
+              limits.identity_documents == sale_limits::identity_rule::required);
+  append_flag(out, "guest_checkout",
+              limits.guest_checkout == sale_limits::guest_rule::on && facts.has_mail);
   append_demo_accounts(out, facts);
   append_provider(out, facts);
   out += '}';

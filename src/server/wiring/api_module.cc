@@ -11,7 +11,8 @@ api_resources::api_resources(module_environment const& env,
       shedder{sales},
       ticket_signer{accounts.ticket_seed()},
       rail_signer{accounts.ticket_seed()},
-      admissions{accounts.hall_key()} {}
+      admissions{accounts.hall_key()},
+      promo_guesses{env.time, env.random} {}
 
 api_module::api_module(module_environment const& env,
                        pipeline& sales,

@@ -12,6 +12,7 @@
 #include "sales/read_model/live_feed.h"
 #include "server/common/account_keys.h"
 #include "server/middleware/load_shedder.h"
+#include "server/v1/promo_guesses.h"
 #include "server/wiring/route_generations.h"
 #include "server/wiring/server_module.h"
 
@@ -29,6 +30,7 @@ struct api_resources {
   ticket_seal ticket_signer;
   rail_seal rail_signer;
   api::admission_seal admissions;
+  api::v1::promo_guesses promo_guesses;
   // Last, so that their threads end before what they use.
   api::worker_pool readers{{.threads = 2, .queue_max = 256}};
   api::worker_pool planners{{.threads = 1, .queue_max = 64}};

@@ -83,7 +83,8 @@ std::string recorded(server& s, std::string const& line) {
     auto const now = is_done ? seen(s, line) : "";
     record(s, line, is_done ? 200 : 409, now.empty() ? answer : now);
   } catch (std::exception const& e) {  // it was done, and is told
-    spdlog::error("what came of {} is not in the logbook: {}", operations::logged(line), e.what());
+    spdlog::error("the result of {} is not in the audit log: {}", operations::logged(line),
+                  e.what());
   }
   return answer;
 }

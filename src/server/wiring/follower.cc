@@ -17,6 +17,7 @@
 #include "server/ops/static_routes.h"
 #include "server/v1/metadata_routes.h"
 #include "server/v1/search_routes.h"
+#include "server/v1/terms_routes.h"
 #include "server/wiring/journal_follower.h"
 #include "server/wiring/offered_payments.h"
 #include "server/wiring/peer_listener.h"
@@ -121,6 +122,7 @@ api::route_table follower::impl::catalog_rows(catalog_resources& version) {
                                             .planners = planners,
                                             .time = time}),
                     std::back_inserter(rows));
+  std::ranges::move(api::v1::terms_routes(content.content, time), std::back_inserter(rows));
   return rows;
 }
 

@@ -12,6 +12,7 @@
 #include "server/admin/finance_routes.h"
 #include "server/admin/operations_routes.h"
 #include "server/admin/order_routes.h"
+#include "server/admin/promo_routes.h"
 #include "server/admin/sales.h"
 #include "server/admin_orders/order_console_routes.h"
 #include "server/agency/farewell.h"
@@ -31,9 +32,11 @@
 #include "server/pricing/pricing_routes.h"
 #include "server/reports/report_routes.h"
 #include "server/settings/settings_routes.h"
+#include "server/shop/shop_routes.h"
 #include "server/v1/account_routes.h"
 #include "server/v1/after_sale_routes.h"
 #include "server/v1/document_routes.h"
+#include "server/v1/guest_routes.h"
 #include "server/v1/metadata_routes.h"
 #include "server/v1/notification_channels.h"
 #include "server/v1/order_routes.h"
@@ -43,6 +46,8 @@
 #include "server/v1/sales.h"
 #include "server/v1/search_routes.h"
 #include "server/v1/session_routes.h"
+#include "server/v1/terms_routes.h"
+#include "server/v1/trip_routes.h"
 #include "server/v1/watch_jobs.h"
 #include "server/wiring/catalogue.h"
 #include "server/wiring/event_metrics.h"
@@ -123,6 +128,7 @@ void add_v1_rows(route_table& table, server& s, catalog_resources& version) {
                                    .readers = shared.readers,
                                    .planners = shared.planners,
                                    .time = s.env.time}));
+  append(table, v1::terms_routes(version.catalog->content, s.env.time));
   append(table, v1::realtime_routes({schedule, limits, sales.seats(), s.realtime.alerts,
                                      shared.readers, s.env.time}));
   append(table, v1::session_routes({.schedule = schedule,
@@ -135,7 +141,8 @@ void add_v1_rows(route_table& table, server& s, catalog_resources& version) {
   append(table, v1::personal_data_routes({.accounts = accounts,
                                           .data_export = personal_data_export(s, version),
                                           .erasure = account_erasure(s, version),
-                                          .readers = shared.readers}));
+                                          .readers = shared.readers,
+                                          .documents = limits.identity_documents}));
   append(table, v1::account_routes(version.facts.operator_name, accounts, shared.readers));
   append(table, v1::waiting_room_routes({.schedule = schedule,
                                          .accounts = accounts,
@@ -151,7 +158,10 @@ void add_v1_rows(route_table& table, server& s, catalog_resources& version) {
                                   .watch = s.watch.scheduler,
                                   .readers = shared.readers,
                                   .planners = shared.planners,
+                                  .history = history,
                                   .time = s.env.time}));
+  append(table, v1::trip_routes({accounts, *s.trips.list, *s.trips.feed, history, s.env.time},
+                                renderer.text));
   append(table, v1::document_routes({.schedule = schedule,
                                      .invoicing = version.invoicing,
                                      .accounts = accounts,
@@ -187,7 +197,8 @@ void add_v1_rows(route_table& table, server& s, catalog_resources& version) {
                                   .renderer = renderer,
                                   .history = history,
                                   .time = s.env.time,
-                                  .random = s.env.random}));
+                                  .random = s.env.random,
+                                  .guesses = shared.promo_guesses}));
 }
 
 void add_admin_rows(route_table& table, server& s, catalog_resources& version) {
@@ -290,6 +301,7 @@ void add_admin_rows(route_table& table, server& s, catalog_resources& version) {
                                          .data_folder = s.config.folder,
                                          .pool = s.back_office.lookups,
                                          .time = s.env.time}));
+  append(table, admin::promo_routes({schedule, sales, s.back_office.lookups, s.env.time}));
   append(table, admin::failure_routes(schedule, s.failures));
   append(table, admin::access_routes(schedule, accounts, shared.readers));
   append(table, admin::sale_routes(schedule, sales, rooms, s.env.time));
@@ -299,6 +311,11 @@ void add_admin_rows(route_table& table, server& s, catalog_resources& version) {
 route_table versioned_rows(server& s, catalog_resources& version) {
   auto table = route_table{};
   add_v1_rows(table, s, version);
+  auto const guests = v1::guest_scope{version.catalog->limits, s.accounts.service,
+                                      order_history(s, s.handlers.resources().readers),
+                                      s.notify.mail(), s.env.time};
+  guests.restrict(table);
+  append(table, v1::guest_routes({guests, s.abuse.filter, order_renderer(s, version).text}));
   add_admin_rows(table, s, version);
   return table;
 }
@@ -320,6 +337,8 @@ route_table lasting_rows(server& s) {
   append(table, admin::pricing_routes(s.drafts.service, s.env.time));
   append(table, admin::settings_routes({s.drafts.service, s.catalog, s.back_office.records,
                                         s.accounts.service, s.env.time}));
+  append(table, api::shop_routes(s.back_office.shop, s.catalog));
+  append(table, api::shop_admin_routes(s.back_office.shop, s.env.time, s.back_office.lookups));
   append(table, admin::report_routes(
                     {s.reports, s.catalog, s.accounts.service, s.env.time, s.back_office.reports}));
   append(table, admin::version_routes(s.catalogs.service, s.accounts.service, s.env.time));

@@ -26,10 +26,10 @@
 #include "server/wiring/peer_listener.h"
 #include "server/wiring/routes.h"
 #include "server/wiring/server.h"
+#include "server/wiring/server_assets.h"
 #include "server/wiring/stop_signals.h"
 #include "server/wiring/store_check.h"
 #include "server/wiring/store_registry.h"
-#include "server/wiring/web_assets.h"
 #include "server/wiring/wire12306.h"
 
 namespace chepiao::app {
@@ -115,7 +115,7 @@ int serve(serve_arguments const& arguments, server_companion* companion) {
   auto const signals = stop_signals{};
   auto monitor = monitoring{arguments, node_name_of(arguments)};
   auto const folder = data_folder{arguments.data, when_missing::create};
-  auto const files = http::static_files(embedded_assets());
+  auto const files = http::static_files(server_assets());
   auto const pages = arguments.agency_only ? with_agency_home(files) : files;
   if (!arguments.cluster.database.empty()) {
     validate_event_settings(arguments.events);

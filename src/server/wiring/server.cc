@@ -27,8 +27,8 @@ using module_list = std::initializer_list<server_module*>;
 
 void log_clock_jump(milliseconds ahead) {
   spdlog::error(
-      "the machine's clock was set: it is now {} ms {} the time that passed. Sales go on by the "
-      "time that passed; set the clock right, or restart to go by it",
+      "the system clock was changed and is now {} ms {} the elapsed time. Sales keep to the "
+      "elapsed time; correct the clock, or restart to follow it",
       std::abs(ahead.count()), ahead.count() < 0 ? "behind" : "ahead of");
 }
 
@@ -126,6 +126,7 @@ void server::start() {
     abuse.filter.watch().excuse(each.account, each.until, env.time.now());
   }
   erasures.start();
+  trips.start();
   payments.use_top_ups(api::top_up_payments(agencies.state()));
   for (auto* const each :
        module_list{&payments, &jobs, &waiting_rooms, &realtime, &handlers, &drafts, &events}) {
@@ -144,6 +145,7 @@ void server::stop() {
                                       &accounts, &sales, &order_notices, &notify, &handlers}) {
     each->stop();
   }
+  trips.stop();
   agencies.close();
   for (auto* const each : module_list{&external_client, &read_model, &trusted_client}) {
     each->stop();

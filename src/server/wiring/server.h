@@ -24,6 +24,7 @@
 #include "server/wiring/retail_modules.h"
 #include "server/wiring/sales_modules.h"
 #include "server/wiring/server_module.h"
+#include "server/wiring/trips_module.h"
 
 namespace chepiao::app {
 
@@ -84,12 +85,13 @@ class server {
   drafts_module drafts;
   abuse_module abuse;
   watch_module watch;
+  trips_module trips{env, sales.writer, journal_.end().seq, read_model, watch.records};
   order_notices_module order_notices;
   sign_in_module sign_in;
   payments_module payments;
   agency_module agencies;
-  erasure_module erasures{env,           accounts.service, back_office, watch.scheduler,
-                          notify.mail(), agencies};
+  erasure_module erasures{env,           accounts.service, back_office,  watch.scheduler,
+                          notify.mail(), agencies,         sales.writer, read_model};
   waiting_rooms_module waiting_rooms;
   realtime_module realtime;
   jobs_module jobs;

@@ -45,7 +45,7 @@ class authz : public testing::TestWithParam<row> {
       replace(path, "{id}", departure());
       path += "?class=second";
     }
-    if (path == "/api/v1/journeys") {
+    if (path == "/api/v1/journeys" || path == "/api/v1/lowest-fares") {
       path += "?from=Aton&to=Cton&date=2026-11-23";
     }
     if (path.find("/letters/") != std::string::npos) {

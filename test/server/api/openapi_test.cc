@@ -199,6 +199,8 @@ TEST_F(promised, searches_keep_their_shape) {
   }
   expect("GET", "/api/v1/journeys", "/api/v1/journeys?from=Aton&to=Dton&date=2026-11-23&changes=2",
          "", 200);
+  expect("GET", "/api/v1/lowest-fares",
+         "/api/v1/lowest-fares?from=Aton&to=Cton&date=2026-11-23&days=42", "", 200);
   expect("GET", "/api/v1/departures/{id}", d + departure(), "", 200);
   expect("GET", "/api/v1/departures/{id}", d + std::string{"77-20261123"}, "", 404);
   expect("GET", "/api/v1/departures/{id}/seats", d + departure() + "/seats?class=second", "", 200);

@@ -47,7 +47,7 @@ answer answer_in(http_response const& r) {
       {"unknown_order", "unknown_departure", "unknown_job", "unknown_role", "unknown_session",
        "unknown_shift", "unknown_sign_in", "unknown_message", "unknown_sale", "unknown_payment",
        "unknown_payout", "unknown_account", "unknown_client", "unknown_draft",
-       "unknown_report_schedule", "not_found"});
+       "unknown_promo_code", "unknown_report_schedule", "not_found"});
   if (std::ranges::find(kNotThere, code) != kNotThere.end()) {
     return answer::not_there;
   }
@@ -228,6 +228,13 @@ std::vector<object> objects_of(row const& r, everybody_and_everything const& all
     return r.method == "PUT" ? std::vector<object>{{"a schedule", "morning", "anybody"}}
                              : std::vector<object>{{"a schedule that is not there", "nothing", ""}};
   }
+  if (r.pattern.contains("/shop/") && r.pattern.ends_with("{name}")) {
+    return r.method == "PUT" ? std::vector<object>{{"a page", "luggage", "anybody"}}
+                             : std::vector<object>{{"something that is not there", "nothing", ""}};
+  }
+  if (r.pattern.contains("/promo-codes/{id}")) {
+    return {{"a promo code that is not there", "NOTHING", ""}};
+  }
   if (r.pattern.contains("/drafts/{draft}")) {
     return {{"a draft that is not there", "", ""}};
   }
@@ -363,7 +370,7 @@ TEST(permission_matrix, has_no_cell_that_is_wrong) {
       for (auto const& who : all.subjects) {
         auto path = replaced(without_draft_captures(std::string{r.pattern}), "{id}", about.id);
         path = replaced(replaced(path, "{name}", about.id), "{n}", "1");
-        if (r.pattern == "/api/v1/journeys") {
+        if (r.pattern == "/api/v1/journeys" || r.pattern == "/api/v1/lowest-fares") {
           path += "?from=Aton&to=Cton&date=2026-11-23";
         } else if (r.pattern.ends_with("/seats") || r.pattern.ends_with("/availability")) {
           path += "?class=second";

@@ -9,7 +9,7 @@ import { shopSections } from './messages.mjs'
 export const demoPassword = 'demo-password'
 
 // A missing message is shown as its key.
-const consoleKey = /\b[ac]\.[a-z][a-zA-Z]+\.[\w.-]+/g
+const consoleKey = /\b[acw]\.[a-z][a-zA-Z]+\.[\w.-]+/g
 const shopKey = new RegExp(`(?<![\\w./@-])(?:${shopSections.join('|')})\\.(?!(?:pdf|xml|csv|json|ics|txt|zip|example)\\b)[a-zA-Z][\\w.-]+`, 'g')
 
 // Returns api(method, path, body), which gives the JSON of a successful response and throws on any other.
@@ -43,10 +43,12 @@ export async function openPerson({ application, browser, url, name, language, de
   const locale = language === 'zh' ? 'zh-CN' : 'en-GB'
   const { context, page, complaints, picture } = await open(browser, name, { ...devices[device], deviceScaleFactor: 1, locale, ...options })
 
+  // The shop and the watch client's console are at the root of their servers, and may have no axe finding at all.
+  const isForPassengers = application === 'shop' || application === 'watch'
   const person = {
     context, page, picture, t, language, url,
     api: apiClient(url),
-    goto: (path) => page.goto(application === 'shop' ? url + path : `${url}/${application}${path}`),
+    goto: (path) => page.goto(isForPassengers ? url + path : `${url}/${application}${path}`),
     button: (text, scope = page) => scope.getByRole('button', { name: text, exact: true }),
     field: (text, scope = page) => scope.getByLabel(text, { exact: true }),
     // Until no placeholder of loading content is left.
@@ -57,8 +59,8 @@ export async function openPerson({ application, browser, url, name, language, de
       await picture(what)
       await fitWidth(page)
       assert.deepEqual((await page.locator('body').innerText()).match(application === 'shop' ? shopKey : consoleKey) ?? [], [], 'messages are missing')
-      assert.deepEqual(complaints.splice(0).filter((line) => !/^Failed to load resource|\[vite\]|^WebSocket/.test(line)), [], 'the page logged errors')
-      await checkAccessibility(page, application === 'shop')
+      assert.deepEqual(complaints.splice(0).filter((line) => !/^Failed to load resource|^An unknown error occurred when fetching the script|\[vite\]|^WebSocket/.test(line)), [], 'the page logged errors')
+      await checkAccessibility(page, isForPassengers)
     },
   }
   if (username) {

@@ -8,7 +8,7 @@ import { newFolder, removeFolder, run, Server } from '../../../test/drill/server
 // With VITE_URL, pages come from that development server, so a story runs without a build.
 async function serveLivePages(viteUrl, port) {
   const proxy = createServer((incoming, outgoing) => {
-    const isApi = /^\/(api|openapi\.json|healthz|readyz)(\/|\?|$)/.test(incoming.url)
+    const isApi = /^\/(api|manifest\.webmanifest|theme\.css|openapi\.json|healthz|readyz)(\/|\?|$)/.test(incoming.url)
     const { method, headers } = incoming
     const forwarded = request(new URL(incoming.url, isApi ? `http://127.0.0.1:${port}` : viteUrl), { method, headers }, (response) => {
       response.pipe(outgoing.writeHead(response.statusCode, response.headers))

@@ -1,7 +1,7 @@
 import { get, getBlob, getText, patch, post, postAnonymously, put, remove, url } from './client'
 import type {
   Alert, AskingDevice, Challenge, ChannelReceipt, Departure, DeviceSignIn, EmailWish, FactorEnrolment, FactorSecret, Farewell, InvoiceBuyer, Invoices, Journey,
-  KnownTraveller, LetterProof, Me, NewAccount, NewChange, NewNotificationChannel, NewOrder, NewPassenger, NewSession, NewWaiting, NewWatchJob, Notices, NotificationChannel, NotificationChannels, OpenSession, Order, OrderQuote, Payment, PaymentMethod, Permissions, Phone,
+  JourneyQuery, KnownTraveller, LetterProof, LowestFare, Me, NewAccount, NewChange, NewNotificationChannel, NewOrder, NewPassenger, NewSession, NewWaiting, NewWatchJob, Notices, NotificationChannel, NotificationChannels, OpenSession, Order, OrderQuote, Payment, PaymentMethod, Permissions, Phone,
   ProviderReturn, ProviderSession, ProviderSignIn, Quote, Receipt, Sale, SaleEntry, SeatMap, Session, Settings, Statement, Stations, WatchJob,
 } from './types'
 
@@ -16,11 +16,13 @@ export const api = {
   settings: () => get<Settings>('/settings'),
   stations: (q: string, signal?: AbortSignal) =>
     get<Stations>('/stations', { q, limit: 8 }, signal),
-  journeys: (query: Stretch & { date: string }, signal?: AbortSignal) =>
+  journeys: (query: JourneyQuery, signal?: AbortSignal) =>
     get<{ journeys: Journey[] }>('/journeys', { ...query }, signal).then(({ journeys }) => journeys),
   // With changes, only what can be booked.
-  planned: (query: Stretch & { date: string; changes: number }, signal?: AbortSignal) =>
+  planned: (query: JourneyQuery & { sort?: 'price' }, signal?: AbortSignal) =>
     get<{ journeys: Journey[]; more?: boolean }>('/journeys', { ...query, only_available: 'true' }, signal),
+  lowestFares: (query: JourneyQuery & { days: number }, signal?: AbortSignal) =>
+    get<{ days: LowestFare[] }>('/lowest-fares', { ...query }, signal).then(({ days }) => days),
   alerts: (query: Stretch & { date: string }, signal?: AbortSignal) =>
     get<{ alerts: Alert[] }>('/alerts', { ...query }, signal).then(({ alerts }) => alerts),
   departure: (id: string) => get<Departure>(`/departures/${segment(id)}`),
@@ -70,6 +72,8 @@ export const api = {
   stopWatchJob: (id: string) => remove(`/watch-jobs/${segment(id)}`),
   orders: (cursor?: string) =>
     get<{ orders: Order[]; next_cursor: string | null }>('/orders', { cursor, limit: 10 }),
+  trips: (when: 'upcoming' | 'past', limit: number, cursor?: string) =>
+    get<{ orders: Order[]; next_cursor: string | null }>('/trips', { when, limit, cursor }),
   order: (id: string) => get<Order>(`/orders/${segment(id)}`),
   // With money that is there: the order is paid then.
   pay: (id: string, key: string, method: PaymentMethod = 'sandbox') => post<Order>(`/orders/${segment(id)}/payments`, { method }, key),

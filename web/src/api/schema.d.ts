@@ -8,7 +8,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** This document to read in a browser */
+        /** Get the API documentation as a web page */
         get: operations["getApiPage"];
         put?: never;
         post?: never;
@@ -129,7 +129,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** A terminal asks for work */
+        /** Poll for tasks as a terminal */
         post: operations["giveTask"];
         delete?: never;
         options?: never;
@@ -163,7 +163,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** What is free */
+        /** Query availability */
         post: operations["queryAv"];
         delete?: never;
         options?: never;
@@ -180,7 +180,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** A terminal tells what became of a task */
+        /** Report a task's result */
         post: operations["reportResult"];
         delete?: never;
         options?: never;
@@ -195,7 +195,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** How that page looks */
+        /** Get the style sheet of the API documentation */
         get: operations["getApiStyle"];
         put?: never;
         post?: never;
@@ -212,12 +212,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** How a task stands */
+        /** Get a task's status */
         get: operations["getTaskStatus"];
         put?: never;
         /**
-         * How a task stands
-         * @description With `offset` it tells a part of the result instead: docs/agencies/api-and-signing.md.
+         * Get a task's status
+         * @description With `offset` it returns a part of the result instead: docs/agencies/api-and-signing.md.
          */
         post: operations["askTaskStatus"];
         delete?: never;
@@ -236,8 +236,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Open an account
-         * @description Told again for the same key and body. After a restart of the service a repeated request is recognised by its user name and password.
+         * Create an account
+         * @description The same key and body get the same response. After a restart, a repeated request is recognised by its username and password.
          */
         post: operations["createAccount"];
         delete?: never;
@@ -297,7 +297,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Callbacks of users */
+        /** List users' callbacks */
         get: operations["listMemberCallbacks"];
         put?: never;
         post?: never;
@@ -314,7 +314,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** A callback with all attempts */
+        /** Get a callback with all its attempts */
         get: operations["getMemberCallback"];
         put?: never;
         post?: never;
@@ -333,7 +333,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Send a callback again */
+        /** Resend a callback */
         post: operations["replayMemberCallback"];
         delete?: never;
         options?: never;
@@ -348,7 +348,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What programs of users asked lately */
+        /** List users' recent API calls */
         get: operations["listMemberCalls"];
         put?: never;
         post?: never;
@@ -383,8 +383,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * News about tasks and terminals that one administers
-         * @description Server-sent events `reset`, `task` and `terminal`: whoever hears of one asks for what it shows. The id is a position in the journal.
+         * Stream changes to the tasks and terminals that I administer
+         * @description Server-sent events `reset`, `task` and `terminal`. On each, reload the data concerned. The id is a position in the journal.
          */
         get: operations["watchAgencyTasks"];
         put?: never;
@@ -403,8 +403,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Tasks and money of users as a file
-         * @description It takes what the page with the same rows takes. One at a time for each user.
+         * Export users' tasks or ledgers
+         * @description Takes the same filters as the corresponding list. Each user can run one export at a time.
          */
         get: operations["exportAgencyTable"];
         put?: never;
@@ -422,7 +422,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Recharges and deductions */
+        /** List top-ups and deductions */
         get: operations["listMemberFunds"];
         put?: never;
         post?: never;
@@ -443,7 +443,7 @@ export interface paths {
         /** Change a user's API key */
         put: operations["changeMemberKey"];
         post?: never;
-        /** Drop a user's API key */
+        /** Delete a user's API key */
         delete: operations["dropMemberKey"];
         options?: never;
         head?: never;
@@ -460,8 +460,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Another secret for a user's API key
-         * @description Told once.
+         * Replace the secret of a user's API key
+         * @description The secret is shown once.
          */
         post: operations["renewMemberSecret"];
         delete?: never;
@@ -498,7 +498,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Users of agencies
+         * List agency users
          * @description Without `limit` and `before`: all matches, oldest first. With either: one page, newest first.
          */
         get: operations["listMembers"];
@@ -527,7 +527,7 @@ export interface paths {
          */
         get: operations["getMember"];
         /**
-         * Admit or change a user
+         * Approve or change a user
          * @description What is left out stays as it is.
          */
         put: operations["putMember"];
@@ -572,7 +572,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Send a user's callbacks of a time again
+         * Resend a user's callbacks of a period
          * @description Those that were not delivered, of tasks that ended within it.
          */
         post: operations["replayMemberCallbacks"];
@@ -589,7 +589,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** A user's account, day by day */
+        /** List a user's daily balances */
         get: operations["listMemberDays"];
         put?: never;
         post?: never;
@@ -623,7 +623,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** A user's account, entry by entry */
+        /** List a user's ledger entries */
         get: operations["listMemberEntries"];
         put?: never;
         post?: never;
@@ -643,7 +643,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Recharge, deduct, refund or correct
+         * Top up, deduct, refund or correct a balance
          * @description Not for oneself.
          */
         post: operations["changeFunds"];
@@ -660,10 +660,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** API keys of a user */
+        /** List a user's API keys */
         get: operations["listMemberKeys"];
         put?: never;
-        /** Make an API key for a user */
+        /** Create an API key for a user */
         post: operations["addMemberKey"];
         delete?: never;
         options?: never;
@@ -735,7 +735,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Offices */
+        /** List offices */
         get: operations["listOffices"];
         put?: never;
         post?: never;
@@ -754,7 +754,7 @@ export interface paths {
         };
         get?: never;
         /**
-         * Open or change an office
+         * Create or change an office
          * @description What is left out stays as it is.
          */
         put: operations["putOffice"];
@@ -772,7 +772,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Who may work for an office */
+        /** List an office's users */
         get: operations["listOfficeUsers"];
         put?: never;
         post?: never;
@@ -790,10 +790,10 @@ export interface paths {
             cookie?: never;
         };
         get?: never;
-        /** Let a user work for an office */
+        /** Grant a user access to an office */
         put: operations["grantOffice"];
         post?: never;
-        /** Take an office from a user */
+        /** Revoke a user's access to an office */
         delete: operations["takeOffice"];
         options?: never;
         head?: never;
@@ -827,10 +827,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What tasks cost */
+        /** List task prices */
         get: operations["listPrices"];
         put?: never;
-        /** Set what tasks cost */
+        /** Add a task price */
         post: operations["addPrice"];
         delete?: never;
         options?: never;
@@ -846,10 +846,10 @@ export interface paths {
             cookie?: never;
         };
         get?: never;
-        /** Change what tasks cost */
+        /** Change a task price */
         put: operations["changePrice"];
         post?: never;
-        /** Drop a price */
+        /** Delete a task price */
         delete: operations["dropPrice"];
         options?: never;
         head?: never;
@@ -863,7 +863,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What is set for agencies */
+        /** List agency settings */
         get: operations["listAgencySettings"];
         put?: never;
         post?: never;
@@ -881,10 +881,10 @@ export interface paths {
             cookie?: never;
         };
         get?: never;
-        /** Set something */
+        /** Change an agency setting */
         put: operations["setAgencySetting"];
         post?: never;
-        /** Let the value of above hold again */
+        /** Reset an agency setting to its inherited value */
         delete: operations["clearAgencySetting"];
         options?: never;
         head?: never;
@@ -899,7 +899,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Sums over tasks
+         * Get task statistics
          * @description Over tasks of users that one administers, and those that were done in one's offices.
          */
         get: operations["getAgencyStatistics"];
@@ -955,7 +955,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Tasks of users and offices that one administers */
+        /** List the tasks of the users and offices that I administer */
         get: operations["listAgencyTasks"];
         put?: never;
         post?: never;
@@ -972,7 +972,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** A task, its result and all that happened to it */
+        /** Get a task with its result and history */
         get: operations["getAgencyTask"];
         put?: never;
         post?: never;
@@ -1008,7 +1008,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Give a task to another terminal */
+        /** Reassign a task */
         post: operations["moveTask"];
         delete?: never;
         options?: never;
@@ -1040,7 +1040,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** A task's result, part by part */
+        /** Download a task's result in parts */
         get: operations["getAgencyTaskResult"];
         put?: never;
         post?: never;
@@ -1060,8 +1060,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Have a task done again
-         * @description One that failed or expired is published again for its user, as it was and at no higher price: that task is told then. While it is under way, or when it was done, the same one is told again. What its user cancelled is not.
+         * Retry a task
+         * @description Submits a failed or expired task again for its user, unchanged and at no higher price, and returns the new task. While that task is open, or once it is done, it is returned again. A task that its user cancelled cannot be retried.
          */
         post: operations["retryTask"];
         delete?: never;
@@ -1079,7 +1079,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Say what became of a task that nobody could tell */
+        /** Resolve a task whose outcome is unknown */
         post: operations["settleTask"];
         delete?: never;
         options?: never;
@@ -1112,7 +1112,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Terminals and what they do
+         * List terminals
          * @description In order of id. Without `limit`, all terminals that match.
          */
         get: operations["listTerminals"];
@@ -1132,7 +1132,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** A terminal with its queue, tasks and bookings */
+        /** Get a terminal with its queue, tasks and bookings */
         get: operations["getTerminal"];
         /**
          * Change a terminal
@@ -1176,7 +1176,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** A code that makes a machine this terminal */
+        /** Create an enrolment code for a terminal */
         post: operations["inviteTerminal"];
         delete?: never;
         options?: never;
@@ -1208,7 +1208,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What a terminal showed last */
+        /** Get a terminal's latest screens */
         get: operations["getTerminalScreens"];
         put?: never;
         /** Ask a terminal for its screen */
@@ -1264,10 +1264,10 @@ export interface paths {
             cookie?: never;
         };
         get?: never;
-        /** Tell me when it goes offline */
+        /** Subscribe to a terminal's offline alerts */
         put: operations["watchTerminal"];
         post?: never;
-        /** Tell me no more */
+        /** Unsubscribe from a terminal's offline alerts */
         delete: operations["unwatchTerminal"];
         options?: never;
         head?: never;
@@ -1281,11 +1281,11 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What an account has paid in and not spent */
+        /** Get an account's balance */
         get: operations["getAnyBalance"];
         /**
-         * Take money in for an account, or pay it out
-         * @description Refused (`quote_outdated`) when the balance is no more what it was. Not for one's own.
+         * Top up or pay out an account's balance
+         * @description Refused with `quote_outdated` if the balance has changed since it was read. Not allowed for the caller's own account.
          */
         put: operations["setBalance"];
         post?: never;
@@ -1672,7 +1672,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The catalog versions */
+        /** List catalog versions */
         get: operations["listCatalogVersions"];
         put?: never;
         post?: never;
@@ -1689,7 +1689,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** A catalog version */
+        /** Get a catalog version */
         get: operations["getCatalogVersion"];
         put?: never;
         post?: never;
@@ -1706,7 +1706,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What differs between two catalog versions */
+        /** Compare two catalog versions */
         get: operations["compareCatalogVersions"];
         put?: never;
         post?: never;
@@ -1764,8 +1764,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * The API clients
-         * @description Programs that ask on their own behalf. What they may do they have from roles (`PUT /api/v1/admin/grants` with the client as `username`), also what people may do by themselves.
+         * List API clients
+         * @description Programs that act on their own behalf. All their permissions come from roles (`PUT /api/v1/admin/grants` with the client as `username`), including those that customers have by default.
          */
         get: operations["listClients"];
         put?: never;
@@ -1785,8 +1785,8 @@ export interface paths {
         };
         get?: never;
         /**
-         * Make an API client, or give it another secret
-         * @description The secret is told once. The one before it and its tokens are worthless from then on. Not for a client that may do more than who asks.
+         * Create an API client, or replace its secret
+         * @description The secret is shown once. The previous secret and its tokens stop working. Refused for a client with more permissions than the caller.
          */
         put: operations["putClient"];
         post?: never;
@@ -1808,8 +1808,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * The books as they stood at the end of each day, latest first
-         * @description Double entry: the balances of a day sum up to nothing. Days without any movement of money are left out.
+         * List the ledger's daily closing balances, latest first
+         * @description Double entry: each day's balances sum to zero. Days without transactions are left out.
          */
         get: operations["getClosedDays"];
         put?: never;
@@ -1827,7 +1827,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The same as a table */
+        /** Export the daily closing balances as CSV */
         get: operations["getClosedDaysCsv"];
         put?: never;
         post?: never;
@@ -2219,7 +2219,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** How a departure is run */
+        /** Get a departure's operating status */
         get: operations["getRun"];
         put?: never;
         post?: never;
@@ -2257,8 +2257,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Everybody who may board a departure
-         * @description For a gate that may lose its network: with this list and the public key it can tell good tickets by itself, and report whom it saw later.
+         * Get the boarding list of a departure
+         * @description For a gate that may go offline: with this list and the public key it can validate tickets itself, and report the check-ins later.
          */
         get: operations["getBoarding"];
         put?: never;
@@ -2279,8 +2279,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * It does not run
-         * @description Who has tickets is moved, or gets all of the price back; everybody is told. Asked twice it is refused as `already_cancelled`.
+         * Cancel a departure
+         * @description Passengers are moved or refunded in full, and all are notified. A repeated request is refused as `already_cancelled`.
          */
         post: operations["cancelRun"];
         delete?: never;
@@ -2479,8 +2479,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * It runs with other coaches
-         * @description Who can keeps the seat, by its name; others get another one of the class, each party together. Who finds none is moved, or gets all of the price back.
+         * Change a departure's formation
+         * @description Passengers keep their seat if it exists in the new formation. Others get another seat in the same class, with each party together. Anyone left without a seat is moved or refunded in full.
          */
         post: operations["restockRun"];
         delete?: never;
@@ -2499,8 +2499,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * It runs between two of its stations only
-         * @description The same for who wanted to go further.
+         * Shorten a departure's route
+         * @description Passengers booked beyond the new ends are moved or refunded in full.
          */
         post: operations["shortenRun"];
         delete?: never;
@@ -2533,7 +2533,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The coaches that departures can be run with */
+        /** List formations */
         get: operations["listFormations"];
         put?: never;
         post?: never;
@@ -2550,11 +2550,11 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Who has which role */
+        /** List role grants */
         get: operations["listGrants"];
         /**
-         * Give somebody a role
-         * @description Nobody can give more than they have themselves: no other permission, nowhere else, for no longer. Asked again it changes until when.
+         * Grant a role
+         * @description A grant cannot exceed the caller's own permissions, scope or expiry. Repeating it changes the expiry.
          */
         put: operations["giveRole"];
         post?: never;
@@ -2575,8 +2575,8 @@ export interface paths {
         put?: never;
         post?: never;
         /**
-         * Take a role away
-         * @description Nobody can take away what they could not give. The last who is administrator for good stays (`not_allowed`, field `last_administrator`).
+         * Revoke a role
+         * @description Callers can revoke only what they could grant. The last permanent administrator cannot be removed (`not_allowed`, field `last_administrator`).
          */
         delete: operations["takeRole"];
         options?: never;
@@ -2591,7 +2591,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What the server does each day */
+        /** List daily jobs */
         get: operations["listJobs"];
         put?: never;
         post?: never;
@@ -2610,7 +2610,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Leave it out until resumed */
+        /** Pause a daily job */
         post: operations["pauseJob"];
         delete?: never;
         options?: never;
@@ -2627,7 +2627,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Do it daily again */
+        /** Resume a daily job */
         post: operations["resumeJob"];
         delete?: never;
         options?: never;
@@ -2644,7 +2644,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Do it now */
+        /** Run a daily job now */
         post: operations["runJob"];
         delete?: never;
         options?: never;
@@ -2660,8 +2660,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * What became of letters, newest first
-         * @description Letters to people are tried again until the mail server takes them, for three days; one with a code as long as the code is good. Addresses are masked, the text is shown to nobody.
+         * List emails and their delivery status, newest first
+         * @description An email is retried for three days until the mail server accepts it, or until the code in it expires. Addresses are masked, and the content is never shown.
          */
         get: operations["listLetters"];
         put?: never;
@@ -2681,7 +2681,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Forget it: it is not sent any more */
+        /** Discard an email */
         post: operations["dropLetter"];
         delete?: never;
         options?: never;
@@ -2698,7 +2698,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Send it now, also one that was given up */
+        /** Retry an email now, even one that has failed */
         post: operations["retryLetter"];
         delete?: never;
         options?: never;
@@ -2714,8 +2714,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * What staff did, newest first
-         * @description Everything that staff changed, or tried to, over HTTP and on the console: once before it was done (status 0), with how it was then, and once with what came of it. The entries are chained and sealed; `chepiao verify` shows whether one was changed or taken away.
+         * Read the audit log, newest first
+         * @description Every change that staff made or attempted, over HTTP or the command line. Each has two entries: one before it (status 0) with the previous state, and one with the result. Entries are hash-chained; `chepiao verify` detects any that were changed or removed.
          */
         get: operations["getLogbook"];
         put?: never;
@@ -2734,8 +2734,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Where the logbook ends, signed
-         * @description Keep it elsewhere: `chepiao verify --checkpoint` shows later whether anything up to there was changed or taken away since, even by somebody who has all keys.
+         * Create an audit log checkpoint
+         * @description Store it elsewhere. `chepiao verify --checkpoint` later detects whether any entry up to it was changed or removed, even by someone who has all the keys.
          */
         get: operations["getLogbookCheckpoint"];
         put?: never;
@@ -2794,7 +2794,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * An order, whosever it is
+         * Get any order
          * @description Passenger names are masked. The access is audited.
          */
         get: operations["getAnyOrder"];
@@ -2877,7 +2877,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Who travels with an order, names and documents whole */
+        /** Get an order's passengers, unmasked */
         get: operations["getPassengers"];
         put?: never;
         post?: never;
@@ -2897,7 +2897,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Take the money for an order at a counter
+         * Take payment for an order at a counter
          * @description `method` is `counter`. Not for the clerk's own orders.
          */
         post: operations["takeCash"];
@@ -2917,8 +2917,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Give money back without a fee
-         * @description Whatever the rules of the tickets say, until a day after the run. The buyer is told; who did it and why is kept in the journal.
+         * Refund tickets without a fee
+         * @description Overrides the tickets' rules, until a day after the run. The buyer is notified, and the journal records who did it and why.
          */
         post: operations["waiveFee"];
         delete?: never;
@@ -2955,8 +2955,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Money that is due back to buyers
-         * @description Refunds are sent by themselves until the provider has them; cash waits for staff. A page may be empty though there is another one.
+         * List refunds that are due
+         * @description Refunds are retried automatically until the provider accepts them; cash refunds wait for staff. A page may be empty although another follows.
          */
         get: operations["listPayouts"];
         put?: never;
@@ -2976,7 +2976,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Try a refund again now */
+        /** Retry a refund now */
         post: operations["retryPayout"];
         delete?: never;
         options?: never;
@@ -2994,10 +2994,94 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * The buyer got the money in another way
-         * @description It is not sent any more. Asked again nothing happens.
+         * Record a manual refund
+         * @description The refund is no longer sent to the provider. Repeating the request has no effect.
          */
         post: operations["settlePayout"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/promo-codes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List promo codes with their uses
+         * @description Newest first.
+         */
+        get: operations["listPromoCodes"];
+        put?: never;
+        /**
+         * Create a promo code
+         * @description Repeating the request changes nothing. Refused as `promo_code_exists` if the code has other terms or is switched off.
+         */
+        post: operations["createPromoCode"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/promo-codes/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Replace the terms of a promo code
+         * @description Its uses so far still count, and orders keep their discounts.
+         */
+        put: operations["editPromoCode"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/promo-codes/{id}/disable": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Switch a promo code off
+         * @description New orders cannot use it. Orders that await payment keep their discounts.
+         */
+        post: operations["disablePromoCode"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/promo-codes/{id}/enable": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Switch a promo code on again
+         * @description Its terms and uses are as they were.
+         */
+        post: operations["enablePromoCode"];
         delete?: never;
         options?: never;
         head?: never;
@@ -3232,7 +3316,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** All roles, and all permissions that there are */
+        /** List roles and permissions */
         get: operations["listRoles"];
         put?: never;
         post?: never;
@@ -3251,12 +3335,12 @@ export interface paths {
         };
         get?: never;
         /**
-         * Make a role, or change it for all who have it
-         * @description Nobody can put more into a role than they may do themselves. The standard roles stay as they are.
+         * Create or change a role
+         * @description A role cannot include permissions that the caller lacks. The standard roles cannot be changed.
          */
         put: operations["putRole"];
         post?: never;
-        /** Remove a role: nobody has it any longer */
+        /** Delete a role and its grants */
         delete: operations["deleteRole"];
         options?: never;
         head?: never;
@@ -3273,8 +3357,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Announce a sale with a waiting room
-         * @description From now until it ends, its departures are sold to those only who were let in. Asked twice it is refused the second time: they have their sale.
+         * Schedule an on-sale event with a waiting room
+         * @description Until it ends, its departures are sold only to admitted buyers. A repeated request is refused, because the departures already have an event.
          */
         post: operations["announceSale"];
         delete?: never;
@@ -3292,7 +3376,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Everybody may buy from now on */
+        /** End a waiting room and open sales to everyone */
         post: operations["endSale"];
         delete?: never;
         options?: never;
@@ -3309,7 +3393,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** How many are let in from now on */
+        /** Change a waiting room's admission rate */
         post: operations["changeSalePace"];
         delete?: never;
         options?: never;
@@ -3455,6 +3539,64 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/admin/shop/appearance": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        /**
+         * Change the shop's colour, logo and app icons
+         * @description A member that is absent keeps its value, and null restores the default. If-Match takes `appearance.etag` of `GET /api/v1/shop`.
+         */
+        patch: operations["changeShopAppearance"];
+        trace?: never;
+    };
+    "/api/v1/admin/shop/pages/{name}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Create or replace a page
+         * @description It is public at once. A shop has at most 50 help pages.
+         */
+        put: operations["putShopPage"];
+        post?: never;
+        /** Delete a page */
+        delete: operations["deleteShopPage"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/shop/palette": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the colours that the shop would derive from one */
+        get: operations["previewShopPalette"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/admin/train-searches": {
         parameters: {
             query?: never;
@@ -3482,7 +3624,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Accounts that are not served like others, because they behave like programs */
+        /** List accounts flagged as automated */
         get: operations["listWatched"];
         put?: never;
         post?: never;
@@ -3501,7 +3643,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Serve an account like others for a day, whatever it does */
+        /** Clear an account's flag for a day */
         post: operations["excuseAccount"];
         delete?: never;
         options?: never;
@@ -3519,7 +3661,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Send callbacks of a time again
+         * Resend the callbacks of a period
          * @description Those that were not delivered, of tasks that ended within it.
          */
         post: operations["replayCallbacks"];
@@ -3536,7 +3678,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** My callbacks */
+        /** List my callbacks */
         get: operations["listCallbacks"];
         put?: never;
         post?: never;
@@ -3553,7 +3695,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** A callback with all attempts */
+        /** Get a callback with all its attempts */
         get: operations["getCallback"];
         put?: never;
         post?: never;
@@ -3572,7 +3714,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Send a callback again */
+        /** Resend a callback */
         post: operations["replayCallback"];
         delete?: never;
         options?: never;
@@ -3588,7 +3730,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * What my programs asked lately, and how it was answered
+         * List my recent API calls
          * @description The newest 5,000 calls of each key, for half a year at most.
          */
         get: operations["listCalls"];
@@ -3607,7 +3749,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** My account, day by day */
+        /** List my daily balances */
         get: operations["listDays"];
         put?: never;
         post?: never;
@@ -3624,7 +3766,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Addresses of mine that fail */
+        /** List my failing callback addresses */
         get: operations["listEndpoints"];
         put?: never;
         post?: never;
@@ -3643,7 +3785,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Give an address another chance */
+        /** Re-enable a callback address */
         post: operations["enableEndpoint"];
         delete?: never;
         options?: never;
@@ -3658,7 +3800,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** My account, entry by entry */
+        /** List my ledger entries */
         get: operations["listEntries"];
         put?: never;
         post?: never;
@@ -3676,8 +3818,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * News about my tasks, money, notices and terminals
-         * @description Server-sent events `reset`, `task`, `terminal`, `money` and `inbox`: whoever hears of one asks for what it shows. The id is a position in the journal.
+         * Stream changes to my tasks, balance, notifications and terminals
+         * @description Server-sent events `reset`, `task`, `terminal`, `money` and `inbox`. On each, reload the data concerned. The id is a position in the journal.
          */
         get: operations["watchTasks"];
         put?: never;
@@ -3696,8 +3838,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * My tasks and money as a file
-         * @description It takes what the page with the same rows takes. One at a time for each user.
+         * Export my tasks or ledger
+         * @description Takes the same filters as the corresponding list. Each user can run one export at a time.
          */
         get: operations["exportTable"];
         put?: never;
@@ -3715,7 +3857,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** My recharges and deductions */
+        /** List my top-ups and deductions */
         get: operations["listFunds"];
         put?: never;
         post?: never;
@@ -3732,12 +3874,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** My API keys */
+        /** List my API keys */
         get: operations["listKeys"];
         put?: never;
         /**
-         * Make an API key
-         * @description Its secrets are told once.
+         * Create an API key
+         * @description Its secrets are shown once.
          */
         post: operations["addKey"];
         delete?: never;
@@ -3760,7 +3902,7 @@ export interface paths {
          */
         put: operations["changeKey"];
         post?: never;
-        /** Drop an API key */
+        /** Delete an API key */
         delete: operations["dropKey"];
         options?: never;
         head?: never;
@@ -3777,8 +3919,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Another secret for an API key
-         * @description Told once.
+         * Replace an API key's secret
+         * @description The secret is shown once.
          */
         post: operations["renewSecret"];
         delete?: never;
@@ -3814,10 +3956,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** My account with the agencies */
+        /** Get my agency account */
         get: operations["getMembership"];
         put?: never;
-        /** Ask to work for an agency */
+        /** Apply for an agency account */
         post: operations["joinAgencies"];
         delete?: never;
         options?: never;
@@ -3853,7 +3995,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Notices about my tasks */
+        /** List notifications about my tasks */
         get: operations["listTaskNotices"];
         put?: never;
         post?: never;
@@ -3872,7 +4014,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Mark notices as read */
+        /** Mark notifications as read */
         post: operations["readTaskNotices"];
         delete?: never;
         options?: never;
@@ -3924,10 +4066,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** My schedules */
+        /** List my task schedules */
         get: operations["listSchedules"];
         put?: never;
-        /** A task that publishes itself */
+        /** Create a task schedule */
         post: operations["addSchedule"];
         delete?: never;
         options?: never;
@@ -3946,7 +4088,7 @@ export interface paths {
         /** Change a schedule */
         put: operations["changeSchedule"];
         post?: never;
-        /** Drop a schedule */
+        /** Delete a task schedule */
         delete: operations["dropSchedule"];
         options?: never;
         head?: never;
@@ -3963,8 +4105,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Why is this request refused?
-         * @description Only for one's own API keys. Uses up nothing.
+         * Debug a request signature
+         * @description Only for the caller's own API keys. It has no side effects.
          */
         post: operations["checkSignature"];
         delete?: never;
@@ -3980,7 +4122,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Sums over my tasks */
+        /** Get my task statistics */
         get: operations["getStatistics"];
         put?: never;
         post?: never;
@@ -4094,7 +4236,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** A machine becomes a terminal */
+        /** Enrol a terminal */
         post: operations["enrolTerminal"];
         delete?: never;
         options?: never;
@@ -4111,7 +4253,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** A terminal is at work */
+        /** Send a terminal heartbeat */
         post: operations["takeHeartbeat"];
         delete?: never;
         options?: never;
@@ -4128,7 +4270,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** A terminal types at the host's desk */
+        /** Send a host command as a terminal */
         post: operations["typeAsTerminal"];
         delete?: never;
         options?: never;
@@ -4145,7 +4287,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** A terminal has started */
+        /** Report that a terminal has started */
         post: operations["registerTerminal"];
         delete?: never;
         options?: never;
@@ -4161,7 +4303,7 @@ export interface paths {
             cookie?: never;
         };
         get?: never;
-        /** Part of a long result */
+        /** Upload part of a long result */
         put: operations["takeResultPart"];
         post?: never;
         delete?: never;
@@ -4178,7 +4320,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Messages about disruptions, from GTFS Realtime feeds
+         * List service alerts from GTFS Realtime feeds
          * @description Without parameters, all that have not ended. With `from`, `to` and `date`, those that apply on that day to these stations, their direct trains or the whole network.
          */
         get: operations["listAlerts"];
@@ -4197,7 +4339,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What I have paid in and not spent */
+        /** Get my balance */
         get: operations["getBalance"];
         put?: never;
         post?: never;
@@ -4217,8 +4359,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Something to show that a person is there
-         * @description After `challenge_required`: solve it and send the same request again with the header `Challenge-Answer: TOKEN ANSWER`. `work` is done by a program of the page while somebody waits: find whole numbers n0, n1 ... so that the SHA-256 of `<salt>.<i>.<n_i>` begins with `bits` zero bits, for each i below `tasks`; the answer is the numbers, joined by dots. `picture` shows letters to type. Each is good for one answer, by who asked for it.
+         * Get a bot challenge
+         * @description After `challenge_required`: solve it and send the same request again with the header `Challenge-Answer: TOKEN ANSWER`. `work` is a proof of work that the page computes: find whole numbers n0, n1 ... so that the SHA-256 of `<salt>.<i>.<n_i>` begins with `bits` zero bits, for each i below `tasks`; the answer is the numbers, joined by dots. `picture` shows letters to type. A challenge can be answered once, by the client that requested it.
          */
         post: operations["askForChallenge"];
         delete?: never;
@@ -4237,7 +4379,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Use a ticket at a gate
+         * Check in a ticket
          * @description Once: the second time it is refused as `already_checked_in`. From 24 hours before getting on until six hours after the run's last arrival. Such a ticket is not refunded or changed any more.
          */
         post: operations["checkIn"];
@@ -4254,7 +4396,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** One departure: stops, classes, coaches */
+        /** Get a departure with its stops, classes and coaches */
         get: operations["getDeparture"];
         put?: never;
         post?: never;
@@ -4272,8 +4414,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Live counts as server-sent events
-         * @description The stream ends when another catalog version comes into force. Connect again to go on.
+         * Stream live availability as server-sent events
+         * @description The stream ends when another catalog version is activated. Reconnect to continue.
          */
         get: operations["watchAvailability"];
         put?: never;
@@ -4291,8 +4433,25 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Seat map of one class on a stretch */
+        /** Get the seat map of a class between two stations */
         get: operations["getSeats"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/departures/{id}/terms": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Refund and change terms of a ticket that is bought now */
+        get: operations["getTerms"];
         put?: never;
         post?: never;
         delete?: never;
@@ -4310,7 +4469,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Ask to be signed in by another device */
+        /** Start a sign-in that another device approves */
         post: operations["beginDeviceSignIn"];
         delete?: never;
         options?: never;
@@ -4325,7 +4484,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Who asks to be signed in */
+        /** Get a device's sign-in request */
         get: operations["getDeviceSignIn"];
         put?: never;
         post?: never;
@@ -4344,7 +4503,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Sign the other device in, or refuse */
+        /** Approve or reject a device's sign-in */
         post: operations["answerDeviceSignIn"];
         delete?: never;
         options?: never;
@@ -4360,7 +4519,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Says when the request is answered
+         * Wait for a sign-in request to be answered
          * @description Server-sent events: one, `answered`. Then ask for the session.
          */
         get: operations["watchDeviceSignIn"];
@@ -4381,7 +4540,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** The session, for the device that asked */
+        /** Get the session of an approved sign-in */
         post: operations["claimDeviceSignIn"];
         delete?: never;
         options?: never;
@@ -4399,8 +4558,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * A name for this device
-         * @description Sent along as `Device-Id` it tells people behind one address apart, so that they do not share its limits. It says nothing about the device.
+         * Get a device ID
+         * @description Send it as `Device-Id`, so that people behind one IP address do not share its rate limits. It reveals nothing about the device.
          */
         post: operations["nameDevice"];
         delete?: never;
@@ -4418,7 +4577,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Show what the letter said */
+        /** Verify an email address with a link token or code */
         post: operations["confirmEmail"];
         delete?: never;
         options?: never;
@@ -4466,6 +4625,66 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/guest-links": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Email a guest's booking link again
+         * @description Sends the link if the reference and the address belong to a paid guest order whose link has not expired. A guest gets at most three such emails, then one every four hours.
+         */
+        post: operations["resendGuestLink"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/guest-orders": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * List the orders that a guest token opens
+         * @description For the token of an emailed link: its order and the orders that replace it. That token is also a bearer token for the operations below `/orders/{id}`. Errors: `guest_link_invalid`, `guest_link_expired`.
+         */
+        post: operations["listGuestOrders"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/guest-sessions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Start a guest checkout
+         * @description Creates a guest for an email address, where `guest_checkout` is on. Send the token as a bearer token to quote and place orders, and for the operations below `/orders/{id}`. Other operations answer `account_required`. Counts as a sign-up for rate limits, and sends no email.
+         */
+        post: operations["beginGuestCheckout"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/host/sessions/{name}/commands": {
         parameters: {
             query?: never;
@@ -4476,7 +4695,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Type at the host's desk
+         * Send a host command
          * @description Each workplace has a session of its own.
          */
         post: operations["typeAtHost"];
@@ -4494,8 +4713,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Type at the host's desk over a WebSocket
-         * @description Each message is a `HostCommand`, each answer a `HostScreen` or a `Problem`, one after the other. A page, which cannot set `Authorization` here, offers the protocols `chepiao.host` and `bearer.TOKEN`; it must be one of this server's. Whoever has signed out is told so at the next message, and the WebSocket ends.
+         * Open a host command session over a WebSocket
+         * @description Each message is a `HostCommand`, each answer a `HostScreen` or a `Problem`, one after the other. A page, which cannot set `Authorization` here, offers the protocols `chepiao.host` and `bearer.TOKEN`; it must be one of this server's. After sign-out, the next message gets an error and the WebSocket closes.
          */
         get: operations["openHostSocket"];
         put?: never;
@@ -4514,10 +4733,30 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Journeys between two places on a day, with prices and live counts
-         * @description Without `changes` all departures that go there directly. With it, the journeys with at most so many changes from which no other leaves later or at the same time, arrives earlier or at the same time and changes no more often; at the most 50, those that come first in the order asked for. Each change keeps the operator's least time at the station or between two stations of a city. With `only_available` what is sold out is passed over while searching, so that a slower way that can be booked is found. The legs of a journey can be ordered as they are, with one class each, in one order. The counts are those of the moment in which it is answered, also when the answer is 304. `past_date` for a day gone by, `not_on_sale` outside the presale window, `unknown_station` for an unknown place and `ambiguous_station` for a name of several, both with `suggestions`.
+         * Search journeys, with prices and live availability
+         * @description Without `changes`, returns every direct train. With it, returns the best journeys with at most that many changes: a journey is left out if another departs no earlier, arrives no later and has no more changes. At most 50 are returned, the first in the requested sort order. Each change respects the operator's minimum connection time within a station or between two stations of a city. With `only_available`, sold-out trains are skipped during the search, so a slower journey that can be booked is found. The legs of a journey can be ordered as they are, with one class each, in one order. Availability is current at the time of the response, including a 304. Errors: `past_date`, `not_on_sale` outside the presale window, and `unknown_station` or `ambiguous_station`, both with `suggestions`.
          */
         get: operations["findJourneys"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/lowest-fares": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the lowest fare on each day of a range
+         * @description The current price for one adult, from the journeys that `/journeys` finds with the same parameters: every direct train, and with `changes` the journeys found with `only_available`. A class counts if it has room for all `passengers`; on a direct train that includes standing places. The first day and the places are refused as by `/journeys`. Later days beyond the presale window are `not_on_sale_yet`.
+         */
+        get: operations["getLowestFares"];
         put?: never;
         post?: never;
         delete?: never;
@@ -4533,14 +4772,14 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The account that asks */
+        /** Get my account */
         get: operations["getMe"];
         put?: never;
         post?: never;
         delete?: never;
         options?: never;
         head?: never;
-        /** Change the language of letters */
+        /** Change my email language */
         patch: operations["changeMe"];
         trace?: never;
     };
@@ -4551,7 +4790,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** All that is kept of who asks */
+        /** Export my personal data */
         get: operations["getPersonalData"];
         put?: never;
         post?: never;
@@ -4571,8 +4810,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Confirm the e-mail address, or another one
-         * @description Without a body: the address that is known. Another one needs the password and counts once it is confirmed.
+         * Send a verification email to my current or a new address
+         * @description Without a body, verifies the current address. A new address needs the password, and takes effect once it is verified.
          */
         post: operations["askConfirmation"];
         delete?: never;
@@ -4591,7 +4830,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Erase the account
+         * Delete my account permanently
          * @description Refused as `journeys_ahead` while something is open: an unpaid or waiting order, or a journey that is not over.
          */
         post: operations["eraseAccount"];
@@ -4608,10 +4847,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** How the account is told of what its watch jobs did, besides by mail */
+        /** List my notification channels */
         get: operations["listNotificationChannels"];
         put?: never;
-        /** Be told there, too */
+        /** Add a notification channel */
         post: operations["addNotificationChannel"];
         delete?: never;
         options?: never;
@@ -4629,7 +4868,7 @@ export interface paths {
         get?: never;
         put?: never;
         post?: never;
-        /** Not be told there any more */
+        /** Remove a notification channel */
         delete: operations["removeNotificationChannel"];
         options?: never;
         head?: never;
@@ -4645,7 +4884,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Send a test message there, and hear what the service said */
+        /** Send a test notification */
         post: operations["testNotificationChannel"];
         delete?: never;
         options?: never;
@@ -4662,7 +4901,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Change the password */
+        /** Change my password */
         post: operations["changePassword"];
         delete?: never;
         options?: never;
@@ -4677,12 +4916,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The account's phone number */
+        /** Get my phone number */
         get: operations["getPhone"];
-        /** Set the phone number */
+        /** Set my phone number */
         put: operations["setPhone"];
         post?: never;
-        /** Take the phone number away */
+        /** Delete my phone number */
         delete: operations["erasePhone"];
         options?: never;
         head?: never;
@@ -4699,7 +4938,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Ask for a code of an authenticator at each sign-in
+         * Turn on two-step verification
          * @description RFC 6238: SHA-1, six digits, 30 seconds.
          */
         post: operations["enrolFactor"];
@@ -4718,7 +4957,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Ask for no code any more */
+        /** Turn off two-step verification */
         post: operations["removeFactor"];
         delete?: never;
         options?: never;
@@ -4733,7 +4972,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** A secret for a new authenticator */
+        /** Generate a secret for a new authenticator */
         get: operations["drawFactorSecret"];
         put?: never;
         post?: never;
@@ -4750,10 +4989,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Whom the account may choose for a journey */
+        /** List my saved travellers */
         get: operations["listTravellers"];
         put?: never;
-        /** Put somebody on the list before anybody buys for them */
+        /** Save a traveller */
         post: operations["addTraveller"];
         delete?: never;
         options?: never;
@@ -4771,7 +5010,7 @@ export interface paths {
         get?: never;
         put?: never;
         post?: never;
-        /** Take somebody off the list; tickets keep the name */
+        /** Remove a saved traveller; tickets keep the name */
         delete: operations["removeTraveller"];
         options?: never;
         head?: never;
@@ -4786,8 +5025,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * What happened to my orders without my doing, newest first
-         * @description A departure that does not run, seats that a waiting order got. Each happening is told once.
+         * List notifications about my orders, newest first
+         * @description Changes that I did not make, such as a cancelled departure or a fulfilled waitlist request. Each is listed once.
          */
         get: operations["listNotices"];
         put?: never;
@@ -4805,7 +5044,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Offices that I may work for */
+        /** List my offices */
         get: operations["listOwnOffices"];
         put?: never;
         post?: never;
@@ -4825,8 +5064,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * What an order would cost
-         * @description The body of an order. Nothing is held: it may be refused later, but not cost more or less while the quote is valid. Refused as the order would be, except for what else the travellers have tickets for: only the order itself looks at that.
+         * Get a price quote for an order
+         * @description Takes the body of an order. No seats are held, so the order may still be refused, but its price is fixed while the quote is valid. Errors are those of the order, except conflicts with the passengers' other tickets, which only the order checks.
          */
         post: operations["quoteOrder"];
         delete?: never;
@@ -4842,10 +5081,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** My orders, newest first */
+        /** List my orders, newest first */
         get: operations["listOrders"];
         put?: never;
-        /** Hold seats for all passengers on all legs, or none */
+        /** Create an order and hold its seats */
         post: operations["createOrder"];
         delete?: never;
         options?: never;
@@ -4860,7 +5099,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** One of my orders */
+        /** Get one of my orders */
         get: operations["getOrder"];
         put?: never;
         post?: never;
@@ -4879,7 +5118,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Give the held seats back */
+        /** Cancel an unpaid order */
         post: operations["cancelOrder"];
         delete?: never;
         options?: never;
@@ -4897,8 +5136,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * What a change would cost
-         * @description Each ticket costs the fee of the rules it was sold under, at this moment; `refund-quotes` tells it before. With a `quote` it costs exactly that: else `quote_outdated`, `quote_expired` or `quote_invalid`, and nothing changes.
+         * Get a change quote
+         * @description Each ticket is charged the current fee under the rules it was sold with; `refund-quotes` returns it in advance. With a `quote`, the fee is exactly as quoted, or the request fails with `quote_outdated`, `quote_expired` or `quote_invalid` and nothing changes.
          */
         post: operations["quoteChange"];
         delete?: never;
@@ -4918,7 +5157,7 @@ export interface paths {
         put?: never;
         /**
          * Change tickets for another journey
-         * @description Each ticket costs the fee of the rules it was sold under, at this moment; `refund-quotes` tells it before. With a `quote` it costs exactly that: else `quote_outdated`, `quote_expired` or `quote_invalid`, and nothing changes.
+         * @description Each ticket is charged the current fee under the rules it was sold with; `refund-quotes` returns it in advance. With a `quote`, the fee is exactly as quoted, or the request fails with `quote_outdated`, `quote_expired` or `quote_invalid` and nothing changes.
          */
         post: operations["changeTickets"];
         delete?: never;
@@ -4934,11 +5173,11 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Invoices of an order */
+        /** List an order's invoices */
         get: operations["getInvoices"];
         /**
-         * Invoice an order to somebody
-         * @description The same buyer gets the same invoice again. For another one the old invoice is taken back with a credit note. Numbers have no gaps within a year.
+         * Issue an invoice for an order
+         * @description The same buyer gets the same invoice again. For a different buyer, the old invoice is cancelled with a credit note. Numbers have no gaps within a year.
          */
         put: operations["makeOutInvoice"];
         post?: never;
@@ -4955,7 +5194,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The invoices of an order to print */
+        /** Download an order's invoices as a PDF */
         get: operations["getInvoicePdf"];
         put?: never;
         post?: never;
@@ -4972,7 +5211,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** An invoice as data */
+        /** Download an invoice as XML */
         get: operations["getInvoiceData"];
         put?: never;
         post?: never;
@@ -4989,7 +5228,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The journeys of an order for a calendar */
+        /** Download an order's journeys as a calendar file */
         get: operations["getJourneyCalendar"];
         put?: never;
         post?: never;
@@ -5009,8 +5248,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Pay a held order
-         * @description With `sandbox` and `balance` its tickets are issued at once. With a provider a payment begins (201): the buyer pays there, and `GET /payments/{id}` tells what became of it.
+         * Pay for an order
+         * @description With `sandbox` and `balance` its tickets are issued at once. With a provider a payment begins (201): the buyer pays there, and `GET /payments/{id}` returns its status.
          */
         post: operations["payOrder"];
         delete?: never;
@@ -5029,8 +5268,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * What giving tickets back would cost
-         * @description Each ticket costs the fee of the rules it was sold under, at this moment; `refund-quotes` tells it before. With a `quote` it costs exactly that: else `quote_outdated`, `quote_expired` or `quote_invalid`, and nothing changes.
+         * Get a refund quote
+         * @description Each ticket is charged the current fee under the rules it was sold with; `refund-quotes` returns it in advance. With a `quote`, the fee is exactly as quoted, or the request fails with `quote_outdated`, `quote_expired` or `quote_invalid` and nothing changes.
          */
         post: operations["quoteRefund"];
         delete?: never;
@@ -5049,8 +5288,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Give tickets back
-         * @description Each ticket costs the fee of the rules it was sold under, at this moment; `refund-quotes` tells it before. With a `quote` it costs exactly that: else `quote_outdated`, `quote_expired` or `quote_invalid`, and nothing changes.
+         * Refund tickets
+         * @description Each ticket is charged the current fee under the rules it was sold with; `refund-quotes` returns it in advance. With a `quote`, the fee is exactly as quoted, or the request fails with `quote_outdated`, `quote_expired` or `quote_invalid` and nothing changes.
          */
         post: operations["refundTickets"];
         delete?: never;
@@ -5066,7 +5305,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The tickets of an order to print */
+        /** Download an order's tickets as a PDF */
         get: operations["getTicketsPdf"];
         put?: never;
         post?: never;
@@ -5083,7 +5322,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Signed barcode of a ticket as an Aztec code */
+        /** Get a ticket's signed barcode as an Aztec code */
         get: operations["getTicketAztec"];
         put?: never;
         post?: never;
@@ -5100,7 +5339,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Signed barcode of a ticket as a QR code */
+        /** Get a ticket's signed barcode as a QR code */
         get: operations["getTicketQr"];
         put?: never;
         post?: never;
@@ -5119,7 +5358,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Forgot the password */
+        /** Request a password reset */
         post: operations["askRecovery"];
         delete?: never;
         options?: never;
@@ -5136,7 +5375,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** A new password for who shows what the letter said */
+        /** Reset a password with a link token or code */
         post: operations["resetPassword"];
         delete?: never;
         options?: never;
@@ -5154,8 +5393,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * For payment providers: a payment was made
-         * @description Only what carries the provider's signature is heard. Told again nothing happens. The answer is the one that the provider wants.
+         * Receive a payment provider's notification
+         * @description Only notifications with the provider's signature are accepted. Repeats have no effect. The response is in the provider's format.
          */
         post: operations["takePaymentNotice"];
         delete?: never;
@@ -5171,7 +5410,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What became of a payment */
+        /** Get a payment */
         get: operations["getPayment"];
         put?: never;
         post?: never;
@@ -5188,7 +5427,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What one may do for the operator */
+        /** Get my permissions */
         get: operations["getPermissions"];
         put?: never;
         post?: never;
@@ -5208,7 +5447,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Sign in with an OpenID provider
+         * Start a sign-in with an OpenID provider
          * @description Send the browser to `url`. It comes back with `state` and `code` in the address; finish within ten minutes.
          */
         post: operations["beginProviderSignIn"];
@@ -5227,7 +5466,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Come back from an OpenID provider */
+        /** Complete a sign-in with an OpenID provider */
         post: operations["finishProviderSignIn"];
         delete?: never;
         options?: never;
@@ -5242,7 +5481,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Sales with a waiting room, past ones for a day */
+        /** List on-sale events with a waiting room, including those of the past day */
         get: operations["listSales"];
         put?: never;
         post?: never;
@@ -5262,8 +5501,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Come in
-         * @description One place for each account: asked again, the same is told. Who was let in may come in again when the admission is over.
+         * Join a waiting room
+         * @description Each account has one place, and repeating the request returns it. An admitted account may join again once its admission has ended.
          */
         post: operations["enterSale"];
         delete?: never;
@@ -5279,7 +5518,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** My place, and the admission once I am let in */
+        /** Get my place in the queue, or my admission */
         get: operations["getEntry"];
         put?: never;
         post?: never;
@@ -5297,7 +5536,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * All that decided who was next, for anybody to check
+         * Download a waiting room's fairness record
          * @description Whole pages after the given one, as many as fit; empty at the end. `chepiao verify fairness` checks them.
          */
         get: operations["getSaleRecord"];
@@ -5316,7 +5555,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Where the account is signed in */
+        /** List my sessions */
         get: operations["listSessions"];
         put?: never;
         /**
@@ -5324,7 +5563,7 @@ export interface paths {
          * @description Without `renewable`: one token for half a day, for programs. With it: a token for a quarter of an hour and a refresh token.
          */
         post: operations["signIn"];
-        /** Sign out: the token stops working */
+        /** Sign out */
         delete: operations["signOut"];
         options?: never;
         head?: never;
@@ -5341,7 +5580,7 @@ export interface paths {
         get?: never;
         put?: never;
         post?: never;
-        /** End one of the account's sessions */
+        /** End one of my sessions */
         delete: operations["endSession"];
         options?: never;
         head?: never;
@@ -5358,7 +5597,7 @@ export interface paths {
         get?: never;
         put?: never;
         post?: never;
-        /** End all sessions of the account but this one */
+        /** End all my other sessions */
         delete: operations["endOtherSessions"];
         options?: never;
         head?: never;
@@ -5375,8 +5614,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * New tokens for a refresh token
-         * @description Each refresh token is good for one answer, which is told again within half a minute. One that comes later has been copied: the session ends (`session_reused`).
+         * Refresh a session
+         * @description A refresh token can be used once; repeating it within 30 seconds gets the same response. Later reuse is treated as theft and ends the session (`session_reused`).
          */
         post: operations["refreshSession"];
         delete?: never;
@@ -5392,7 +5631,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What a client needs to know about this service */
+        /** Get the public settings */
         get: operations["getSettings"];
         put?: never;
         post?: never;
@@ -5410,7 +5649,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Whether the first administrator is still to be created
+         * Check whether the first administrator still has to be created
          * @description The console asks this before it shows the first step of the setup.
          */
         get: operations["getSetup"];
@@ -5442,6 +5681,57 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/shop": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the shop's name, appearance and list of pages */
+        get: operations["getShop"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/shop/images/{name}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the logo or an app icon */
+        get: operations["getShopImage"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/shop/pages/{name}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the terms, the privacy notice or a help page */
+        get: operations["getShopPage"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/statement": {
         parameters: {
             query?: never;
@@ -5450,7 +5740,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * What I paid and got back in a month, oldest first
+         * Get my statement of payments and refunds for a month
          * @description A fee is part of what was paid that did not come back. Months are those of the operator's calendar.
          */
         get: operations["getStatement"];
@@ -5469,7 +5759,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Stations by name, English name, pinyin, initials, code or city */
+        /** Search stations by name, English name, pinyin, initials, code or city */
         get: operations["findStations"];
         put?: never;
         post?: never;
@@ -5489,8 +5779,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * What may these words ask for?
-         * @description From Chinese or English words, typed or spoken. Nothing is done: whoever asked looks at a proposal, completes it and publishes it with `type` and `params`.
+         * Turn natural language into task proposals
+         * @description Takes Chinese or English text, typed or spoken. Nothing is submitted: the caller reviews a proposal, completes it and submits it with `type` and `params`.
          */
         post: operations["proposeTasks"];
         delete?: never;
@@ -5508,7 +5798,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** What would a task cost? */
+        /** Get a task's price */
         post: operations["quoteTask"];
         delete?: never;
         options?: never;
@@ -5523,12 +5813,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** My tasks, the newest first */
+        /** List my tasks, newest first */
         get: operations["listTasks"];
         put?: never;
         /**
-         * Have a terminal do something
-         * @description The key is the task's request_id: asked again, it is the same task for ever.
+         * Submit a task
+         * @description The key is the task's request_id: repeating it always returns the same task.
          */
         post: operations["publishTask"];
         delete?: never;
@@ -5544,7 +5834,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** My task, its result and all that happened to it */
+        /** Get my task with its result and history */
         get: operations["getTask"];
         put?: never;
         post?: never;
@@ -5564,8 +5854,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * I no longer want it
-         * @description A task that runs goes on until its terminal hears of it.
+         * Cancel my task
+         * @description A running task continues until its terminal learns of the cancellation.
          */
         post: operations["cancelTask"];
         delete?: never;
@@ -5582,8 +5872,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * My task's result, part by part
-         * @description For results that are too long to stand in the task.
+         * Download my task's result in parts
+         * @description For results that are too long to include in the task.
          */
         get: operations["getTaskResult"];
         put?: never;
@@ -5622,8 +5912,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Terminals that I may have at work
-         * @description Those of offices that I may work for, to choose among when a task is published.
+         * List the terminals available to me
+         * @description The terminals of my offices, to choose from when submitting a task.
          */
         get: operations["listOwnTerminals"];
         put?: never;
@@ -5641,7 +5931,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Public keys with which anybody can check a ticket's barcode */
+        /** Get the public keys that verify ticket barcodes */
         get: operations["getTicketKeys"];
         put?: never;
         post?: never;
@@ -5661,10 +5951,50 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * A token for a program
+         * Get an access token for an API client
          * @description Client credentials, RFC 6749 section 4.4. The client names itself with HTTP Basic or in the form. The token lasts a quarter of an hour; there is none to refresh it.
          */
         post: operations["issueClientToken"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/trips": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * My upcoming or past trips
+         * @description Every order is in one of the two lists. It is upcoming while it is unpaid, on the waitlist, or has a ticket whose train arrived less than two hours ago, including a ticket that was refunded because its train is cancelled. Upcoming orders come unpaid first, then by their next departure, up to 2,000 of them. Past orders come latest booking first.
+         */
+        get: operations["listTrips"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/trips/events": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Live changes of my orders and watch jobs
+         * @description Server-sent events `changed`, without content: read again what you show. One comes at once, and others, at most ten a second, when an upcoming or recent order, its train or a watch job has changed. The stream ends after 15 minutes; reconnect. An account may have 8 streams and the server 512; beyond that the response is `too_many_streams`.
+         */
+        get: operations["watchTrips"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -5680,7 +6010,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Wait for seats that are sold out; the deposit is paid like an order */
+        /** Join the waitlist; the deposit is paid like an order */
         post: operations["joinWaitlist"];
         delete?: never;
         options?: never;
@@ -5695,10 +6025,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** My watch jobs and what they met */
+        /** List my watch jobs and their events */
         get: operations["listWatchJobs"];
         put?: never;
-        /** Say once what journey is wanted: it is ordered as soon as there are seats */
+        /** Create a watch job that orders when seats become available */
         post: operations["addWatchJob"];
         delete?: never;
         options?: never;
@@ -5716,7 +6046,7 @@ export interface paths {
         get?: never;
         put?: never;
         post?: never;
-        /** Stop a watch job; an order that it made stays */
+        /** Stop a watch job; its order is not affected */
         delete: operations["stopWatchJob"];
         options?: never;
         head?: never;
@@ -5730,7 +6060,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The process runs */
+        /** Liveness check */
         get: operations["getHealth"];
         put?: never;
         post?: never;
@@ -5747,8 +6077,28 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** This node is the leader, or the only server */
+        /** Leader check: succeeds on the leader or a standalone server */
         get: operations["getLeadership"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/manifest.webmanifest": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the web app manifest
+         * @description With the operator's name, colour and icons.
+         */
+        get: operations["getWebManifest"];
         put?: never;
         post?: never;
         delete?: never;
@@ -5764,7 +6114,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Figures in Prometheus text form */
+        /** Get metrics in the Prometheus text format */
         get: operations["getMetrics"];
         put?: never;
         post?: never;
@@ -5781,7 +6131,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** This document */
+        /** Get this OpenAPI document */
         get: operations["getOpenApi"];
         put?: never;
         post?: never;
@@ -5798,8 +6148,25 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Commands are accepted */
+        /** Readiness check */
         get: operations["getReadiness"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/theme.css": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the style sheet with the operator's colours */
+        get: operations["getShopTheme"];
         put?: never;
         post?: never;
         delete?: never;
@@ -5923,12 +6290,12 @@ export interface components {
                 key_name: string | null;
                 milliseconds: number;
                 operation: string;
-                /** @description Without what is about people. */
+                /** @description With personal data removed. */
                 parameters: string;
                 peer: string;
                 request_id: string;
                 task_id: string | null;
-                /** @description As it would be if one could tell the caller. */
+                /** @description The actual reason, which is not disclosed to the caller. */
                 true_code: number;
                 /** @description Empty if the key is unknown. */
                 user: string;
@@ -6438,13 +6805,13 @@ export interface components {
                 name: string;
                 /** @description Three capital letters and three digits. */
                 office: string;
-                /** @description So many of them. */
+                /** @description How many there are. */
                 online: number;
                 station: string;
                 terminals: number;
                 /**
                  * Format: date-time
-                 * @description From then on I may not; null: for good.
+                 * @description When my access ends; null if it is permanent.
                  */
                 until: string | null;
             }[];
@@ -6462,7 +6829,7 @@ export interface components {
                 online: boolean;
                 pid: string;
                 running: number;
-                /** @description So many tasks at a time. */
+                /** @description The number of tasks that it runs at a time. */
                 slots: number;
                 terminal_id: string;
                 types: ("query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr")[];
@@ -6625,7 +6992,7 @@ export interface components {
             webhook_secret?: string;
         };
         AgencySecretWish: {
-            /** @description Somebody else knows it. Else it counts for some hours more. */
+            /** @description The old secret is compromised and stops working at once. Otherwise it stays valid for a few more hours. */
             old_ends_now?: boolean;
             /** @enum {string} */
             which: "secret" | "webhook_secret";
@@ -6902,11 +7269,11 @@ export interface components {
         AgencyTaskQuote: {
             /** @description CNY, four digits behind the point: "12.3400". */
             balance: string;
-            /** @description So much is held for tickets. */
+            /** @description The amount held for tickets. */
             fare_most: string;
             /** @description CNY, four digits behind the point: "12.3400". */
             fee: string;
-            /** @description So many terminals do it. */
+            /** @description The number of terminals that run it. */
             times: number;
         };
         AgencyTasks: {
@@ -7278,7 +7645,7 @@ export interface components {
             /** @description Only where it is known. */
             arrival_platform?: string;
             classes: {
-                /** @description Seats free on all of the way. */
+                /** @description Seats available for the whole journey. */
                 available: number;
                 /** @description Class. */
                 class: string;
@@ -7370,7 +7737,7 @@ export interface components {
              * @description When the passenger gets off, likewise.
              */
             arrives_at?: string;
-            /** @description Somebody passed a gate with it. */
+            /** @description The ticket has been checked in. */
             checked_in: boolean;
             /** @description Class code. */
             class: string;
@@ -7573,18 +7940,18 @@ export interface components {
             username?: string;
         } | unknown | unknown;
         CancelRun: {
-            /** @description Departures that may take passengers, best first; who finds no seat there gets all of the price back. */
+            /** @description Departures to move passengers to, in order of preference. Anyone left without a seat is refunded in full. */
             move_to?: string[];
         };
         CashDay: {
             /** @description Fares prepaid for agency tasks, less those credited back. The ledger books them as cash, but they pass through no drawer. */
             agency_fares: components["schemas"]["Money"];
-            /** @description Whether the books of the day are closed. */
+            /** @description Whether the day's ledger is closed. */
             closed: boolean;
             /** Format: date */
             day: string;
             in_shifts: components["schemas"]["Money"];
-            /** @description Net cash in: the change of the closed books' `counter` account, with the opposite sign. Until the day is closed, the sum of its movements. */
+            /** @description Net cash in: the change of the closed ledger's `counter` account, with the opposite sign. Until the day is closed, the sum of its movements. */
             ledger: components["schemas"]["Money"];
             outside_by_staff: {
                 amount: components["schemas"]["Money"];
@@ -7767,7 +8134,7 @@ export interface components {
             parent?: number;
         };
         CatalogVersion: {
-            /** @description A user name; null for the command line or an erased account. */
+            /** @description A username; null for the command line or an erased account. */
             author: string | null;
             comment: string;
             /** Format: date-time */
@@ -7806,10 +8173,29 @@ export interface components {
             /** @description From the arrival at `from` to the departure at `to`, which may be another station of the city. */
             wait_minutes: number;
         };
+        ChangeFeeRate: {
+            /**
+             * @description The lower of the two prices, the old price, or their difference.
+             * @enum {string}
+             */
+            of: "lower" | "old" | "difference";
+            percent: number;
+        };
+        ChangePeriod: {
+            /**
+             * Format: date-time
+             * @description The end of the period, in the boarding station's offset.
+             */
+            before: string;
+            /** @description To a train on a later date; null if not allowed. */
+            later: components["schemas"]["ChangeFeeRate"] | null;
+            /** @description To a train on the ticket's date or earlier; null if not allowed. */
+            not_later: components["schemas"]["ChangeFeeRate"] | null;
+        };
         ChannelReceipt: {
             /** @enum {string} */
             outcome: "taken" | "try_again" | "refused";
-            /** @description The service's own words. */
+            /** @description The service's response. */
             said: string;
         };
         ChartTicket: {
@@ -7856,7 +8242,7 @@ export interface components {
             seen_at?: string;
         };
         ClassOffer: {
-            /** @description Seats free on all of the way. */
+            /** @description Seats available for the whole journey. */
             available: number;
             /** @description What the API calls the class. */
             class: string;
@@ -7866,14 +8252,14 @@ export interface components {
             name_en: string;
             /** @description Of one adult; null where there is no fare, so that it cannot be bought. */
             price: components["schemas"]["Money"] | null;
-            /** @description Only where no seat is free all the way: one traveller finds seats in so many parts, changing seats on the way (at most three are looked for). Ask for it with `relay`. */
+            /** @description Only when no single seat is free for the whole journey: the number of parts, at most three, in which one passenger can get seats by changing seat on the way. Order it with `relay`. */
             relay?: number;
-            /** @description How many more may stand all of the way; only for classes that let people stand. */
+            /** @description Standing places available for the whole journey; only for classes that allow standing. */
             standing?: number;
         };
         ClientSecret: {
             client_id: string;
-            /** @description Keep it: nobody can ask for it again. */
+            /** @description Store it: it cannot be retrieved again. */
             client_secret: string;
         };
         ClientToken: {
@@ -8013,7 +8399,8 @@ export interface components {
             travellers: {
                 /** @description Masked. */
                 document_number: string;
-                document_type: components["schemas"]["DocumentType"];
+                /** @description Null without a document. */
+                document_type: components["schemas"]["DocumentType"] | null;
                 name: string;
                 type: components["schemas"]["PassengerType"];
             }[];
@@ -8179,7 +8566,7 @@ export interface components {
         DemoAccount: {
             /** @description Password. */
             password: string;
-            /** @description User name. */
+            /** @description Username. */
             username: string;
         };
         Departure: {
@@ -8344,7 +8731,7 @@ export interface components {
             /** @description False while the reporting store is behind the journal, so that the latest sales may be missing. */
             up_to_date: boolean;
         };
-        /** @description How a departure is run, and what hangs on it. */
+        /** @description A departure's operating status and the bookings that depend on it. */
         DepartureRun: {
             /** @description Seats withheld from sale, by coach and stretch. */
             blocked: {
@@ -8363,7 +8750,7 @@ export interface components {
             /** @description The operator has stopped selling it for now: seats are still counted, but orders and waitlist requests are refused with `sales_closed`. */
             sales_closed: boolean;
             service: string;
-            /** @description Everybody who lost something by a change was moved or refunded. */
+            /** @description Every passenger affected by a change has been moved or refunded. */
             settled: boolean;
             /** @enum {string} */
             status: "runs" | "shortened" | "cancelled" | "over";
@@ -8914,7 +9301,7 @@ export interface components {
              * @enum {string}
              */
             status: "gathering" | "waiting" | "admitted" | "passed";
-            /** @description about; null: nobody knows */
+            /** @description An estimate; null if unknown. */
             wait_seconds: number | null;
         };
         ExtractPnrRequest: {
@@ -9118,13 +9505,37 @@ export interface components {
             scope: string;
             /**
              * Format: date-time
-             * @description From then on it is worth nothing; null: for good.
+             * @description When the grant expires; null if it is permanent.
              */
             until: string | null;
             username: string;
         };
         Grants: {
             grants: components["schemas"]["Grant"][];
+        };
+        GuestOrders: {
+            /**
+             * Format: date-time
+             * @description Of the token.
+             */
+            expires_at: string;
+            orders: components["schemas"]["Order"][];
+        };
+        GuestSession: {
+            /**
+             * Format: date-time
+             * @description Until then it opens them.
+             */
+            expires_at: string;
+            /**
+             * Format: date-time
+             * @description Until then the token can place orders.
+             */
+            ordering_ends_at: string;
+            token: string;
+        };
+        GuestToken: {
+            token: string;
         };
         HeldGrant: {
             grant_id: number;
@@ -9133,7 +9544,7 @@ export interface components {
             scope: string;
             /**
              * Format: date-time
-             * @description From then on it is worth nothing; null: for good.
+             * @description When the grant expires; null if it is permanent.
              */
             until: string | null;
         };
@@ -9199,7 +9610,7 @@ export interface components {
              * @default CN
              */
             country?: string;
-            /** @description As it stands on the invoice. */
+            /** @description As printed on the invoice. */
             name: string;
             /** @description Letters, digits, hyphens and dots. Spaces, full-width forms and case do not matter. */
             tax_number?: string;
@@ -9288,7 +9699,7 @@ export interface components {
         Journey: {
             /** @description Between the legs, one fewer than these. Only in the answer to a search with more than from, to and date. */
             changes?: components["schemas"]["Change"][];
-            /** @description What the journey costs at the least with seats for all; null when a leg has no class left. Only beside `changes`. */
+            /** @description The lowest price of the journey with seats for all passengers; null when a leg has no class left. Only with `changes`. */
             cheapest?: components["schemas"]["CheapestClasses"] | null;
             /** @description Of one leg: its classes. Of several: the classes that all of them have, with the fewest seats and the sum of the prices; may be none. */
             classes: components["schemas"]["ClassOffer"][];
@@ -9313,9 +9724,10 @@ export interface components {
             more?: boolean;
         };
         KnownTraveller: {
-            /** @description Whole. */
+            /** @description Not masked; empty without a document. */
             document_number: string;
-            document_type: components["schemas"]["DocumentType"];
+            /** @description Null without a document. */
+            document_type: components["schemas"]["DocumentType"] | null;
             name: string;
             traveller_id: string;
             type: components["schemas"]["PassengerType"];
@@ -9385,7 +9797,7 @@ export interface components {
              */
             ended_at?: string;
             /** @enum {string} */
-            kind: "confirm_email" | "recover_password" | "password_changed" | "new_sign_in" | "order_ticketed" | "order_refunded" | "order_moved" | "seats_found" | "train_cancelled" | "money_returned" | "waitlist_ended" | "seats_held" | "seats_seen" | "waitlist_joined" | "watch_stopped" | "schedule_changed" | "train_delayed" | "platform_changed" | "connection_missed" | "report" | "agency_notice";
+            kind: "confirm_email" | "recover_password" | "password_changed" | "new_sign_in" | "order_ticketed" | "order_refunded" | "order_moved" | "seats_found" | "train_cancelled" | "money_returned" | "waitlist_ended" | "seats_held" | "seats_seen" | "waitlist_joined" | "watch_stopped" | "schedule_changed" | "train_delayed" | "platform_changed" | "connection_missed" | "report" | "agency_notice" | "order_link";
             letter_id: string;
             /**
              * Format: date-time
@@ -9402,11 +9814,11 @@ export interface components {
             written_at: string;
         };
         LetterProof: {
-            /** @description and the code of the letter. */
+            /** @description and the code from the email. */
             code?: string;
             /** @description Without a token: what the asking device was given, */
             receipt?: string;
-            /** @description Of the letter's link: what is behind `#`. */
+            /** @description The part of the email's link after `#`. */
             token?: string;
         };
         LettersPage: {
@@ -9414,13 +9826,13 @@ export interface components {
             letters: components["schemas"]["Letter"][];
             /** @description For the next page; null: there is none. */
             next_cursor: number | null;
-            /** @description Is there a mail server at all? */
+            /** @description Whether a mail server is configured. */
             sending: boolean;
-            /** @description So many are still to be sent. */
+            /** @description The number of emails waiting to be sent. */
             waiting: number;
         };
         LogbookCheckpoint: {
-            /** @description `CL1-NUMBER-SEAL-SIGNATURE`: the newest entry, its seal, which covers all before it, and an Ed25519 signature of what stands before the last dash. */
+            /** @description `CL1-NUMBER-HASH-SIGNATURE`: the number of the newest entry, its chain hash, which covers all earlier entries, and an Ed25519 signature of everything before the last dash. */
             checkpoint: string;
             /** @description Checks the signature; 32 bytes in hex. */
             public_key: string;
@@ -9439,11 +9851,11 @@ export interface components {
             outcome: string;
             /** @description Address it came from, or `console`. */
             peer: string;
-            /** @description Of the answer; 0: it was asked for, what came of it stands in a later entry. */
+            /** @description The response status; 0 for the entry written before the change, whose result is in a later entry. */
             status: number;
             /** @description Method and path, or the order on the console. */
             what: string;
-            /** @description User name; empty: whoever may use the console. */
+            /** @description Username; empty for the command line. */
             who: string;
         };
         LogbookPage: {
@@ -9451,6 +9863,25 @@ export interface components {
             entries: components["schemas"]["LogbookEntry"][];
             /** @description For the next page; null: there is none. */
             next_cursor: number | null;
+        };
+        LostGuestLink: {
+            email: string;
+            /** @description The order's short reference. Case, spaces and dashes do not matter. */
+            reference: string;
+        };
+        LowestFare: {
+            /** Format: date */
+            date: string;
+            /** @description For one adult. Null unless `status` is `available`. */
+            price: components["schemas"]["Money"] | null;
+            /**
+             * @description The first of these that applies to a journey of the day. `not_bookable`: sales are closed or there is no fare. `no_service`: nothing runs, or everything has left or is cancelled.
+             * @enum {string}
+             */
+            status: "available" | "not_on_sale_yet" | "sold_out" | "not_bookable" | "no_service";
+        };
+        LowestFares: {
+            days: components["schemas"]["LowestFare"][];
         };
         Me: {
             /** @description 16 hex digits. */
@@ -9460,23 +9891,23 @@ export interface components {
              * @description When it was opened.
              */
             created_at: string;
-            /** @description Where letters go. */
+            /** @description The account's email address. */
             email: string;
-            /** @description Its owner has read a letter there. */
+            /** @description The address has been verified. */
             email_confirmed: boolean;
             /**
-             * @description Of letters to the account.
+             * @description The language of emails to the account.
              * @enum {string}
              */
             language: "zh" | "en";
             /** @description Signing in asks for a code. */
             second_factor: boolean;
-            /** @description User name. */
+            /** @description Username. */
             username: string;
         };
         MeChange: {
             /**
-             * @description Of letters to the account.
+             * @description The language of emails to the account.
              * @enum {string}
              */
             language: "zh" | "en";
@@ -9496,7 +9927,7 @@ export interface components {
             /** @description Email address. Full-width forms are converted, and an international domain is stored as Punycode. An impossible address is refused with the reason. */
             email: string;
             /**
-             * @description Of letters to the account.
+             * @description The language of emails to the account.
              * @default zh
              * @enum {string}
              */
@@ -9522,7 +9953,7 @@ export interface components {
             prefix: string;
             /** @description The key's rate limit. */
             requests_per_minute: number;
-            /** @description Told once. */
+            /** @description The secret is shown once. */
             secret: string;
             /** @enum {string} */
             style: "kv_key" | "kv_append" | "top";
@@ -9536,7 +9967,7 @@ export interface components {
                 text_en: string;
                 text_zh: string;
             }[];
-            /** @description Told once. */
+            /** @description The secret is shown once. */
             webhook_secret: string;
         };
         NewAgencyMember: {
@@ -9619,6 +10050,14 @@ export interface components {
             until?: string;
             username: string;
         };
+        NewGuest: {
+            email: string;
+            /**
+             * @description Of the emails; `zh` if absent.
+             * @enum {string}
+             */
+            language?: "zh" | "en";
+        };
         NewLeg: {
             /** @description Class code, e.g. second. */
             class: string;
@@ -9627,21 +10066,21 @@ export interface components {
             /** @description Station code (a name is understood, too). */
             from: string;
             /**
-             * @description Where no seats are free all the way: the journey may be cut into so many parts, with another seat in each. Everybody changes at the same stops; the parts have the same `leg` and are refunded together. Not beside `seats`.
+             * @description If no seats are free for the whole journey, it may be split into up to this many parts, with a different seat in each. All passengers change seats at the same stops; the parts share a `leg` and are refunded together. Cannot be combined with `seats`.
              * @default 1
              */
             relay?: number;
             /** @description Named seats, one for each passenger with a place of their own, in order; left out: any seats, together when possible. */
             seats?: components["schemas"]["SeatChoice"][];
             /**
-             * @description Whether a place to stand will do; it costs as much as a seat. Not beside `seats`.
+             * @description Whether a standing ticket is acceptable; it costs the same as a seat. Cannot be combined with `seats`.
              * @default never
              * @enum {string}
              */
             standing?: "never" | "if_no_seat" | "only";
             /** @description Station code (a name is understood, too). */
             to: string;
-            /** @description Seats that the party would like, where they can be had: letters in relative rows (`1A 1B 2F`), or `window`, `aisle`, `middle`, `lower`, `upper` with numbers (`window=2`), `together`. With `strictly` rather none than others (wish_not_met). Not beside `seats`. */
+            /** @description Seat preference, met where possible: letters in relative rows (`1A 1B 2F`), or `window`, `aisle`, `middle`, `lower`, `upper` with numbers (`window=2`), `together`. With `strictly`, the order fails with `wish_not_met` instead of taking other seats. Cannot be combined with `seats`. */
             wish?: string;
         };
         NewNotificationChannel: {
@@ -9663,6 +10102,8 @@ export interface components {
             /** @description In order of travel. */
             legs: components["schemas"]["NewLeg"][];
             passengers: components["schemas"]["NewPassenger"][];
+            /** @description As typed: case, spaces and full-width characters do not matter, and a blank one is no code. Refusals about it have the `field` `promo_code`. */
+            promo_code?: string;
             /** @description What `order-quotes` answered to the same body: the order costs exactly that, or is refused. */
             quote?: string;
         };
@@ -9670,9 +10111,9 @@ export interface components {
             text: string;
         };
         NewPassenger: {
-            /** @description As on the document. Spaces, dashes, full-width forms and case do not matter. */
-            document_number: string;
-            document_type: components["schemas"]["DocumentType"];
+            /** @description As on the document. Spaces, dashes, full-width forms and case do not matter. Required with `document_type`, unless the settings' `documents_required` is false: then adults and children may leave it out or empty. */
+            document_number?: string;
+            document_type?: components["schemas"]["DocumentType"];
             /** @description As on the document. Zero-width spaces are removed; a name with nothing visible is refused. */
             name: string;
             /**
@@ -9695,6 +10136,46 @@ export interface components {
         NewPhone: {
             /** @description With the country code, unless it is a mobile number of mainland China. Separators and full-width digits do not matter. */
             phone: string;
+        };
+        NewPromoCode: {
+            /**
+             * Format: int64
+             * @description Off the whole order, in minor units of the operator's currency.
+             */
+            amount_off?: number;
+            /** @description 3 to 32 letters, digits and hyphens. It is stored in capitals, without spaces. */
+            code: string;
+            /**
+             * Format: date
+             * @description No train of the order is boarded before this date.
+             */
+            first_travel_date?: string;
+            /**
+             * Format: date
+             * @description No train of the order is boarded after this date.
+             */
+            last_travel_date?: string;
+            /** @description By all buyers together. */
+            max_uses?: number;
+            /** @description With this limit, guests cannot use the code. */
+            max_uses_per_account?: number;
+            /**
+             * Format: int64
+             * @description Of the order before the discount, in minor units.
+             */
+            minimum_total?: number;
+            /** @description Either this or `amount_off`. */
+            percent_off?: number;
+            /**
+             * Format: date-time
+             * @description Orders may use it from then on.
+             */
+            valid_from?: string;
+            /**
+             * Format: date-time
+             * @description Orders may use it before then.
+             */
+            valid_until?: string;
         };
         NewRefund: {
             /** @description What the quote for the same body answered: it is done at that cost, or refused. */
@@ -9756,7 +10237,7 @@ export interface components {
              * @default false
              */
             renewable?: boolean;
-            /** @description User name. */
+            /** @description Username. */
             username: string;
         };
         NewShift: {
@@ -9766,9 +10247,23 @@ export interface components {
              */
             opening_float: number;
         };
+        NewShopPage: {
+            /** @description Help pages are listed by this number, then by slug. */
+            order?: number;
+            /** @description Markdown of at most 100,000 bytes each, in at least one language. */
+            text: {
+                en?: string;
+                zh?: string;
+            };
+            /** @description At most 240 bytes each. A language with a text needs a title. */
+            title: {
+                en?: string;
+                zh?: string;
+            };
+        };
         NewWaiting: {
             /**
-             * @description Trains that are added to the timetable later will do, too: between the same stations, on the same day, in the same class, and no dearer than the deposit.
+             * @description Also accept trains that are added to the timetable later: between the same stations, on the same day, in the same class, and no dearer than the deposit.
              * @default false
              */
             added_trains?: boolean;
@@ -9783,54 +10278,54 @@ export interface components {
              * @description When the request ends, instead of `cut_off`; never later than the shortest cut-off.
              */
             ends_at?: string;
-            /** @description Nobody on a lap: that is declared when an order is made. */
+            /** @description Lap children are not allowed here: declare them when ordering. */
             passengers: components["schemas"]["NewPassenger"][];
-            /** @description Any of them will do; best liked first. */
+            /** @description The acceptable choices, in order of preference. */
             wishes: components["schemas"]["NewWish"][];
         };
         NewWatchJob: {
             /**
              * Format: date-time
-             * @description Look for nothing before this moment.
+             * @description Do not search before this time.
              */
             begins_at?: string;
-            /** @description A journey with one change of train will do, after all that go all the way; as the timetable is when the job is made. `services` and `classes` are for both trains. */
+            /** @description Also accept a journey with one change, tried after all direct trains and based on the timetable when the job is created. `services` and `classes` apply to both trains. */
             changes?: boolean;
             /** @description Codes or Chinese names, best first. */
             classes: string[];
             /** @description On which to get on; any of them. */
             dates: string[];
-            /** @description Do everything but the order itself, once: the job is then `TOLD`, with `tried` among its news. */
+            /** @description Dry run: do everything except place the order, once. The job then ends as `TOLD`, with `tried` in `news`. */
             dry?: boolean;
             /** @description Of the journey. */
             duration_max_minutes?: number;
-            /** @description Where there is no room for all: buy for the first so many, or more. Left out: for all. */
+            /** @description If there are not enough seats for everyone, book for at least this many passengers, in the order given. Default: all. */
             fewest?: number;
-            /** @description One order is enough for all jobs of this name: once one has ordered or told, the others stop. */
+            /** @description A group name. Once one job in the group has ordered or notified, the others stop. */
             group?: string;
-            /** @description By the clock where one gets on. */
+            /** @description In the local time of the boarding station. */
             leaves_from?: string;
             /** @description If earlier than `leaves_from`, the window ends on the morning after each date. */
             leaves_until?: string;
-            /** @description A ticket for up to three stops more of the same train will do where quotas keep the shorter one for others; after all trains that go just as wished. `price_max` is for what is paid. */
+            /** @description Also accept a ticket for up to three more stops on the same train when quotas block the shorter one. Tried after all exact matches. `price_max` applies to the price paid. */
             longer?: boolean;
             /** @description None of these trains, matched like `services`. */
             not_services?: string[];
-            /** @description Say that there are seats, and order nothing. */
+            /** @description Notify when seats are available, but do not order. */
             only_tell?: boolean;
-            /** @description Nobody on a lap. */
+            /** @description Lap children are not allowed. */
             passengers: components["schemas"]["NewPassenger"][];
             /** @description Of an adult's ticket, in the currency's minor unit */
             price_max?: number;
             /** @description Where no seat is free all the way, seats may be changed once on the train. */
             relay?: boolean;
-            /** @description Which seats or berths are liked best, in the words of `wish` of an order's leg: `window`, `lower=2`, `1A 1B strictly`. */
+            /** @description Seat or berth preference, in the syntax of `wish` in an order's leg: `window`, `lower=2`, `1A 1B strictly`. */
             seats?: string;
             /** @description Only these trains, best first; they rank before classes. Case, width and spaces are ignored, any number of a run matches, and `*` stands for any text: `G*`. Left out: any train. */
             services?: string[];
-            /** @description A place to stand will do for whom there is no seat. */
+            /** @description Accept standing tickets for passengers without a seat. */
             standing?: boolean;
-            /** @description Where nothing is to be had, join the waitlist for trains that go just as wished, for all passengers. The deposit is to be paid like any order; until then the job looks on, and what it orders comes instead of that place. Once it is paid the job orders nothing else. Says nothing beside `only_tell` or `dry`. */
+            /** @description If nothing is available, join the waitlist for all passengers on the exactly matching trains. The deposit is paid like any order. Until then the job keeps searching, and an order that it makes replaces the waitlist request. Once the deposit is paid, the job orders nothing else. Ignored with `only_tell` or `dry`. */
             waitlist?: boolean;
             /** @description Any of them. */
             ways: {
@@ -9845,7 +10340,7 @@ export interface components {
             /** @description Station code, name or city. */
             from: string;
             /**
-             * @description A standing place will do where no seat is left.
+             * @description Accept a standing ticket if no seat is left.
              * @default false
              */
             standing?: boolean;
@@ -9855,7 +10350,7 @@ export interface components {
         NotAnswered: {
             /** @description false */
             answered: boolean;
-            /** @description Somebody who is signed in looks at it. */
+            /** @description A signed-in user has opened the request. */
             seen: boolean;
         };
         Notice: {
@@ -9918,7 +10413,7 @@ export interface components {
             ends_at: string;
             /**
              * Format: date-time
-             * @description When somebody signed in.
+             * @description When the session began.
              */
             opened_at: string;
             session_id: string;
@@ -9978,6 +10473,8 @@ export interface components {
             created_at: string;
             /** @description Only in the staff's order list and search. Null if the account was erased. */
             customer?: components["schemas"]["OrderCustomer"] | null;
+            /** @description What the promo code took off. `total` and the tickets' prices are after the discount. */
+            discount?: components["schemas"]["Money"];
             /** @description What is still to be paid; null unless RESERVED or INIT. Of a change only what it costs beyond the old tickets. */
             due: components["schemas"]["Money"] | null;
             /**
@@ -9989,6 +10486,8 @@ export interface components {
             legs: components["schemas"]["OrderLeg"][];
             /** @description 32 hex digits. */
             order_id: string;
+            /** @description The promo code that was used; absent without one. */
+            promo_code?: string;
             reference: components["schemas"]["OrderReference"];
             refunded: components["schemas"]["Money"];
             /** @description Of a change: the tickets that this order was given for. Until it is paid they are as good as before. */
@@ -10078,6 +10577,10 @@ export interface components {
             notes: components["schemas"]["OrderNote"][];
         };
         OrderQuote: {
+            /** @description What the promo code took off. `total` and the tickets' prices are after the discount. */
+            discount?: components["schemas"]["Money"];
+            /** @description The promo code that was used; absent without one. */
+            promo_code?: string;
             /** @description To be sent with the same body to orders. */
             quote: string;
             tickets: {
@@ -10158,7 +10661,7 @@ export interface components {
             ticket_ids?: string[];
         };
         Passenger: {
-            /** @description With all but its ends masked; empty when it was erased. */
+            /** @description With all but its ends masked; empty without a document, or when it was erased. */
             document_number: string;
             document_type: components["schemas"]["DocumentType"] | null;
             /** @description Name; empty when it was erased. */
@@ -10183,13 +10686,13 @@ export interface components {
             password: string;
         };
         PasswordReset: {
-            /** @description and the code of the letter. */
+            /** @description and the code from the email. */
             code?: string;
             /** @description At least 8 characters. */
             password: string;
             /** @description Without a token: what the asking device was given, */
             receipt?: string;
-            /** @description Of the letter's link: what is behind `#`. */
+            /** @description The part of the email's link after `#`. */
             token?: string;
         };
         Payment: {
@@ -10229,7 +10732,7 @@ export interface components {
             /** Format: date-time */
             since: string;
             total: components["schemas"]["Money"];
-            /** @description What stands in its way. */
+            /** @description Why it has not been paid out. */
             trouble: {
                 /** Format: date-time */
                 next_try_at: string;
@@ -10278,7 +10781,8 @@ export interface components {
             orders: components["schemas"]["Order"][];
             travellers: {
                 document_number: string;
-                document_type: components["schemas"]["DocumentType"];
+                /** @description Null without a document. */
+                document_type: components["schemas"]["DocumentType"] | null;
                 name: string;
                 type: components["schemas"]["PassengerType"];
             }[];
@@ -10386,7 +10890,7 @@ export interface components {
              * @description Stable code to program against.
              * @enum {string}
              */
-            code: "malformed_json" | "invalid_field" | "missing_idempotency_key" | "invalid_idempotency_key" | "idempotency_key_reused" | "unsupported_media_type" | "body_too_large" | "headers_too_large" | "bad_framing" | "request_timeout" | "method_not_allowed" | "not_found" | "unauthenticated" | "wrong_credentials" | "username_taken" | "unknown_account" | "weak_password" | "too_many_attempts" | "rate_limited" | "challenge_required" | "challenge_failed" | "automated_request" | "waiting_room" | "admission_invalid" | "unknown_sale" | "not_allowed" | "own_order" | "second_factor_required" | "code_invalid" | "session_reused" | "unknown_session" | "unknown_sign_in" | "email_not_verified" | "identity_provider_failed" | "unknown_role" | "unknown_client" | "journeys_ahead" | "unknown_station" | "ambiguous_station" | "unknown_departure" | "unknown_class" | "unknown_seat" | "not_served" | "past_date" | "departed" | "departure_cancelled" | "not_on_sale" | "not_on_sale_yet" | "no_fare" | "sold_out" | "seat_taken" | "seats_available" | "waitlist_closed" | "too_many_wishes" | "duplicate_wish" | "too_many_waiting" | "wish_not_met" | "not_admitted" | "overlapping_legs" | "too_many_passengers" | "duplicate_passenger" | "unpaid_order_exists" | "too_many_orders" | "too_many_cancellations" | "ticket_exists" | "journey_conflict" | "child_alone" | "age_does_not_fit" | "student_trips_used_up" | "unknown_order" | "unknown_ticket" | "hold_expired" | "not_payable" | "not_cancellable" | "already_cancelled" | "unknown_formation" | "same_formation" | "not_refundable" | "already_refunded" | "not_changeable" | "already_changed" | "change_too_late" | "destination_change_too_late" | "station_change_not_allowed" | "too_many_lap_children" | "change_pending" | "quote_outdated" | "quote_expired" | "quote_invalid" | "unsupported_payment_method" | "unknown_payment" | "payment_pending" | "payment_mismatch" | "notice_invalid" | "payment_provider_failed" | "insufficient_balance" | "unknown_payout" | "ticket_invalid" | "already_checked_in" | "other_departure" | "conflicting_headers" | "check_in_closed" | "watched_station_unknown" | "watched_trains_removed" | "unknown_job" | "job_running" | "unknown_message" | "address_not_allowed" | "overloaded" | "stopping" | "storage_full" | "too_many_streams" | "internal" | "unknown_version" | "catalog_invalid" | "version_damaged" | "unknown_draft" | "unknown_entity" | "precondition_required" | "precondition_failed" | "entity_in_use" | "draft_conflict" | "draft_locked" | "draft_empty" | "draft_too_large" | "too_many_drafts" | "feed_unusable" | "catalog_conflict" | "catalog_outdated" | "sales_closed" | "account_disabled" | "own_account" | "last_administrator" | "more_privileged_account" | "account_has_role" | "setup_link_invalid" | "setup_complete" | "unknown_shift" | "shift_already_open" | "shift_closed" | "cash_not_up_to_date" | "not_counter_order" | "unknown_note" | "too_many_notes" | "no_valid_tickets" | "no_email_address" | "email_not_configured" | "too_many_resends" | "report_range_invalid" | "report_not_ready" | "unknown_report_schedule" | "too_many_report_schedules" | "report_schedule_stopped" | "report_mail_unavailable" | "member_has_funds" | "member_has_tasks" | "account_not_managed" | "task_ended" | "task_not_retryable" | "task_outcome_unknown" | "terminal_has_tasks" | "invalid_top_up_amount" | "too_many_top_ups" | "no_leader" | "outcome_unknown" | "not_leader" | "catching_up";
+            code: "malformed_json" | "invalid_field" | "missing_idempotency_key" | "invalid_idempotency_key" | "idempotency_key_reused" | "unsupported_media_type" | "body_too_large" | "headers_too_large" | "bad_framing" | "request_timeout" | "method_not_allowed" | "not_found" | "unauthenticated" | "wrong_credentials" | "username_taken" | "unknown_account" | "weak_password" | "too_many_attempts" | "rate_limited" | "challenge_required" | "challenge_failed" | "automated_request" | "waiting_room" | "admission_invalid" | "unknown_sale" | "not_allowed" | "own_order" | "second_factor_required" | "code_invalid" | "session_reused" | "unknown_session" | "unknown_sign_in" | "email_not_verified" | "identity_provider_failed" | "unknown_role" | "unknown_client" | "journeys_ahead" | "unknown_station" | "ambiguous_station" | "unknown_departure" | "unknown_class" | "unknown_seat" | "not_served" | "past_date" | "departed" | "departure_cancelled" | "not_on_sale" | "not_on_sale_yet" | "no_fare" | "sold_out" | "seat_taken" | "seats_available" | "waitlist_closed" | "too_many_wishes" | "duplicate_wish" | "too_many_waiting" | "wish_not_met" | "not_admitted" | "overlapping_legs" | "too_many_passengers" | "duplicate_passenger" | "unpaid_order_exists" | "too_many_orders" | "too_many_cancellations" | "ticket_exists" | "journey_conflict" | "child_alone" | "age_does_not_fit" | "student_trips_used_up" | "unknown_order" | "unknown_ticket" | "hold_expired" | "not_payable" | "not_cancellable" | "already_cancelled" | "unknown_formation" | "same_formation" | "not_refundable" | "already_refunded" | "not_changeable" | "already_changed" | "change_too_late" | "destination_change_too_late" | "station_change_not_allowed" | "too_many_lap_children" | "change_pending" | "quote_outdated" | "quote_expired" | "quote_invalid" | "unsupported_payment_method" | "unknown_payment" | "payment_pending" | "payment_mismatch" | "notice_invalid" | "payment_provider_failed" | "insufficient_balance" | "unknown_payout" | "ticket_invalid" | "already_checked_in" | "other_departure" | "conflicting_headers" | "check_in_closed" | "watched_station_unknown" | "watched_trains_removed" | "unknown_job" | "job_running" | "unknown_message" | "address_not_allowed" | "overloaded" | "stopping" | "storage_full" | "too_many_streams" | "internal" | "unknown_version" | "catalog_invalid" | "version_damaged" | "unknown_draft" | "unknown_entity" | "precondition_required" | "precondition_failed" | "entity_in_use" | "draft_conflict" | "draft_locked" | "draft_empty" | "draft_too_large" | "too_many_drafts" | "feed_unusable" | "catalog_conflict" | "catalog_outdated" | "sales_closed" | "account_disabled" | "own_account" | "last_administrator" | "more_privileged_account" | "account_has_role" | "setup_link_invalid" | "setup_complete" | "unknown_shift" | "shift_already_open" | "shift_closed" | "cash_not_up_to_date" | "not_counter_order" | "unknown_note" | "too_many_notes" | "no_valid_tickets" | "no_email_address" | "email_not_configured" | "too_many_resends" | "report_range_invalid" | "report_not_ready" | "unknown_report_schedule" | "too_many_report_schedules" | "report_schedule_stopped" | "report_mail_unavailable" | "member_has_funds" | "member_has_tasks" | "account_not_managed" | "task_ended" | "task_not_retryable" | "task_outcome_unknown" | "terminal_has_tasks" | "invalid_top_up_amount" | "too_many_top_ups" | "no_leader" | "outcome_unknown" | "not_leader" | "catching_up" | "guest_checkout_off" | "account_required" | "guest_link_invalid" | "guest_link_expired" | "document_required" | "unknown_promo_code" | "promo_code_not_valid_now" | "promo_code_used_up" | "promo_code_already_used" | "promo_code_not_applicable" | "promo_code_below_minimum" | "promo_code_needs_account" | "promo_code_exists" | "too_many_promo_codes";
             /** @description With `draft_conflict`. */
             conflicts?: components["schemas"]["DraftEntityName"][];
             /** @description Text for people, in English. */
@@ -10416,6 +10920,89 @@ export interface components {
             users?: components["schemas"]["DraftEntityName"][];
             users_total?: number;
         };
+        PromoCode: {
+            amount_off?: components["schemas"]["Money"];
+            code: string;
+            /** Format: date-time */
+            created_at: string;
+            /**
+             * Format: date
+             * @description No train of the order is boarded before this date.
+             */
+            first_travel_date?: string;
+            /**
+             * Format: date
+             * @description No train of the order is boarded after this date.
+             */
+            last_travel_date?: string;
+            /** @description By all buyers together. */
+            max_uses?: number;
+            /** @description With this limit, guests cannot use the code. */
+            max_uses_per_account?: number;
+            minimum_total?: components["schemas"]["Money"];
+            /** @description Either this or `amount_off`. */
+            percent_off?: number;
+            /** @enum {string} */
+            status: "active" | "scheduled" | "used_up" | "expired" | "disabled";
+            /** @description Those of `uses` that come back if their orders are not paid. */
+            unpaid_uses: number;
+            /** @description By paid orders, and by those that await payment. */
+            uses: number;
+            /**
+             * Format: date-time
+             * @description Orders may use it from then on.
+             */
+            valid_from?: string;
+            /**
+             * Format: date-time
+             * @description Orders may use it before then.
+             */
+            valid_until?: string;
+        };
+        PromoCodePage: {
+            promo_codes: components["schemas"]["PromoCode"][];
+            /** @description How many codes match. */
+            total: number;
+        };
+        /** @description A term that is left out does not restrict the code. */
+        PromoTerms: {
+            /**
+             * Format: int64
+             * @description Off the whole order, in minor units of the operator's currency.
+             */
+            amount_off?: number;
+            /**
+             * Format: date
+             * @description No train of the order is boarded before this date.
+             */
+            first_travel_date?: string;
+            /**
+             * Format: date
+             * @description No train of the order is boarded after this date.
+             */
+            last_travel_date?: string;
+            /** @description By all buyers together. */
+            max_uses?: number;
+            /** @description With this limit, guests cannot use the code. */
+            max_uses_per_account?: number;
+            /**
+             * Format: int64
+             * @description Of the order before the discount, in minor units.
+             */
+            minimum_total?: number;
+            /** @description Either this or `amount_off`. */
+            percent_off?: number;
+            /**
+             * Format: date-time
+             * @description Orders may use it from then on.
+             */
+            valid_from?: string;
+            /**
+             * Format: date-time
+             * @description Orders may use it before then.
+             */
+            valid_until?: string;
+        };
         ProviderReturn: {
             /** @description From the address. */
             code?: string;
@@ -10435,7 +11022,7 @@ export interface components {
             username: string;
         };
         ProviderSignIn: {
-            /** @description Keep it in the browser: whoever else comes back has none. */
+            /** @description Store it in the browser; it ties the callback to the browser that started the sign-in. */
             secret: string;
             /**
              * Format: uri
@@ -10521,14 +11108,14 @@ export interface components {
         Receipt: {
             /**
              * Format: date-time
-             * @description Until when the letter is good.
+             * @description When the link and code expire.
              */
             expires_at: string;
-            /** @description To be shown with the code of the letter; its link needs none. */
+            /** @description Send it together with the code from the email; the email's link does not need it. */
             receipt: string;
         };
         Recovery: {
-            /** @description User name or e-mail address. */
+            /** @description Username or email address. */
             account: string;
         };
         RecoveryCodes: {
@@ -10537,6 +11124,17 @@ export interface components {
         };
         Refresh: {
             refresh_token: string;
+        };
+        RefundPeriod: {
+            /**
+             * Format: date-time
+             * @description The end of the period, in the boarding station's offset.
+             */
+            before: string;
+            /** @description The exact fee for all tickets in `prices`, with rounding and the minimum. Absent without `prices`. */
+            fee?: components["schemas"]["Money"];
+            /** @description The fee as a percentage of the price. */
+            percent: number;
         };
         Report: {
             /** @enum {string} */
@@ -10721,7 +11319,7 @@ export interface components {
         RestockRun: {
             /** @description The name of other coaches, one of `formations`. */
             formation: string;
-            /** @description Departures that may take passengers, best first; who finds no seat there gets all of the price back. */
+            /** @description Departures to move passengers to, in order of preference. Anyone left without a seat is refunded in full. */
             move_to?: string[];
         };
         /** @description A failed refund, a refund made in the provider's dashboard, or a dispute. */
@@ -10787,7 +11385,7 @@ export interface components {
             opens_at: string;
             per_minute: number;
             /**
-             * @description gathering: the doors stand open, places are drawn at `opens_at`
+             * @description gathering: the waiting room is open, and places are drawn at `opens_at`
              * @enum {string}
              */
             phase: "announced" | "gathering" | "open" | "over";
@@ -10911,6 +11509,8 @@ export interface components {
             demo: boolean;
             /** @description Empty unless `demo`. */
             demo_accounts: components["schemas"]["DemoAccount"][];
+            /** @description False: adults and children need only a name. */
+            documents_required: boolean;
             /** @description See Journey. */
             fares_assumed: boolean;
             /**
@@ -10918,6 +11518,8 @@ export interface components {
              * @description First date that a search accepts: today, or yesterday while that is still the date at some station.
              */
             first_date: string;
+            /** @description People can buy without an account. */
+            guest_checkout: boolean;
             /** @description False while the timetable has no trains, so nothing is on sale. */
             has_trains: boolean;
             /** @description Time to pay. */
@@ -10940,7 +11542,7 @@ export interface components {
             presale_days: number;
             /** @description The timetable is sample data, not an operator's. */
             sample_data: boolean;
-            /** @description Who else one can sign in with; null: nobody. */
+            /** @description The single sign-on provider; null if there is none. */
             sign_in_provider: {
                 title_en: string;
                 title_zh: string;
@@ -11021,10 +11623,87 @@ export interface components {
             next_cursor: string | null;
             shifts: components["schemas"]["Shift"][];
         };
+        Shop: {
+            appearance: components["schemas"]["ShopAppearance"];
+            /** @description The operator's name, which is a setting. */
+            name: string;
+            pages: components["schemas"]["ShopPageSummary"][];
+        };
+        ShopAppearance: {
+            /** @description `#rrggbb`, or null for the default. */
+            color: string | null;
+            /** @description For If-Match. */
+            etag: string;
+            /** @description Those that are set. */
+            images: {
+                icon_192?: components["schemas"]["ShopImage"];
+                icon_512?: components["schemas"]["ShopImage"];
+                icon_maskable?: components["schemas"]["ShopImage"];
+                logo?: components["schemas"]["ShopImage"];
+            };
+        };
+        ShopAppearanceChange: {
+            /** @description A hex value. */
+            color?: string | null;
+            /** @description Files of at most 180,000 bytes each. */
+            images?: {
+                /** @description PNG or WebP, 192 pixels square. */
+                icon_192?: string | null;
+                /** @description PNG or WebP, 512 pixels square. */
+                icon_512?: string | null;
+                /** @description PNG or WebP, 512 pixels square and opaque. Phones crop its outer fifth. */
+                icon_maskable?: string | null;
+                /** @description PNG, JPEG or WebP, at most 2048 pixels wide and high. */
+                logo?: string | null;
+            } | null;
+        };
+        /** @description Colour tokens of the shop's style sheet. */
+        ShopColorTokens: {
+            header: string;
+            "on-header": string;
+            rail: string;
+            "rail-deep": string;
+            "rail-soft": string;
+        };
+        ShopImage: {
+            height: number;
+            url: string;
+            width: number;
+        };
+        /** @description `text` is Markdown, in which HTML is plain text. */
+        ShopPage: {
+            /** @description For If-Match. */
+            etag: string;
+            /** @description Help pages are listed by this number, then by slug. */
+            order: number;
+            slug: string;
+            text: components["schemas"]["ShopText"];
+            title: components["schemas"]["ShopText"];
+            /** Format: date-time */
+            updated_at: string;
+        };
+        ShopPageSummary: {
+            /** @description Help pages are listed by this number, then by slug. */
+            order: number;
+            slug: string;
+            title: components["schemas"]["ShopText"];
+            /** Format: date-time */
+            updated_at: string;
+        };
+        ShopPalette: {
+            color: string;
+            dark: components["schemas"]["ShopColorTokens"];
+            light: components["schemas"]["ShopColorTokens"];
+        };
+        /** @description A text in Chinese and English. One of them may be empty. */
+        ShopText: {
+            en: string;
+            zh: string;
+        };
         ShortenRun: {
             /** @description The first station it still calls at, by code or name. */
             from: string;
-            /** @description Departures that may take passengers, best first; who finds no seat there gets all of the price back. */
+            /** @description Departures to move passengers to, in order of preference. Anyone left without a seat is refunded in full. */
             move_to?: string[];
             /** @description The last one. */
             to: string;
@@ -11250,7 +11929,7 @@ export interface components {
              */
             arrives_at: string | null;
             /**
-             * @description There when somebody passed a gate with it; only when the order is read.
+             * @description Present if the ticket has been checked in; only when the order is read.
              * @constant
              */
             checked_in?: true;
@@ -11324,6 +12003,29 @@ export interface components {
         };
         /** @enum {string} */
         TicketStatus: "RESERVED" | "PAID" | "TICKETED" | "CANCELLED" | "EXPIRED" | "REFUNDED" | "CHANGED";
+        TicketTerms: {
+            /** @description Consecutive periods, the current one first. No change is possible after the last. */
+            changes: components["schemas"]["ChangePeriod"][];
+            /**
+             * Format: date-time
+             * @description The deadline for a change to another destination; null if that is not possible.
+             */
+            destination_changeable_before: string | null;
+            /** @description After a change to a cheaper ticket, the refund fee is deducted from the difference. */
+            fee_on_cheaper_fare: boolean;
+            minimum_refund_fee: components["schemas"]["Money"];
+            /** @description A changed ticket cannot be changed again. */
+            one_change_only: boolean;
+            /** @description A change may start at another station. */
+            origin_changeable: boolean;
+            /**
+             * @description Whether a changed ticket can be refunded.
+             * @enum {string}
+             */
+            refund_after_change: "allowed" | "fee_may_rise" | "refused";
+            /** @description Consecutive periods, the current one first. No refund is possible after the last. */
+            refunds: components["schemas"]["RefundPeriod"][];
+        };
         TrainSearch: {
             q: string;
         };
@@ -11345,7 +12047,7 @@ export interface components {
         };
         /** @description What an order waits for, or waited for. */
         Waiting: {
-            /** @description Trains that are added to the timetable later will do, too; they come after the wishes. */
+            /** @description Also accept trains that are added to the timetable later; they rank after the listed choices. */
             added_trains: boolean;
             deposit: components["schemas"]["Money"];
             /**
@@ -11432,6 +12134,8 @@ export interface components {
                 } | null;
             }[];
             order_id: string | null;
+            /** @description The present status of `order_id`. Only in the list of jobs. */
+            order_status?: components["schemas"]["OrderStatus"];
             /**
              * @description ORDERED: once, and never again; to be paid like any order.
              * @enum {string}
@@ -11441,12 +12145,14 @@ export interface components {
             unmatched_services: string[];
             /** @description What it has on the waitlist: to be paid, or in the queue. */
             waitlist_order_id: string | null;
+            /** @description The present status of `waitlist_order_id`. Only in the list of jobs. */
+            waitlist_order_status?: components["schemas"]["OrderStatus"];
             watch_id: string;
             wish: {
                 /** Format: date-time */
                 begins_at: string | null;
                 changes: boolean;
-                /** @description Codes, best liked first. */
+                /** @description Codes, in order of preference. */
                 classes: string[];
                 /** @description On which to get on; any of them. */
                 dates: string[];
@@ -11457,13 +12163,13 @@ export interface components {
                 fewest: number;
                 /** @description Empty: of none. */
                 group: string;
-                /** @description By the clock where one gets on. */
+                /** @description In the local time of the boarding station. */
                 leaves_from: string;
                 leaves_until: string;
                 longer: boolean;
                 /** @description None of these train numbers. */
                 not_services: string[];
-                /** @description Say that there are seats, and order nothing. */
+                /** @description Notify when seats are available, but do not order. */
                 only_tell: boolean;
                 passengers: number;
                 /** @description Of an adult's ticket, in the currency's minor unit; 0: any */
@@ -11471,9 +12177,9 @@ export interface components {
                 relay: boolean;
                 /** @description Empty: any. */
                 seats: string;
-                /** @description Only these train numbers, best liked first; they count before classes. None: any. */
+                /** @description Only these train numbers, in order of preference; they rank before classes. Empty: any. */
                 services: string[];
-                /** @description A place to stand will do for whom there is no seat. */
+                /** @description Accept standing tickets for passengers without a seat. */
                 standing: boolean;
                 waitlist: boolean;
                 /** @description Any of them. */
@@ -11523,7 +12229,7 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
-        /** @description The state says no: sold_out, seat_taken, wish_not_met, not_admitted, not_served, departed, not_on_sale, departure_cancelled, no_fare, hold_expired, not_payable, not_cancellable, not_refundable, already_refunded, unpaid_order_exists, too_many_orders, too_many_cancellations, ticket_exists, journey_conflict, student_trips_used_up, username_taken */
+        /** @description Conflict with the current state: sold_out, seat_taken, wish_not_met, not_admitted, not_served, departed, not_on_sale, departure_cancelled, no_fare, hold_expired, not_payable, not_cancellable, not_refundable, already_refunded, unpaid_order_exists, too_many_orders, too_many_cancellations, ticket_exists, journey_conflict, student_trips_used_up, username_taken */
         Conflict: {
             headers: {
                 [name: string]: unknown;
@@ -11532,7 +12238,7 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
-        /** @description not_allowed: signed in, but without the permission; own_order: staff does not serve itself */
+        /** @description not_allowed: signed in, but without the permission; own_order: staff cannot handle their own orders */
         Forbidden: {
             headers: {
                 [name: string]: unknown;
@@ -11568,7 +12274,7 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
-        /** @description A provider, of payments or of identities, cannot be reached or does not answer as it should. Nothing was paid, nobody is signed in. Ask again, for a payment with the same key. */
+        /** @description A payment or identity provider is unreachable or returned an invalid response. Nothing was paid and no one was signed in. Retry, with the same key for a payment. */
         ProviderFailed: {
             headers: {
                 [name: string]: unknown;
@@ -11633,7 +12339,7 @@ export interface components {
         };
     };
     parameters: {
-        /** @description of who was let in, where the sale has a waiting room */
+        /** @description The admission token, for an on-sale event with a waiting room. */
         Admission: string;
         /** @description A departure_id. */
         DepartureId: string;
@@ -11645,13 +12351,13 @@ export interface components {
         DraftKey: string;
         /** @description The position of a stop, from 0. */
         DraftStopIndex: number;
-        /** @description 1 to 255 visible ASCII characters, e.g. a UUID; new for every new wish, the same for every repetition of it. */
+        /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
         IdempotencyKey: string;
         /** @description The ETag that was read. Required to change or delete what exists. */
         IfMatch: string;
         /** @description As the list of jobs names it. */
         JobName: string;
-        /** @description A letter_id. One whose text is gone cannot be sent again. */
+        /** @description A letter_id. An email whose content has been deleted cannot be resent. */
         LetterId: string;
         /** @description An order_id. Another account's order looks like one that does not exist. */
         OrderId: string;
@@ -11685,10 +12391,12 @@ export interface components {
         ReportScheduleId: string;
         /** @description The last day, inclusive. The range has at most 732 days. Default: today; for segment-load, 29 days after `from`. */
         ReportUntil: string;
-        /** @description a sale with a waiting room */
+        /** @description The ID of an on-sale event with a waiting room. */
         SaleId: string;
         /** @description The id of a cash shift. */
         ShiftId: string;
+        /** @description `terms`, `privacy-notice`, or the slug of a help page. */
+        ShopPageSlug: string;
     };
     requestBodies: never;
     headers: never;
@@ -12069,7 +12777,7 @@ export interface operations {
     getTaskStatus: {
         parameters: {
             query: {
-                /** @description Tells this part of a long result instead. */
+                /** @description Returns this part of a long result instead. */
                 offset?: number;
                 /** @description A task_id. */
                 task_id: string;
@@ -12137,7 +12845,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description 1 to 255 visible ASCII characters, e.g. a UUID; new for every new wish, the same for every repetition of it. */
+                /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
                 "Idempotency-Key": components["parameters"]["IdempotencyKey"];
             };
             path?: never;
@@ -12152,7 +12860,7 @@ export interface operations {
             /** @description The account. */
             201: {
                 headers: {
-                    /** @description true when this is the first answer told again */
+                    /** @description true when this is a replay of the first response */
                     "Idempotency-Replayed"?: "true";
                     [name: string]: unknown;
                 };
@@ -12264,9 +12972,9 @@ export interface operations {
             query?: {
                 /** @description The `next` of the page before. */
                 before?: string;
-                /** @description At most so many. */
+                /** @description The maximum number of results. */
                 limit?: number;
-                /** @description Only those. */
+                /** @description Only those that match. */
                 state?: "waiting" | "delivered" | "given_up" | "stopped";
                 /** @description Of one user only. */
                 user?: string;
@@ -12357,7 +13065,7 @@ export interface operations {
                 from?: string;
                 /** @description A key_id. */
                 key?: string;
-                /** @description At most so many. */
+                /** @description The maximum number of results. */
                 limit?: number;
                 /** @description The end of the path, such as `book_pnr`. */
                 operation?: string;
@@ -12446,7 +13154,7 @@ export interface operations {
     exportAgencyTable: {
         parameters: {
             query: {
-                /** @description Of `figures`: by what they are told apart: several of hour, day, week (from Monday), month, user, terminal, office, type, source, outcome, with commas. */
+                /** @description Of `figures`: group by any of hour, day, week (from Monday), month, user, terminal, office, type, source, outcome, separated by commas. */
                 by?: string;
                 /** @description What kind of file. */
                 format: "csv" | "xlsx" | "pdf";
@@ -12520,9 +13228,9 @@ export interface operations {
                 before?: string;
                 /** @description Then or later. */
                 from?: string;
-                /** @description Only those. */
+                /** @description Only those that match. */
                 kind?: string;
-                /** @description At most so many. */
+                /** @description The maximum number of results. */
                 limit?: number;
                 /** @description Before. */
                 until?: string;
@@ -12995,7 +13703,7 @@ export interface operations {
                 before?: string;
                 /** @description Then or later. */
                 from?: string;
-                /** @description At most so many. */
+                /** @description The maximum number of results. */
                 limit?: number;
                 /** @description Only entries of tasks that ended at this terminal (a terminal_id). Holds are left out. */
                 terminal?: string;
@@ -13033,7 +13741,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description 1 to 255 visible ASCII characters, e.g. a UUID; new for every new wish, the same for every repetition of it. */
+                /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
                 "Idempotency-Key": components["parameters"]["IdempotencyKey"];
             };
             path: {
@@ -13640,7 +14348,7 @@ export interface operations {
     getAgencyStatistics: {
         parameters: {
             query?: {
-                /** @description By what they are told apart: several of hour, day, week (from Monday), month, user, terminal, office, type, source, outcome, with commas. */
+                /** @description Group by any of hour, day, week (from Monday), month, user, terminal, office, type, source, outcome, separated by commas. */
                 by?: string;
                 /** @description Then or later. */
                 from?: string;
@@ -13745,25 +14453,25 @@ export interface operations {
                 before?: string;
                 /** @description Then or later. */
                 from?: string;
-                /** @description At most so many. */
+                /** @description The maximum number of results. */
                 limit?: number;
-                /** @description Only those. */
+                /** @description Only those that match. */
                 office?: string;
                 /** @description Only the parts of this task. */
                 part_of?: string;
-                /** @description Only those. */
+                /** @description Only those that match. */
                 pnr?: string;
-                /** @description Only those. */
+                /** @description Only those that match. */
                 request_id?: string;
-                /** @description Only those. */
+                /** @description Only those that match. */
                 source?: "page" | "api" | "schedule" | "host";
-                /** @description Only those. */
+                /** @description Only those that match. */
                 state?: "PENDING" | "ASSIGNED" | "RUNNING" | "RETRY_WAIT" | "UNCERTAIN" | "MANUAL" | "DONE" | "FAILED" | "CANCELLED" | "EXPIRED";
                 /** @description Several states with commas: `FAILED,EXPIRED`. */
                 states?: string;
                 /** @description A terminal_id. */
                 terminal?: string;
-                /** @description Only those. */
+                /** @description Only those that match. */
                 type?: "query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr";
                 /** @description Before. */
                 until?: string;
@@ -14499,7 +15207,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description A user name. */
+                /** @description A username. */
                 name: string;
             };
             cookie?: never;
@@ -14526,7 +15234,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description A user name. */
+                /** @description A username. */
                 name: string;
             };
             cookie?: never;
@@ -14536,12 +15244,12 @@ export interface operations {
                 "application/json": {
                     /**
                      * Format: int64
-                     * @description What it is to be, in minor units.
+                     * @description The new balance, in minor units.
                      */
                     balance: number;
                     /**
                      * Format: int64
-                     * @description What it was when you looked.
+                     * @description The balance that you read.
                      */
                     was: number;
                 };
@@ -15297,7 +16005,7 @@ export interface operations {
             query?: {
                 /** @description Of all tables, such as `GB18030`. Default: detected. */
                 encoding?: string;
-                /** @description Default: told from the names of the files. */
+                /** @description Default: detected from the file names. */
                 format?: "gtfs" | "native" | "cn";
             };
             header?: {
@@ -16085,7 +16793,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description It is gone. */
+            /** @description Deleted. */
             204: {
                 headers: {
                     [name: string]: unknown;
@@ -16103,7 +16811,7 @@ export interface operations {
             query?: {
                 /** @description `next_cursor` of the page before. */
                 cursor?: string;
-                /** @description At most so many days. */
+                /** @description The maximum number of days. */
                 limit?: number;
             };
             header?: never;
@@ -16132,7 +16840,7 @@ export interface operations {
             query?: {
                 /** @description `next_cursor` of the page before. */
                 cursor?: string;
-                /** @description At most so many days. */
+                /** @description The maximum number of days. */
                 limit?: number;
             };
             header?: never;
@@ -16184,9 +16892,9 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description of who was let in, where the sale has a waiting room */
+                /** @description The admission token, for an on-sale event with a waiting room. */
                 Admission?: components["parameters"]["Admission"];
-                /** @description 1 to 255 visible ASCII characters, e.g. a UUID; new for every new wish, the same for every repetition of it. */
+                /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
                 "Idempotency-Key": components["parameters"]["IdempotencyKey"];
             };
             path?: never;
@@ -16201,9 +16909,9 @@ export interface operations {
             /** @description Seats are held until `hold_expires_at`. Names are masked. */
             201: {
                 headers: {
-                    /** @description true when this is the first answer told again */
+                    /** @description true when this is a replay of the first response */
                     "Idempotency-Replayed"?: "true";
-                    /** @description the row of the journal that holds what this answer tells; a later one when it is told again */
+                    /** @description The journal position that this response reflects; a later one on a replay. */
                     "X-Data-Seq"?: string;
                     [name: string]: unknown;
                 };
@@ -16226,7 +16934,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description 1 to 255 visible ASCII characters, e.g. a UUID; new for every new wish, the same for every repetition of it. */
+                /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
                 "Idempotency-Key": components["parameters"]["IdempotencyKey"];
             };
             path: {
@@ -16244,9 +16952,9 @@ export interface operations {
             /** @description The order, CANCELLED. */
             200: {
                 headers: {
-                    /** @description true when this is the first answer told again */
+                    /** @description true when this is a replay of the first response */
                     "Idempotency-Replayed"?: "true";
-                    /** @description the row of the journal that holds what this answer tells; a later one when it is told again */
+                    /** @description The journal position that this response reflects; a later one on a replay. */
                     "X-Data-Seq"?: string;
                     [name: string]: unknown;
                 };
@@ -16335,9 +17043,9 @@ export interface operations {
                 pay_out?: boolean;
             };
             header: {
-                /** @description of who was let in, where the sale has a waiting room */
+                /** @description The admission token, for an on-sale event with a waiting room. */
                 Admission?: components["parameters"]["Admission"];
-                /** @description 1 to 255 visible ASCII characters, e.g. a UUID; new for every new wish, the same for every repetition of it. */
+                /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
                 "Idempotency-Key": components["parameters"]["IdempotencyKey"];
             };
             path: {
@@ -16355,9 +17063,9 @@ export interface operations {
             /** @description The new order, and the cash to hand over. */
             201: {
                 headers: {
-                    /** @description true when this is the first answer told again */
+                    /** @description true when this is a replay of the first response */
                     "Idempotency-Replayed"?: "true";
-                    /** @description the row of the journal that holds what this answer tells; a later one when it is told again */
+                    /** @description The journal position that this response reflects; a later one on a replay. */
                     "X-Data-Seq"?: string;
                     [name: string]: unknown;
                 };
@@ -16380,7 +17088,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description 1 to 255 visible ASCII characters, e.g. a UUID; new for every new wish, the same for every repetition of it. */
+                /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
                 "Idempotency-Key": components["parameters"]["IdempotencyKey"];
             };
             path: {
@@ -16458,7 +17166,7 @@ export interface operations {
                 pay_out?: boolean;
             };
             header: {
-                /** @description 1 to 255 visible ASCII characters, e.g. a UUID; new for every new wish, the same for every repetition of it. */
+                /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
                 "Idempotency-Key": components["parameters"]["IdempotencyKey"];
             };
             path: {
@@ -16476,9 +17184,9 @@ export interface operations {
             /** @description The order, and the cash to hand over. */
             200: {
                 headers: {
-                    /** @description true when this is the first answer told again */
+                    /** @description true when this is a replay of the first response */
                     "Idempotency-Replayed"?: "true";
-                    /** @description the row of the journal that holds what this answer tells; a later one when it is told again */
+                    /** @description The journal position that this response reflects; a later one on a replay. */
                     "X-Data-Seq"?: string;
                     [name: string]: unknown;
                 };
@@ -17470,7 +18178,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description It holds from their next request on. */
+            /** @description It applies from their next request. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -17501,7 +18209,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description It is worth nothing from the next request on. */
+            /** @description It no longer applies from the next request. */
             204: {
                 headers: {
                     [name: string]: unknown;
@@ -17622,7 +18330,7 @@ export interface operations {
             query?: {
                 /** @description `next_cursor` of the page before. */
                 cursor?: number;
-                /** @description At most so many. */
+                /** @description The maximum number of results. */
                 limit?: number;
                 /** @description Which ones. */
                 status?: "failed" | "waiting" | "sent";
@@ -17653,14 +18361,14 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description A letter_id. One whose text is gone cannot be sent again. */
+                /** @description A letter_id. An email whose content has been deleted cannot be resent. */
                 id: components["parameters"]["LetterId"];
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description It is gone. */
+            /** @description Deleted. */
             204: {
                 headers: {
                     [name: string]: unknown;
@@ -17678,14 +18386,14 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description A letter_id. One whose text is gone cannot be sent again. */
+                /** @description A letter_id. An email whose content has been deleted cannot be resent. */
                 id: components["parameters"]["LetterId"];
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description It is on its way; what comes of it is in the list. */
+            /** @description The email is queued; the list shows the result. */
             204: {
                 headers: {
                     [name: string]: unknown;
@@ -17703,7 +18411,7 @@ export interface operations {
             query?: {
                 /** @description `next_cursor` of the page before. */
                 cursor?: number;
-                /** @description At most so many. */
+                /** @description The maximum number of results. */
                 limit?: number;
             };
             header?: never;
@@ -17736,7 +18444,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A line to keep. */
+            /** @description The checkpoint, as one line of text. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -17855,7 +18563,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description 1 to 255 visible ASCII characters, e.g. a UUID; new for every new wish, the same for every repetition of it. */
+                /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
                 "Idempotency-Key": components["parameters"]["IdempotencyKey"];
             };
             path: {
@@ -17913,7 +18621,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description 1 to 255 visible ASCII characters, e.g. a UUID; new for every new wish, the same for every repetition of it. */
+                /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
                 "Idempotency-Key": components["parameters"]["IdempotencyKey"];
             };
             path: {
@@ -17987,7 +18695,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description That somebody looked stands in the logbook. */
+            /** @description The access is written to the audit log. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -18006,7 +18714,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description 1 to 255 visible ASCII characters, e.g. a UUID; new for every new wish, the same for every repetition of it. */
+                /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
                 "Idempotency-Key": components["parameters"]["IdempotencyKey"];
             };
             path: {
@@ -18024,9 +18732,9 @@ export interface operations {
             /** @description The order, paid. */
             200: {
                 headers: {
-                    /** @description true when this is the first answer told again */
+                    /** @description true when this is a replay of the first response */
                     "Idempotency-Replayed"?: "true";
-                    /** @description the row of the journal that holds what this answer tells; a later one when it is told again */
+                    /** @description The journal position that this response reflects; a later one on a replay. */
                     "X-Data-Seq"?: string;
                     [name: string]: unknown;
                 };
@@ -18049,7 +18757,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description 1 to 255 visible ASCII characters, e.g. a UUID; new for every new wish, the same for every repetition of it. */
+                /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
                 "Idempotency-Key": components["parameters"]["IdempotencyKey"];
             };
             path: {
@@ -18067,9 +18775,9 @@ export interface operations {
             /** @description The order. */
             200: {
                 headers: {
-                    /** @description true when this is the first answer told again */
+                    /** @description true when this is a replay of the first response */
                     "Idempotency-Replayed"?: "true";
-                    /** @description the row of the journal that holds what this answer tells; a later one when it is told again */
+                    /** @description The journal position that this response reflects; a later one on a replay. */
                     "X-Data-Seq"?: string;
                     [name: string]: unknown;
                 };
@@ -18188,7 +18896,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description It is off the books. */
+            /** @description The refund is settled. */
             204: {
                 headers: {
                     [name: string]: unknown;
@@ -18202,6 +18910,158 @@ export interface operations {
             413: components["responses"]["BodyTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    listPromoCodes: {
+        parameters: {
+            query?: {
+                /** @description The size of the page. */
+                limit?: number;
+                /** @description How many codes to skip. */
+                offset?: number;
+                /** @description Only codes that contain this text. */
+                q?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One page of them. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PromoCodePage"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    createPromoCode: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewPromoCode"];
+            };
+        };
+        responses: {
+            /** @description The code. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PromoCode"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    editPromoCode: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The code. */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PromoTerms"];
+            };
+        };
+        responses: {
+            /** @description The code. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PromoCode"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    disablePromoCode: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The code. */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The code. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PromoCode"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    enablePromoCode: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The code. */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The code. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PromoCode"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
             503: components["responses"]["Unavailable"];
         };
     };
@@ -18292,7 +19152,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description 1 to 255 visible ASCII characters, e.g. a UUID; new for every new wish, the same for every repetition of it. */
+                /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
                 "Idempotency-Key": components["parameters"]["IdempotencyKey"];
             };
             path: {
@@ -18862,7 +19722,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description a sale with a waiting room */
+                /** @description The ID of an on-sale event with a waiting room. */
                 id: components["parameters"]["SaleId"];
             };
             cookie?: never;
@@ -18889,7 +19749,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description a sale with a waiting room */
+                /** @description The ID of an on-sale event with a waiting room. */
                 id: components["parameters"]["SaleId"];
             };
             cookie?: never;
@@ -18986,7 +19846,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description 1 to 255 visible ASCII characters, e.g. a UUID; new for every new wish, the same for every repetition of it. */
+                /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
                 "Idempotency-Key": components["parameters"]["IdempotencyKey"];
             };
             path?: never;
@@ -19049,7 +19909,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description 1 to 255 visible ASCII characters, e.g. a UUID; new for every new wish, the same for every repetition of it. */
+                /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
                 "Idempotency-Key": components["parameters"]["IdempotencyKey"];
             };
             path: {
@@ -19088,7 +19948,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description 1 to 255 visible ASCII characters, e.g. a UUID; new for every new wish, the same for every repetition of it. */
+                /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
                 "Idempotency-Key": components["parameters"]["IdempotencyKey"];
             };
             path: {
@@ -19189,6 +20049,138 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    changeShopAppearance: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag that was read. Required to change or delete what exists. */
+                "If-Match"?: components["parameters"]["IfMatch"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ShopAppearanceChange"];
+            };
+        };
+        responses: {
+            /** @description The new appearance. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ShopAppearance"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            428: components["responses"]["PreconditionRequired"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    putShopPage: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag that was read. Required to change or delete what exists. */
+                "If-Match"?: components["parameters"]["IfMatch"];
+            };
+            path: {
+                /** @description `terms`, `privacy-notice`, or the slug of a help page. */
+                name: components["parameters"]["ShopPageSlug"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewShopPage"];
+            };
+        };
+        responses: {
+            /** @description The page. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ShopPage"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            428: components["responses"]["PreconditionRequired"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    deleteShopPage: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The ETag that was read. Required to change or delete what exists. */
+                "If-Match"?: components["parameters"]["IfMatch"];
+            };
+            path: {
+                /** @description `terms`, `privacy-notice`, or the slug of a help page. */
+                name: components["parameters"]["ShopPageSlug"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description It is deleted. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            412: components["responses"]["PreconditionFailed"];
+            428: components["responses"]["PreconditionRequired"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    previewShopPalette: {
+        parameters: {
+            query?: {
+                /** @description A hex value. Default: the shop's default colour. */
+                color?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ShopPalette"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     searchTrains: {
         parameters: {
             query?: never;
@@ -19229,7 +20221,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Those with most points first, at most 100. */
+            /** @description The highest risk scores first, at most 100. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -19255,7 +20247,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description It is. */
+            /** @description The flag is cleared. */
             204: {
                 headers: {
                     [name: string]: unknown;
@@ -19306,9 +20298,9 @@ export interface operations {
             query?: {
                 /** @description The `next` of the page before. */
                 before?: string;
-                /** @description At most so many. */
+                /** @description The maximum number of results. */
                 limit?: number;
-                /** @description Only those. */
+                /** @description Only those that match. */
                 state?: "waiting" | "delivered" | "given_up" | "stopped";
             };
             header?: never;
@@ -19397,7 +20389,7 @@ export interface operations {
                 from?: string;
                 /** @description A key_id. */
                 key?: string;
-                /** @description At most so many. */
+                /** @description The maximum number of results. */
                 limit?: number;
                 /** @description The end of the path, such as `book_pnr`. */
                 operation?: string;
@@ -19523,7 +20515,7 @@ export interface operations {
                 before?: string;
                 /** @description Then or later. */
                 from?: string;
-                /** @description At most so many. */
+                /** @description The maximum number of results. */
                 limit?: number;
                 /** @description Only entries of tasks that ended at this terminal (a terminal_id). Holds are left out. */
                 terminal?: string;
@@ -19579,7 +20571,7 @@ export interface operations {
     exportTable: {
         parameters: {
             query: {
-                /** @description Of `figures`: by what they are told apart: several of hour, day, week (from Monday), month, user, terminal, office, type, source, outcome, with commas. */
+                /** @description Of `figures`: group by any of hour, day, week (from Monday), month, user, terminal, office, type, source, outcome, separated by commas. */
                 by?: string;
                 /** @description What kind of file. */
                 format: "csv" | "xlsx" | "pdf";
@@ -19651,9 +20643,9 @@ export interface operations {
                 before?: string;
                 /** @description Then or later. */
                 from?: string;
-                /** @description Only those. */
+                /** @description Only those that match. */
                 kind?: string;
-                /** @description At most so many. */
+                /** @description The maximum number of results. */
                 limit?: number;
                 /** @description Before. */
                 until?: string;
@@ -19995,7 +20987,7 @@ export interface operations {
             query?: {
                 /** @description The `next` of the page before. */
                 before?: string;
-                /** @description At most so many. */
+                /** @description The maximum number of results. */
                 limit?: number;
                 /** @description Only those that I have not read. */
                 unread?: boolean;
@@ -20273,7 +21265,7 @@ export interface operations {
     getStatistics: {
         parameters: {
             query?: {
-                /** @description By what they are told apart: several of hour, day, week (from Monday), month, user, terminal, office, type, source, outcome, with commas. */
+                /** @description Group by any of hour, day, week (from Monday), month, user, terminal, office, type, source, outcome, separated by commas. */
                 by?: string;
                 /** @description Then or later. */
                 from?: string;
@@ -20438,7 +21430,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description 1 to 255 visible ASCII characters, e.g. a UUID; new for every new wish, the same for every repetition of it. */
+                /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
                 "Idempotency-Key": components["parameters"]["IdempotencyKey"];
             };
             path?: never;
@@ -20763,7 +21755,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description 1 to 255 visible ASCII characters, e.g. a UUID; new for every new wish, the same for every repetition of it. */
+                /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
                 "Idempotency-Key": components["parameters"]["IdempotencyKey"];
             };
             path?: never;
@@ -20888,6 +21880,43 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    getTerms: {
+        parameters: {
+            query?: {
+                /** @description Station code or name. Default: the first stop. */
+                from?: string;
+                /** @description Up to 64 ticket prices in minor units, separated by commas. Each refund period then has the fee for these tickets. */
+                prices?: string;
+                /** @description The `created_at` of an existing order, whose rules are those of that day. Default: now. */
+                sold_at?: string;
+                /** @description Station code or name. Default: the last stop. */
+                to?: string;
+            };
+            header?: never;
+            path: {
+                /** @description A departure_id. */
+                id: components["parameters"]["DepartureId"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The terms from now on. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TicketTerms"];
+                };
+            };
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["Unprocessable"];
+            429: components["responses"]["TooManyAttempts"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     beginDeviceSignIn: {
         parameters: {
             query?: never;
@@ -20918,7 +21947,7 @@ export interface operations {
             };
             header?: never;
             path: {
-                /** @description `sign_in_id` of the device that asks. */
+                /** @description The `sign_in_id` of the requesting device. */
                 id: string;
             };
             cookie?: never;
@@ -20944,7 +21973,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description `sign_in_id` of the device that asks. */
+                /** @description The `sign_in_id` of the requesting device. */
                 id: string;
             };
             cookie?: never;
@@ -20976,7 +22005,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description `sign_in_id` of the device that asks. */
+                /** @description The `sign_in_id` of the requesting device. */
                 id: string;
             };
             cookie?: never;
@@ -21001,7 +22030,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description `sign_in_id` of the device that asks. */
+                /** @description The `sign_in_id` of the requesting device. */
                 id: string;
             };
             cookie?: never;
@@ -21012,7 +22041,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Signed in; told once. */
+            /** @description Signed in. The session is returned only once. */
             201: {
                 headers: {
                     [name: string]: unknown;
@@ -21021,7 +22050,7 @@ export interface operations {
                     "application/json": components["schemas"]["Session"];
                 };
             };
-            /** @description Nobody answered yet. */
+            /** @description Not answered yet. */
             202: {
                 headers: {
                     [name: string]: unknown;
@@ -21047,7 +22076,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Keep it. */
+            /** @description The device ID. Store it. */
             201: {
                 headers: {
                     [name: string]: unknown;
@@ -21141,6 +22170,96 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    resendGuestLink: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["LostGuestLink"];
+            };
+        };
+        responses: {
+            /** @description Accepted. The response is the same whether or not there is such an order. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            429: components["responses"]["TooManyAttempts"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    listGuestOrders: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["GuestToken"];
+            };
+        };
+        responses: {
+            /** @description The orders, newest first. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["GuestOrders"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            403: components["responses"]["Forbidden"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            429: components["responses"]["TooManyAttempts"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    beginGuestCheckout: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewGuest"];
+            };
+        };
+        responses: {
+            /** @description The guest's token. Keep it for retries: idempotency keys belong to one guest. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["GuestSession"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            403: components["responses"]["Forbidden"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            429: components["responses"]["TooManyAttempts"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     typeAtHost: {
         parameters: {
             query?: never;
@@ -21213,27 +22332,36 @@ export interface operations {
     findJourneys: {
         parameters: {
             query: {
+                /** @description Only journeys that arrive at or before this local time. `date` is then the local date of arrival, so journeys that leave on earlier days are included. */
+                arrive_by?: string;
                 /**
-                 * @description Most changes.
+                 * @description The maximum number of changes.
                  * @example 2
                  */
                 changes?: number;
-                /** @description Local date of departure at `from`. */
+                /** @description Local date of departure at `from`; with `arrive_by`, of arrival at `to`. */
                 date: string;
+                /**
+                 * @description Only journeys that leave at or after this local time. Not with `arrive_by`.
+                 * @example 08:30
+                 */
+                depart_after?: string;
                 /** @description Station code, or the whole name of a station or city, in any spelling that `/stations` takes. */
                 from: string;
+                /** @description Only journeys that leave at or after this instant, such as the arrival of the outward journey of a return trip. */
+                not_before?: string;
                 /**
                  * @description Only journeys on which every leg has a class with a fare and seats for all `passengers`.
                  * @example true
                  */
                 only_available?: boolean;
                 /**
-                 * @description How many travel together; at the most as many as an order may have.
+                 * @description The number of passengers, up to the limit for one order.
                  * @example 2
                  */
                 passengers?: number;
                 /**
-                 * @description Order of the answer; among equals the earlier departure first. By price: of the cheapest class of each leg that has seats, those without one last.
+                 * @description The sort order; ties go to the earlier departure. Price is that of the cheapest class with seats on each leg, and journeys without one come last.
                  * @example arrival
                  */
                 sort?: "departure" | "arrival" | "duration" | "price" | "changes";
@@ -21246,10 +22374,10 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description What can be bought; may be empty. With from, to and date alone it may be kept, but must be asked about again before each use (`Cache-Control: no-cache`); with any other parameter it has no ETag and may not be kept, as what it passed over may be free again the next moment. */
+            /** @description The journeys; may be empty. With only from, to and date, the response may be cached but must be revalidated (`Cache-Control: no-cache`). With any other parameter it has no ETag and must not be cached, because skipped trains may have seats again at any moment. */
             200: {
                 headers: {
-                    /** @description Fingerprint for If-None-Match. */
+                    /** @description The ETag for If-None-Match. */
                     ETag?: string;
                     [name: string]: unknown;
                 };
@@ -21263,6 +22391,62 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["Unprocessable"];
+            429: components["responses"]["TooManyAttempts"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    getLowestFares: {
+        parameters: {
+            query: {
+                /** @description Only journeys that arrive at or before this local time. `date` is then the local date of arrival, so journeys that leave on earlier days are included. */
+                arrive_by?: string;
+                /**
+                 * @description The maximum number of changes.
+                 * @example 2
+                 */
+                changes?: number;
+                /** @description The first day: a local date of departure, or of arrival with `arrive_by`. */
+                date: string;
+                /**
+                 * @description The number of days. At most 7 when `changes` is above 0.
+                 * @example 3
+                 */
+                days?: number;
+                /**
+                 * @description Only journeys that leave at or after this local time. Not with `arrive_by`.
+                 * @example 08:30
+                 */
+                depart_after?: string;
+                /** @description Station code, or the whole name of a station or city, in any spelling that `/stations` takes. */
+                from: string;
+                /** @description Only journeys that leave at or after this instant, such as the arrival of the outward journey of a return trip. */
+                not_before?: string;
+                /**
+                 * @description The number of passengers, up to the limit for one order.
+                 * @example 2
+                 */
+                passengers?: number;
+                /** @description Station code, or the whole name of a station or city, in any spelling that `/stations` takes. */
+                to: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One entry for each day, in order. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LowestFares"];
+                };
             };
             404: components["responses"]["NotFound"];
             409: components["responses"]["Conflict"];
@@ -21332,7 +22516,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Names and documents are whole. */
+            /** @description Names and documents are unmasked. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -21358,7 +22542,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description A letter is on its way. */
+            /** @description The email is queued. */
             202: {
                 headers: {
                     [name: string]: unknown;
@@ -21389,7 +22573,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Account, travellers, phone and sessions are gone for good; orders stay without names, invoices as the law wants them. */
+            /** @description The account, travellers, phone number and sessions are permanently deleted. Orders remain without names, and invoices are retained as the law requires. */
             204: {
                 headers: {
                     [name: string]: unknown;
@@ -21441,7 +22625,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description It is told from now on. Its settings are kept sealed and are not shown again. */
+            /** @description The channel is active. Its settings are stored encrypted and are not shown again. */
             201: {
                 headers: {
                     [name: string]: unknown;
@@ -21469,7 +22653,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description It is gone, and its keys with it. */
+            /** @description The channel and its keys are deleted. */
             204: {
                 headers: {
                     [name: string]: unknown;
@@ -21492,7 +22676,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description What became of it. */
+            /** @description The result, with the service's response. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -21521,7 +22705,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Changed. All other sessions have ended, and a letter tells. */
+            /** @description Changed. All other sessions have ended, and a notification email is sent. */
             204: {
                 headers: {
                     [name: string]: unknown;
@@ -21572,7 +22756,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description In its one form (E.164). */
+            /** @description The number in E.164 form. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -21598,7 +22782,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description There is none any more. */
+            /** @description Deleted. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -21624,7 +22808,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Codes for who loses the authenticator, told only now. All other sessions have ended. */
+            /** @description Recovery codes, shown only once. All other sessions have ended. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -21680,7 +22864,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Nothing is kept: show it again to enrol it. */
+            /** @description The secret is not stored: send it back to enrol it. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -21702,7 +22886,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Everybody for whom it bought or whom it named, each person once. */
+            /** @description Everyone the account has saved or booked for, each listed once. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -21728,7 +22912,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description On the list; the same person again is no second one. `on_lap` says nothing here. */
+            /** @description Saved. The same person is not added twice. `on_lap` is ignored. */
             201: {
                 headers: {
                     [name: string]: unknown;
@@ -21757,7 +22941,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description No longer on it. */
+            /** @description Removed. */
             204: {
                 headers: {
                     [name: string]: unknown;
@@ -21885,9 +23069,9 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description of who was let in, where the sale has a waiting room */
+                /** @description The admission token, for an on-sale event with a waiting room. */
                 Admission?: components["parameters"]["Admission"];
-                /** @description 1 to 255 visible ASCII characters, e.g. a UUID; new for every new wish, the same for every repetition of it. */
+                /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
                 "Idempotency-Key": components["parameters"]["IdempotencyKey"];
             };
             path?: never;
@@ -21902,9 +23086,9 @@ export interface operations {
             /** @description Seats are held until `hold_expires_at`. */
             201: {
                 headers: {
-                    /** @description true when this is the first answer told again */
+                    /** @description true when this is a replay of the first response */
                     "Idempotency-Replayed"?: "true";
-                    /** @description the row of the journal that holds what this answer tells; a later one when it is told again */
+                    /** @description The journal position that this response reflects; a later one on a replay. */
                     "X-Data-Seq"?: string;
                     [name: string]: unknown;
                 };
@@ -21954,7 +23138,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description 1 to 255 visible ASCII characters, e.g. a UUID; new for every new wish, the same for every repetition of it. */
+                /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
                 "Idempotency-Key": components["parameters"]["IdempotencyKey"];
             };
             path: {
@@ -21972,9 +23156,9 @@ export interface operations {
             /** @description The order, CANCELLED. */
             200: {
                 headers: {
-                    /** @description true when this is the first answer told again */
+                    /** @description true when this is a replay of the first response */
                     "Idempotency-Replayed"?: "true";
-                    /** @description the row of the journal that holds what this answer tells; a later one when it is told again */
+                    /** @description The journal position that this response reflects; a later one on a replay. */
                     "X-Data-Seq"?: string;
                     [name: string]: unknown;
                 };
@@ -22031,9 +23215,9 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description of who was let in, where the sale has a waiting room */
+                /** @description The admission token, for an on-sale event with a waiting room. */
                 Admission?: components["parameters"]["Admission"];
-                /** @description 1 to 255 visible ASCII characters, e.g. a UUID; new for every new wish, the same for every repetition of it. */
+                /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
                 "Idempotency-Key": components["parameters"]["IdempotencyKey"];
             };
             path: {
@@ -22051,9 +23235,9 @@ export interface operations {
             /** @description The new order: TICKETED, or RESERVED when something is to be paid; the old tickets stay good until it is. */
             201: {
                 headers: {
-                    /** @description true when this is the first answer told again */
+                    /** @description true when this is a replay of the first response */
                     "Idempotency-Replayed"?: "true";
-                    /** @description the row of the journal that holds what this answer tells; a later one when it is told again */
+                    /** @description The journal position that this response reflects; a later one on a replay. */
                     "X-Data-Seq"?: string;
                     [name: string]: unknown;
                 };
@@ -22083,7 +23267,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description After tickets were given back a credit note is among them. */
+            /** @description After a refund, the list includes a credit note. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -22221,7 +23405,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description 1 to 255 visible ASCII characters, e.g. a UUID; new for every new wish, the same for every repetition of it. */
+                /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
                 "Idempotency-Key": components["parameters"]["IdempotencyKey"];
             };
             path: {
@@ -22239,9 +23423,9 @@ export interface operations {
             /** @description The order, paid. */
             200: {
                 headers: {
-                    /** @description true when this is the first answer told again */
+                    /** @description true when this is a replay of the first response */
                     "Idempotency-Replayed"?: "true";
-                    /** @description the row of the journal that holds what this answer tells; a later one when it is told again */
+                    /** @description The journal position that this response reflects; a later one on a replay. */
                     "X-Data-Seq"?: string;
                     [name: string]: unknown;
                 };
@@ -22252,9 +23436,9 @@ export interface operations {
             /** @description The payment, and where the buyer makes it. */
             201: {
                 headers: {
-                    /** @description true when this is the first answer told again */
+                    /** @description true when this is a replay of the first response */
                     "Idempotency-Replayed"?: "true";
-                    /** @description the row of the journal that holds what this answer tells; a later one when it is told again */
+                    /** @description The journal position that this response reflects; a later one on a replay. */
                     "X-Data-Seq"?: string;
                     [name: string]: unknown;
                 };
@@ -22312,7 +23496,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description 1 to 255 visible ASCII characters, e.g. a UUID; new for every new wish, the same for every repetition of it. */
+                /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
                 "Idempotency-Key": components["parameters"]["IdempotencyKey"];
             };
             path: {
@@ -22330,9 +23514,9 @@ export interface operations {
             /** @description The order; REFUNDED once every ticket is. */
             200: {
                 headers: {
-                    /** @description true when this is the first answer told again */
+                    /** @description true when this is a replay of the first response */
                     "Idempotency-Replayed"?: "true";
-                    /** @description the row of the journal that holds what this answer tells; a later one when it is told again */
+                    /** @description The journal position that this response reflects; a later one on a replay. */
                     "X-Data-Seq"?: string;
                     [name: string]: unknown;
                 };
@@ -22455,7 +23639,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description If there is such an account, a letter is on its way. The answer is the same if there is none. */
+            /** @description If the account exists, an email is queued. The response is the same if it does not. */
             202: {
                 headers: {
                     [name: string]: unknown;
@@ -22517,7 +23701,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description It was taken. */
+            /** @description Accepted. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -22567,7 +23751,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Of people who do not work there: nothing. */
+            /** @description The permissions; none for an account that is not staff. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -22662,7 +23846,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description a sale with a waiting room */
+                /** @description The ID of an on-sale event with a waiting room. */
                 id: components["parameters"]["SaleId"];
             };
             cookie?: never;
@@ -22690,7 +23874,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description a sale with a waiting room */
+                /** @description The ID of an on-sale event with a waiting room. */
                 id: components["parameters"]["SaleId"];
             };
             cookie?: never;
@@ -22720,7 +23904,7 @@ export interface operations {
             };
             header?: never;
             path: {
-                /** @description a sale with a waiting room */
+                /** @description The ID of an on-sale event with a waiting room. */
                 id: components["parameters"]["SaleId"];
             };
             cookie?: never;
@@ -22828,7 +24012,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description None of its tokens works any more. */
+            /** @description The session's tokens are revoked. */
             204: {
                 headers: {
                     [name: string]: unknown;
@@ -22849,7 +24033,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description None of their tokens works any more. */
+            /** @description Their tokens are revoked. */
             204: {
                 headers: {
                     [name: string]: unknown;
@@ -22899,7 +24083,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Public facts. */
+            /** @description The public settings. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -22972,6 +24156,101 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    getShop: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK, with an ETag. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Shop"];
+                };
+            };
+            /** @description Not changed since the ETag in If-None-Match. */
+            304: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    getShopImage: {
+        parameters: {
+            query?: {
+                /** @description As in the image's `url`. With it, caches keep the image for a year. */
+                v?: string;
+            };
+            header?: never;
+            path: {
+                /** @description The kind of image. */
+                name: "logo" | "icon_192" | "icon_512" | "icon_maskable";
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK, with an ETag. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "image/jpeg": string;
+                    "image/png": string;
+                    "image/webp": string;
+                };
+            };
+            /** @description Not changed since the ETag in If-None-Match. */
+            304: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            404: components["responses"]["NotFound"];
+        };
+    };
+    getShopPage: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description `terms`, `privacy-notice`, or the slug of a help page. */
+                name: components["parameters"]["ShopPageSlug"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK, with an ETag. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ShopPage"];
+                };
+            };
+            /** @description Not changed since the ETag in If-None-Match. */
+            304: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            404: components["responses"]["NotFound"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     getStatement: {
         parameters: {
             query?: {
@@ -23004,7 +24283,7 @@ export interface operations {
     findStations: {
         parameters: {
             query?: {
-                /** @description At most so many. */
+                /** @description The maximum number of results. */
                 limit?: number;
                 /** @description What was typed; empty: the busiest stations. Case, width, accents, punctuation, traditional characters and endings such as 站 make no difference. */
                 q?: string;
@@ -23018,7 +24297,7 @@ export interface operations {
             /** @description At most `limit` stations. */
             200: {
                 headers: {
-                    /** @description Fingerprint of the answer. */
+                    /** @description The ETag of the response. */
                     ETag?: string;
                     [name: string]: unknown;
                 };
@@ -23107,25 +24386,25 @@ export interface operations {
                 before?: string;
                 /** @description Then or later. */
                 from?: string;
-                /** @description At most so many. */
+                /** @description The maximum number of results. */
                 limit?: number;
-                /** @description Only those. */
+                /** @description Only those that match. */
                 office?: string;
                 /** @description Only the parts of this task. */
                 part_of?: string;
-                /** @description Only those. */
+                /** @description Only those that match. */
                 pnr?: string;
-                /** @description Only those. */
+                /** @description Only those that match. */
                 request_id?: string;
-                /** @description Only those. */
+                /** @description Only those that match. */
                 source?: "page" | "api" | "schedule" | "host";
-                /** @description Only those. */
+                /** @description Only those that match. */
                 state?: "PENDING" | "ASSIGNED" | "RUNNING" | "RETRY_WAIT" | "UNCERTAIN" | "MANUAL" | "DONE" | "FAILED" | "CANCELLED" | "EXPIRED";
                 /** @description Several states with commas: `FAILED,EXPIRED`. */
                 states?: string;
                 /** @description A terminal_id. */
                 terminal?: string;
-                /** @description Only those. */
+                /** @description Only those that match. */
                 type?: "query_av" | "book_pnr" | "extract_pnr" | "cancel_passenger" | "cancel_pnr" | "issue_ticket" | "extract_ticket_no" | "authorize_pnr";
                 /** @description Before. */
                 until?: string;
@@ -23156,7 +24435,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description 1 to 255 visible ASCII characters, e.g. a UUID; new for every new wish, the same for every repetition of it. */
+                /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
                 "Idempotency-Key": components["parameters"]["IdempotencyKey"];
             };
             path?: never;
@@ -23338,7 +24617,7 @@ export interface operations {
             /** @description The keys in use, the newest first. */
             200: {
                 headers: {
-                    /** @description Fingerprint of the answer. */
+                    /** @description The ETag of the response. */
                     ETag?: string;
                     [name: string]: unknown;
                 };
@@ -23389,13 +24668,65 @@ export interface operations {
             422: components["responses"]["Unprocessable"];
         };
     };
+    listTrips: {
+        parameters: {
+            query?: {
+                /** @description The `next_cursor` of the previous page of the same list. */
+                cursor?: string;
+                /** @description The most orders on a page. A page may be shorter although another follows. */
+                limit?: number;
+                /** @description Which list. */
+                when?: "upcoming" | "past";
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One page. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Orders"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    watchTrips: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A stream. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/event-stream": string;
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     joinWaitlist: {
         parameters: {
             query?: never;
             header: {
-                /** @description of who was let in, where the sale has a waiting room */
+                /** @description The admission token, for an on-sale event with a waiting room. */
                 Admission?: components["parameters"]["Admission"];
-                /** @description 1 to 255 visible ASCII characters, e.g. a UUID; new for every new wish, the same for every repetition of it. */
+                /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
                 "Idempotency-Key": components["parameters"]["IdempotencyKey"];
             };
             path?: never;
@@ -23410,9 +24741,9 @@ export interface operations {
             /** @description An order that is INIT: it joins the queue once its deposit is paid, until `hold_expires_at`. */
             201: {
                 headers: {
-                    /** @description true when this is the first answer told again */
+                    /** @description true when this is a replay of the first response */
                     "Idempotency-Replayed"?: "true";
-                    /** @description the row of the journal that holds what this answer tells; a later one when it is told again */
+                    /** @description The journal position that this response reflects; a later one on a replay. */
                     "X-Data-Seq"?: string;
                     [name: string]: unknown;
                 };
@@ -23458,7 +24789,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description 1 to 255 visible ASCII characters, e.g. a UUID; new for every new wish, the same for every repetition of it. */
+                /** @description 1 to 255 visible ASCII characters, such as a UUID. Use a new key for each request, and the same key for its retries. */
                 "Idempotency-Key": components["parameters"]["IdempotencyKey"];
             };
             path?: never;
@@ -23470,7 +24801,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description It watches. Asked with the same key again, it is the same job. */
+            /** @description The job is running. The same key returns the same job. */
             201: {
                 headers: {
                     Location?: string;
@@ -23504,7 +24835,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description It watches no longer. */
+            /** @description The job has stopped. */
             204: {
                 headers: {
                     [name: string]: unknown;
@@ -23555,6 +24886,33 @@ export interface operations {
                 };
             };
             503: components["responses"]["Unavailable"];
+        };
+    };
+    getWebManifest: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK, with an ETag. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/manifest+json": Record<string, never>;
+                };
+            };
+            /** @description Not changed since the ETag in If-None-Match. */
+            304: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
         };
     };
     getMetrics: {
@@ -23623,6 +24981,33 @@ export interface operations {
                 };
             };
             503: components["responses"]["Unavailable"];
+        };
+    };
+    getShopTheme: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK, with an ETag. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/css": string;
+                };
+            };
+            /** @description Not changed since the ETag in If-None-Match. */
+            304: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
         };
     };
 }

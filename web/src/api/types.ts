@@ -21,6 +21,17 @@ export type InvoiceBuyer = Pick<Schemas['InvoiceBuyer'], 'name'> & Partial<Schem
 export type Invoices = Schemas['Invoices']
 export type Job = Schemas['Job']
 export type Journey = Schemas['Journey']
+export type LowestFare = Schemas['LowestFare']
+export interface JourneyQuery {
+  from: string
+  to: string
+  date: string
+  passengers?: number
+  changes?: number
+  depart_after?: string
+  arrive_by?: string
+  not_before?: string
+}
 export type KnownTraveller = Schemas['KnownTraveller']
 export type Leg = Schemas['Leg']
 export type Letter = Schemas['Letter']
@@ -33,7 +44,7 @@ export type NewChange = Schemas['NewChange']
 export type NewNotificationChannel = Schemas['NewNotificationChannel']
 export type NewOrder = Schemas['NewOrder']
 // The form always says which kind of passenger it is.
-export type NewPassenger = Schemas['NewPassenger'] & { type: NonNullable<Schemas['NewPassenger']['type']> }
+export type NewPassenger = Schemas['NewPassenger'] & Required<Pick<Schemas['NewPassenger'], 'type' | 'document_type' | 'document_number'>>
 export type NewWaiting = Schemas['NewWaiting']
 export type NewWatchJob = Schemas['NewWatchJob']
 export type NotificationChannel = Schemas['NotificationChannel']
@@ -70,6 +81,7 @@ export type Station = Schemas['Station']
 export type Stations = Schemas['Stations']
 export type StationRef = Schemas['StationRef']
 export type Ticket = Schemas['Ticket']
+export type TicketTerms = Schemas['TicketTerms']
 export type Waiting = Schemas['Waiting']
 export type Waiver = Schemas['Waiver']
 export type ProviderReturn = Schemas['ProviderReturn']

@@ -1,6 +1,5 @@
 <script setup lang="ts">
-import { onErrorCaptured, shallowRef, watch, watchEffect } from 'vue'
-import { useI18n } from 'vue-i18n'
+import { onErrorCaptured, shallowRef, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { nameDevice } from '@/api/client'
 import { asProblem, type Problem } from '@/api/problem'
@@ -9,7 +8,10 @@ import { useOrderStore } from '@/stores/orders'
 import { useSessionStore } from '@/stores/session'
 import { useSettingsStore } from '@/stores/settings'
 import UiProblem from '@/ui/UiProblem.vue'
+import { forgetPendingOrder } from '@/features/booking/pendingOrder'
 import ChallengeDialog from '@/features/challenge/ChallengeDialog.vue'
+import { useOfflineTrips } from '@/features/offline/useOfflineTrips'
+import { useShopHead } from '@/features/shop/useShopHead'
 import { useChallengeStore } from '@/stores/challenge'
 import AppFooter from './AppFooter.vue'
 import AppHeader from './AppHeader.vue'
@@ -21,7 +23,6 @@ const settings = useSettingsStore()
 const orders = useOrderStore()
 const notices = useNoticeStore()
 const challenge = useChallengeStore()
-const { t } = useI18n()
 const failure = shallowRef<Problem>()
 
 void settings.load()
@@ -32,19 +33,26 @@ onErrorCaptured((error) => {
   return false
 })
 
-watchEffect(() => {
-  const title = route.meta['title']
-  document.title = title ? `${t(String(title))} · ${t('app.name')}` : t('app.name')
-})
+useShopHead()
+useOfflineTrips()
 
 watch(() => route.fullPath, () => (failure.value = undefined))
+
+// Another tab may sign somebody else in.
+watch(
+  () => session.username,
+  (_now, before) => {
+    if (!before) return
+    orders.clear()
+    notices.clear()
+  },
+)
 
 watch(
   () => session.signedIn,
   (signedIn) => {
     if (signedIn) return
-    orders.clear()
-    notices.clear()
+    forgetPendingOrder()
     if (route.meta['account']) void router.push({ name: 'sign-in', query: { next: route.fullPath } })
   },
 )
@@ -55,7 +63,7 @@ watch(
     <AppHeader />
     <main id="main" tabindex="-1" class="mx-auto w-full max-w-6xl grow px-4 py-6 outline-none sm:px-6 sm:py-10">
       <div class="mb-4 space-y-3 empty:hidden">
-        <UiProblem v-if="settings.problem" :problem="settings.problem" :retry="settings.load" />
+        <UiProblem v-if="settings.problem && !route.meta['offline']" :problem="settings.problem" :retry="settings.load" />
         <UiProblem v-if="failure" :problem="failure" />
       </div>
       <RouterView />

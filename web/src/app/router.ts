@@ -1,4 +1,6 @@
 import { createRouter, createWebHistory, type RouteRecordRaw } from 'vue-router'
+import { shopPageRoutes } from '@/features/shop/routes'
+import { guestDestination } from '@/features/guest/guestGuard'
 import { useSessionStore } from '@/stores/session'
 import SearchView from '@/views/SearchView.vue'
 import { consoleAddress } from './consoleAddress'
@@ -15,6 +17,8 @@ export const routes: RouteRecordRaw[] = [
   { path: '/journeys', name: 'journeys', component: () => import('@/views/JourneysView.vue'), meta: { title: 'search.submit' } },
   { path: '/book', name: 'book', component: () => import('@/views/BookingView.vue'), meta: { title: 'booking.heading' } },
   { path: '/sign-in', name: 'sign-in', component: () => import('@/views/SignInView.vue'), meta: { title: 'account.signIn' } },
+  { path: '/booking', name: 'guest-link', component: () => import('@/features/guest/GuestLinkView.vue'), meta: { title: 'guest.find' } },
+  { path: '/find-booking', name: 'find-booking', component: () => import('@/features/guest/FindBookingView.vue'), meta: { title: 'guest.find' } },
   { path: '/recover', name: 'recover', component: () => import('@/views/RecoverView.vue'), meta: { title: 'recovery.heading' } },
   {
     path: '/confirm-email',
@@ -44,7 +48,7 @@ export const routes: RouteRecordRaw[] = [
     path: '/orders',
     name: 'orders',
     component: () => import('@/views/OrdersView.vue'),
-    meta: { account: true, title: 'order.list' },
+    meta: { account: true, offline: true, title: 'order.list' },
   },
   {
     path: '/watch',
@@ -63,7 +67,7 @@ export const routes: RouteRecordRaw[] = [
     name: 'order',
     component: () => import('@/views/OrderView.vue'),
     props: true,
-    meta: { account: true, title: 'order.heading' },
+    meta: { account: true, offline: true, title: 'order.heading' },
   },
   {
     path: '/orders/:id/change',
@@ -85,6 +89,7 @@ export const routes: RouteRecordRaw[] = [
     props: true,
     meta: { account: true, title: 'sale.heading' },
   },
+  ...shopPageRoutes,
   // The console is an application of its own. Single sign-on returns to it through the shop.
   { path: '/console/:path(.*)*', component: NotFoundView, beforeEnter: ({ fullPath }) => leaveFor(fullPath) },
   { path: '/staff/:path(.*)*', component: NotFoundView, beforeEnter: (to) => leaveFor(consoleAddress(to)) },
@@ -94,10 +99,12 @@ export const routes: RouteRecordRaw[] = [
 export const router = createRouter({
   history: createWebHistory(),
   routes,
-  scrollBehavior: (_to, _from, saved) => saved ?? { top: 0 },
+  scrollBehavior: (to, from, saved) => saved ?? (to.path !== from.path && { top: 0 }),
 })
 
 router.beforeEach((to) => {
+  const asGuest = guestDestination(to)
+  if (asGuest) return asGuest
   if (to.meta['account'] && !useSessionStore().signedIn) {
     return { name: 'sign-in', query: { next: to.fullPath } }
   }

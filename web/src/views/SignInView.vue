@@ -3,6 +3,7 @@ import { computed } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import AccountForm from '@/features/account/AccountForm.vue'
 import ProviderButton from '@/features/account/ProviderButton.vue'
+import FindBookingLink from '@/features/guest/FindBookingLink.vue'
 import { ownPath } from '@/features/account/ownPath'
 
 const route = useRoute()
@@ -19,5 +20,6 @@ const goOn = () => void router.replace(next.value)
       <AccountForm @done="goOn" />
       <ProviderButton class="mt-5" :next="next" />
     </div>
+    <FindBookingLink class="mt-4" />
   </div>
 </template>

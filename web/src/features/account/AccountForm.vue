@@ -3,6 +3,7 @@ import { computed, reactive, ref, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import { useIdempotencyKey } from '@/composables/useIdempotencyKey'
+import LegalLinks from '@/features/shop/LegalLinks.vue'
 import { locale } from '@/i18n'
 import { useSessionStore } from '@/stores/session'
 import UiButton from '@/ui/UiButton.vue'
@@ -125,6 +126,7 @@ function fill(account: { username: string; password: string }) {
         :maxlength="16"
       />
       <UiProblem :problem="problem" />
+      <LegalLinks v-if="isNew" />
       <UiButton type="submit" variant="primary" class="w-full" :pending="pending">
         {{ isNew ? $t('account.create') : $t('account.signIn') }}
       </UiButton>
