@@ -1,6 +1,6 @@
 // Service worker of the shop. It shows push messages and opens the app without a network.
 // The build writes shop-files.js, so each release installs anew. API requests and the consoles pass untouched.
-importScripts('/push-worker.js', '/shop-files.js')
+self.importScripts('/push-worker.js', '/shop-files.js')
 
 const { version, entry, files } = self.shopFiles
 const cachePrefix = 'chepiao-shop-'

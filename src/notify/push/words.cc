@@ -50,7 +50,7 @@ constexpr auto kWordings = std::array<wording, 8>{{
             "请在 {until} 前到 {host} 支付预付款，候补才会生效。|"
             "请在 {until} 前支付预付款，候补才会生效。|"
             "请尽快支付预付款，候补才会生效。"},
-     .en = {"Pay your deposit to join the waitlist",
+     .en = {"Pay your waitlist deposit",
             "{journey}\n"
             "Passengers: {people}\n"
             "Booking reference: {reference}|Order: {order}\n"

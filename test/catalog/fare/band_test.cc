@@ -166,7 +166,7 @@ TEST(fares_toml, is_refused_with_line_and_reason) {
   using testing::HasSubstr;
   EXPECT_THAT(why("mirror = \"yes\""), HasSubstr("fares.toml, line 1"));
   EXPECT_THAT(why("[[multiplier]]\ngroup = \"a\"\npermille = 5001"), HasSubstr("permille"));
-  EXPECT_THAT(why("[[multiplier]]\ngroup = \"a\"\npermile = 1"), HasSubstr("permile is not known"));
+  EXPECT_THAT(why("[[multiplier]]\ngroup = \"a\"\npermile = 1"), HasSubstr("permile is not a valid key"));
   EXPECT_THAT(why("[[multiplier]]\ngroup = \"a\"\npermille = 1\nweekdays = \"8\""),
               HasSubstr("weekdays"));
   EXPECT_THAT(why("[[multiplier]]\ngroup = \"a\"\npermille = 1\n"

@@ -530,7 +530,7 @@ TEST(fare_map, is_refused_with_line_and_reason) {
     FAIL();
   } catch (unusable_feed const& wrong) {
     EXPECT_EQ(wrong.code(), "bad_fare_map");
-    EXPECT_THAT(wrong.what(), testing::HasSubstr("map.toml, line 1, fare: clas is not known"));
+    EXPECT_THAT(wrong.what(), testing::HasSubstr("map.toml, line 1, fare: clas is not a valid key"));
   }
 }
 

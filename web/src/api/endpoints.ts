@@ -70,8 +70,6 @@ export const api = {
   addWatchJob: (job: NewWatchJob, key: string) => post<WatchJob>('/watch-jobs', job, key),
   watchJobs: () => get<{ watch_jobs: WatchJob[] }>('/watch-jobs').then(({ watch_jobs }) => watch_jobs),
   stopWatchJob: (id: string) => remove(`/watch-jobs/${segment(id)}`),
-  orders: (cursor?: string) =>
-    get<{ orders: Order[]; next_cursor: string | null }>('/orders', { cursor, limit: 10 }),
   trips: (when: 'upcoming' | 'past', limit: number, cursor?: string) =>
     get<{ orders: Order[]; next_cursor: string | null }>('/trips', { when, limit, cursor }),
   order: (id: string) => get<Order>(`/orders/${segment(id)}`),

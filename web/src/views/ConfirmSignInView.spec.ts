@@ -37,7 +37,7 @@ it('shows who asks and wants the number on its screen', async () => {
   await view.get('form').trigger('submit')
   await flushPromises()
   expect(api.answerDevice).toHaveBeenCalledWith('asked', true, 42)
-  expect(view.text()).toContain('The other device is signed in')
+  expect(view.text()).toContain('The other device is now signed in')
 })
 
 it('refuses without a number', async () => {

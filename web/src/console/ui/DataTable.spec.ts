@@ -58,7 +58,7 @@ it('follows a link to the same page', async () => {
 
 it('shows an error that can be retried, and offers to clear filters that match nothing', async () => {
   const { view, press, address } = await show('/?status=open', vi.fn().mockRejectedValueOnce(new ApiError(networkProblem)).mockResolvedValue({ rows: [] }))
-  expect(view.get('[role=alert]').text()).toContain('cannot be reached')
+  expect(view.get('[role=alert]').text()).toContain('can’t reach the server')
   await press('Try again')
   await press('Clear filters')
   expect(address()).toBe('/')

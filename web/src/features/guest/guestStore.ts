@@ -61,7 +61,6 @@ export const useGuestStore = defineStore('guest', () => {
   function forgetAll(): void {
     write({ orders: {} })
     email.value = ''
-    dispatchEvent(new Event('chepiao:guest-forgotten'))
   }
 
   connectGuest({

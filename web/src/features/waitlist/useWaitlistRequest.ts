@@ -49,7 +49,7 @@ export function useWaitlistRequest(first: () => BookingLeg | undefined): Waitlis
   })
   const has = (option: WaitlistOption): boolean => options.value.some((other) => optionKey(other) === optionKey(option))
 
-  return reactive({
+  const request = reactive({
     options, cutOffs, cutOff, offersStanding, standing, addedTrains, has,
     active: computed(() => options.value.length > 0),
     dearest: computed(() => [...options.value].sort((a, b) => (b.offer.price?.amount ?? 0) - (a.offer.price?.amount ?? 0))[0]),
@@ -66,4 +66,5 @@ export function useWaitlistRequest(first: () => BookingLeg | undefined): Waitlis
       added_trains: addedTrains.value,
     }),
   })
+  return request
 }

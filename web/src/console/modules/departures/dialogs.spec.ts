@@ -47,7 +47,7 @@ it('says whom a cancellation affects before anything happens', async () => {
 it('can still cancel when the counts cannot be loaded', async () => {
   vi.mocked(departuresApi.impact).mockRejectedValue(new ApiError(networkProblem))
   const view = await opened('cancel')
-  expect(view.get('[role=alert]').text()).toContain('cannot be reached')
+  expect(view.get('[role=alert]').text()).toContain('can’t reach the server')
   await submit(view)
   expect(client.post).toHaveBeenCalledOnce()
 })

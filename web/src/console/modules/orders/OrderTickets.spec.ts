@@ -21,7 +21,7 @@ it('loads names and documents only on request', async () => {
   await view.get('button').trigger('click')
   await flushPromises()
   const [first, second] = view.findAll('li').map((row) => row.text())
-  expect(first).toMatch(/王伟.*Resident identity card 11010519491231002X/)
+  expect(first).toMatch(/王伟.*Chinese resident ID card 11010519491231002X/)
   expect(second).toMatch(/^Erased/)
 })
 
