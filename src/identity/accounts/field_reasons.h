@@ -29,8 +29,9 @@ inline constexpr auto text_invisible =
 inline constexpr auto text_too_long =
     invalid("最多 200 个字符，请缩短", "The text is longer than 200 characters. Shorten it");
 
-inline constexpr auto name_invisible = invalid("姓名为空或只有不可见字符，请按证件填写",
-                                               "Enter the name as it appears on the ID document");
+inline constexpr auto name_invisible =
+    invalid("姓名为空或只有不可见字符，请按证件填写",
+            "The name is empty or has only invisible characters. Type it again");
 inline constexpr auto name_unprintable =
     invalid("姓名含有换行符或其他控制字符，请重新输入",
             "The name contains a line break or another control character. Type it again");

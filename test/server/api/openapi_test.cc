@@ -90,6 +90,7 @@ TEST(contract, describes_inputs_as_routes_take_them) {
         route.pattern.starts_with("/api/v1/admin/departures") ||
         route.pattern.starts_with("/api/v1/admin/catalog") ||
         route.pattern.starts_with("/api/v1/admin/jobs") ||
+        route.pattern.starts_with("/api/v1/admin/promo-codes") ||
         route.pattern.starts_with("/api/v1/setup") ||
         route.pattern.starts_with("/api/v1/admin/watched") ||
         route.pattern == "/api/v1/challenges" || route.pattern == "/api/v1/devices" ||
@@ -109,6 +110,7 @@ TEST(contract, describes_inputs_as_routes_take_them) {
                           route.pattern.starts_with("/api/v1/password-") ||
                           route.pattern.starts_with("/api/v1/email-") ||
                           route.pattern.starts_with("/api/v1/device-") ||
+                          route.pattern.starts_with("/api/v1/guest-") ||
                           route.pattern.starts_with("/api/v1/provider-sign-ins") ||
                           route.pattern == "/api/v1/tokens";
     auto const keyed =

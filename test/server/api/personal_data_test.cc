@@ -48,6 +48,7 @@ TEST(personal_data, is_told_whole) {
 TEST(own_travellers, are_named_chosen_and_taken_off) {
   auto c = customer{};
   c.buy();
+  c.world.advance(milliseconds{1});  // the list is in order of creation
   auto const named = c.client.post("/api/v1/me/travellers", passenger(1), as(c.wei));
   ASSERT_EQ(named.status, 201) << named.body;
   auto const list = [&] { return c.client.get("/api/v1/me/travellers", as(c.wei)); };

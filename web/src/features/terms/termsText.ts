@@ -24,7 +24,7 @@ export function useTermsText(terms: () => TicketTerms | undefined): ComputedRef<
 
   function refundFee({ percent, fee }: RefundPeriod): string {
     if (percent === 0) return t('terms.noFee')
-    return fee ? t('terms.feeAmount', { amount: money(fee), percent }) : t('terms.feePercent', { percent })
+    return fee ? t('terms.feeAmount', { amount: money(fee) }) : t('terms.feePercent', { percent })
   }
 
   function changeFee(rate: ChangePeriod['later']): string {
