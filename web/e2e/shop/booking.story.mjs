@@ -45,7 +45,7 @@ export default async function ({ step, open, server, t, language }) {
     const ticket_ids = [tickets[0].ticket_id]
     const refund = await api('POST', `/orders/${id}/refund-quotes`, { ticket_ids })
     assert(refund.fee.amount > 0)
-    assert(refundRow.includes(t('terms.feeAmount', { amount: yuan(refund.fee), percent: 5 })), refundRow)
+    assert(refundRow.includes(t('terms.feeAmount', { amount: yuan(refund.fee) })), refundRow)
     assert.match(refundRow, new RegExp(`\\b${Number(day(2).slice(8))}\\D+07:00`), 'the deadline is 48 hours before 07:00')
     const departure_id = leg.departure_id.replace(/\d{8}$/, day(5).replaceAll('-', ''))
     const change = await api('POST', `/orders/${id}/change-quotes`, { ticket_ids, departure_id, from: 'VNP', to: 'AOH', class: 'second' })
