@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest'
 import { setLocale } from '.'
-import { addDays, clockTime, dayShift, dayText, daysBetween, duration, minutesBetween, money, weekdayIndex } from './format'
+import { addDays, clockTime, dayShift, dayText, daysBetween, duration, minutesBetween, money, monthText, weekdayIndex, weekdayText } from './format'
 
 beforeEach(() => setLocale('zh'))
 
@@ -60,4 +60,14 @@ describe('days', () => {
     expect(weekdayIndex('2026-11-23')).toBe(0)
     expect(weekdayIndex('2026-11-22')).toBe(6)
   })
+})
+
+it.each([['zh', 'zh-CN'], ['en', 'en-GB']] as const)('writes every short date of a year in %s as Intl does', (language, tag) => {
+  setLocale(language)
+  const formats = [{ month: 'short', day: 'numeric' }, { month: 'short' }, { weekday: 'short' }] as const
+  const reference = formats.map((options) => new Intl.DateTimeFormat(tag, { ...options, timeZone: 'UTC' }))
+  for (let offset = 0; offset < 366; offset++) {
+    const day = addDays('2028-01-01', offset)
+    expect([dayText(day), monthText(day), weekdayText(day)]).toEqual(reference.map((format) => format.format(new Date(day))))
+  }
 })

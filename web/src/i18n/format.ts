@@ -9,12 +9,26 @@ export interface Amount {
 
 const tag = () => (locale.value === 'zh' ? 'zh-CN' : 'en-GB')
 
+// Making a formatter costs a hundred times as much as using it, and a list formats hundreds of values.
+function cached<Options, Formatter>(make: (tag: string, options: Options) => Formatter): (options: Options) => Formatter {
+  const made = new Map<string, Formatter>()
+  return (options) => {
+    const key = tag() + JSON.stringify(options)
+    const formatter = made.get(key) ?? make(tag(), options)
+    made.set(key, formatter)
+    return formatter
+  }
+}
+
+const numberFormat = cached((language, options: Intl.NumberFormatOptions) => new Intl.NumberFormat(language, options))
+const dateFormat = cached((language, options: Intl.DateTimeFormatOptions) => new Intl.DateTimeFormat(language, options))
+
 // Integer minor units, shown without the fraction when there is none: ¥553, ¥24.5 is ¥24.50.
 // The browser's number of decimals must not be used: it differs from ISO 4217 for HUF and others.
 export function money({ amount, currency, exponent = 2 }: Amount): string {
   const scale = 10 ** exponent
   const shown = amount % scale === 0 ? 0 : exponent
-  return new Intl.NumberFormat(tag(), {
+  return numberFormat({
     style: 'currency',
     currency,
     currencyDisplay: 'narrowSymbol',
@@ -38,25 +52,31 @@ export function duration(minutes: number): string {
   return hours ? `${hours}h ${String(rest).padStart(2, '0')}m` : `${rest} min`
 }
 
+// Short dates do without Intl: its first date format loads locale data, which would block the search page on a phone.
+const englishMonths = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sept', 'Oct', 'Nov', 'Dec']
+const weekdays = {
+  zh: ['周一', '周二', '周三', '周四', '周五', '周六', '周日'],
+  en: ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat', 'Sun'],
+}
+
+export const weekdayText = (day: string): string => weekdays[locale.value][weekdayIndex(day)] ?? ''
+
+export function monthText(day: string): string {
+  const month = utc(day).getUTCMonth()
+  return locale.value === 'zh' ? `${month + 1}月` : (englishMonths[month] ?? '')
+}
+
 export function dayText(day: string, width: 'short' | 'long' = 'short'): string {
-  const options: Intl.DateTimeFormatOptions =
-    width === 'long'
-      ? { year: 'numeric', month: 'long', day: 'numeric', weekday: 'short' }
-      : { month: 'short', day: 'numeric' }
-  return new Intl.DateTimeFormat(tag(), { ...options, timeZone: 'UTC' }).format(utc(day))
+  if (width === 'long') return dateFormat({ year: 'numeric', month: 'long', day: 'numeric', weekday: 'short', timeZone: 'UTC' }).format(utc(day))
+  const date = utc(day).getUTCDate()
+  return locale.value === 'zh' ? `${monthText(day)}${date}日` : `${date} ${monthText(day)}`
 }
 
 // Instants that no station gives an offset to are shown by the clock of a time zone.
 export const instantText = (instant: string, timeZone: string | undefined) =>
-  new Intl.DateTimeFormat(tag(), {
+  dateFormat({
     month: 'short', day: 'numeric', hour: '2-digit', minute: '2-digit', hourCycle: 'h23', timeZone,
   }).format(new Date(instant))
-
-export const weekdayText = (day: string) =>
-  new Intl.DateTimeFormat(tag(), { weekday: 'short', timeZone: 'UTC' }).format(utc(day))
-
-export const monthText = (day: string) =>
-  new Intl.DateTimeFormat(tag(), { month: 'short', timeZone: 'UTC' }).format(utc(day))
 
 export function addDays(day: string, days: number): string {
   const date = utc(day)
