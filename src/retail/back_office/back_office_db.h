@@ -10,7 +10,7 @@
 namespace chepiao {
 
 // The database of what staff record beside the journal (DIR/back_office.db): order notes, cash
-// shifts, report schedules, risk exemptions and pending erasures. One connection, shared by turns.
+// shifts, report schedules, risk exemptions, pending erasures and branding. One shared connection.
 // Any thread; every call blocks.
 class back_office_db {
  public:
