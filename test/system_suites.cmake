@@ -65,6 +65,7 @@ chepiao_suite(web/contract INPUTS web COMMAND bash tools/check-contract.sh)
 chepiao_suite(tools/layers INPUTS src COMMAND node test/dev/layers.mjs)
 chepiao_suite(tools/wording INPUTS . COMMAND node test/dev/wording.mjs)
 chepiao_suite(tools/postinst PROGRAMS chepiao INPUTS deploy COMMAND node test/dev/postinst.mjs)
+chepiao_suite(tools/tidy-cache INPUTS tools/lint/tidy-cache.mjs COMMAND node test/dev/tidy-cache.mjs)
 chepiao_suite(tools/runner COMMAND node test/dev/runner.mjs)
 chepiao_suite(tools/commands PROGRAMS ${drill_programs} chepiao_sim chepiao_agency_sim chepiao_money chepiao_crash
               chepiao_providers platform_base_test SECONDS 180 COMMAND node test/dev/commands.mjs)

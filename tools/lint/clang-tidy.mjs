@@ -1,10 +1,11 @@
 // clang-tidy over chosen files. Nearly all of its time goes into library headers, so the files of one
 // build target are read as one unit.
-import { execFile } from 'node:child_process'
+import { execFile, execFileSync } from 'node:child_process'
 import { mkdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs'
 import { cpus } from 'node:os'
 import { dirname, join, relative } from 'node:path'
 import { build, buildFolder, root } from '../test/suites.mjs'
+import { TidyCache } from './tidy-cache.mjs'
 
 const folder = buildFolder('dev')
 
@@ -53,11 +54,15 @@ export async function runClangTidy(files) {
 
   mkdirSync(join(folder, 'tidy'), { recursive: true })
   const queue = [...units.values()].sort((a, b) => b.files.length - a.files.length)
+  const [version] = execFileSync('clang-tidy-19', ['--version'], { encoding: 'utf8' }).match(/version \S+/)
+  const cache = new TidyCache({ root, version, checked: files, settings: ['.clang-tidy', 'tools/lint/clang-tidy.mjs'] })
   let isClean = true
   async function work() {
     for (let unit = queue.shift(); unit; unit = queue.shift()) {
       const path = join(folder, 'tidy', `${unit.target}.cc`)
       writeFileSync(path, unit.files.map((file) => `#include "${join(root, file)}"\n`).join(''))
+      const key = await cache.keyOf(path, unit.flags)
+      if (cache.hasPassed(unit.target, key)) continue
       const words = ['--quiet', `--config-file=${join(root, '.clang-tidy')}`, path, '--', ...unit.flags]
       const { error, output } = await new Promise((resolve) => {
         execFile('clang-tidy-19', words, { maxBuffer: 1 << 28 }, (failure, out) => resolve({ error: failure, output: out }))
@@ -66,6 +71,8 @@ export async function runClangTidy(files) {
       if (findings.length > 0 || error) {
         isClean = false
         console.log(findings.join('') || error.message)
+      } else {
+        cache.recordPass(unit.target, key)
       }
     }
   }
