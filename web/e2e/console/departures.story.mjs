@@ -36,7 +36,7 @@ export default async function ({ open, step, t }) {
     await dialog.waitFor({ state: 'detached' })
   }
   async function seeNotice(kind) {
-    await buyer.page.goto(`${buyer.url}/orders`)
+    await buyer.page.goto(`${buyer.url}/orders?show=updates`)
     await visible(buyer.page.getByText(t(`notice.kinds.${kind}`)))
   }
 

@@ -92,7 +92,7 @@ export default async function ({ open, step, t, server }) {
     await button(t('c.orders.more')).click()
     await page.getByRole('menuitem', { name: t('c.orders.resend.action') }).click()
     await button(t('c.orders.resend.send')).click()
-    await dialog.getByRole('alert').getByText(/print the tickets|打印车票/).waitFor()
+    await dialog.getByRole('alert').getByText(/Print the tickets|打印车票/).waitFor()
     await page.keyboard.press('Escape')
     await dialog.waitFor({ state: 'detached' })
   })
@@ -115,7 +115,8 @@ export default async function ({ open, step, t, server }) {
     const buyer = await open({ username: 'demo' })
     await buyer.page.goto(`${server.url}/orders`)
     await buyer.page.getByText(paid.reference).click()
-    await buyer.page.getByRole('definition').getByText(paid.reference).waitFor()
+    await buyer.page.waitForURL(/\/orders\/.+/)
+    await buyer.page.getByText(`${t('order.reference')} ${paid.reference}`).waitFor()
     await buyer.picture('shop')
   })
 }
