@@ -45,7 +45,7 @@ const remove = (index: number): Promise<void> => replaceAll(passengers.value.fil
         @remove="remove(index)"
       />
     </div>
-    <UiButton v-if="passengers.length < max" class="mt-3" @click="add">+ {{ $t('passenger.add') }}</UiButton>
+    <UiButton v-if="passengers.length < max" class="mt-3" @click="add"><span aria-hidden="true">+</span> {{ $t('passenger.add') }}</UiButton>
     <p v-else class="mt-3 text-sm text-muted">{{ $t('passenger.limit', { count: max }) }}</p>
   </section>
 </template>

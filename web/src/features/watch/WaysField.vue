@@ -19,7 +19,7 @@ const missing = (way: WishedWay, end: 'from' | 'to') => (tried && !way[end] ? t(
       <StationBox v-model="way.to" :label="$t('search.to')" :error="missing(way, 'to')" />
     </div>
     <div class="flex flex-wrap gap-3">
-      <UiButton v-if="ways.length < 10" @click="ways.push({})">+ {{ $t('watch.anotherWay') }}</UiButton>
+      <UiButton v-if="ways.length < 10" @click="ways.push({})"><span aria-hidden="true">+</span> {{ $t('watch.anotherWay') }}</UiButton>
       <UiButton v-if="ways.length > 1" @click="ways.pop()">{{ $t('watch.fewerWays') }}</UiButton>
     </div>
   </div>
