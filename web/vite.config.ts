@@ -4,6 +4,7 @@ import tailwindcss from '@tailwindcss/vite'
 import vue from '@vitejs/plugin-vue'
 import type { Plugin } from 'vite'
 import { defineConfig } from 'vitest/config'
+import { firstPage } from './firstPage.plugin'
 import { shopFiles } from './shopFiles.plugin'
 
 const backend = process.env.CHEPIAO_URL ?? 'http://127.0.0.1:8080'
@@ -40,7 +41,7 @@ const apiReference: Plugin = {
 }
 
 export default defineConfig({
-  plugins: [vue(), tailwindcss(), consoleEntry, apiReference, shopFiles],
+  plugins: [vue(), tailwindcss(), consoleEntry, apiReference, firstPage, shopFiles],
   resolve: { alias: { '@': fileURLToPath(new URL('./src', import.meta.url)) } },
   define: {
     __VUE_OPTIONS_API__: false,

@@ -61,7 +61,8 @@ watch(
 <template>
   <div class="flex min-h-dvh flex-col">
     <AppHeader />
-    <main id="main" tabindex="-1" class="mx-auto w-full max-w-6xl grow px-4 py-6 outline-none sm:px-6 sm:py-10">
+    <!-- On a phone it fills the screen, so that the footer does not jump while a page loads. -->
+    <main id="main" tabindex="-1" class="mx-auto w-full max-w-6xl grow px-4 py-6 outline-none max-sm:min-h-dvh sm:px-6 sm:py-10">
       <div class="mb-4 space-y-3 empty:hidden">
         <UiProblem v-if="settings.problem && !route.meta['offline']" :problem="settings.problem" :retry="settings.load" />
         <UiProblem v-if="failure" :problem="failure" />

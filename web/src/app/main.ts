@@ -1,5 +1,6 @@
 import { createApp } from 'vue'
 import { createPinia } from 'pinia'
+import { START_LOCATION } from 'vue-router'
 import '@/styles/main.css'
 import { followRelease } from '@/features/offline/followRelease'
 import { i18n, locale, setLocale } from '@/i18n'
@@ -8,8 +9,26 @@ import { focusPageHeadings } from './pageFocus'
 import { router } from './router'
 import { useTheme } from './theme'
 
-setLocale(locale.value)
-useTheme()
-focusPageHeadings(router)
-followRelease(router)
-createApp(App).use(createPinia()).use(i18n).use(router).mount('#app')
+// Not a timer: browsers slow those down in background tabs.
+function nextTask(): Promise<void> {
+  return new Promise((resolve) => {
+    const { port1, port2 } = new MessageChannel()
+    port1.onmessage = () => resolve()
+    port2.postMessage(undefined)
+  })
+}
+
+// The set-up, the frame and the first page each get a task, since one long task freezes a slow phone.
+async function start(): Promise<void> {
+  setLocale(locale.value)
+  useTheme()
+  await nextTask()
+  focusPageHeadings(router)
+  followRelease(router)
+  const app = createApp(App).use(createPinia()).use(i18n)
+  const mounted = nextTask().then(() => app.mount('#app'))
+  router.beforeResolve((_to, from) => (from === START_LOCATION ? mounted.then(nextTask) : undefined))
+  app.use(router)
+}
+
+void start()
