@@ -8,6 +8,22 @@
 #include "test/server/small_server.h"
 
 namespace chepiao::test {
+namespace {
+
+// Lag is measured on the real clock, so a stall of the machine would shed a test's request.
+// overload_test.cc calls the routes with the lag that it wants.
+std::vector<http::route> without_lag(std::vector<http::route> routes) {
+  for (auto& each : routes) {
+    each.handle = [next = std::move(each.handle)](http::request request,
+                                                  std::unique_ptr<http::responder> reply) {
+      request.lag = {};
+      next(std::move(request), std::move(reply));
+    };
+  }
+  return routes;
+}
+
+}  // namespace
 
 void called_back::send(outbound::call what, on_answer tell) {
   {
@@ -70,8 +86,8 @@ void shop::open() {
                                                                  .with_timers = false});
   rooms().on_work([this] { let_in(); });
   routes_ = app::api_routes(*backend_);
-  server_ =
-      std::make_unique<http::server>(http::server_options{.port = 0}, routes_, http::handler{});
+  server_ = std::make_unique<http::server>(http::server_options{.port = 0}, without_lag(routes_),
+                                           http::handler{});
   backend_->handlers.resources().http_figures = [this] { return server_->figures(); };
   server_->start();
 }
