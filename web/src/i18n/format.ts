@@ -9,7 +9,7 @@ export interface Amount {
 
 const tag = () => (locale.value === 'zh' ? 'zh-CN' : 'en-GB')
 
-// Making a formatter costs a hundred times as much as using it, and a list formats hundreds of values.
+// Making a formatter costs far more than using it, and a list formats hundreds of values.
 function cached<Options, Formatter>(make: (tag: string, options: Options) => Formatter): (options: Options) => Formatter {
   const made = new Map<string, Formatter>()
   return (options) => {
