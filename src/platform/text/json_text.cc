@@ -1,5 +1,6 @@
 #include "platform/text/json_text.h"
 
+#include <algorithm>
 #include <array>
 #include <chrono>
 
@@ -19,6 +20,15 @@ void put_two(char* at, unsigned value) {
 }  // namespace
 
 void append_quoted(std::string& out, std::string_view text) {
+  auto const is_plain_ascii = [](char c) {
+    return static_cast<signed char>(c) >= ' ' && c != '"' && c != '\\';
+  };
+  if (std::ranges::all_of(text, is_plain_ascii)) {
+    out += '"';
+    out += text;
+    out += '"';
+    return;
+  }
   auto repaired = std::string{};
   if (!is_utf8(text)) {
     repaired = repaired_utf8(text);

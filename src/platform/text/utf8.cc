@@ -1,5 +1,6 @@
 #include "platform/text/utf8.h"
 
+#include <array>
 #include <cstdint>
 #include <cstring>
 
@@ -28,13 +29,20 @@ lead_byte classify_lead(unsigned char byte) {
   return {};
 }
 
-bool starts_with_ascii_word(std::string_view text) {
-  auto word = std::uint64_t{0};
-  if (text.size() < sizeof word) {
-    return false;
+// Every response body passes through here, so it looks at 16 bytes at a time.
+std::size_t ascii_prefix_size(std::string_view text) {
+  auto size = std::size_t{0};
+  for (auto words = std::array<std::uint64_t, 2>{}; size + sizeof words <= text.size();
+       size += sizeof words) {
+    std::memcpy(words.data(), text.data() + size, sizeof words);
+    if (((words[0] | words[1]) & 0x8080'8080'8080'8080U) != 0) {
+      break;
+    }
   }
-  std::memcpy(&word, text.data(), sizeof word);
-  return (word & 0x8080'8080'8080'8080U) == 0;
+  while (size < text.size() && static_cast<unsigned char>(text[size]) < 0x80) {
+    ++size;
+  }
+  return size;
 }
 
 }  // namespace
@@ -61,10 +69,8 @@ std::optional<char32_t> take_code_point(std::string_view& text) {
 
 bool is_utf8(std::string_view text) {
   while (!text.empty()) {
-    if (starts_with_ascii_word(text)) {  // every response body passes through here
-      text.remove_prefix(sizeof(std::uint64_t));
-    } else if (static_cast<unsigned char>(text.front()) < 0x80) {  // most of every request target
-      text.remove_prefix(1);
+    if (static_cast<unsigned char>(text.front()) < 0x80) {
+      text.remove_prefix(ascii_prefix_size(text));
     } else if (!take_code_point(text)) {
       return false;
     }
