@@ -5,8 +5,9 @@
 #include <mutex>
 #include <optional>
 #include <span>
-#include <unordered_map>
 #include <vector>
+
+#include <boost/unordered/unordered_flat_map.hpp>
 
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
@@ -60,9 +61,9 @@ class seat_circles {
   std::size_t const max_;
   std::mutex mutex_;
   instant began_at_{};
-  std::unordered_map<std::uint64_t, account_id> first_user_;  // of a device or document
-  std::unordered_map<account_id, member> members_;
-  std::unordered_map<order_id, open_order> open_;
+  boost::unordered_flat_map<std::uint64_t, account_id> first_user_;  // of a device or document
+  boost::unordered_flat_map<account_id, member> members_;
+  boost::unordered_flat_map<order_id, open_order, std::hash<order_id>> open_;
 };
 
 }  // namespace chepiao

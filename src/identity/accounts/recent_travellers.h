@@ -4,7 +4,8 @@
 #include <mutex>
 #include <optional>
 #include <span>
-#include <unordered_map>
+
+#include <boost/unordered/unordered_flat_map.hpp>
 
 #include "identity/accounts/identity.h"
 #include "platform/base/ids.h"
@@ -25,8 +26,8 @@ class recent_travellers {
  private:
   std::size_t const max_;
   mutable std::mutex mutex_;
-  std::unordered_map<passenger_id, masked_traveller> newer_;
-  std::unordered_map<passenger_id, masked_traveller> older_;
+  boost::unordered_flat_map<passenger_id, masked_traveller> newer_;
+  boost::unordered_flat_map<passenger_id, masked_traveller> older_;
 };
 
 }  // namespace chepiao
