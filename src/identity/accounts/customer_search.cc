@@ -67,15 +67,25 @@ customer_search::customer_search(identity_means const& with)
       is_index_complete_{
           with.readers.with([](identity_db& db) { return db.search.unindexed(1).empty(); })} {
   if (!is_index_complete_) {
-    index_old_travellers();
+    catch_up();
   }
 }
 
-// A batch that is refused, as on a full disk, ends the work until the next start.
-void customer_search::index_old_travellers() {
+void customer_search::catch_up() {
+  is_index_complete_ = false;
+  if (!std::exchange(is_indexing_, true)) {
+    index_next_batch();
+  }
+}
+
+// A batch that is refused, as on a full disk, ends the work until the next catch_up() or start.
+void customer_search::index_next_batch() {
   decide<bool>(
       with_.writes,
       [this](identity_db& db) -> result<bool> {
+        if (with_.writes.is_busy()) {
+          return false;
+        }
         auto const batch = db.search.unindexed(kIndexedAtOnce);
         for (auto const& hit : batch) {
           auto const who = readable_traveller(db, with_.seals, hit.passenger).value_or(traveller{});
@@ -85,11 +95,11 @@ void customer_search::index_old_travellers() {
         return batch.size() < kIndexedAtOnce;
       },
       [this](result<bool> const& is_last) {
-        if (is_last && *is_last) {
-          is_index_complete_ = true;
-        } else if (is_last) {
-          index_old_travellers();
+        if (is_last && !*is_last) {
+          return index_next_batch();
         }
+        is_indexing_ = false;
+        is_index_complete_ = is_last.has_value();
       });
 }
 

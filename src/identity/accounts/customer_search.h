@@ -23,7 +23,7 @@ struct customer_match {
 struct customer_matches {
   std::vector<customer_match> found;  // in the order of matched_field, newest first within each
   bool is_truncated = false;          // there are more than the limit
-  bool is_index_complete = true;      // false for a while after an upgrade
+  bool is_index_complete = true;      // false for a while after an upgrade or a sales peak
 };
 
 std::string_view name_of(matched_field);
@@ -35,18 +35,23 @@ class customer_search {
  public:
   static constexpr auto kTextBytesMax = std::size_t{512};
 
-  // Indexes the travellers of earlier releases in the background, between other writes.
+  // Calls catch_up() if there are travellers without search keys.
   explicit customer_search(identity_means const&);
+
+  // Indexes such travellers in the background, whenever the write queue is not busy. Call it on
+  // that queue's thread after committing one.
+  void catch_up();
 
   // Tries the text as every kind of field; a longer text than kTextBytesMax matches nothing.
   // Any thread that may block; throws sql::error, corrupt_bytes.
   customer_matches find(std::string_view typed, std::size_t limit) const;
 
  private:
-  void index_old_travellers();
+  void index_next_batch();
 
   identity_means const with_;
   std::atomic<bool> is_index_complete_;
+  bool is_indexing_ = false;  // a batch is queued or being written
 };
 
 }  // namespace chepiao

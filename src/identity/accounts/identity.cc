@@ -447,6 +447,8 @@ void identity::remember(account_id account,
                               .seals = impl_->seals,
                               .keys = impl_->keys,
                               .recent = impl_->recent,
+                              .writes = impl_->writes,
+                              .search = impl_->search,
                               .answer = std::move(answer)}));
 }
 

@@ -94,6 +94,11 @@ std::unique_ptr<identity_db> open_identity_writer(std::filesystem::path const& p
   auto const fingerprint = to_hex(key_fingerprint);
   auto db = open_database(path, durability::every_commit, identity_migrations(fingerprint));
   db.query_text("PRAGMA secure_delete = ON");  // who was erased is not in free pages either
+  if (db.speaks() == sql::dialect::sqlite) {
+    // Travellers have random keys, so each new one dirties a page of every index. SQLite's
+    // defaults would checkpoint after every 250 of them. Both are 32 MiB.
+    db.execute("PRAGMA cache_size = -32768; PRAGMA wal_autocheckpoint = 8192");
+  }
   if (db.query_text("SELECT keys FROM installation") != fingerprint) {
     throw std::runtime_error{path.string() + " was written with another identity.key"};
   }

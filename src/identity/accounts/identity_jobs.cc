@@ -24,13 +24,18 @@ void store_account::finish(write_outcome outcome) noexcept {
 }
 
 void store_travellers::write(identity_db& db) {
+  // In SQLite the two search indexes are half of the pages that a traveller dirties. In PostgreSQL
+  // round trips are the cost, and indexing later would add some.
+  auto const postpones = parts_.writes.is_busy() && db.connection.speaks() == sql::dialect::sqlite;
   for (auto i = std::size_t{0}; i < parts_.travellers.size(); ++i) {
     auto const id = parts_.known[i].passenger;
     if (db.travellers.contains(id)) {
       db.travellers.move(id, listing::named, listing::bought_for);
     } else {
       db.travellers.insert(id, parts_.account, parts_.travellers[i], parts_.now, parts_.seals,
-                           parts_.keys);
+                           parts_.keys, listing::bought_for,
+                           postpones ? search_indexing::later : search_indexing::now);
+      has_unindexed_rows_ = postpones;
     }
   }
 }
@@ -39,6 +44,9 @@ void store_travellers::finish(write_outcome outcome) noexcept {
   if (outcome != write_outcome::durable) {
     parts_.answer(refuse(refusal_of(outcome)));
     return;
+  }
+  if (has_unindexed_rows_) {
+    parts_.search.catch_up();
   }
   for (auto i = std::size_t{0}; i < parts_.travellers.size(); ++i) {
     parts_.recent.insert(parts_.known[i].passenger, masked(parts_.travellers[i]));

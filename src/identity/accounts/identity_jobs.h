@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "identity/accounts/customer_search.h"
 #include "identity/accounts/identity.h"
 #include "identity/accounts/recent_travellers.h"
 #include "identity/accounts/write_queue.h"
@@ -39,6 +40,8 @@ class store_travellers final : public write_job {
     cipher const& seals;
     key_ring const& keys;
     recent_travellers& recent;
+    write_queue const& writes;
+    customer_search& search;
     answer_to<std::vector<known_traveller>> answer;
   };
   explicit store_travellers(parts p) : parts_{std::move(p)} {}
@@ -47,6 +50,7 @@ class store_travellers final : public write_job {
 
  private:
   parts parts_;
+  bool has_unindexed_rows_ = false;
 };
 
 }  // namespace chepiao

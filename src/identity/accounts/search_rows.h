@@ -10,7 +10,7 @@
 namespace chepiao {
 
 // Part of version 5 of identity.db. The keys are columns of the traveller's own row, so erasure
-// removes them too. They are NULL until a row of an earlier release has been indexed.
+// removes them too. They are NULL until a row of an earlier release or of a sales peak is indexed.
 inline constexpr auto kSearchColumns = R"sql(
 ALTER TABLE travellers ADD COLUMN name_key INTEGER;
 ALTER TABLE travellers ADD COLUMN number_key INTEGER;

@@ -50,7 +50,8 @@ void traveller_rows::insert(passenger_id id,
                             instant created_at,
                             cipher const& seals,
                             key_ring const& keys,
-                            listing known_as) {
+                            listing known_as,
+                            search_indexing indexing) {
   auto const name = seals.seal(t.name, name_cell(id));
   auto const number = seals.seal(t.document_number, number_cell(id));
   insert_.bind(1, static_cast<std::int64_t>(id))
@@ -60,10 +61,14 @@ void traveller_rows::insert(passenger_id id,
       .bind_blob(5, name)
       .bind_blob(6, number)
       .bind(7, created_at.time_since_epoch().count())
-      .bind(8, std::to_underlying(known_as))
-      .bind(9, name_search_key(keys, t.name))
-      .bind(10, number_search_key(keys, t.document_number))
-      .run();
+      .bind(8, std::to_underlying(known_as));
+  if (indexing == search_indexing::now) {
+    insert_.bind(9, name_search_key(keys, t.name))
+        .bind(10, number_search_key(keys, t.document_number));
+  } else {
+    insert_.bind_null(9).bind_null(10);
+  }
+  insert_.run();
 }
 
 std::vector<passenger_id> traveller_rows::listed(account_id account) {

@@ -24,6 +24,9 @@ enum class listing : std::uint8_t {
 inline constexpr auto kListingColumn =
     std::string_view{"ALTER TABLE travellers ADD COLUMN listing INTEGER NOT NULL DEFAULT 0;"};
 
+// When a new row gets its search keys. Later, it is customer_search that adds them.
+enum class search_indexing : std::uint8_t { now, later };
+
 // The table of travellers; names and numbers are sealed on the way in and opened on the way out.
 // One thread at a time; throws sql::error, corrupt_bytes.
 class traveller_rows {
@@ -37,7 +40,8 @@ class traveller_rows {
               instant created_at,
               cipher const&,
               key_ring const&,
-              listing = listing::bought_for);
+              listing = listing::bought_for,
+              search_indexing = search_indexing::now);
   std::optional<traveller> find(passenger_id, cipher const&);
 
   // Those on the list, the oldest first.

@@ -79,6 +79,7 @@ void write_queue::run() {
     is_urgent_ = false;
     auto jobs = std::exchange(queue_, {});
     lock.unlock();
+    batch_size_ = jobs.size();
     auto const outcome = commit(jobs);
     for (auto const& job : jobs) {
       job->finish(outcome);

@@ -45,6 +45,7 @@ enum class writing : std::uint8_t {
 class write_queue {
  public:
   static constexpr auto kCompanyWithin = milliseconds{100};
+  static constexpr auto kBusyBatch = std::size_t{16};
 
   write_queue(std::unique_ptr<identity_db>,
               std::size_t queue_max,
@@ -57,6 +58,10 @@ class write_queue {
   void post(std::unique_ptr<write_job>, writing = writing::now);
   void stop();  // writes what is queued
 
+  // For a job's write(): whether so many jobs share its transaction that work which can wait
+  // should be left for later.
+  bool is_busy() const { return batch_size_ >= kBusyBatch; }
+
  private:
   using batch = std::vector<std::unique_ptr<write_job>>;
 
@@ -68,6 +73,7 @@ class write_queue {
   std::unique_ptr<identity_db> db_;
   std::size_t const queue_max_;
   milliseconds const company_within_;
+  std::size_t batch_size_ = 0;  // the queue's thread only
   std::mutex mutex_;
   std::condition_variable changed_;
   batch queue_;

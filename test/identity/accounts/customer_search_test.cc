@@ -1,5 +1,6 @@
 #include "identity/accounts/customer_search.h"
 
+#include <future>
 #include <string>
 #include <thread>
 #include <vector>
@@ -156,6 +157,40 @@ TEST_F(customer_lookup, indexes_the_travellers_of_version_4) {
     EXPECT_EQ(passengers("E1000" + std::to_string(i)), std::vector{ids[i]});
   }
   EXPECT_TRUE(world.sign_in("owner"));
+}
+
+TEST_F(customer_lookup, finds_the_travellers_of_a_peak_once_it_is_over) {
+  auto const remember = [&](std::string number, auto done) {
+    world->remember(owner,
+                    {{.name = "Peak Buyer",
+                      .document = document_type::passport,
+                      .document_number = std::move(number)}},
+                    std::move(done));
+  };
+  constexpr auto kPeak = write_queue::kBusyBatch;
+  for (auto const round : {1U, 2U}) {
+    auto const prefix = "E" + std::to_string(round * 10'000);
+    auto at_peak = std::promise<customer_matches>{};
+    // Callbacks run on the writer's thread, so all of these gather for its next transaction.
+    remember(prefix, [&](auto const&) {
+      for (auto i = std::size_t{0}; i < kPeak; ++i) {
+        remember(prefix + std::to_string(i), [&, i](auto const& known) {
+          EXPECT_TRUE(known && world->personal().traveller_of(known->at(0).passenger));
+          if (i + 1 == kPeak) {
+            at_peak.set_value(world->search().find(prefix + "0", 1));
+          }
+        });
+      }
+    });
+    auto const early = at_peak.get_future().get();
+    EXPECT_FALSE(early.is_index_complete);
+    EXPECT_TRUE(early.found.empty());
+    while (!world->search().find("x", 1).is_index_complete) {
+      std::this_thread::yield();
+    }
+    EXPECT_EQ(passengers(prefix + "0").size(), 1U);
+    EXPECT_EQ(passengers("peak buyer", 100).size(), round * (kPeak + 1));
+  }
 }
 
 }  // namespace

@@ -11,7 +11,7 @@ export default {
   noResults: 'No customer found',
   noResultsText: 'Only a whole name, document number, email or phone matches, not a part of one.',
   truncated: 'Only the newest matches are shown. A document number or phone narrows the search.',
-  indexing: 'Travellers are still being indexed after an upgrade, so some may be missing.',
+  indexing: 'Travellers are still being indexed, so some may be missing.',
   empty: 'No customers yet',
   emptyText: 'People appear here when they register or buy at the counter.',
   customer: 'Customer',

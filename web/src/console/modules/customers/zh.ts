@@ -9,7 +9,7 @@ export default {
   noResults: '没有找到客户',
   noResultsText: '只能按完整的姓名、证件号、邮箱或手机号查找，不支持部分匹配。',
   truncated: '匹配项较多，只显示最新的一部分。可改用证件号或手机号查找。',
-  indexing: '升级后正在为乘车人建立索引，结果可能不全。',
+  indexing: '正在为乘车人建立索引，结果可能不全。',
   empty: '还没有客户',
   emptyText: '旅客注册账号或在窗口购票后会显示在这里。',
   customer: '客户',
