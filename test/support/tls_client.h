@@ -37,6 +37,8 @@ class tls_client {
   void send(std::string_view text) {
     SSL_write(ssl_.get(), text.data(), static_cast<int>(text.size()));
   }
+  // With the next send(), asks the server to change its keys too. TLS 1.3 only.
+  bool request_key_update() { return SSL_key_update(ssl_.get(), SSL_KEY_UPDATE_REQUESTED) == 1; }
   // Everything up to the end of the connection.
   std::string receive_all() {
     auto text = std::string{};

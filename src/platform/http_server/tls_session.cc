@@ -2,10 +2,12 @@
 
 #include <utility>
 
+#include <boost/asio/post.hpp>
 #include <boost/asio/write.hpp>
 
 #include "platform/base/lease_deadline.h"
 #include "platform/http_server/line_wire.h"
+#include "platform/http_server/tls_records.h"
 #include "platform/http_server/web_socket.h"
 
 namespace chepiao::http {
@@ -21,6 +23,11 @@ std::shared_ptr<tls_session> tls_session::self() {
 }
 
 void tls_session::open_transport() {
+  auto failure = error_code{};
+  stream_.next_layer().non_blocking(true, failure);  // for the first attempt in write_all
+  if (failure) {
+    return on_opened(failure);
+  }
   stream_.async_handshake(boost::asio::ssl::stream_base::server,
                           [self = self()](error_code ec) { self->on_opened(ec); });
 }
@@ -32,8 +39,24 @@ void tls_session::read_some(boost::asio::mutable_buffer into) {
 
 void tls_session::write_all(write_buffers const& bytes) {
   require_lease();
-  boost::asio::async_write(stream_, bytes,
-                           [self = self()](error_code ec, std::size_t) { self->on_written(ec); });
+  // One buffer for all connections of the thread stays in the processor's cache.
+  thread_local auto records = std::string{};
+  records.clear();
+  auto& socket = stream_.next_layer();
+  auto ec = error_code{boost::asio::error::connection_aborted};
+  auto sent = std::size_t{0};
+  if (append_tls_records(records, stream_.native_handle(), bytes)) {
+    sent = socket.send(boost::asio::buffer(records), 0, ec);
+  }
+  if (ec == boost::asio::error::would_block || (!ec && sent < records.size())) {
+    auto rest = std::make_unique<std::string>(records, sent);
+    auto const unsent = boost::asio::buffer(*rest);
+    boost::asio::async_write(socket, unsent,
+                             [self = self(), rest = std::move(rest)](
+                                 error_code failure, std::size_t) { self->on_written(failure); });
+  } else {
+    boost::asio::post(thread().context(), [self = self(), ec] { self->on_written(ec); });
+  }
 }
 
 // Without TLS's own farewell: every response says how long it is, so one that was cut short shows.

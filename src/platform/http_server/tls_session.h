@@ -23,8 +23,8 @@ class tls_session final : public session {
   void open_transport() override;
   void read_some(boost::asio::mutable_buffer) override;
   void write_all(write_buffers const&) override;
-  // Two buffers would be two records and two system calls; a record has room for 16 KB.
-  std::size_t copied_body_max() const override { return std::size_t{15} * 1024; }
+  // Two buffers are two records, which beyond this size cost less than the copy.
+  std::size_t copied_body_max() const override { return std::size_t{3} * 1024; }
   void end_writing() override;
   void close_transport() override;
   std::unique_ptr<text_wire> hand_over(speech const&) override;

@@ -42,7 +42,47 @@ TEST_P(tls_version, makes_a_round_trip) {
   EXPECT_TRUE(text.ends_with("\r\n\r\n" + body));
 }
 
+TEST_P(tls_version, sends_more_than_the_socket_takes_at_once) {
+  auto body = std::string{};
+  for (auto n = 0; body.size() < 12'000'000; ++n) {
+    body += std::to_string(n);
+  }
+  auto const files = certificate_files{};
+  auto server = test_server{{post("/echo", echo(), body.size())}, over_tls(files)};
+  auto slow = server.connect();
+  auto client = tls_client{slow, GetParam()};
+  ASSERT_EQ(client.connect(), 1);
+  client.send("POST /echo HTTP/1.1\r\nHost: a\r\nConnection: close\r\nContent-Length: " +
+              std::to_string(body.size()) + "\r\n\r\n" + body);
+  EXPECT_EQ(client.read_line(), "HTTP/1.1 200 OK\r");
+  // Other responses use the same thread's buffer while the rest of this one waits.
+  for (auto i = 0; i < 50; ++i) {
+    auto connection = server.connect();
+    auto other = tls_client{connection, GetParam()};
+    ASSERT_EQ(other.connect(), 1);
+    other.send(
+        "POST /echo HTTP/1.1\r\nHost: a\r\nConnection: close\r\nContent-Length: 3\r\n\r\nabc");
+    EXPECT_TRUE(other.receive_all().ends_with("\r\n\r\nabc"));
+  }
+  EXPECT_TRUE(client.receive_all().ends_with("\r\n\r\n" + body));
+}
+
 INSTANTIATE_TEST_SUITE_P(tls, tls_version, testing::Values(TLS1_2_VERSION, TLS1_3_VERSION));
+
+TEST(tls, answers_after_a_key_update) {
+  auto const files = certificate_files{};
+  auto server = test_server{{post("/echo", echo(), 100)}, over_tls(files)};
+  auto connection = server.connect();
+  auto client = tls_client{connection};
+  ASSERT_EQ(client.connect(), 1);
+  ASSERT_TRUE(client.request_key_update());
+  client.send("POST /echo HTTP/1.1\r\nHost: a\r\nContent-Length: 3\r\n\r\nabc");
+  client.send(
+      "POST /echo HTTP/1.1\r\nHost: a\r\nConnection: close\r\nContent-Length: 3\r\n\r\ndef");
+  auto const text = client.receive_all();
+  EXPECT_TRUE(text.contains("\r\n\r\nabcHTTP/1.1 200 OK\r\n"));
+  EXPECT_TRUE(text.ends_with("\r\n\r\ndef"));
+}
 
 TEST(tls, refuses_old_versions) {
   auto const files = certificate_files{};
