@@ -18,7 +18,9 @@ chepiao_library(platform/http_client
   PUBLIC platform/base platform/ip
   PRIVATE platform/runtime platform/text
   EXTERNAL PkgConfig::libcurl)
-chepiao_library(platform/http_server PUBLIC platform/text EXTERNAL Boost::url OpenSSL::SSL)
+chepiao_library(platform/http_server
+  PUBLIC platform/text
+  EXTERNAL Boost::url OpenSSL::SSL PkgConfig::isal)
 chepiao_library(platform/http_proxy PUBLIC platform/http_server EXTERNAL OpenSSL::SSL)
 chepiao_library(platform/journal
   PUBLIC platform/base

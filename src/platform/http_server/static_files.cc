@@ -4,7 +4,8 @@
 #include <string>
 
 #include "platform/base/check.h"
-#include "platform/http_server/characters.h"
+#include "platform/http_server/gzip.h"
+#include "platform/http_server/header_list.h"
 
 namespace chepiao::http {
 namespace {
@@ -23,31 +24,6 @@ asset const* find(std::span<asset const> files, std::string_view path) {
 
 bool mentions(std::optional<std::string_view> header, std::string_view word) {
   return header && header->find(word) != std::string_view::npos;
-}
-
-// The members of a comma-separated list, one after the other, trimmed.
-template <typename Visit>
-bool any_member(std::string_view list, Visit visit) {
-  while (!list.empty()) {
-    auto const end = std::min(list.find(','), list.size());
-    if (visit(trimmed(list.substr(0, end)))) {
-      return true;
-    }
-    list.remove_prefix(std::min(end + 1, list.size()));
-  }
-  return false;
-}
-
-// "gzip" or "gzip;q=0.5", but not "gzip;q=0".
-bool accepts_gzip(request const& asked) {
-  return any_member(asked.header("accept-encoding").value_or(""), [](std::string_view member) {
-    auto const semicolon = std::min(member.find(';'), member.size());
-    auto const weight = member.substr(semicolon);
-    auto const is_zero =
-        weight.find("q=") != std::string_view::npos &&
-        weight.substr(weight.find("q=") + 2).find_first_not_of("0. ") == std::string_view::npos;
-    return equals_ignoring_case(trimmed(member.substr(0, semicolon)), "gzip") && !is_zero;
-  });
 }
 
 bool has_already(request const& asked, std::string_view etag) {

@@ -51,7 +51,7 @@ http::response tagged_answer(http::request const& request,
                              std::string const& tag,
                              std::shared_ptr<std::string const> body) {
   auto answer = http::response{};
-  answer.headers.reserve(2);
+  answer.headers.reserve(4);
   answer.headers.emplace_back("ETag", tag);
   answer.headers.emplace_back("Cache-Control", "no-cache");
   if (has_tag(request, tag)) {

@@ -1,9 +1,12 @@
 #include "server/common/journeys_text.h"
 
+#include <algorithm>
 #include <memory>
 #include <string>
+#include <utility>
 
 #include "catalog/timetable/local_offsets.h"
+#include "platform/base/check.h"
 #include "platform/text/json_text.h"
 #include "sales/availability/coaches_run.h"
 #include "sales/availability/live_fare.h"
@@ -64,7 +67,7 @@ void append_classes(std::string& out, journeys_text const& with, offer const& o,
 }
 
 void append_journey(std::string& out, journeys_text const& with, offer const& o, repeated& shared) {
-  out += out.back() == '[' ? "{\"legs\":[" : ",{\"legs\":[";
+  out += "{\"legs\":[";
   append_leg_open(out, with.names, o.run, o.way, status_of(o.counts, o.run, o.way.from, o.way.to),
                   shared.text_of(o.way.departure.day), shared.start, shared.offsets);
   out += "}],\"duration_minutes\":";
@@ -78,32 +81,120 @@ void append_journey(std::string& out, journeys_text const& with, offer const& o,
   out += '}';
 }
 
+// Appends the journeys, separated by commas. The answer has no body.
+search_answer append_journeys(std::string& out,
+                              journeys_text const& with,
+                              std::vector<direct_journey> const& ways,
+                              service_day date,
+                              instant now) {
+  auto shared = repeated{.offsets = local_offsets{with.schedule},
+                         .start = sale_start{with.schedule, with.limits, now},
+                         .now = now,
+                         .day = date};
+  auto spans = std::vector<search_answer::journey_span>{};
+  spans.reserve(ways.size());
+  auto answer = dated_answer{with.schedule, with.limits, with.seats, with.quotas, now}.over(
+      ways,
+      [&](direct_journey const& way, service const& run, free_counts const* counts, auto const&) {
+        out += spans.empty() ? "" : ",";
+        auto const begin = out.size();
+        append_journey(out, with,
+                       {.way = way,
+                        .run = run,
+                        .counts = counts,
+                        .coaches = coaches_run(with.schedule, run, counts)},
+                       shared);
+        spans.push_back({.way = way,
+                         .begin = static_cast<std::uint32_t>(begin),
+                         .size = static_cast<std::uint32_t>(out.size() - begin)});
+      });
+  answer.journeys = std::move(spans);
+  return answer;
+}
+
+std::string_view text_in(std::string_view body, search_answer::journey_span const& span) {
+  return body.substr(span.begin, span.size);
+}
+
+// New text for the journey at a position in an answer.
+struct journey_patch {
+  std::size_t position = 0;
+  std::string_view text;
+};
+
+// Requires patches in order of position.
+void apply_patches(search_answer& answer, std::vector<journey_patch> const& patches) {
+  auto const old = std::string_view{*answer.body};
+  auto size = old.size();
+  for (auto const& patch : patches) {
+    size = size + patch.text.size() - answer.journeys[patch.position].size;
+  }
+  auto out = std::string{};
+  out.reserve(size);
+  auto copied = std::size_t{0};
+  auto patch = patches.begin();
+  for (auto i = patch->position; i < answer.journeys.size(); ++i) {
+    auto& span = answer.journeys[i];
+    auto const begin = out.size() + span.begin - copied;
+    if (patch != patches.end() && patch->position == i) {
+      out += old.substr(copied, span.begin - copied);
+      out += patch->text;
+      copied = std::size_t{span.begin} + span.size;
+      span.size = static_cast<std::uint32_t>(patch->text.size());
+      ++patch;
+    }
+    span.begin = static_cast<std::uint32_t>(begin);
+  }
+  out += old.substr(copied);
+  answer.body = std::make_shared<std::string const>(std::move(out));
+  answer.tag.clear();
+}
+
 }  // namespace
 
 search_answer journeys_text::operator()(std::vector<direct_journey> const& ways,
                                         service_day date,
                                         instant now) const {
-  auto shared = repeated{.offsets = local_offsets{schedule},
-                         .start = sale_start{schedule, limits, now},
-                         .now = now,
-                         .day = date};
   auto out = std::string{};
   out.reserve(64 + kBytesPerJourney * ways.size());
   out += "{\"date\":\"";
   out += to_text(date);
   out += "\",\"journeys\":[";
-  auto answer = dated_answer{schedule, limits, seats, quotas, now}.over(
-      ways,
-      [&](direct_journey const& way, service const& run, free_counts const* counts, auto const&) {
-        append_journey(out, *this,
-                       {.way = way,
-                        .run = run,
-                        .counts = counts,
-                        .coaches = coaches_run(schedule, run, counts)},
-                       shared);
-      });
+  auto answer = append_journeys(out, *this, ways, date, now);
   out += "]}";
   answer.body = std::make_shared<std::string const>(std::move(out));
+  return answer;
+}
+
+search_answer journeys_text::patched(search_answer answer, instant now) const {
+  auto positions = std::vector<std::size_t>{};
+  auto ways = std::vector<direct_journey>{};
+  for (auto i = std::size_t{0}; i < answer.journeys.size(); ++i) {
+    if (seats.version(answer.counts[i].first) != answer.counts[i].second) {
+      positions.push_back(i);
+      ways.push_back(answer.journeys[i].way);
+    }
+  }
+  if (ways.empty()) {
+    return answer;
+  }
+  auto text = std::string{};
+  text.reserve(kBytesPerJourney * ways.size());
+  auto const changed = append_journeys(text, *this, ways, ways.front().departure.day, now);
+  CHECK(changed.journeys.size() == ways.size());  // none has left within the answer's time span
+  answer.from = std::max(answer.from, changed.from);
+  answer.until = std::min(answer.until, changed.until);
+  auto patches = std::vector<journey_patch>{};
+  for (auto i = std::size_t{0}; i < positions.size(); ++i) {
+    answer.counts[positions[i]] = changed.counts[i];
+    auto const fresh = text_in(text, changed.journeys[i]);
+    if (fresh != text_in(*answer.body, answer.journeys[positions[i]])) {
+      patches.push_back({.position = positions[i], .text = fresh});
+    }
+  }
+  if (!patches.empty()) {
+    apply_patches(answer, patches);
+  }
   return answer;
 }
 

@@ -29,6 +29,11 @@ struct journeys_text {
   search_answer operator()(std::vector<direct_journey> const& ways,
                            service_day date,
                            instant now) const;
+
+  // An answer of operator() with current counts. Only the journeys of departures that changed are
+  // written again; if their text is the same, so are the body and the tag. Requires a plain body,
+  // and `now` in the answer's time span.
+  search_answer patched(search_answer, instant now) const;
 };
 
 }  // namespace chepiao::api

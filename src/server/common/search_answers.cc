@@ -13,15 +13,15 @@ constexpr auto kOverhead = std::size_t{384};
 
 std::size_t bytes_of(std::string_view question, search_answer const& answer) {
   return kOverhead + question.size() + answer.body->capacity() +
-         answer.counts.capacity() * sizeof answer.counts.front();
+         answer.counts.capacity() * sizeof answer.counts.front() +
+         answer.journeys.capacity() * sizeof answer.journeys.front();
 }
 
 }  // namespace
 
-bool search_answer::holds(instant now, availability const& seats) const {
-  return from <= now && now < until &&
-         std::ranges::all_of(
-             counts, [&](auto const& seen) { return seats.version(seen.first) == seen.second; });
+bool search_answer::has_current_counts(availability const& seats) const {
+  return std::ranges::all_of(
+      counts, [&](auto const& seen) { return seats.version(seen.first) == seen.second; });
 }
 
 // The nonce: versions and serial numbers begin anew with each process.
@@ -36,6 +36,12 @@ search_answers::shelf& search_answers::shelf_of(std::string_view question) {
 std::shared_ptr<search_answer const> search_answers::find(std::string_view question,
                                                           instant now,
                                                           availability const& seats) {
+  auto answer = find_unchecked(question, now);
+  return answer && answer->has_current_counts(seats) ? answer : nullptr;
+}
+
+std::shared_ptr<search_answer const> search_answers::find_unchecked(std::string_view question,
+                                                                    instant now) {
   auto& place = shelf_of(question);
   auto answer = std::shared_ptr<search_answer const>{};
   {
@@ -47,12 +53,14 @@ std::shared_ptr<search_answer const> search_answers::find(std::string_view quest
     place.by_use.splice(place.by_use.begin(), place.by_use, found->second);
     answer = found->second->answer;
   }
-  return answer->holds(now, seats) ? answer : nullptr;
+  return answer->from <= now && now < answer->until ? answer : nullptr;
 }
 
 std::shared_ptr<search_answer const> search_answers::keep(std::string question,
                                                           search_answer made) {
-  made.tag = fmt::format("\"{}-{:x}\"", nonce_, serial_.fetch_add(1, std::memory_order_relaxed));
+  if (made.tag.empty()) {
+    made.tag = fmt::format("\"{}-{:x}\"", nonce_, serial_.fetch_add(1, std::memory_order_relaxed));
+  }
   auto answer = std::make_shared<search_answer const>(std::move(made));
   auto const bytes = bytes_of(question, *answer);
   auto& place = shelf_of(question);

@@ -7,12 +7,14 @@
 #include <list>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <unordered_map>
 #include <utility>
 #include <vector>
 
+#include "catalog/timetable/search.h"
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
 #include "platform/base/rng.h"
@@ -32,12 +34,22 @@ struct search_answer {
   // What keep() names it by, quoted: unlike any other text of any process.
   std::string tag = {};
 
-  bool holds(instant now, availability const& seats) const;
+  // The place of a journey's text in the body.
+  struct journey_span {
+    direct_journey way;
+    std::uint32_t begin = 0;
+    std::uint32_t size = 0;
+  };
+  // One for each of `counts`, in an answer that journeys_text can patch.
+  std::vector<journey_span> journeys = {};
+  // If the body is compressed with gzip, the size of its text, which `journeys` refers to.
+  std::optional<std::size_t> plain_size = {};
+
+  bool has_current_counts(availability const& seats) const;
 };
 
 // Answers to searches, kept until they are no longer true or others need the room: the one asked
-// for least recently goes first. Never gives one that is not exact. For one timetable, tariff and
-// availability. Any thread.
+// for least recently goes first. For one timetable, tariff and availability. Any thread.
 class search_answers {
  public:
   static constexpr std::size_t kBytesMax = std::size_t{32} * 1024 * 1024;
@@ -48,7 +60,10 @@ class search_answers {
   std::shared_ptr<search_answer const> find(std::string_view question,
                                             instant now,
                                             availability const&);
-  // Gives it a tag and remembers it, in place of what was known, unless it is far too long.
+  // The same, but its counts may be out of date.
+  std::shared_ptr<search_answer const> find_unchecked(std::string_view question, instant now);
+  // Gives it a tag if it has none and remembers it, in place of what was known, unless it is far
+  // too long.
   std::shared_ptr<search_answer const> keep(std::string question, search_answer);
 
   struct figures {

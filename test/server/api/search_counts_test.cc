@@ -4,6 +4,7 @@
 
 #include <gtest/gtest.h>
 
+#include "platform/http_server/gzip.h"
 #include "test/server/api/shop.h"
 
 // A search is answered from an earlier answer only while nothing that it shows has changed.
@@ -90,6 +91,74 @@ TEST_F(search_counts, are_told_as_unchanged_only_while_they_are) {
   EXPECT_EQ(text_at(changed, "/journeys/0/classes/0/available"), "3");
   post(order + "/cancel", "{}");
   EXPECT_EQ(text_at(search(known), "/journeys/0/classes/0/available"), "4");
+}
+
+TEST_F(search_counts, keep_their_tag_after_a_sale_on_another_stretch) {
+  auto const target = "/api/v1/journeys?from=Aton&to=Bton&date=2026-11-23";
+  auto const known = header_list{{"If-None-Match", *client.get(target).header("etag")}};
+  hold(order_body(departure(), "Bton", "Cton"));
+  EXPECT_EQ(client.get(target, known).status, 304);
+  hold(order_body(departure(), "Aton", "Bton", kMaria));
+  EXPECT_EQ(client.get(target, known).status, 200);
+}
+
+TEST_F(search_counts, that_are_patched_again_and_again_equal_a_new_answer) {
+  auto next = small_world{};
+  for (auto const* const number : {"G1", "G2", "G3"}) {
+    next.add({.number = number,
+              .stops = {"Aton", "Bton", "Cton"},
+              .classes = {{.code = "second", .seats = 10}},
+              .seats_per_row = 2});
+  }
+  next.finish();
+  world.reimport(std::move(next));
+  client = world.connect();
+  auto const counts = [&] {
+    auto const answer = search();
+    auto out = std::string{};
+    for (auto const* const journey : {"0", "1", "2"}) {
+      out += text_at(answer, std::string{"/journeys/"} + journey + "/classes/0/available") + " ";
+    }
+    return out;
+  };
+  // Ten has one digit more than nine, so each change moves the journeys behind it.
+  EXPECT_EQ(counts(), "10 10 10 ");
+  auto const first = hold(order_body(departure(0)));
+  EXPECT_EQ(counts(), "9 10 10 ");
+  post(first + "/cancel", "{}");
+  hold(order_body(departure(2)));
+  EXPECT_EQ(counts(), "10 10 9 ");
+  hold(order_body(departure(1), "Aton", "Cton", kMaria));
+  EXPECT_EQ(counts(), "10 9 9 ");
+  auto const patched = search().body;
+  world.restart();
+  client = world.connect();
+  EXPECT_EQ(search().body, patched);
+}
+
+TEST_F(search_counts, are_the_same_in_a_compressed_answer) {
+  auto const target = "/api/v1/journeys?from=Aton&to=Bton&date=2026-11-23";
+  auto const compressed = header_list{{"Accept-Encoding", "br, gzip"}};
+  auto const expect_same = [&] {
+    auto const plain = client.get(target);
+    auto const small = client.get(target, compressed);
+    EXPECT_FALSE(plain.header("content-encoding"));
+    EXPECT_EQ(small.header("content-encoding"), "gzip");
+    EXPECT_EQ(plain.header("vary"), "Accept-Encoding");
+    EXPECT_NE(small.header("etag"), plain.header("etag"));
+    EXPECT_EQ(http::gunzip(small.body, plain.body.size()), plain.body);
+    return small.header("etag").value_or("");
+  };
+  auto const first = expect_same();
+  hold(order_body(departure(), "Bton", "Cton"));
+  EXPECT_EQ(expect_same(), first);
+  hold(order_body(departure(1), "Aton", "Bton", kMaria));
+  auto const last = expect_same();
+  EXPECT_NE(last, first);
+  auto const unchanged = client.get(target, {compressed.front(), {"If-None-Match", last}});
+  EXPECT_EQ(unchanged.status, 304);
+  EXPECT_FALSE(unchanged.header("content-encoding"));
+  EXPECT_FALSE(client.get(target, {{"Accept-Encoding", "gzip;q=0"}}).header("content-encoding"));
 }
 
 TEST_F(search_counts, are_not_told_as_unchanged_after_a_restart) {

@@ -4734,7 +4734,7 @@ export interface paths {
         };
         /**
          * Search journeys, with prices and live availability
-         * @description Without `changes`, returns every direct train. With it, returns the best journeys with at most that many changes: a journey is left out if another departs no earlier, arrives no later and has no more changes. At most 50 are returned, the first in the requested sort order. Each change respects the operator's minimum connection time within a station or between two stations of a city. With `only_available`, sold-out trains are skipped during the search, so a slower journey that can be booked is found. The legs of a journey can be ordered as they are, with one class each, in one order. Availability is current at the time of the response, including a 304. Errors: `past_date`, `not_on_sale` outside the presale window, and `unknown_station` or `ambiguous_station`, both with `suggestions`.
+         * @description Without `changes`, returns every direct train. With it, returns the best journeys with at most that many changes: a journey is left out if another departs no earlier, arrives no later and has no more changes. At most 50 are returned, the first in the requested sort order. Each change respects the operator's minimum connection time within a station or between two stations of a city. With `only_available`, sold-out trains are skipped during the search, so a slower journey that can be booked is found. The legs of a journey can be ordered as they are, with one class each, in one order. Availability is current at the time of the response, including a 304. With `Accept-Encoding: gzip`, a long response to a search by `from`, `to` and `date` alone is compressed. Errors: `past_date`, `not_on_sale` outside the presale window, and `unknown_station` or `ambiguous_station`, both with `suggestions`.
          */
         get: operations["findJourneys"];
         put?: never;
@@ -17345,7 +17345,7 @@ export interface operations {
                         customers: components["schemas"]["CustomerMatch"][];
                         /** @description There are more matches. */
                         truncated: boolean;
-                        /** @description False while travellers of an earlier release are still being indexed. */
+                        /** @description False while travellers are still being indexed, as after an upgrade or a sales peak. */
                         up_to_date: boolean;
                     };
                 };

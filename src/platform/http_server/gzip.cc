@@ -1,0 +1,76 @@
+#include "platform/http_server/gzip.h"
+
+#include <algorithm>
+#include <array>
+#include <cstdint>
+#include <memory>
+
+#include <isa-l/igzip_lib.h>
+
+#include "platform/base/check.h"
+#include "platform/http_server/header_list.h"
+
+namespace chepiao::http {
+namespace {
+
+struct deflate_memory {
+  isal_zstream stream;
+  std::array<std::uint8_t, ISAL_DEF_LVL1_MEDIUM> level;
+};
+
+// Text that does not compress is stored, with 5 bytes a block and 18 for header and trailer.
+constexpr std::size_t compressed_size_max(std::size_t plain_size) {
+  return plain_size + (plain_size / 1024) + 64;
+}
+
+// ISA-L takes its input as mutable, but only reads it.
+std::uint8_t* isal_bytes(char const* text) {
+  return reinterpret_cast<std::uint8_t*>(const_cast<char*>(text));
+}
+
+}  // namespace
+
+bool accepts_gzip(request const& asked) {
+  return any_member(asked.header("accept-encoding").value_or(""), [](std::string_view member) {
+    auto const semicolon = std::min(member.find(';'), member.size());
+    auto const weight = member.substr(semicolon);
+    auto const is_zero =
+        weight.find("q=") != std::string_view::npos &&
+        weight.substr(weight.find("q=") + 2).find_first_not_of("0. ") == std::string_view::npos;
+    return equals_ignoring_case(trimmed(member.substr(0, semicolon)), "gzip") && !is_zero;
+  });
+}
+
+std::string gzip(std::string_view plain) {
+  thread_local auto const memory = std::make_unique<deflate_memory>();
+  auto& stream = memory->stream;
+  isal_deflate_stateless_init(&stream);
+  stream.level = 1;
+  stream.level_buf = memory->level.data();
+  stream.level_buf_size = static_cast<std::uint32_t>(memory->level.size());
+  stream.gzip_flag = IGZIP_GZIP;
+  stream.end_of_stream = 1;
+  stream.next_in = isal_bytes(plain.data());
+  stream.avail_in = static_cast<std::uint32_t>(plain.size());
+  auto const room = compressed_size_max(plain.size());
+  auto const out = std::make_unique_for_overwrite<char[]>(room);
+  stream.next_out = isal_bytes(out.get());
+  stream.avail_out = static_cast<std::uint32_t>(room);
+  CHECK(isal_deflate_stateless(&stream) == COMP_OK);
+  return {out.get(), stream.total_out};
+}
+
+std::string gunzip(std::string_view compressed, std::size_t plain_size) {
+  thread_local auto const state = std::make_unique<inflate_state>();
+  isal_inflate_init(state.get());
+  auto out = std::string(plain_size, '\0');
+  state->crc_flag = ISAL_GZIP;
+  state->next_in = isal_bytes(compressed.data());
+  state->avail_in = static_cast<std::uint32_t>(compressed.size());
+  state->next_out = isal_bytes(out.data());
+  state->avail_out = static_cast<std::uint32_t>(out.size());
+  CHECK(isal_inflate_stateless(state.get()) == ISAL_DECOMP_OK && state->total_out == plain_size);
+  return out;
+}
+
+}  // namespace chepiao::http
