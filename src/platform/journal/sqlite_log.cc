@@ -48,9 +48,13 @@ std::string select_where(char const* condition) {
       condition);
 }
 
+// Inserts nothing unless the condition holds, because seq is then null. INSERT ... SELECT would
+// copy the payload through a temporary table.
 std::string insert_where(char const* condition) {
-  return std::string{"INSERT INTO journal SELECT ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10 WHERE "} +
-         condition;
+  return fmt::format(
+      "INSERT OR IGNORE INTO journal "
+      "VALUES (?1, CASE WHEN {} THEN ?2 END, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10)",
+      condition);
 }
 
 constexpr auto kFollowsOwnEpoch =
