@@ -4,16 +4,14 @@
 #include <chrono>
 #include <cstdint>
 #include <iterator>
+#include <set>
 #include <stdexcept>
 #include <string>
 #include <utility>
 
 #include "platform/db/open_database.h"
-#include "platform/db/transaction.h"
-#include "platform/db/values.h"
 #include "platform/text/scan.h"
 #include "sales/command/expected_times.h"
-#include "sales/read_model/order_schema.h"
 
 namespace chepiao::trips {
 namespace {
@@ -25,16 +23,40 @@ constexpr auto kLatestBookings = std::size_t{20};
 constexpr auto kScanPageSize = std::size_t{100};
 constexpr auto kScanPagesMax = 20;
 
-// A superset of the upcoming orders, by day: the exact times are inside the stored routes.
-constexpr auto kCandidatesQuery = R"sql(
-SELECT id FROM (
-  SELECT id, status, (SELECT min(day + boards_after) FROM tickets t
-                      WHERE t.order_no = o.order_no AND day + boards_after >= ?2
-                        AND (not_run OR (o.refunded >> number & 1) = 0)) AS first_day
-  FROM orders o WHERE account = ?1 AND status NOT IN (?3, ?4))
-WHERE first_day IS NOT NULL OR status IN (?5, ?6, ?7)
-ORDER BY status IN (?5, ?6) DESC, first_day < ?8, first_day LIMIT ?9
-)sql";
+// An order that may be upcoming, judged by day: the exact times are inside the stored routes. The
+// limit keeps those that sort first.
+struct trip_candidate {
+  bool is_paid = false;
+  // Rides that began before yesterday are nearly always over.
+  bool began_before_yesterday = false;
+  std::optional<std::int64_t> first_day;
+  order_id order;
+
+  friend auto operator<=>(trip_candidate const&, trip_candidate const&) = default;
+};
+
+std::optional<trip_candidate> candidate_of(order_record const& order, std::chrono::days today) {
+  if (order.status == order_status::cancelled || order.status == order_status::expired) {
+    return std::nullopt;
+  }
+  auto first_day = std::optional<std::int64_t>{};
+  for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
+    auto const& ticket = order.tickets[i];
+    auto const day = std::int64_t{ticket.held.departure.day.days} + ticket.held.boards_after;
+    auto const is_gone = (order.refunded >> i & 1U) != 0;
+    if (day >= (today - kLongestRide).count() && (ticket.not_run || !is_gone)) {
+      first_day = std::min(first_day.value_or(day), day);
+    }
+  }
+  auto const is_paid = order.status != order_status::init && order.status != order_status::reserved;
+  if (!first_day && is_paid && order.status != order_status::paid) {
+    return std::nullopt;
+  }
+  return trip_candidate{.is_paid = is_paid,
+                        .began_before_yesterday = first_day && *first_day < today.count() - 1,
+                        .first_day = first_day,
+                        .order = order.id};
+}
 
 bool is_unpaid(stored_order const& order) {
   return order.status == order_status::init || order.status == order_status::reserved;
@@ -100,27 +122,27 @@ std::optional<instant> next_departure(stored_order const& order, instant now) {
 }
 
 trip_list::trip_list(order_store& orders, std::filesystem::path const& data_folder)
-    : orders_{orders},
-      db_{open_reader(data_folder / "store.db")},
-      candidates_{db_.prepare(kCandidatesQuery)} {}
+    : orders_{orders}, db_{open_reader(data_folder / "store.db")}, rows_{db_} {}
 
 std::vector<stored_order> trip_list::candidates(account_id account, instant now) {
   auto const today = std::chrono::floor<std::chrono::days>(now.time_since_epoch());
-  auto ids = std::vector<order_id>{};
+  auto soonest = std::set<trip_candidate>{};
   {
     auto const lock = std::scoped_lock{mutex_};
-    auto const reset = reset_after{candidates_};
-    // Rides that began before yesterday are nearly always over, so the limit drops them first.
-    fill(candidates_, account, (today - kLongestRide).count(), order_status::cancelled,
-         order_status::expired, order_status::init, order_status::reserved, order_status::paid,
-         today.count() - 1, kUpcomingMax);
-    while (candidates_.step()) {
-      ids.push_back(order_of(candidates_.blob(0)));
-    }
+    auto const snapshot = rows_.snapshot();
+    rows_.visit_back_from(rows_.latest_of(account), [&](order_record const& order) {
+      if (auto const candidate = candidate_of(order, today)) {
+        soonest.insert(*candidate);
+      }
+      if (std::ssize(soonest) > kUpcomingMax) {
+        soonest.erase(std::prev(soonest.end()));
+      }
+      return true;
+    });
   }
   auto found = std::vector<stored_order>{};
-  for (auto const id : ids) {
-    if (auto order = orders_.find(id)) {
+  for (auto const& candidate : soonest) {
+    if (auto order = orders_.find(candidate.order)) {
       found.push_back(*std::move(order));
     }
   }

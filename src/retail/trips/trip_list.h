@@ -9,6 +9,7 @@
 
 #include "platform/base/instant.h"
 #include "platform/db/sql.h"
+#include "sales/read_model/order_record_table.h"
 #include "sales/read_model/order_store.h"
 
 namespace chepiao::trips {
@@ -38,7 +39,7 @@ class trip_list {
   order_store& orders_;
   std::mutex mutex_;
   sql::connection db_;
-  sql::statement candidates_;
+  order_record_table rows_;
 };
 
 }  // namespace chepiao::trips

@@ -8,6 +8,7 @@
 
 #include "platform/base/ids.h"
 #include "platform/db/sql.h"
+#include "sales/read_model/order_record_table.h"
 #include "sales/read_model/order_store.h"
 #include "sales/read_model/route_reader.h"
 
@@ -20,10 +21,9 @@ class order_reader {
   explicit order_reader(std::filesystem::path const& database);
 
   std::optional<stored_order> find(order_id);
-  // The number of an order of this account.
-  std::optional<std::int64_t> number_of(order_id, account_id);
-  // Orders numbered below `before`, newest first.
-  std::vector<stored_order> newest(account_id, std::int64_t before, std::size_t limit);
+  // The account's orders, newest first, from the one that follows `after` in that list. Throws
+  // std::invalid_argument if `after` is not among them.
+  std::vector<stored_order> newest(account_id, std::optional<order_id> after, std::size_t limit);
   // Notices numbered below `before`, newest first.
   std::vector<notice> notices(account_id, std::int64_t before, std::size_t limit);
   // As in order_store.
@@ -33,18 +33,12 @@ class order_reader {
   std::vector<stored_reversal> reversals(std::int64_t before, std::size_t limit);
 
  private:
-  void complete(std::int64_t order_no, stored_order&);
-  std::vector<held_ticket> tickets_of(std::int64_t order_no);
-  bool is_test(order_id);
+  stored_order order_in(order_record const&);
+  bool is_test(order_record const&);
 
   sql::connection db_;
-  sql::statement find_;
-  sql::statement number_of_;
-  sql::statement newest_;
-  sql::statement tickets_;
-  sql::statement funding_;
+  order_record_table orders_;
   sql::statement notices_;
-  sql::statement statement_;
   sql::statement closed_days_;
   sql::statement moved_by_;
   sql::statement reversals_;

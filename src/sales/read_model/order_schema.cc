@@ -156,11 +156,31 @@ ALTER TABLE orders ADD promo_code TEXT;
 ALTER TABLE orders ADD discount   INTEGER;
 )sql";
 
+// pack_old_orders() moves the rows. `form` has no NOT NULL, because with it a REPLACE could abort
+// (see bulk_insert).
+constexpr auto kPackedOrders = R"sql(
+ALTER TABLE orders RENAME TO unpacked_orders;
+CREATE TABLE orders (
+  order_no      INTEGER PRIMARY KEY,
+  form          BLOB
+) STRICT;
+CREATE TABLE order_ids (
+  high          INTEGER NOT NULL,
+  low           INTEGER NOT NULL,
+  order_no      INTEGER NOT NULL,
+  PRIMARY KEY (high, low)
+) STRICT, WITHOUT ROWID;
+CREATE TABLE latest_orders (
+  account       INTEGER PRIMARY KEY,
+  order_no      INTEGER
+) STRICT;
+)sql";
+
 }  // namespace
 
 // A file of an earlier version is refused, and the server rebuilds it from the journal.
 std::vector<migration> order_migrations() {
-  return {{4, kTables}, {5, kReversalsTable}, {6, kRoutes}, {7, kPromoColumns}};
+  return {{4, kTables}, {5, kReversalsTable}, {6, kRoutes}, {7, kPromoColumns}, {8, kPackedOrders}};
 }
 
 std::vector<std::byte> stored_form(event const& happened) {

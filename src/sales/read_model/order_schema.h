@@ -25,15 +25,17 @@ order_waitlisted stored_waiting(std::span<std::byte const>);
 day_closed stored_day(std::span<std::byte const>);
 
 // Tables of store.db:
-//   orders   one row an order, numbered in the order of the journal
-//   tickets  one row a ticket, with its present place and route; sold_* is null until the route
-//            changes; not_run: it lost a stop, or its train did not run when it ended
+//   orders   one row an order, with its tickets and money (order_record.h), numbered in the order
+//   of
+//            the journal
+//   order_ids  the number of each order
+//   latest_orders  each account's latest order, which links to the one before. Unlike an index by
+//            account, it does not grow with sales, so neither do the pages that a commit touches
 //   itineraries  the numbers, stops and times of trains, each once
 //   routes   a departure's id and itinerary; a new row for every change of either
 //   runs     one row a departure, whatever its ids: its present route, the part that is run, and
 //            its delays and platforms
 //   notices  what happened to orders without their owners' doing, numbered in the journal's order
-//   money    what was paid for an order, went back and was kept: lines of a statement
 //   closed_days  the books as they stood when a day ended
 //   provider_moves  money that payment providers moved for us; at: none while nothing was paid
 //   reversals  failed refunds, external refunds and disputes, each in its latest state

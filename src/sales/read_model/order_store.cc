@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <atomic>
-#include <limits>
 #include <stdexcept>
 
 #include "platform/db/open_database.h"
@@ -10,6 +9,7 @@
 #include "platform/db/transaction.h"
 #include "sales/read_model/order_fold.h"
 #include "sales/read_model/order_reader.h"
+#include "sales/read_model/pack_old_orders.h"
 
 namespace chepiao {
 namespace {
@@ -33,28 +33,20 @@ std::filesystem::path database_in(std::filesystem::path const& folder) {
   return folder / "store.db";
 }
 
+sql::connection open_store_file(std::filesystem::path const& database) {
+  auto db = open_database(database, durability::in_order, order_migrations());
+  pack_old_orders(db);
+  return db;
+}
+
 }  // namespace
 
 struct order_store::impl {
   explicit impl(std::filesystem::path const& database)
-      : writer{open_database(database, durability::in_order, order_migrations())},
+      : writer{open_store_file(database)},
         fold{writer},
         applied{fold.applied_seq()},
         readers{kReaders, [&] { return std::make_unique<order_reader>(database); }} {}
-
-  std::int64_t number_below(account_id account, std::string_view cursor) {
-    if (cursor.empty()) {
-      return std::numeric_limits<std::int64_t>::max();
-    }
-    auto const last = parse_order_id(cursor);
-    auto const number =
-        last ? readers.with([&](order_reader& r) { return r.number_of(*last, account); })
-             : std::nullopt;
-    if (!number) {
-      throw std::invalid_argument{"not a cursor of this list"};
-    }
-    return *number;
-  }
 
   sql::connection writer;
   order_fold fold;
@@ -93,15 +85,19 @@ void order_store::apply(std::span<batch const> batches) {
   impl_->fold.write();
   impl_->fold.set_applied_seq(applied);
   work.commit();
+  impl_->fold.committed();
   impl_->applied.store(applied);
 }
 
 order_page order_store::orders_of(account_id account, std::string_view cursor, std::size_t limit) {
-  auto const before = impl_->number_below(account, cursor);
+  auto const after = parse_order_id(cursor);
+  if (!after && !cursor.empty()) {
+    throw std::invalid_argument{"not a cursor of this list"};
+  }
   auto const size = std::clamp(limit, std::size_t{1}, kPageMax);
   auto page = order_page{};
   page.orders = impl_->readers.with([&](order_reader& r) {
-    auto orders = r.newest(account, before, size + 1);
+    auto orders = r.newest(account, after, size + 1);
     for (auto& each : orders) {
       add_pending_credit(r, each);
     }

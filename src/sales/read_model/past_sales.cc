@@ -1,28 +1,82 @@
 #include "sales/read_model/past_sales.h"
 
 #include <chrono>
+#include <map>
+#include <unordered_set>
 #include <utility>
-#include <vector>
-
-#include <fmt/format.h>
 
 #include "platform/db/open_database.h"
-#include "sales/event/record.h"
+#include "platform/db/transaction.h"
+#include "platform/db/values.h"
+#include "sales/read_model/order_record.h"
 #include "sales/read_model/order_schema.h"
 
 namespace chepiao {
 namespace {
 
-constexpr auto kPastSales = R"sql(
-SELECT s.*, i.form FROM (
-  SELECT t.service, t.day, t.place_class, t.from_stop, t.to_stop,
-         (r.day_start - o.created_at) / 3600000 AS hours, r.itinerary_no, count(*)
-  FROM tickets t JOIN orders o USING (order_no) JOIN routes r ON r.route_no = t.route_no
-  WHERE t.day BETWEEN ?1 AND ?2 AND t.service IN (SELECT value FROM json_each(?3))
-    AND t.place = ?4 AND o.status = ?5 AND (o.refunded >> t.number) & 1 = 0
-  GROUP BY t.route_no, t.place_class, t.from_stop, t.to_stop, hours) s
-JOIN itineraries i USING (itinerary_no) ORDER BY s.service, s.itinerary_no
-)sql";
+struct past_route {
+  instant day_start{};
+  std::int64_t itinerary_no = 0;
+};
+
+// Sales that are counted together, sorted so that each itinerary is read once.
+struct past_sale_group {
+  service_id service{};
+  std::int64_t itinerary_no = 0;
+  std::int64_t route_no = 0;
+  service_day day;
+  place_class_id place_class{};
+  stop_index from{};
+  stop_index to{};
+  std::chrono::hours before_day_start{};
+
+  friend auto operator<=>(past_sale_group const&, past_sale_group const&) = default;
+};
+
+std::map<std::int64_t, past_route> routes_between(sql::connection& db,
+                                                  std::span<service_id const> services,
+                                                  service_day first,
+                                                  service_day last) {
+  auto const wanted = std::unordered_set<service_id>{services.begin(), services.end()};
+  auto rows = db.prepare(
+      "SELECT day_start, itinerary_no, service, route_no FROM routes"
+      " WHERE day BETWEEN ? AND ? AND itinerary_no IS NOT NULL");
+  auto out = std::map<std::int64_t, past_route>{};
+  for (fill(rows, first.days, last.days); rows.step();) {
+    if (wanted.contains(value_at<service_id>(rows, 2))) {
+      auto& route = out[rows.integer(3)];
+      read_row(rows, route.day_start, route.itinerary_no);
+    }
+  }
+  return out;
+}
+
+std::map<past_sale_group, std::uint32_t> count_sales_on(
+    sql::connection& db, std::map<std::int64_t, past_route> const& routes) {
+  auto out = std::map<past_sale_group, std::uint32_t>{};
+  auto order = order_record{};
+  for (auto rows = db.prepare("SELECT form FROM orders"); !routes.empty() && rows.step();) {
+    unpack_order(rows.blob(0), order);
+    for (auto i = std::size_t{0}; i < order.tickets.size(); ++i) {
+      auto const& held = order.tickets[i].held;
+      auto const route = routes.find(order.tickets[i].route_no);
+      if (route == routes.end() || order.status != order_status::ticketed ||
+          held.place != ticket_place::seat || (order.refunded >> i & 1U) != 0) {
+        continue;
+      }
+      ++out[{.service = held.departure.service,
+             .itinerary_no = route->second.itinerary_no,
+             .route_no = route->first,
+             .day = held.departure.day,
+             .place_class = held.place_class,
+             .from = held.from,
+             .to = held.to,
+             .before_day_start = std::chrono::duration_cast<std::chrono::hours>(
+                 route->second.day_start - order.created_at)}];
+    }
+  }
+  return out;
+}
 
 }  // namespace
 
@@ -31,34 +85,26 @@ void visit_past_sales(std::filesystem::path const& data_folder,
                       service_day first,
                       service_day last,
                       std::function<void(sold_seats const&)> const& visit) {
-  auto numbers = std::vector<std::uint32_t>{};
-  for (auto const id : services) {
-    numbers.push_back(std::to_underlying(id));
-  }
   auto db = open_reader(data_folder / "store.db");
-  auto rows = db.prepare(kPastSales);
-  rows.bind(1, first.days)
-      .bind(2, last.days)
-      .bind(3, fmt::format("[{}]", fmt::join(numbers, ",")))
-      .bind(4, std::to_underlying(ticket_place::seat))
-      .bind(5, std::to_underlying(order_status::ticketed));
+  db.execute("BEGIN");  // routes and orders of the same commit
+  auto const sales = count_sales_on(db, routes_between(db, services, first, last));
+  auto form = db.prepare("SELECT form FROM itineraries WHERE itinerary_no = ?");
   auto run = itinerary{};
   auto run_number = std::int64_t{-1};
-  while (rows.step()) {
-    if (std::exchange(run_number, rows.integer(6)) != rows.integer(6)) {
-      run = stored_itinerary(rows.blob(8));
+  for (auto const& [group, tickets] : sales) {
+    if (std::exchange(run_number, group.itinerary_no) != group.itinerary_no) {
+      auto const reset = reset_after{form};
+      run = fill(form, run_number).step() ? stored_itinerary(form.blob(0)) : itinerary{};
     }
-    auto const from = static_cast<std::size_t>(rows.integer(3));
-    auto const to = static_cast<std::size_t>(rows.integer(4));
+    auto const from = std::size_t{std::to_underlying(group.from)};
+    auto const to = std::size_t{std::to_underlying(group.to)};
     if (from < to && to < run.stops.size()) {
-      visit({.departure = {static_cast<service_id>(rows.integer(0)),
-                           service_day{static_cast<std::int32_t>(rows.integer(1))}},
-             .place_class = static_cast<place_class_id>(rows.integer(2)),
+      visit({.departure = {group.service, group.day},
+             .place_class = group.place_class,
              .from = run.stops[from].station.id,
              .to = run.stops[to].station.id,
-             .before_departure =
-                 std::chrono::hours{rows.integer(5)} + seconds{run.stops.front().departs_s},
-             .tickets = static_cast<std::uint32_t>(rows.integer(7))});
+             .before_departure = group.before_day_start + seconds{run.stops.front().departs_s},
+             .tickets = tickets});
     }
   }
 }

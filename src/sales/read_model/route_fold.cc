@@ -12,6 +12,8 @@
 namespace chepiao {
 namespace {
 
+constexpr auto kCachedDeparturesMax = std::size_t{400'000};  // 20 MB
+
 // Runs a statement that returns one number.
 std::int64_t returned_number(sql::statement& query) {
   auto const reset = reset_after{query};
@@ -42,30 +44,18 @@ route_fold::route_fold(sql::connection& db)
                               " WHERE run_no = (SELECT run_no FROM routes WHERE route_no = ?)")},
       set_status_{db.prepare("UPDATE runs SET status = ?"
                              " WHERE run_no = (SELECT run_no FROM routes WHERE route_no = ?)")},
-      move_ticket_{db.prepare(
-          "UPDATE tickets SET sold_route_no = ifnull(sold_route_no, route_no),"
-          " sold_from = ifnull(sold_from, from_stop), sold_to = ifnull(sold_to, to_stop),"
-          " route_no = ?, service = ?, day = ?, from_stop = ?, to_stop = ?, boards_after = ?,"
-          " not_run = 0"
-          " WHERE order_no = (SELECT order_no FROM orders WHERE id = ?) AND number = ?")},
-      set_not_run_{db.prepare(
-          "UPDATE tickets SET not_run = ?"
-          " WHERE order_no = (SELECT order_no FROM orders WHERE id = ?) AND number = ?")},
-      add_rights_{
-          db.prepare("UPDATE tickets SET fee_free = fee_free | (?1 >> number & 1),"
-                     " alternative = iif(?2 >> number & 1, ifnull(?3, alternative), alternative)"
-                     " WHERE order_no = (SELECT order_no FROM orders WHERE id = ?4)")},
-      end_tickets_{db.prepare(
-          "UPDATE tickets AS t SET not_run = 1"
-          " WHERE order_no = (SELECT order_no FROM orders WHERE id = ?1) AND ?2 >> number & 1"
-          " AND EXISTS (SELECT 1 FROM routes r JOIN runs u USING (run_no)"
-          " WHERE r.route_no = t.route_no AND itinerary_no IS NOT NULL AND (runs_from = runs_to"
-          " OR u.route_no = r.route_no AND (from_stop < runs_from OR to_stop > runs_to)))")},
+      is_not_run_{
+          db.prepare("SELECT 1 FROM routes r JOIN runs u USING (run_no)"
+                     " WHERE r.route_no = ? AND itinerary_no IS NOT NULL AND (runs_from = runs_to"
+                     " OR u.route_no = r.route_no AND (? < runs_from OR ? > runs_to))")},
       reader_{db} {}
 
 std::int64_t route_fold::number_of(departure_id id) {
   if (auto const known = numbers_.find(id); known != numbers_.end()) {
     return known->second;
+  }
+  if (numbers_.size() >= kCachedDeparturesMax) {
+    numbers_.clear();
   }
   auto const found = find(id);
   return numbers_[id] = found ? found->number : 0;
@@ -91,20 +81,29 @@ void route_fold::on(departure_revised const& e) {
   add_route(find(e.departure), e.successor, e.route.run.stops.size(), &e.route);
   set_stretch(e.successor, e.runs_from, e.runs_to);
   set_status(e.successor, e.status);
-  for (auto const& each : e.tickets) {
-    update(e, each);
-  }
 }
 
-void route_fold::update(departure_revised const& e, departure_revised::ticket_update const& to) {
-  auto const order = key_of(to.order);
+ticket_record route_fold::new_ticket(held_ticket const& held) {
+  auto const route = number_of(held.departure);
+  return {.held = held,
+          .route_no = route,
+          .sold_route_no = route,
+          .sold_from = held.from,
+          .sold_to = held.to};
+}
+
+void route_fold::revise(ticket_record& ticket,
+                        departure_revised const& e,
+                        departure_revised::ticket_update const& to) {
   if (to.place != ticket_place::none) {
-    fill(move_ticket_, number_of(e.successor), e.successor.service, e.successor.day.days, to.from,
-         to.to, to.boards_after, order, to.ticket)
-        .run();
-  } else if (auto const leg = reader_.latest_leg(to.order, to.ticket)) {
-    fill(set_not_run_, !serves_leg(e.route.run, e.runs_from, e.runs_to, *leg), order, to.ticket)
-        .run();
+    ticket.route_no = number_of(e.successor);
+    ticket.held.departure = e.successor;
+    ticket.held.from = to.from;
+    ticket.held.to = to.to;
+    ticket.held.boards_after = to.boards_after;
+    ticket.not_run = false;
+  } else if (auto const leg = reader_.latest_leg(ticket)) {
+    ticket.not_run = !serves_leg(e.route.run, e.runs_from, e.runs_to, *leg);
   }
 }
 
@@ -120,16 +119,11 @@ void route_fold::on(departure_status_set const& e) {
   set_status(e.departure, e.status);
 }
 
-void route_fold::add_rights(order_id order,
-                            std::uint64_t fee_free,
-                            std::uint64_t offered,
-                            std::optional<leg_facts> const& alternative) {
-  auto const form = alternative ? std::optional{stored_form(*alternative)} : std::nullopt;
-  fill(add_rights_, fee_free, offered, form, key_of(order)).run();
-}
-
-void route_fold::end_tickets(order_id order, std::uint64_t tickets) {
-  fill(end_tickets_, key_of(order), tickets).run();
+void route_fold::end(ticket_record& ticket) {
+  auto const reset = reset_after{is_not_run_};
+  if (fill(is_not_run_, ticket.route_no, ticket.held.from, ticket.held.to).step()) {
+    ticket.not_run = true;
+  }
 }
 
 std::optional<route_fold::found_route> route_fold::find(departure_id id) {
@@ -160,7 +154,7 @@ void route_fold::add_route(std::optional<found_route> const& before,
       returned_number(fill(add_route_, run, id.service, id.day.days,
                            route != nullptr ? route->day_start : instant{}, shared));
   fill(put_run_, number, stops).run();
-  numbers_[id] = number;
+  numbers_.erase(id);
 }
 
 void route_fold::set_stretch(departure_id id, stop_index from, stop_index to) {

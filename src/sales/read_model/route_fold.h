@@ -2,8 +2,8 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <map>
 #include <optional>
+#include <unordered_map>
 
 #include "platform/base/ids.h"
 #include "platform/db/sql.h"
@@ -12,15 +12,15 @@
 
 namespace chepiao {
 
-// Folds the routes of departures and tickets into rows, within the caller's transaction. Each
+// Folds the routes of departures into rows, within the caller's transaction. Each
 // change of a route adds a row, so a ticket keeps its history by keeping a route number. Throws
 // sql::error.
 class route_fold {
  public:
   explicit route_fold(sql::connection&);
 
-  // In each transaction before the first event: the last one may have been rolled back.
-  void begin() { numbers_.clear(); }
+  // After a transaction that was rolled back.
+  void discard() { numbers_.clear(); }
 
   // The number of the departure's present route; 0 if it was never opened.
   std::int64_t number_of(departure_id);
@@ -32,13 +32,12 @@ class route_fold {
   void on(departure_shortened const&);
   void on(departure_status_set const&);
 
-  // In these, bit i of a mask is ticket i. Like departure_revised, they need the order's rows.
-  void add_rights(order_id,
-                  std::uint64_t fee_free,
-                  std::uint64_t offered,
-                  std::optional<leg_facts> const& alternative);
-  // Records whether their trains were running, which later changes must not alter.
-  void end_tickets(order_id, std::uint64_t tickets);
+  // A ticket as it is sold now.
+  ticket_record new_ticket(held_ticket const&);
+  // After on() of the same event.
+  void revise(ticket_record&, departure_revised const&, departure_revised::ticket_update const&);
+  // Records whether its train was running, which later changes must not alter.
+  void end(ticket_record&);
 
  private:
   struct found_route {
@@ -53,7 +52,6 @@ class route_fold {
                  departure_id,
                  std::size_t stops,
                  dated_itinerary const*);
-  void update(departure_revised const&, departure_revised::ticket_update const&);
   void set_stretch(departure_id, stop_index from, stop_index to);
   void set_status(departure_id, departure_status const&);
 
@@ -65,12 +63,9 @@ class route_fold {
   sql::statement describe_;
   sql::statement set_stretch_;
   sql::statement set_status_;
-  sql::statement move_ticket_;
-  sql::statement set_not_run_;
-  sql::statement add_rights_;
-  sql::statement end_tickets_;
+  sql::statement is_not_run_;
   route_reader reader_;
-  std::map<departure_id, std::int64_t> numbers_;  // spares most tickets a query
+  std::unordered_map<departure_id, std::int64_t> numbers_;  // spares most tickets a query
 };
 
 }  // namespace chepiao

@@ -41,61 +41,45 @@ struct route_reader::route_row {
 };
 
 route_reader::route_reader(sql::connection& db)
-    : of_tickets_{db.prepare(
-          "SELECT route_no, ifnull(sold_route_no, route_no),"
-          " ifnull(sold_from, from_stop), ifnull(sold_to, to_stop), not_run,"
-          " fee_free, alternative FROM tickets WHERE order_no = ? ORDER BY number")},
-      of_ticket_{db.prepare("SELECT route_no, from_stop, to_stop FROM tickets JOIN orders"
-                            " USING (order_no) WHERE id = ? AND number = ?")},
-      route_{db.prepare("SELECT service, day, day_start, r.route_no = u.route_no, runs_from,"
+    : route_{db.prepare("SELECT service, day, day_start, r.route_no = u.route_no, runs_from,"
                         " runs_to, form, status FROM routes r JOIN runs u USING (run_no)"
                         " LEFT JOIN itineraries USING (itinerary_no) WHERE r.route_no = ?")},
       first_route_{db.prepare("SELECT min(route_no) FROM routes WHERE service = ? AND day = ?")} {}
 
-std::vector<ticket_route> route_reader::routes_of(std::int64_t order_no,
-                                                  std::span<held_ticket const> tickets,
+std::vector<ticket_route> route_reader::routes_of(std::span<ticket_record const> tickets,
                                                   std::uint64_t live) {
   auto rows = std::map<std::int64_t, route_row>{};  // passengers share their routes
-  auto const route_in = [&](int column) -> route_row const& {
-    auto const number = of_tickets_.integer(column);
+  auto const numbered = [&](std::int64_t number) -> route_row const& {
     auto const known = rows.find(number);
     return known != rows.end() ? known->second : rows[number] = read(number);
   };
   auto out = std::vector<ticket_route>(tickets.size());
-  auto const reset = reset_after{of_tickets_};
-  of_tickets_.bind(1, order_no);
-  for (auto i = std::size_t{0}; i < tickets.size() && of_tickets_.step(); ++i) {
+  for (auto i = std::size_t{0}; i < tickets.size(); ++i) {
+    auto const& ticket = tickets[i];
     auto& route = out[i];
-    auto const& latest = route_in(0);
-    route.sold.departure = tickets[i].departure;
-    if (auto sold = route_in(1).leg(value_at<stop_index>(of_tickets_, 2),
-                                    value_at<stop_index>(of_tickets_, 3))) {
+    auto const& latest = numbered(ticket.route_no);
+    route.sold.departure = ticket.held.departure;
+    if (auto sold = numbered(ticket.sold_route_no).leg(ticket.sold_from, ticket.sold_to)) {
       route.sold = *std::move(sold);
     }
-    if (auto now = latest.leg(tickets[i].from, tickets[i].to);
+    if (auto now = latest.leg(ticket.held.from, ticket.held.to);
         now && !is_same_journey(*now, route.sold)) {
       route.changed = std::move(now);
     }
     if ((live >> i & 1U) != 0) {
-      route.status = latest.status_of(tickets[i]);
-      route.fee_free = value_at<bool>(of_tickets_, 5);
-      if (!of_tickets_.is_null(6)) {
-        route.alternative = stored_leg(of_tickets_.blob(6));
+      route.status = latest.status_of(ticket.held);
+      route.fee_free = ticket.fee_free;
+      if (!ticket.alternative.empty()) {
+        route.alternative = stored_leg(ticket.alternative);
       }
     }
-    route.status.cancelled = route.status.cancelled || value_at<bool>(of_tickets_, 4);
+    route.status.cancelled = route.status.cancelled || ticket.not_run;
   }
   return out;
 }
 
-std::optional<leg_facts> route_reader::latest_leg(order_id order, std::uint8_t ticket) {
-  auto const key = key_of(order);
-  auto const reset = reset_after{of_ticket_};
-  if (!fill(of_ticket_, key, ticket).step()) {
-    return std::nullopt;
-  }
-  return read(of_ticket_.integer(0))
-      .leg(value_at<stop_index>(of_ticket_, 1), value_at<stop_index>(of_ticket_, 2));
+std::optional<leg_facts> route_reader::latest_leg(ticket_record const& ticket) {
+  return read(ticket.route_no).leg(ticket.held.from, ticket.held.to);
 }
 
 void route_reader::describe(waiting_wish& wish) {

@@ -7,6 +7,7 @@
 
 #include "platform/db/sql.h"
 #include "sales/command/reply.h"
+#include "sales/read_model/order_record.h"
 
 namespace chepiao {
 
@@ -17,11 +18,9 @@ class route_reader {
   explicit route_reader(sql::connection&);
 
   // One for each ticket of the order. Bit i of `live`: ticket i is held or sold.
-  std::vector<ticket_route> routes_of(std::int64_t order_no,
-                                      std::span<held_ticket const>,
-                                      std::uint64_t live);
+  std::vector<ticket_route> routes_of(std::span<ticket_record const>, std::uint64_t live);
   // The leg on which a ticket runs or last ran; nothing if its route is unknown.
-  std::optional<leg_facts> latest_leg(order_id, std::uint8_t ticket);
+  std::optional<leg_facts> latest_leg(ticket_record const&);
   // Gives a wish of release 0.1.0 the leg with which its departure was described.
   void describe(waiting_wish&);
 
@@ -29,8 +28,6 @@ class route_reader {
   struct route_row;
   route_row read(std::int64_t route_no);
 
-  sql::statement of_tickets_;
-  sql::statement of_ticket_;
   sql::statement route_;
   sql::statement first_route_;
 };

@@ -93,6 +93,19 @@ TEST(order_fold, takes_all_of_a_transaction_or_nothing) {
   EXPECT_TRUE(store.find(order_number(1)));
 }
 
+TEST(order_fold, lists_no_order_of_a_transaction_that_was_rolled_back) {
+  auto const folder = test::temporary_folder{};
+  auto store = order_store{folder.path()};
+  test::apply(store, 1, {reservation(1, kAlice, 1)});
+  EXPECT_THROW(test::apply(store, 2, {reservation(2, kAlice, 1), order_expired{order_number(99)}}),
+               store_mismatch);
+  test::apply(store, 2, {reservation(3, test::kBob, 1), reservation(4, kAlice, 1)});
+  auto const listed = store.orders_of(kAlice, "", 10).orders;
+  ASSERT_EQ(listed.size(), 2U);
+  EXPECT_EQ(listed[0].order, order_number(4));
+  EXPECT_EQ(listed[1].order, order_number(1));
+}
+
 TEST(order_key, names_the_order_it_was_made_of) {
   auto const id = order_id{.high = 0x0102'0304'0506'0708, .low = 0xFFFE'FDFC'FBFA'F9F8};
   auto const key = key_of(id);
