@@ -23,8 +23,7 @@ std::int64_t last_order_number(sql::connection& db) {
 }  // namespace
 
 order_index_writer::order_index_writer(sql::connection& db)
-    : insert_order_{db.prepare(
-          "INSERT INTO order_index VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)")},
+    : insert_order_{db, "INSERT OR FAIL INTO order_index", 15},
       update_order_{db.prepare("UPDATE order_index SET status = ?, total = ?, live_tickets = ?,"
                                " was_changed = ?, checked_in = ?, entries = ? WHERE order_no = ?")},
       select_order_{
@@ -32,13 +31,12 @@ order_index_writer::order_index_writer(sql::connection& db)
                      " status, total, live_tickets, was_changed, checked_in, entries, replaces"
                      " FROM order_index WHERE reference = ? AND id = ?"
                      " ORDER BY order_no DESC LIMIT 1")},
-      insert_entry_{db.prepare(
-          "INSERT INTO order_timeline VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)")},
-      insert_departure_{db.prepare("INSERT OR IGNORE INTO order_departures VALUES (?, ?)")},
+      insert_entry_{db, "INSERT OR FAIL INTO order_timeline", 14},
+      insert_departure_{db, "INSERT OR IGNORE INTO order_departures", 2},
       copy_departure_{
           db.prepare("INSERT OR IGNORE INTO order_departures"
                      " SELECT ?2, order_no FROM order_departures WHERE departure = ?1")},
-      insert_passenger_{db.prepare("INSERT OR IGNORE INTO order_passengers VALUES (?, ?)")},
+      insert_passenger_{db, "INSERT OR IGNORE INTO order_passengers", 2},
       put_payment_{db.prepare("INSERT OR REPLACE INTO order_payments VALUES (?, ?, ?, ?)")},
       select_payment_{
           db.prepare("SELECT method, amount, order_id FROM order_payments WHERE payment = ?")},
@@ -71,7 +69,10 @@ order_index_row* order_index_writer::find(order_id id) {
 }
 
 void order_index_writer::append(order_index_row& row, timeline_entry const& entry) {
-  entries_.push_back({.order_no = row.number, .entry_no = ++row.entries, .entry = entry});
+  entries_.push_back({.order_no = row.number,
+                      .entry_no = ++row.entries,
+                      .entry = entry,
+                      .other = optional_key(entry.other)});
 }
 
 void order_index_writer::link(order_index_row const& row, departure_id departure) {
@@ -105,13 +106,8 @@ std::optional<indexed_payment> order_index_writer::find_payment(payment_id id) {
 }
 
 void order_index_writer::flush() {
-  for (auto const& row : rows_) {
-    write(row);
-  }
-  std::ranges::stable_sort(entries_, {}, &entry_row::order_no);
-  for (auto const& entry : entries_) {
-    write(entry);
-  }
+  write_orders();
+  write_entries();
   write(departures_, insert_departure_);
   write(passengers_, insert_passenger_);
   last_written_ = last_added_;
@@ -120,33 +116,44 @@ void order_index_writer::flush() {
   entries_.clear();
 }
 
-void order_index_writer::write(order_index_row const& r) {
-  if (r.number <= last_written_) {
-    fill(update_order_, r.status, r.total, r.live_tickets, r.was_changed, r.checked_in, r.entries,
-         r.number)
-        .run();
-    return;
+void order_index_writer::write_orders() {
+  struct new_row {
+    order_index_row const* row = nullptr;
+    order_key id{};
+    std::optional<order_key> replaces;
+  };
+  auto added = std::vector<new_row>{};
+  for (auto const& r : rows_) {
+    if (r.number > last_written_) {
+      added.push_back({.row = &r, .id = key_of(r.id), .replaces = optional_key(r.replaces)});
+    } else {
+      fill(update_order_, r.status, r.total, r.live_tickets, r.was_changed, r.checked_in, r.entries,
+           r.number)
+          .run();
+    }
   }
-  fill(insert_order_, r.number, key_of(r.id), reference_of(r.id), r.created_at, r.account,
-       r.channel, optional_key(r.replaces), r.replaced_tickets, r.change_fee, r.status, r.total,
-       r.live_tickets, r.was_changed, r.checked_in, r.entries)
-      .run();
+  insert_order_.run(added, [](new_row const& each, auto const& values) {
+    auto const& r = *each.row;
+    values(r.number, each.id, reference_of(r.id), r.created_at, r.account, r.channel, each.replaces,
+           r.replaced_tickets, r.change_fee, r.status, r.total, r.live_tickets, r.was_changed,
+           r.checked_in, r.entries);
+  });
 }
 
-void order_index_writer::write(entry_row const& row) {
-  auto const& e = row.entry;
-  fill(insert_entry_, row.order_no, row.entry_no, e.at, e.kind, e.amount, e.fee, e.method, e.staff,
-       optional_key(e.other), e.tickets, e.cause, e.reason, e.delay.count(), e.seq)
-      .run();
+void order_index_writer::write_entries() {
+  std::ranges::stable_sort(entries_, {}, &entry_row::order_no);
+  insert_entry_.run(entries_, [](entry_row const& row, auto const& values) {
+    auto const& e = row.entry;
+    values(row.order_no, row.entry_no, e.at, e.kind, e.amount, e.fee, e.method, e.staff, row.other,
+           e.tickets, e.cause, e.reason, e.delay.count(), e.seq);
+  });
 }
 
-void order_index_writer::write(link_rows& rows, sql::statement& insert) {
+void order_index_writer::write(link_rows& rows, sql::bulk_insert& insert) {
   std::ranges::sort(rows);
   auto const repeated = std::ranges::unique(rows);
   rows.erase(repeated.begin(), repeated.end());
-  for (auto const& [key, order_no] : rows) {
-    fill(insert, key, order_no).run();
-  }
+  insert.run(rows, [](auto const& row, auto const& values) { values(row.first, row.second); });
   rows.clear();
 }
 

@@ -7,9 +7,11 @@
 #include <utility>
 #include <vector>
 
+#include "platform/db/bulk_insert.h"
 #include "platform/db/sql.h"
 #include "sales/event/record.h"
 #include "sales/order_index/timeline.h"
+#include "sales/read_model/order_schema.h"
 
 namespace chepiao {
 
@@ -67,19 +69,20 @@ class order_index_writer {
     std::int64_t order_no = 0;
     std::int64_t entry_no = 0;
     timeline_entry entry;
+    std::optional<order_key> other;  // entry.other, kept alive for the insert
   };
 
-  void write(order_index_row const&);
-  void write(entry_row const&);
-  static void write(link_rows&, sql::statement& insert);
+  void write_orders();
+  void write_entries();
+  static void write(link_rows&, sql::bulk_insert&);
 
-  sql::statement insert_order_;
+  sql::bulk_insert insert_order_;
   sql::statement update_order_;
   sql::statement select_order_;
-  sql::statement insert_entry_;
-  sql::statement insert_departure_;
+  sql::bulk_insert insert_entry_;
+  sql::bulk_insert insert_departure_;
   sql::statement copy_departure_;
-  sql::statement insert_passenger_;
+  sql::bulk_insert insert_passenger_;
   sql::statement put_payment_;
   sql::statement select_payment_;
 
