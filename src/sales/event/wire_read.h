@@ -2,8 +2,8 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <limits>
 #include <string_view>
+#include <utility>
 
 #include <google/protobuf/io/coded_stream.h>
 #include <google/protobuf/wire_format_lite.h>
@@ -47,71 +47,66 @@ constexpr auto length_tag =
 // Private to this room; borrows the bytes; one thread.
 class wire_reader {
  public:
-  explicit wire_reader(std::string_view in)
-      : in_{reinterpret_cast<std::uint8_t const*>(in.data()), checked_size(in)} {}
+  explicit wire_reader(std::string_view in) : at_{in.data()}, end_{in.data() + in.size()} {}
 
-  bool more() { return !rest().empty(); }
+  bool more() const { return at_ != end_; }
 
   // Requires more().
-  std::uint32_t tag() {
-    auto const left = rest();
-    auto const byte = [&](std::size_t i) { return static_cast<std::uint8_t>(left[i]); };
-    require(byte(0) < 0x80 || (left.size() > 1 && byte(1) != 0 && byte(1) < 0x80), kUnknownField);
-    return in_.ReadTagNoLastTag();
+  [[gnu::always_inline]] std::uint32_t tag() {
+    auto const first = next_byte();
+    if (first < 0x80) [[likely]] {
+      return first;
+    }
+    auto const second = more() ? next_byte() : 0;
+    require(second != 0 && second < 0x80, kUnknownField);
+    return (first & 0x7FU) | second << 7U;
   }
   [[noreturn]] static void refuse_field() { throw corrupt_bytes{kUnknownField}; }
 
-  std::uint32_t uint32() {
-    auto out = std::uint32_t{};
-    require(in_.ReadVarint32(&out), kTooShort);
-    return out;
+  // As in protobuf, a varint has at most ten bytes, and the bits that do not fit are dropped.
+  [[gnu::always_inline]] std::uint64_t uint64() {
+    auto out = std::uint64_t{0};
+    for (auto shift = 0U;; shift += 7) {
+      require(more() && shift < 64, kTooShort);
+      auto const byte = next_byte();
+      out |= std::uint64_t{byte & 0x7FU} << shift;
+      if (byte < 0x80) {
+        return out;
+      }
+    }
   }
+  std::uint32_t uint32() { return static_cast<std::uint32_t>(uint64()); }
   std::int32_t sint32() {
     return google::protobuf::internal::WireFormatLite::ZigZagDecode32(uint32());
   }
   std::int64_t int64() { return static_cast<std::int64_t>(uint64()); }
-  std::uint64_t uint64() {
-    auto out = std::uint64_t{};
-    require(in_.ReadVarint64(&out), kTooShort);
-    return out;
-  }
   std::uint64_t fixed64() {
     auto out = std::uint64_t{};
-    require(in_.ReadLittleEndian64(&out), kTooShort);
+    google::protobuf::io::CodedInputStream::ReadLittleEndian64FromArray(
+        reinterpret_cast<std::uint8_t const*>(take(sizeof out).data()), &out);
     return out;
   }
   // Bytes, or the fields of a message.
-  std::string_view bytes() {
-    auto const before = rest().size();
-    auto size = 0;
-    require(in_.ReadVarintSizeAsInt(&size), kTooShort);
-    auto const length = static_cast<std::uint32_t>(size);
-    auto const left = rest();
-    require(before - left.size() == google::protobuf::io::CodedOutputStream::VarintSize32(length),
+  [[gnu::always_inline]] std::string_view bytes() {
+    auto const* const start = at_;
+    auto const length = uint64();
+    require(at_ - start == 1 || (at_[-1] != 0 && at_ - start <= 5),
             "event: a length in a longer form than needed");
-    require(length <= left.size(), kTooShort);
-    in_.Skip(size);
-    return left.substr(0, length);
+    return take(length);
   }
 
  private:
   static constexpr auto kUnknownField = "event: a field that this release does not know";
   static constexpr auto kTooShort = "event: damaged batch";
 
-  static int checked_size(std::string_view in) {
-    require(in.size() <= std::size_t{std::numeric_limits<std::int32_t>::max()},
-            "event: batch too large");
-    return static_cast<int>(in.size());
+  std::uint32_t next_byte() { return static_cast<std::uint8_t>(*at_++); }
+  [[gnu::always_inline]] std::string_view take(std::uint64_t size) {
+    require(size <= static_cast<std::uint64_t>(end_ - at_), kTooShort);
+    return {std::exchange(at_, at_ + size), size};
   }
 
-  std::string_view rest() {
-    void const* data = nullptr;
-    auto size = 0;
-    in_.GetDirectBufferPointerInline(&data, &size);
-    return {static_cast<char const*>(data), static_cast<std::size_t>(size)};
-  }
-
-  google::protobuf::io::CodedInputStream in_;
+  char const* at_;
+  char const* end_;
 };
 
 }  // namespace chepiao
