@@ -134,7 +134,7 @@ void auditor::read(journal::row const& r) {
 }
 
 void auditor::fold(record const& r) {
-  found_.demand(r.at >= last_, "time_falls", to_rfc3339_utc(r.at));
+  found_.demand(r.at >= last_, "time_falls", [&] { return to_rfc3339_utc(r.at); });
   last_ = r.at;
   ++report_.records;
   report_.events += r.events.size();
@@ -147,12 +147,10 @@ void auditor::fold(record const& r) {
   money_.record_ends(found_);
   halls_.record_ends(found_);
   found_.demand(r.identity.has_value() <= r.result.has_value(), "command_without_result", "");
-  if (r.identity && r.result) {
-    keys_.use(*r.identity, r.result->order, r.at, found_);
-  }
   if (r.result) {
-    orders_.told(*r.result, found_);
+    orders_.told(*r.result, r.identity ? keys_.use(*r.identity, r.at, found_) : 0, found_);
   }
+  orders_.pack();
 }
 
 void auditor::stop_at(std::uint64_t seq, char const* code, std::string const& why) {

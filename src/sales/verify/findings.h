@@ -1,9 +1,12 @@
 #pragma once
 
+#include <concepts>
 #include <cstddef>
 #include <cstdint>
 #include <string>
 #include <vector>
+
+#include "platform/base/ids.h"
 
 namespace chepiao {
 
@@ -27,6 +30,16 @@ class findings {
   void add(std::string code, std::string detail);
   // Adds unless it holds.
   void demand(bool holds, char const* code, std::string const& detail);
+  // These build the text only for a finding: they run for every record.
+  template <std::invocable Describe>
+  void demand(bool holds, char const* code, Describe const& detail) {
+    if (!holds) {
+      add(code, detail());
+    }
+  }
+  void demand(bool holds, char const* code, order_id about) {
+    demand(holds, code, [&] { return to_text(about); });
+  }
 
   std::uint64_t total() const { return total_; }
   std::vector<audit_finding> take() { return std::move(listed_); }

@@ -1,19 +1,33 @@
 #include "sales/verify/key_check.h"
 
+#include <array>
+#include <bit>
+
 #include "platform/crypto/hash.h"
 #include "platform/text/hex.h"
 
 namespace chepiao {
+namespace {
 
-void key_check::use(command_identity const& identity, order_id answer, instant at, findings& out) {
-  if (!known_.insert(identity.id).second) {
-    out.add("command_decided_twice", "command " + to_hex(identity.id.value));
-    return;
+std::array<std::uint64_t, 2> words_of(command_id id) {
+  return std::bit_cast<std::array<std::uint64_t, 2>>(id.value);
+}
+
+}  // namespace
+
+std::uint32_t key_check::use(command_identity const& identity, instant at, findings& out) {
+  auto const name = [&] { return "command " + to_hex(identity.id.value); };
+  auto const [high, low] = words_of(identity.id);
+  auto const is_it = [&](auto n) { return in_order_[n - first_number_].id == identity.id; };
+  if (numbers_.find(high, low, is_it)) {
+    out.add("command_decided_twice", name());
+    return 0;
   }
-  out.demand(at > forgotten_up_to_, "key_already_forgotten",
-             "command " + to_hex(identity.id.value));
-  in_order_.push_back({.at = at, .id = identity.id, .answer = answer});
-  ++answers_[answer];
+  out.demand(at > forgotten_up_to_, "key_already_forgotten", name);
+  auto const number = static_cast<std::uint32_t>(first_number_ + in_order_.size());
+  in_order_.push_back({.at = at, .id = identity.id});
+  numbers_.insert(high, low, number);
+  return number;
 }
 
 void key_check::forget(keys_forgotten const& e, instant at, findings& out) {
@@ -21,11 +35,8 @@ void key_check::forget(keys_forgotten const& e, instant at, findings& out) {
   out.demand(e.up_to >= forgotten_up_to_, "forgets_backwards", to_rfc3339_utc(e.up_to));
   forgotten_up_to_ = std::max(forgotten_up_to_, e.up_to);
   while (!in_order_.empty() && in_order_.front().at <= e.up_to) {
-    known_.erase(in_order_.front().id);
-    auto const answer = answers_.find(in_order_.front().answer);
-    if (--answer->second == 0) {
-      answers_.erase(answer);
-    }
+    auto const [high, low] = words_of(in_order_.front().id);
+    numbers_.erase(high, low, first_number_++);
     in_order_.pop_front();
   }
 }

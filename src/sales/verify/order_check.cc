@@ -20,20 +20,20 @@ std::string amounts(std::int64_t a, char const* word, std::int64_t b) {
 }  // namespace
 
 order_check::order* order_check::find(order_id id, findings& out) {
-  auto const found = orders_.find(id);
-  if (found == orders_.end()) {
+  auto* const found = orders_.find(id);
+  if (found == nullptr) {
     out.add("order_unknown", to_text(id));
     return nullptr;
   }
-  if (found->second.settled) {
+  if (found->settled) {
     out.add("settled_order_changed", to_text(id));
     return nullptr;
   }
-  return &found->second;
+  return found;
 }
 
 void order_check::reserved(order_reserved const& e, instant at, seat_check& seats, findings& out) {
-  auto const name = to_text(e.order);
+  auto const name = e.order;
   out.demand(!e.tickets.empty() && e.tickets.size() <= kTicketsMax, "order_without_tickets", name);
   out.demand(e.expires_at > at, "hold_without_time", name);
   auto fresh = order{.status = order_status::reserved,
@@ -48,13 +48,14 @@ void order_check::reserved(order_reserved const& e, instant at, seat_check& seat
     fresh.price += count(t.price);
   }
   begin_change(e, fresh, out);
-  if (!orders_.emplace(e.order, std::move(fresh)).second) {
-    out.add("order_made_twice", name);
+  auto const number = orders_.add(e.order, std::move(fresh));
+  if (!number) {
+    out.add("order_made_twice", to_text(name));
     return;
   }
   for (auto i = std::size_t{0}; i < e.tickets.size(); ++i) {
     seats.take(e.tickets[i], ticket_of(e.order, i), out);
-    index_order(e.tickets[i].departure, e.order);
+    index_order(e.tickets[i].departure, *number);
   }
 }
 
@@ -88,8 +89,8 @@ void order_check::begin_change(order_reserved const& e, order& fresh, findings& 
 
 void order_check::end_change(order& o) {
   if (o.replaces) {
-    if (auto const old = orders_.find(o.replaces->order); old != orders_.end()) {
-      old->second.changing_to = {};
+    if (auto* const old = orders_.find(o.replaces->order)) {
+      old->changing_to = {};
     }
     o.replaces.reset();
   }
@@ -146,18 +147,18 @@ void order_check::captured(payment_captured const& e, instant at, findings& out)
   if (o == nullptr) {
     return;
   }
-  auto const name = to_text(e.order);
+  auto const name = e.order;
   auto const waits = o->waits_for && o->status == order_status::init;
   out.demand(o->status == order_status::reserved || waits, "illegal_transition", name);
   out.demand(at < o->expires_at, "paid_after_its_deadline", name);
   auto due = o->price;
   if (o->replaces) {
-    auto const old = orders_.find(o->replaces->order);
-    auto const credit = old == orders_.end() ? 0 : worth(old->second, o->replaces->tickets);
+    auto const* const old = orders_.find(o->replaces->order);
+    auto const credit = old == nullptr ? 0 : worth(*old, o->replaces->tickets);
     due += count(o->replaces->fee) + count(o->replaces->difference_fee) - credit;
   }
   out.demand(count(e.amount) == due, "captured_another_amount",
-             name + ": " + amounts(count(e.amount), "for", due));
+             [&] { return to_text(name) + ": " + amounts(count(e.amount), "for", due); });
   o->status = order_status::paid;
   o->paid += count(e.amount);
   captured_ += count(e.amount);
@@ -168,9 +169,8 @@ void order_check::captured(payment_captured const& e, instant at, findings& out)
 
 void order_check::ticketed(order_ticketed const& e, findings& out) {
   if (auto* const o = find(e.order, out)) {
-    out.demand(o->status == order_status::paid && !o->waits_for, "illegal_transition",
-               to_text(e.order));
-    out.demand(!o->replaces, "ticketed_before_its_change", to_text(e.order));
+    out.demand(o->status == order_status::paid && !o->waits_for, "illegal_transition", e.order);
+    out.demand(!o->replaces, "ticketed_before_its_change", e.order);
     o->status = order_status::ticketed;
   }
 }
@@ -237,9 +237,9 @@ void order_check::waitlisted(order_waitlisted const& e, instant at, findings& ou
                      .replaces = {},
                      .waits_for = e,
                      .changing_to = {}};
-  out.demand(orders_.emplace(e.order, std::move(fresh)).second, "order_made_twice", name);
+  out.demand(orders_.add(e.order, std::move(fresh)).has_value(), "order_made_twice", name);
   for (auto const& wish : e.wishes) {
-    index_order(wish.departure, e.order);
+    index_order(wish.departure, *orders_.number_of(e.order));
   }
 }
 
@@ -262,7 +262,7 @@ void order_check::widened(order_widened const& e, findings& out) {
     out.demand(wish.prices.size() == o->waits_for->passengers.size(), "wish_malformed", name);
     out.demand(sum <= count(o->waits_for->deposit), "wish_beyond_the_deposit", name);
     o->waits_for->wishes.push_back(wish);
-    index_order(wish.departure, e.order);
+    index_order(wish.departure, *orders_.number_of(e.order));
   }
 }
 
@@ -365,12 +365,11 @@ void order_check::note_gone(order& o) {
 }
 
 // Is one of the tickets given in exchange for those of an order that is not paid yet?
-bool order_check::about_to_change(order const& o, std::vector<std::uint8_t> const& tickets) const {
-  auto const next = orders_.find(o.changing_to);
-  return next != orders_.end() && next->second.replaces &&
-         std::ranges::any_of(tickets, [&](auto ticket) {
-           return std::ranges::find(next->second.replaces->tickets, ticket) !=
-                  next->second.replaces->tickets.end();
+bool order_check::about_to_change(order const& o, std::vector<std::uint8_t> const& tickets) {
+  auto const* const next = orders_.find(o.changing_to);
+  return next != nullptr && next->replaces && std::ranges::any_of(tickets, [&](auto ticket) {
+           return std::ranges::find(next->replaces->tickets, ticket) !=
+                  next->replaces->tickets.end();
          });
 }
 
@@ -449,7 +448,7 @@ void order_check::settled(orders_settled const& e,
     }
     out.demand(is_over(*o, seats) && o->changing_to == order_id{}, "settled_too_early",
                to_text(id));
-    out.demand(!keys.answers_with(id), "settled_under_a_key", to_text(id));
+    out.demand(!keys.is_remembered(o->last_key), "settled_under_a_key", to_text(id));
     for (auto i = std::size_t{0}; i < o->tickets.size(); ++i) {
       if (o->status == order_status::ticketed && ((o->refunded >> i) & 1U) == 0) {
         seats.give(o->tickets[i], ticket_of(id, i), out);
@@ -460,23 +459,18 @@ void order_check::settled(orders_settled const& e,
   }
 }
 
-void order_check::told(recorded_result const& r, findings& out) {
+void order_check::told(recorded_result const& r, std::uint32_t key, findings& out) {
   if (auto* const o = find(r.order, out)) {
-    out.demand(o->status == r.status && o->refunded == r.refunded, "told_another_state",
-               to_text(r.order));
+    out.demand(o->status == r.status && o->refunded == r.refunded, "told_another_state", r.order);
+    o->last_key = std::max(o->last_key, key);
   }
 }
 
 void order_check::record_ends(findings& out) {
   for (auto const id : paid_in_record_) {
-    out.demand(orders_.at(id).status != order_status::paid, "paid_without_tickets", to_text(id));
+    out.demand(orders_.find(id)->status != order_status::paid, "paid_without_tickets", id);
   }
   paid_in_record_.clear();
-}
-
-std::size_t order_check::in_status(order_status status) const {
-  return static_cast<std::size_t>(std::ranges::count_if(
-      orders_, [&](auto const& entry) { return entry.second.status == status; }));
 }
 
 }  // namespace chepiao

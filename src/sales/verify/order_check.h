@@ -1,13 +1,13 @@
 #pragma once
 
 #include <cstdint>
-#include <optional>
 #include <unordered_map>
 #include <vector>
 
 #include "sales/event/record.h"
 #include "sales/verify/findings.h"
 #include "sales/verify/key_check.h"
+#include "sales/verify/order_table.h"
 #include "sales/verify/seat_check.h"
 
 namespace chepiao {
@@ -36,42 +36,27 @@ class order_check {
   void closed(departure_closed const&);
   // Nothing may happen to them any more; the keys that answered with them are gone.
   void settled(orders_settled const&, key_check const&, seat_check&, findings&);
-  // After all events of the record.
-  void told(recorded_result const&, findings&);
+  // After all events of the record. `key` is the number of its idempotency key, or 0.
+  void told(recorded_result const&, std::uint32_t key, findings&);
   // A record ends: nothing may be left between two states.
   void record_ends(findings&);
+  void pack() { orders_.pack(); }  // between records
 
   std::size_t size() const { return orders_.size(); }
-  std::size_t in_status(order_status) const;
+  std::size_t in_status(order_status status) const { return orders_.in_status(status); }
   std::int64_t captured_minor() const { return captured_; }
   std::int64_t returned_minor() const { return returned_; }
 
  private:
-  struct order {
-    order_status status{};
-    instant expires_at{};
-    std::int64_t price = 0;
-    std::int64_t paid = 0;        // by money or by tickets that were changed for these
-    std::int64_t given_back = 0;  // to the buyer and kept as fees
-    std::uint64_t refunded = 0;   // bit i: ticket i is gone
-    std::uint64_t changed = 0;    // changed for another order's
-    std::uint64_t checked_in = 0;
-    std::uint64_t fee_free = 0;
-    bool settled = false;
-    account_id account{};
-    std::vector<held_ticket> tickets;
-    std::optional<exchange> replaces;           // while the change is pending
-    std::optional<order_waitlisted> waits_for;  // while it waits
-    order_id changing_to;                       // {}: none of its tickets is about to be changed
-  };
+  using order = audited_order;
   order* find(order_id, findings&);
   void begin_change(order_reserved const&, order&, findings&);
   void end_change(order&);
-  bool about_to_change(order const&, std::vector<std::uint8_t> const&) const;
+  bool about_to_change(order const&, std::vector<std::uint8_t> const&);
   void give_up(order&, order_id, order_status, seat_check&, findings&);
   // Counts the tickets as gone; their price.
   std::int64_t lose(order&, order_id, std::vector<std::uint8_t> const&, seat_check&, findings&);
-  void index_order(departure_id, order_id);
+  void index_order(departure_id, std::uint32_t number);
   void revise_wishes(departure_revised const&, findings&);
   void rename_departure(departure_id from, departure_id to);
   static bool is_live(order const&, std::size_t ticket);
@@ -81,9 +66,9 @@ class order_check {
   static std::int64_t worth(order const&, std::vector<std::uint8_t> const&);
   static bool is_over(order const&, seat_check const&);
 
-  std::unordered_map<order_id, order> orders_;
-  // The orders that have had a ticket or a wish for a departure, until it closes.
-  std::unordered_map<departure_id, std::vector<order_id>> orders_on_;
+  order_table orders_;
+  // Numbers of the orders that have had a ticket or a wish for a departure, until it closes.
+  std::unordered_map<departure_id, std::vector<std::uint32_t>> orders_on_;
   std::vector<order_id> paid_in_record_;
   std::int64_t captured_ = 0;
   std::int64_t returned_ = 0;

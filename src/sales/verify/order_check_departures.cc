@@ -14,10 +14,10 @@ bool order_check::is_live(order const& o, std::size_t ticket) {
          (o.status == order_status::reserved || o.status == order_status::ticketed);
 }
 
-void order_check::index_order(departure_id departure, order_id id) {
+void order_check::index_order(departure_id departure, std::uint32_t number) {
   auto& orders = orders_on_[departure];
-  if (orders.empty() || orders.back() != id) {
-    orders.push_back(id);
+  if (orders.empty() || orders.back() != number) {
+    orders.push_back(number);
   }
 }
 
@@ -63,11 +63,11 @@ bool order_check::revised(departure_revised const& e, seat_check& seats, finding
 
 void order_check::revise_wishes(departure_revised const& e, findings& out) {
   auto unlisted = std::set<std::pair<order_id, std::size_t>>{};
-  for (auto const id : orders_on_[e.departure]) {
-    auto const& waits_for = orders_.at(id).waits_for;
+  for (auto const number : orders_on_[e.departure]) {
+    auto const& waits_for = orders_[number].waits_for;
     for (auto i = std::size_t{0}; waits_for && i < waits_for->wishes.size(); ++i) {
       if (waits_for->wishes[i].departure == e.departure) {
-        unlisted.emplace(id, i);
+        unlisted.emplace(orders_.id_of(number), i);
       }
     }
   }
@@ -76,7 +76,7 @@ void order_check::revise_wishes(departure_revised const& e, findings& out) {
       out.add("update_of_no_wish", to_text(to.order));
       continue;
     }
-    auto& waits_for = *orders_.at(to.order).waits_for;
+    auto& waits_for = *orders_.find(to.order)->waits_for;
     auto& wish = waits_for.wishes[to.wish];
     out.demand(to.becomes.departure == e.successor && to.becomes.place_class == wish.place_class &&
                    to.becomes.prices == wish.prices && to.becomes.standing == wish.standing,
@@ -96,11 +96,11 @@ void order_check::rename_departure(departure_id from, departure_id to) {
   }
   auto const orders = std::move(orders_on_[from]);
   orders_on_.erase(from);
-  for (auto const id : orders) {
-    for (auto& t : orders_.at(id).tickets) {
+  for (auto const number : orders) {
+    for (auto& t : orders_[number].tickets) {
       t.departure = t.departure == from ? to : t.departure;
     }
-    index_order(to, id);
+    index_order(to, number);
   }
 }
 

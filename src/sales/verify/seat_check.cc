@@ -23,11 +23,12 @@ std::vector<station_id> stations_of(itinerary const& route) {
   return stations;
 }
 
-bool is_in_use(auto const& uses, auto const& wanted) {
-  auto const seat = uses.find({wanted.place_class, wanted.seat});
-  return seat != uses.end() && std::ranges::any_of(seat->second, [&](auto const& other) {
-           return other.from < wanted.to && wanted.from < other.to;
-         });
+bool is_in_use(seat_uses const& uses, auto const& wanted) {
+  return !uses.overlapping(wanted).empty();
+}
+
+auto describer_of(held_ticket const& t, ticket_id id) {
+  return [&t, id] { return to_text(id) + ": " + seat_text(t); };
 }
 
 }  // namespace
@@ -175,7 +176,7 @@ void seat_check::set_blocks(opened& there,
                             departure_id id,
                             std::vector<seat_block> const& blocks,
                             findings& out) {
-  there.blocks.clear();
+  there.blocks = {};
   for (auto const& b : blocks) {
     auto const name = "departure " + to_text(id) + " coach " + b.coach + " seat " + b.label;
     auto const of_class = there.classes.find(b.place_class);
@@ -185,7 +186,7 @@ void seat_check::set_blocks(opened& there,
                "seat_out_of_bounds", name);
     out.demand(!is_in_use(there.uses, b), "blocked_seat_sold", name);
     out.demand(!is_in_use(there.blocks, b), "seat_blocked_twice", name);
-    there.blocks[{b.place_class, b.seat}].push_back({.from = b.from, .to = b.to, .by = {}});
+    there.blocks.add(b, {});
   }
 }
 
@@ -204,9 +205,9 @@ void seat_check::restock(departure_restocked const& e, findings& out) {
     auto const of_class = there.classes.find(id);
     return of_class == there.classes.end() ? departure_opened::class_stock{} : of_class->second;
   };
-  for (auto const& [place, uses] : there.uses) {
-    out.demand(uses.empty() || std::to_underlying(place.second) < room_in(place.first).seats,
-               "seat_out_of_bounds", name);
+  for (auto const& one : there.uses.all()) {
+    out.demand(std::to_underlying(one.seat) < room_in(one.place_class).seats, "seat_out_of_bounds",
+               name);
   }
   for (auto const& [place_class, standing] : there.standing) {
     auto const most = room_in(place_class).standing;
@@ -227,10 +228,8 @@ void seat_check::served(disruption_served const& e, findings& out) {
   auto const beyond = [&](auto const& t) {
     return t.from < there.runs_from || there.runs_to < t.to;
   };
-  for (auto const& [seat, uses] : there.uses) {
-    for (auto const& one : uses) {
-      out.demand(there.closed || !beyond(one), "passenger_left_behind", to_text(one.by));
-    }
+  for (auto const& one : there.uses.all()) {
+    out.demand(there.closed || !beyond(one), "passenger_left_behind", to_text(one.by()));
   }
   for (auto const& [id, ticket] : there.seatless) {
     out.demand(there.closed || (!beyond(ticket) && ticket.place != ticket_place::none),
@@ -282,9 +281,10 @@ seat_check::opened* seat_check::fitting(held_ticket const& t, ticket_id id, find
 void seat_check::take(held_ticket const& t, ticket_id id, findings& out) {
   if (auto* const there = fitting(t, id, out)) {
     out.demand(there->runs_from <= t.from && t.to <= there->runs_to, "sold_where_it_does_not_run",
-               to_text(id) + ": " + seat_text(t));
-    out.demand(there->classes.contains(t.place_class), "seat_out_of_bounds", to_text(id));
-    out.demand(!there->sales_closed, "sold_while_sales_closed", to_text(id));
+               describer_of(t, id));
+    auto const name = [&] { return to_text(id); };
+    out.demand(there->classes.contains(t.place_class), "seat_out_of_bounds", name);
+    out.demand(!there->sales_closed, "sold_while_sales_closed", name);
     put(*there, t, id, out);
   }
 }
@@ -296,7 +296,7 @@ void seat_check::reseat(held_ticket const& t, ticket_id id, findings& out) {
 }
 
 void seat_check::put(opened& there, held_ticket const& t, ticket_id id, findings& out) {
-  out.demand(!there.closed, "sold_after_its_end", to_text(id) + ": " + seat_text(t));
+  out.demand(!there.closed, "sold_after_its_end", describer_of(t, id));
   ++taken_;
   if (t.place != ticket_place::seat) {
     stand(there, t, id, out);
@@ -305,18 +305,15 @@ void seat_check::put(opened& there, held_ticket const& t, ticket_id id, findings
   if (is_in_use(there.blocks, t)) {
     out.add("blocked_seat_sold", to_text(id) + ": " + seat_text(t));
   }
-  auto& uses = there.uses[{t.place_class, t.seat}];
-  for (auto const& other : uses) {
-    if (other.from < t.to && t.from < other.to) {
-      out.add("seat_sold_twice", to_text(id) + " and " + to_text(other.by) + ": " + seat_text(t));
-    }
+  for (auto const other : there.uses.overlapping(t)) {
+    out.add("seat_sold_twice", to_text(id) + " and " + to_text(other) + ": " + seat_text(t));
   }
-  uses.push_back({.from = t.from, .to = t.to, .by = id});
+  there.uses.add(t, id);
 }
 
 // A small child on a lap takes no place; who stands takes one of those that the class has.
 void seat_check::stand(opened& there, held_ticket const& t, ticket_id id, findings& out) {
-  there.seatless.emplace(id, t);
+  there.seatless.emplace(id, seatless_ticket{.from = t.from, .to = t.to, .place = t.place});
   if (t.place != ticket_place::standing) {
     return;
   }
@@ -325,7 +322,7 @@ void seat_check::stand(opened& there, held_ticket const& t, ticket_id id, findin
   for (auto at = std::to_underlying(t.from); at < std::to_underlying(t.to); ++at) {
     ++standing[at];
     out.demand(standing[at] <= there.classes[t.place_class].standing, "too_many_stand",
-               to_text(id) + ": " + seat_text(t));
+               describer_of(t, id));
   }
 }
 
@@ -354,18 +351,12 @@ void seat_check::give(held_ticket const& t, ticket_id id, findings& out) {
     }
     return;
   }
-  auto& all = departure->second.uses;
-  auto const seat = all.find({t.place_class, t.seat});
-  auto const given =
-      seat == all.end() ? 0 : std::erase_if(seat->second, [&](use const& u) { return u.by == id; });
+  auto const given = departure->second.uses.remove(t.place_class, t.seat, id);
   if (given == 0) {
     out.add("seat_given_back_twice", to_text(id) + ": " + seat_text(t));
     return;
   }
   taken_ -= given;
-  if (seat->second.empty()) {
-    all.erase(seat);
-  }
 }
 
 }  // namespace chepiao

@@ -7,6 +7,7 @@
 
 #include "sales/event/event.h"
 #include "sales/verify/findings.h"
+#include "sales/verify/seat_uses.h"
 
 namespace chepiao {
 
@@ -48,10 +49,10 @@ class seat_check {
   std::size_t taken() const { return taken_; }
 
  private:
-  struct use {
+  struct seatless_ticket {
     stop_index from{};
     stop_index to{};
-    ticket_id by;
+    ticket_place place{};
   };
   struct opened {
     std::uint16_t stops = 0;
@@ -62,10 +63,10 @@ class seat_check {
     std::map<place_class_id, departure_opened::class_stock> classes;
     // How many stand, by segment.
     std::map<place_class_id, std::vector<std::uint16_t>> standing;
-    std::map<ticket_id, held_ticket> seatless;
-    std::map<std::pair<place_class_id, seat_index>, std::vector<use>> uses;
+    std::map<ticket_id, seatless_ticket> seatless;
+    seat_uses uses;
     std::vector<station_id> stations{};  // by stop; empty: unknown
-    std::map<std::pair<place_class_id, seat_index>, std::vector<use>> blocks{};
+    seat_uses blocks{};
     bool withdrawn = false;  // cancelled by a catalog version, which a later one may undo
     bool sales_closed = false;
   };

@@ -1,0 +1,137 @@
+#include "sales/verify/order_table.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace chepiao {
+namespace {
+
+constexpr auto kPackedTicketsMax = std::size_t{16};
+
+bool is_packable(audited_order const& o) {
+  auto const is_small = [](std::int64_t amount) { return std::in_range<std::int32_t>(amount); };
+  return !o.replaces && !o.waits_for && o.changing_to == order_id{} &&
+         o.tickets.size() <= kPackedTicketsMax &&
+         (o.refunded | o.changed | o.checked_in | o.fee_free) >> kPackedTicketsMax == 0 &&
+         is_small(o.price) && is_small(o.paid) && is_small(o.given_back) &&
+         std::ranges::all_of(o.tickets, [&](auto const& t) { return is_small(count(t.price)); });
+}
+
+}  // namespace
+
+std::optional<std::uint32_t> order_table::number_of(order_id id) const {
+  return numbers_.find(id.high, id.low, [&](std::uint32_t n) { return rows_[n].id == id; });
+}
+
+std::optional<std::uint32_t> order_table::add(order_id id, audited_order order) {
+  if (number_of(id)) {
+    return std::nullopt;
+  }
+  auto const number = static_cast<std::uint32_t>(rows_.size());
+  numbers_.insert(id.high, id.low, number);
+  attach_unpacked(rows_.emplace_back(row{.id = id})) = std::move(order);
+  touched_.push_back(number);
+  return number;
+}
+
+audited_order& order_table::operator[](std::uint32_t number) {
+  auto& stored = rows_[number];
+  if (stored.unpacked == kPacked) {
+    unpack(stored, attach_unpacked(stored));
+  }
+  touched_.push_back(number);
+  return unpacked_[stored.unpacked];
+}
+
+audited_order* order_table::find(order_id id) {
+  auto const number = number_of(id);
+  return number ? &(*this)[*number] : nullptr;
+}
+
+void order_table::pack() {
+  for (auto const number : touched_) {
+    auto& stored = rows_[number];
+    if (stored.unpacked != kPacked && is_packable(unpacked_[stored.unpacked])) {
+      pack(unpacked_[stored.unpacked], stored);
+      free_unpacked_.push_back(std::exchange(stored.unpacked, kPacked));
+    }
+  }
+  touched_.clear();
+}
+
+std::size_t order_table::in_status(order_status status) const {
+  return static_cast<std::size_t>(std::ranges::count_if(rows_, [&](row const& each) {
+    return (each.unpacked == kPacked ? each.status : unpacked_[each.unpacked].status) == status;
+  }));
+}
+
+audited_order& order_table::attach_unpacked(row& stored) {
+  if (free_unpacked_.empty()) {
+    stored.unpacked = static_cast<std::uint32_t>(unpacked_.size());
+    return unpacked_.emplace_back();
+  }
+  stored.unpacked = free_unpacked_.back();
+  free_unpacked_.pop_back();
+  return unpacked_[stored.unpacked];
+}
+
+// `out` is new or was packed, so nothing is pending in it.
+void order_table::unpack(row const& stored, audited_order& out) const {
+  out.status = stored.status;
+  out.expires_at = stored.expires_at;
+  out.price = stored.price;
+  out.paid = stored.paid;
+  out.given_back = stored.given_back;
+  out.refunded = stored.refunded;
+  out.changed = stored.changed;
+  out.checked_in = stored.checked_in;
+  out.fee_free = stored.fee_free;
+  out.settled = stored.settled;
+  out.last_key = stored.last_key;
+  out.account = stored.account;
+  out.tickets.clear();
+  for (auto i = std::size_t{0}; i < stored.tickets; ++i) {
+    auto const& t = tickets_[stored.first_ticket + i];
+    out.tickets.push_back({.departure = t.departure,
+                           .place_class = t.place_class,
+                           .from = t.from,
+                           .to = t.to,
+                           .seat = t.seat,
+                           .price = minor_units{t.price},
+                           .coach = {},
+                           .label = {},
+                           .place = t.place});
+  }
+}
+
+void order_table::pack(audited_order const& o, row& out) {
+  if (o.tickets.size() > out.tickets) {
+    out.first_ticket = static_cast<std::uint32_t>(tickets_.size());
+    tickets_.resize(tickets_.size() + o.tickets.size());
+  }
+  out.tickets = static_cast<std::uint8_t>(o.tickets.size());
+  out.status = o.status;
+  out.expires_at = o.expires_at;
+  out.price = static_cast<std::int32_t>(o.price);
+  out.paid = static_cast<std::int32_t>(o.paid);
+  out.given_back = static_cast<std::int32_t>(o.given_back);
+  out.refunded = static_cast<std::uint16_t>(o.refunded);
+  out.changed = static_cast<std::uint16_t>(o.changed);
+  out.checked_in = static_cast<std::uint16_t>(o.checked_in);
+  out.fee_free = static_cast<std::uint16_t>(o.fee_free);
+  out.settled = o.settled;
+  out.last_key = o.last_key;
+  out.account = o.account;
+  for (auto i = std::size_t{0}; i < o.tickets.size(); ++i) {
+    auto const& t = o.tickets[i];
+    tickets_[out.first_ticket + i] = {.departure = t.departure,
+                                      .price = static_cast<std::int32_t>(count(t.price)),
+                                      .from = t.from,
+                                      .to = t.to,
+                                      .seat = t.seat,
+                                      .place_class = t.place_class,
+                                      .place = t.place};
+  }
+}
+
+}  // namespace chepiao

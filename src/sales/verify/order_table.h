@@ -1,0 +1,93 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <deque>
+#include <optional>
+#include <vector>
+
+#include "sales/event/record.h"
+#include "sales/verify/row_index.h"
+
+namespace chepiao {
+
+struct audited_order {
+  order_status status{};
+  instant expires_at{};
+  std::int64_t price = 0;
+  std::int64_t paid = 0;        // by money or by tickets that were changed for these
+  std::int64_t given_back = 0;  // to the buyer and kept as fees
+  std::uint64_t refunded = 0;   // bit i: ticket i is gone
+  std::uint64_t changed = 0;    // changed for another order's
+  std::uint64_t checked_in = 0;
+  std::uint64_t fee_free = 0;
+  bool settled = false;
+  std::uint32_t last_key = 0;  // number of the newest key that answers with it; 0: none
+  account_id account{};
+  // Only the departure, class, stops, place, seat and price of a ticket outlast pack().
+  std::vector<held_ticket> tickets;
+  std::optional<exchange> replaces;           // while the change is pending
+  std::optional<order_waitlisted> waits_for;  // while it waits
+  order_id changing_to;                       // {}: none of its tickets is about to be changed
+};
+
+// Every order of a journal, in about 85 bytes and 20 for each ticket. An order is unpacked while a
+// record is about it. One that waits, is being changed or is unusually large stays unpacked.
+class order_table {
+ public:
+  // Orders are numbered from 0 as they are added.
+  std::optional<std::uint32_t> number_of(order_id) const;
+  order_id id_of(std::uint32_t number) const { return rows_[number].id; }
+  std::optional<std::uint32_t> add(order_id, audited_order);  // nothing: it is there already
+
+  // References and pointers are valid until pack().
+  audited_order& operator[](std::uint32_t number);
+  audited_order* find(order_id);
+  void pack();
+
+  std::size_t size() const { return rows_.size(); }
+  std::size_t in_status(order_status) const;
+
+ private:
+  static constexpr auto kPacked = ~std::uint32_t{0};
+  struct row {
+    order_id id;
+    account_id account{};
+    instant expires_at{};
+    std::int32_t price = 0;
+    std::int32_t paid = 0;
+    std::int32_t given_back = 0;
+    std::uint32_t last_key = 0;
+    std::uint32_t first_ticket = 0;
+    std::uint32_t unpacked = kPacked;  // position in unpacked_
+    std::uint16_t refunded = 0;
+    std::uint16_t changed = 0;
+    std::uint16_t checked_in = 0;
+    std::uint16_t fee_free = 0;
+    std::uint8_t tickets = 0;
+    order_status status{};
+    bool settled = false;
+  };
+  struct ticket {
+    departure_id departure;
+    std::int32_t price = 0;
+    stop_index from{};
+    stop_index to{};
+    seat_index seat{};
+    place_class_id place_class{};
+    ticket_place place{};
+  };
+
+  audited_order& attach_unpacked(row&);
+  void unpack(row const&, audited_order&) const;
+  void pack(audited_order const&, row&);
+
+  std::deque<row> rows_;
+  std::deque<ticket> tickets_;
+  row_index numbers_;
+  std::deque<audited_order> unpacked_;
+  std::vector<std::uint32_t> free_unpacked_;
+  std::vector<std::uint32_t> touched_;  // numbers, since pack()
+};
+
+}  // namespace chepiao
