@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "platform/crypto/hash.h"
 #include "sim/demand.h"
 
 namespace chepiao::sim {
@@ -318,8 +317,7 @@ void node::write_snapshot() {
   if (doom_.where >= crash_point::snapshot_old && doom_.where <= crash_point::snapshot_spoilt) {
     around_.kept.files.die_at_write(doom_.where, doom_.byte);
   }
-  folder_.write({.at = taken_->at, .state_root = sha256_of(taken_->state), .state = taken_->state},
-                kSnapshotsKept);
+  folder_.write(taken_->at, taken_->state, kSnapshotsKept);
   taken_.reset();
 }
 

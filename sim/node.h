@@ -75,7 +75,7 @@ class node {
 
  private:
   struct taken_state {
-    std::vector<std::byte> state;
+    deferred_bytes state;
     journal::position at;
   };
 

@@ -4,7 +4,6 @@
 #include <utility>
 #include <variant>
 
-#include "platform/crypto/hash.h"
 #include "sim/crash.h"
 
 namespace chepiao::sim::catalog {
@@ -100,9 +99,7 @@ void server::flush() {
   writer_->durable_up_to(sealed.records_so_far);
   std::ranges::for_each(sealed.answers, [](waiting& answer) { release(answer); });
   if (sealed.state) {
-    folder_.write(
-        {.at = log_.end(), .state_root = sha256_of(*sealed.state), .state = *sealed.state},
-        kKeptSnapshots);
+    folder_.write(log_.end(), *sealed.state, kKeptSnapshots);
   }
 }
 

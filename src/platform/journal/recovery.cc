@@ -38,11 +38,12 @@ snapshot_choice load_newest_snapshot(log& source,
       choice.notes.push_back(fmt::format("snapshot {} passed over: {}", seq, why.what()));
     };
     try {
-      auto const bytes = folder.read(seq);
-      auto const s = parse_snapshot(bytes);
-      require_row_of(source, s);
-      load(s);
-      choice.seq = s.at.seq;
+      folder.visit(seq, [&](std::span<std::byte const> bytes) {
+        auto const s = parse_snapshot(bytes);
+        require_row_of(source, s);
+        load(s);
+        choice.seq = s.at.seq;
+      });
       break;
     } catch (corrupt_bytes const& e) {
       skip(e);

@@ -15,7 +15,7 @@ namespace chepiao::journal::detail {
 namespace {
 
 // Fewer rows are read in less time than it takes to start a thread.
-constexpr auto kReadAheadRowsMin = std::uint64_t{1024};
+constexpr auto kReadAheadRowsMin = std::uint64_t{256};
 // Rows cross threads in chunks, so that neither thread wakes the other for each row.
 constexpr auto kChunkRecords = std::size_t{512};
 constexpr auto kChunkBytes = std::size_t{1} << 20;

@@ -23,9 +23,8 @@ digest256 get_digest(byte_reader& in) {
   return out;
 }
 
-}  // namespace
-
-std::vector<std::byte> to_bytes(snapshot const& s) {
+// All before the checksum.
+byte_writer header_of(snapshot const& s, std::uint64_t state_bytes) {
   auto out = byte_writer{};
   out.put_bytes(magic_bytes(kMagic));
   out.put(s.book);
@@ -34,10 +33,36 @@ std::vector<std::byte> to_bytes(snapshot const& s) {
   out.put(static_cast<std::int64_t>(s.at.at.time_since_epoch().count()));
   out.put_bytes(s.at.hash);
   out.put_bytes(s.state_root);
-  out.put(static_cast<std::uint64_t>(s.state.size()));
+  out.put(state_bytes);
+  return out;
+}
+
+}  // namespace
+
+std::vector<std::byte> to_bytes(snapshot const& s) {
+  auto out = header_of(s, s.state.size());
   out.put_bytes(sha256{}.update(out.bytes()).update(s.state).finish());
   out.put_bytes(s.state);
   return out.take();
+}
+
+std::uint64_t stream_snapshot(journal::position const& at,
+                              deferred_bytes const& state,
+                              byte_sink const& sink) {
+  auto root = sha256{};
+  auto size = std::uint64_t{0};
+  state.write_to([&](auto piece) {
+    root.update(piece);
+    size += piece.size();
+  });
+  auto header = header_of({.at = at, .state_root = root.finish(), .state = {}}, size);
+  auto sum = sha256{};
+  sum.update(header.bytes());
+  state.write_to([&](auto piece) { sum.update(piece); });
+  header.put_bytes(sum.finish());
+  sink(header.bytes());
+  state.write_to(sink);
+  return size;
 }
 
 snapshot parse_snapshot(std::span<std::byte const> bytes) {

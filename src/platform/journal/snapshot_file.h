@@ -5,6 +5,7 @@
 #include <span>
 #include <vector>
 
+#include "platform/base/deferred_bytes.h"
 #include "platform/base/ids.h"
 #include "platform/journal/journal.h"
 
@@ -19,6 +20,9 @@ struct snapshot {
 };
 
 std::vector<std::byte> to_bytes(snapshot const&);
+// The same for a state that is not in memory as a whole, which it reads three times. Returns the
+// state's size.
+std::uint64_t stream_snapshot(journal::position const&, deferred_bytes const&, byte_sink const&);
 
 // Reads the current format and the legacy one of the agency journal. The state points into the
 // bytes. Throws corrupt_bytes when they are not whole.

@@ -8,11 +8,13 @@
 #include <fmt/format.h>
 
 #include "platform/base/bytes.h"
+#include "platform/base/large_file.h"
 
 namespace chepiao {
 namespace {
 
 constexpr auto kSuffix = std::string_view{".snap"};
+constexpr auto kUnfinishedSuffix = std::string_view{".snap.tmp"};
 constexpr auto kDigits = std::size_t{20};
 constexpr auto kBytesMax = std::uint64_t{64} << 30;
 
@@ -52,9 +54,53 @@ std::vector<std::byte> snapshot_folder::read(std::uint64_t seq) const {
   return std::move(*bytes);
 }
 
+bool snapshot_folder::is_local() const {
+  return dynamic_cast<system_io const*>(&files_) != nullptr;
+}
+
+void snapshot_folder::visit(std::uint64_t seq,
+                            std::function<void(std::span<std::byte const>)> const& use) const {
+  if (is_local()) {
+    use(mapped_file{path_of(seq)}.bytes());
+  } else {
+    use(read(seq));
+  }
+}
+
 void snapshot_folder::write(snapshot const& s, std::size_t kept) {
-  files_.create_folders(folder_);
+  prepare();
   files_.write_atomic(path_of(s.at.seq), to_bytes(s));
+  prune(kept);
+}
+
+std::uint64_t snapshot_folder::write(journal::position const& at,
+                                     deferred_bytes const& state,
+                                     std::size_t kept) {
+  prepare();
+  auto size = std::uint64_t{0};
+  auto const source = [&](byte_sink const& sink) { size = stream_snapshot(at, state, sink); };
+  if (is_local()) {
+    write_large_file(path_of(at.seq), source);
+  } else {
+    auto file = byte_writer{};
+    source([&](auto piece) { file.put_bytes(piece); });
+    files_.write_atomic(path_of(at.seq), file.bytes());
+  }
+  prune(kept);
+  return size;
+}
+
+// What a crash or a failed write has left behind may be gigabytes.
+void snapshot_folder::prepare() {
+  files_.create_folders(folder_);
+  for (auto const& name : files_.list(folder_)) {
+    if (name.ends_with(kUnfinishedSuffix)) {
+      files_.remove(fmt::format("{}/{}", folder_, name));
+    }
+  }
+}
+
+void snapshot_folder::prune(std::size_t kept) {
   for (auto const seq : seqs() | std::views::drop(std::max<std::size_t>(kept, 1))) {
     files_.remove(path_of(seq));
   }

@@ -52,12 +52,10 @@ void book::occupy(ticket_row const& t) {
   }
 }
 
-// The seat, or the place to stand, is taken, and whoever travels is known to travel.
-void book::take(std::uint32_t ticket) {
-  auto const& t = tickets_[ticket];
+// The seat, or the place to stand, is taken.
+void book::take(ticket_row const& t) {
   auto& from = departures_[t.departure];
   occupy(t);
-  documents_.insert(ticket, [this](std::uint32_t s) { return hash_of(tickets_[s].document); });
   ++from.live_tickets;
   ++live_tickets_;
 }
@@ -79,7 +77,7 @@ void book::give(std::uint32_t ticket) {
   if (to.stock) {
     waiting_.traveller_freed(t.document);
   }
-  documents_.erase(ticket, [this](std::uint32_t s) { return hash_of(tickets_[s].document); });
+  documents_.erase(ticket, tickets_);
   --to.live_tickets;
   --live_tickets_;
 }
@@ -116,9 +114,10 @@ void book::apply(ticket_checked_in const& e, instant) {
   auto const& o = orders_[slot];
   CHECK(o.status == order_status::ticketed && e.ticket < o.tickets);
   CHECK((refunded(slot) >> e.ticket & 1U) == 0);
-  auto& t = tickets_[o.first_ticket + e.ticket];
+  auto t = tickets_[o.first_ticket + e.ticket];
   CHECK(!t.checked_in && departures_[t.departure].id == e.departure);
   t.checked_in = true;
+  tickets_.set(o.first_ticket + e.ticket, t);
 }
 
 std::uint32_t book::add_order(
@@ -166,12 +165,13 @@ void book::add_tickets(std::uint32_t order, std::vector<held_ticket> const& tick
   orders_[order].first_ticket = first;
   orders_[order].tickets = static_cast<std::uint8_t>(tickets.size());
   for (auto i = std::uint32_t{0}; i < tickets.size(); ++i) {
-    auto& row = tickets_[first + i];
-    row = row_of(tickets[i]);
+    auto const row = row_of(tickets[i]);
+    tickets_.set(first + i, row);
     if (row.type == passenger_type::student) {
       conduct_.add_student_day(row.document, tickets[i].departure.day + row.boards_after);
     }
-    take(first + i);
+    take(row);
+    documents_.insert(first + i, tickets_);
     ++departures_[row.departure].tickets;
     add_order_to(row.departure, order);
   }
@@ -371,6 +371,7 @@ void book::note_gone(std::uint32_t slot, refund_row gone, instant at) {
   auto& o = orders_[slot];
   auto& all = refunds_[slot];
   all.push_back(gone);
+  o.has_refunds = true;
   if (std::popcount(refunded(slot)) == o.tickets) {
     move_on(o, std::ranges::any_of(all, &refund_row::changed) ? order_status::changed
                                                               : order_status::refunded);

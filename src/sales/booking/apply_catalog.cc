@@ -70,7 +70,7 @@ void book::update_ticket(departure_revised::ticket_update const& to, std::uint32
   }
   auto const slot = orders_[existing(to.order)].first_ticket + to.ticket;
   auto const& row = departures_[departure];
-  auto& t = tickets_[slot];
+  auto t = tickets_[slot];
   CHECK(to.from < to.to && std::to_underlying(to.to) < row.stops && to.boards_after < 128);
   if (t.type == passenger_type::student && t.boards_after != to.boards_after) {
     conduct_.remove_student_day(t.document, row.id.day + t.boards_after);
@@ -79,6 +79,7 @@ void book::update_ticket(departure_revised::ticket_update const& to, std::uint32
   t.from = to.from;
   t.to = to.to;
   t.boards_after = to.boards_after & 0x7FU;
+  tickets_.set(slot, t);
   history_of(slot).latest = present_part(t);
 }
 

@@ -149,11 +149,12 @@ void book::restore_stock(std::uint32_t departure) {
 void book::set_place(departure_restocked::new_place const& to, std::uint32_t departure) {
   auto const& o = orders_[existing(to.order)];
   CHECK(to.ticket < o.tickets);
-  auto& t = tickets_[o.first_ticket + to.ticket];
+  auto t = tickets_[o.first_ticket + to.ticket];
   CHECK(t.departure == departure && (to.place == t.place || to.place == ticket_place::none));
   t.place = to.place;
   t.seat = to.seat;
   t.set(t.price(), printed_.number_of(to.coach, to.label));
+  tickets_.set(o.first_ticket + to.ticket, t);
 }
 
 void book::apply(departure_restocked const& e, instant) {
@@ -198,6 +199,9 @@ void book::add_order_to(std::uint32_t departure, std::uint32_t order) {
     });
     std::ranges::sort(d.orders);
     d.orders.erase(std::ranges::unique(d.orders).begin(), d.orders.end());
+  }
+  if (d.orders.size() == d.orders.capacity()) {
+    d.orders.reserve(d.orders.size() + d.orders.size() / 8 + 8);  // doubling wastes a third
   }
   d.orders.push_back(order);
 }

@@ -59,6 +59,9 @@ minor_units book::due(std::uint32_t slot) const {
 
 std::uint64_t book::refunded_by(std::uint32_t slot, std::size_t refunds) const {
   auto mask = std::uint64_t{0};
+  if (refunds == 0) {
+    return mask;
+  }
   if (auto const found = refunds_.find(slot); found != refunds_.end()) {
     for (auto i = std::size_t{0}; i < std::min(refunds, found->second.size()); ++i) {
       mask |= found->second[i].tickets;
@@ -68,8 +71,7 @@ std::uint64_t book::refunded_by(std::uint32_t slot, std::size_t refunds) const {
 }
 
 std::size_t book::refunds(std::uint32_t slot) const {
-  auto const found = refunds_.find(slot);
-  return found == refunds_.end() ? 0 : found->second.size();
+  return orders_[slot].has_refunds ? refunds_.at(slot).size() : 0;
 }
 
 order_status book::status_without(std::uint32_t slot, std::uint64_t gone) const {

@@ -12,12 +12,14 @@
 #include <vector>
 
 #include "platform/base/bytes.h"
+#include "platform/base/deferred_bytes.h"
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
 #include "platform/base/money.h"
 #include "sales/booking/catalog_state.h"
 #include "sales/booking/conduct.h"
 #include "sales/booking/disruptions.h"
+#include "sales/booking/document_index.h"
 #include "sales/booking/exchanges.h"
 #include "sales/booking/halls.h"
 #include "sales/booking/hashes.h"
@@ -95,7 +97,7 @@ class book {
   departure_row const* find(departure_id) const;  // null: never held from, or long gone
   std::uint32_t slot_of(order_id) const;          // kNone: there is no such order
   order_row const& order(std::uint32_t slot) const { return orders_[slot]; }
-  ticket_row const& ticket(order_row const& o, std::size_t index) const {
+  ticket_row ticket(order_row const& o, std::size_t index) const {
     return tickets_[o.first_ticket + index];
   }
   departure_row const& departure(ticket_row const& t) const { return departures_[t.departure]; }
@@ -146,10 +148,13 @@ class book {
   // are in the book, of whoever has this document, as long as it returns true.
   template <typename Visit>
   void visit_tickets_of(document_hash document, Visit const& visit) const {
-    documents_.find(hash_of(document), [&](std::uint32_t slot) {
-      return tickets_[slot].document == document && !visit(slot, tickets_[slot]);
-    });
+    documents_.visit(document, tickets_,
+                     [&](std::uint32_t slot) { return visit(slot, tickets_[slot]); });
   }
+  // Start to load what a look-up will read, so that the cache misses of several overlap.
+  void prefetch(order_id id) const { order_slots_.prefetch(hash_of(id)); }
+  void prefetch(account_id id) const { account_slots_.prefetch(hash_of(id)); }
+  void prefetch(document_hash id) const { documents_.prefetch(id); }
   std::uint64_t live_tickets() const { return live_tickets_; }
   ledger const& money_ledger() const { return ledger_; }
 
@@ -228,7 +233,7 @@ class book {
 
   // --- the whole book as bytes; load() into a new book only, throws corrupt_bytes. The keys of the
   // orders are to be added after load(), and then seek_over() called.
-  void save(byte_writer&) const;
+  void save(deferred_bytes&) const;
   void load(byte_reader&);
   // What snapshots of the first releases do not have: payments and waiting rooms.
   void save_added(byte_writer&) const;
@@ -270,7 +275,7 @@ class book {
   void add_tickets(std::uint32_t order, std::vector<held_ticket> const&);
   ticket_row row_of(held_ticket const&);
   void occupy(ticket_row const&);
-  void take(std::uint32_t ticket);
+  void take(ticket_row const&);
   void give(std::uint32_t ticket);
   void unsell(std::uint32_t ticket);
   static void move_on(order_row&, order_status);
@@ -291,7 +296,10 @@ class book {
   void load_departures(byte_reader&);
   void load_accounts(byte_reader&);
   void load_orders(byte_reader&);
-  void load_tickets(byte_reader&, std::uint32_t slot, std::vector<bool>& used);
+  struct loaded_tickets;
+  void load_tickets(byte_reader&, std::uint32_t slot, loaded_tickets&);
+  void occupy_loaded(loaded_tickets const&);
+  void index_loaded(std::vector<std::uint32_t> const& live_tickets);
   void load_side_tables(byte_reader&);
   void load_departure_routes(byte_reader&, std::vector<std::shared_ptr<itinerary const>> const&);
   void load_histories(byte_reader&, std::vector<std::shared_ptr<itinerary const>> const&);
@@ -322,7 +330,7 @@ class book {
   std::map<std::uint32_t, ticket_history> histories_;  // by ticket slot
   // These follow from the rows above.
   itinerary_pool itineraries_;
-  slot_index documents_;  // of tickets, many with the same document
+  document_index documents_;  // of live tickets
   hold_queue unpaid_;
   std::set<std::pair<instant, std::uint32_t>> closings_;  // departures that are to be closed
   std::deque<std::uint32_t> over_;                        // slots

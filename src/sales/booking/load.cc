@@ -12,9 +12,13 @@ namespace {
 // The timetable has no longer runs; damage should not cost gigabytes.
 constexpr auto kStopsMax = 1'024;
 
+[[noreturn, gnu::noinline]] void reject_state(char const* what) {
+  throw corrupt_bytes{std::string{"booking: "} + what};
+}
+
 void require(bool holds, char const* what) {
-  if (!holds) {
-    throw corrupt_bytes{std::string{"booking: "} + what};
+  if (!holds) [[unlikely]] {
+    reject_state(what);
   }
 }
 
@@ -94,6 +98,7 @@ void book::load_departures(byte_reader& in) {
 void book::load_accounts(byte_reader& in) {
   auto const slots = in.get<std::uint32_t>();
   require(slots <= in.left(), "fewer accounts than it says");
+  account_slots_.reserve(slots);
   for (auto slot = std::uint32_t{0}; slot < slots; ++slot) {
     auto const id = account_id{in.get<std::uint64_t>()};
     auto const orders = in.get<std::uint32_t>();
@@ -173,25 +178,36 @@ bool book::fits(ticket_row const& t) const {
                    stock->is_free(*position, t.seat, stops);
 }
 
-void book::load_tickets(byte_reader& bytes, std::uint32_t slot, std::vector<bool>& used) {
+// Work on the tickets that is faster after all are read, in an order that suits the caches.
+struct book::loaded_tickets {
+  struct taken_place {
+    stop_index from{};
+    stop_index to{};
+    seat_index seat{};
+    place_class_id place_class{};
+    ticket_place place{};
+  };
+
+  std::vector<bool> expected;                    // by slot: in use, and not read yet
+  std::vector<std::uint32_t> live;               // slots
+  std::vector<std::vector<taken_place>> places;  // by departure slot
+};
+
+void book::load_tickets(byte_reader& bytes, std::uint32_t slot, loaded_tickets& loaded) {
   auto const& o = orders_[slot];
   auto const live = holds_seats(o.status) ? ~refunded(slot) : 0;
   for (auto i = std::uint32_t{0}; i < o.tickets; ++i) {
     auto const t = load_ticket(bytes);
     auto const at = o.first_ticket + i;
-    require(at < tickets_.slots() && used[at], "a ticket twice, or where none is");
-    used[at] = false;
-    tickets_[at] = t;
+    require(at < tickets_.slots() && loaded.expected[at], "a ticket twice, or where none is");
+    loaded.expected[at] = false;
+    tickets_.set(at, t);
     auto& d = departures_[t.departure];
     if ((live >> i & 1U) != 0) {
-      require(fits(t), "a seat sold twice, or that is not there");
-      if (d.stock) {
-        take(at);
-      } else {
-        documents_.insert(at, [this](std::uint32_t s) { return hash_of(tickets_[s].document); });
-        ++d.live_tickets;
-        ++live_tickets_;
-      }
+      loaded.live.push_back(at);
+      loaded.places[t.departure].push_back({t.from, t.to, t.seat, t.place_class, t.place});
+      ++d.live_tickets;
+      ++live_tickets_;
     }
     ++d.tickets;
     if (d.stock) {
@@ -200,13 +216,54 @@ void book::load_tickets(byte_reader& bytes, std::uint32_t slot, std::vector<bool
   }
 }
 
+void book::occupy_loaded(loaded_tickets const& loaded) {
+  auto t = ticket_row{};
+  for (t.departure = 0; t.departure < loaded.places.size(); ++t.departure) {
+    if (!departures_[t.departure].stock) {
+      continue;
+    }
+    for (auto const& each : loaded.places[t.departure]) {
+      t.from = each.from;
+      t.to = each.to;
+      t.seat = each.seat;
+      t.place_class = each.place_class;
+      t.place = each.place;
+      require(fits(t), "a seat sold twice, or that is not there");
+      occupy(t);
+    }
+  }
+}
+
+void book::index_loaded(std::vector<std::uint32_t> const& live_tickets) {
+  constexpr auto kAhead = std::uint32_t{16};
+  order_slots_.reserve(orders_.size());
+  for (auto slot = std::uint32_t{0}; slot < orders_.slots(); ++slot) {
+    if (slot + kAhead < orders_.slots()) {
+      prefetch(order(slot + kAhead).id);
+    }
+    if (order(slot).used) {
+      require(slot_of(order(slot).id) == kNone, "an order twice");
+      index_order(slot);
+    }
+  }
+  documents_.reserve(live_tickets.size());
+  for (auto i = std::size_t{0}; i < live_tickets.size(); ++i) {
+    if (i + kAhead < live_tickets.size()) {
+      prefetch(tickets_.document(live_tickets[i + kAhead]));
+    }
+    documents_.insert(live_tickets[i], tickets_);
+  }
+}
+
 void book::load_orders(byte_reader& bytes) {
-  auto used = std::vector<bool>{};
-  tickets_.load(bytes, used);
+  auto loaded = loaded_tickets{};
+  loaded.places.resize(departures_.slots());
+  tickets_.load(bytes, loaded.expected);
+  loaded.live.reserve(tickets_.slots());
   load_refunds(bytes);
   auto const slots = bytes.get<std::uint32_t>();
   require(slots <= bytes.left() / kOrderBytes, "fewer orders than it says");
-  order_slots_.reserve(slots);
+  auto next_refunded = refunds_.begin();
   auto held = std::vector<hold_queue::entry>{};
   auto of_account = std::vector<std::uint32_t>(accounts_.slots());
   for (auto slot = std::uint32_t{0}; slot < slots; ++slot) {
@@ -224,24 +281,24 @@ void book::load_orders(byte_reader& bytes) {
     auto const money = in.get<std::uint8_t>();
     o.status = get_enum(in, order_status::changed);
     o.method = get_enum(in, payment_method::balance);
-    o.used = std::ranges::count(raw, std::byte{0}) != std::ssize(raw);
+    o.used = std::ranges::any_of(raw, [](std::byte b) { return b != std::byte{0}; });
+    o.has_refunds = next_refunded != refunds_.end() && next_refunded->first == slot;
+    std::advance(next_refunded, o.has_refunds ? 1 : 0);
     if (!o.used) {
-      require(refunds(slot) == 0, "a refund of no order");
+      require(!o.has_refunds, "a refund of no order");
       orders_.load_row({});
       continue;
     }
     require(order_row::can_keep(created_at, expires_at), "times out of range");
     o.set_times(created_at, expires_at);
-    require(slot_of(o.id) == kNone, "an order twice");
     require(o.account < accounts_.slots() && accounts_[o.account].orders != 0,
             "an order of no account");
     require(money < currencies_.size(), "an order without a currency");
     require(o.tickets <= kTicketsPerOrderMax, "an order of too many tickets");
-    require(o.tickets > 0 || refunds(slot) == 0, "a refund of no ticket");
+    require(o.tickets > 0 || !o.has_refunds, "a refund of no ticket");
     o.money = money & 0x7FU;
     orders_.load_row(o);
-    index_order(slot);
-    load_tickets(bytes, slot, used);
+    load_tickets(bytes, slot, loaded);
     auto& account = accounts_[o.account];
     ++of_account[o.account];
     if (o.status == order_status::reserved || o.status == order_status::init) {
@@ -251,8 +308,10 @@ void book::load_orders(byte_reader& bytes) {
     account.open += holds_seats(o.status) || o.status == order_status::init ? 1 : 0;
   }
   orders_.load_free(bytes, [](order_row const& o) { return !o.used; });
+  occupy_loaded(loaded);
+  index_loaded(loaded.live);
   require(refunds_.empty() || refunds_.rbegin()->first < slots, "a refund of no order");
-  require(std::ranges::find(used, true) == used.end(), "tickets of no order");
+  require(std::ranges::count(loaded.expected, true) == 0, "tickets of no order");
   for (auto slot = std::size_t{0}; slot < accounts_.slots(); ++slot) {
     require(accounts_[slot].orders == of_account[slot], "an account's orders miscounted");
   }

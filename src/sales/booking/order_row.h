@@ -25,9 +25,10 @@ class order_row {
   std::uint8_t tickets = 0;        // 0: it waits for seats, or waited in vain
   std::uint8_t money : 7 = 0;      // position in the list of currencies
   bool over : 1 = false;           // listed among those that may leave
-  order_status status : 7 {};
-  bool used : 1 = false;    // false: no order, the slot is free
-  payment_method method{};  // meaningful once paid
+  order_status status : 6 {};
+  bool has_refunds : 1 = false;  // saves a look-up in the table of refunds
+  bool used : 1 = false;         // false: no order, the slot is free
+  payment_method method{};       // meaningful once paid
 
   instant created_at() const {
     return instant{milliseconds{static_cast<std::int64_t>(created_ms_and_keys_ >> 8U)}};

@@ -1,13 +1,16 @@
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <bit>
 #include <cstddef>
 #include <cstdint>
 #include <cstring>
 #include <span>
+#include <utility>
 
 #include "platform/base/bytes.h"
+#include "platform/base/deferred_bytes.h"
 
 // Rows of fixed size in snapshots: put together and taken apart in one piece, since there are
 // millions of them. The same little-endian bytes as byte_writer would write.
@@ -61,7 +64,24 @@ class row_unpacker {
   std::size_t at_ = 0;
 };
 
+// A producer of `rows` rows. `put(out, first, last)` writes those from `first` to before `last`.
+template <typename Put>
+byte_producer rows_in_pieces(std::size_t rows, Put put) {
+  return [rows, put = std::move(put)](byte_sink const& sink) {
+    constexpr auto kRowsPerPiece = std::size_t{512};
+    auto bytes_before = std::size_t{0};
+    for (auto first = std::size_t{0}; first < rows; first += kRowsPerPiece) {
+      auto out = byte_writer{};
+      out.reserve(bytes_before);
+      put(out, first, std::min(rows, first + kRowsPerPiece));
+      bytes_before = out.bytes().size();
+      sink(out.bytes());
+    }
+  };
+}
+
 // Sizes on disk.
+constexpr auto kAccountBytes = std::size_t{8 + 4};
 constexpr auto kOrderBytes = std::size_t{16 + 8 + 8 + 4 + 4 + 1 + 1 + 1 + 1};
 constexpr auto kTicketBytes =
     std::size_t{8 + 8 + 8 + 4 + 4 + 2 + 2 + 2 + 1 + 1 + 1 + 1 + 1 + 8 + 2 + 1};

@@ -62,11 +62,40 @@ void put(byte_writer& out, departure_row const& d) {
   }
 }
 
+byte_producer producer_of_accounts(chunked<account_row>::frozen accounts) {
+  auto const slots = accounts.size();
+  return rows_in_pieces(slots, [accounts = std::move(accounts)](byte_writer& out, std::size_t first,
+                                                                std::size_t last) {
+    auto rows = chunked<account_row>::frozen::cursor{accounts};
+    for (auto slot = first; slot < last; ++slot) {
+      auto const& a = rows[slot];
+      out.put_bytes(row_packer<kAccountBytes>{}.put(a.id).put(a.orders).bytes());
+    }
+  });
+}
+
+byte_producer producer_of_orders(chunked<order_row>::frozen orders, ticket_store::frozen tickets) {
+  auto const slots = orders.size();
+  return rows_in_pieces(slots, [orders = std::move(orders), tickets = std::move(tickets)](
+                                   byte_writer& out, std::size_t first, std::size_t last) {
+    auto order_rows = chunked<order_row>::frozen::cursor{orders};
+    auto ticket_rows = ticket_store::cursor{tickets};
+    for (auto slot = first; slot < last; ++slot) {
+      auto const& o = order_rows[slot];
+      put(out, o);
+      for (auto i = std::size_t{0}; i < o.tickets; ++i) {
+        put(out, ticket_rows[o.first_ticket + i]);
+      }
+    }
+  });
+}
+
 }  // namespace
 
 // Only what cannot be worked out again: stock, deadlines and limits follow from orders and
 // refunds. Which slots are free is kept too: it decides which are used next.
-void book::save(byte_writer& out) const {
+void book::save(deferred_bytes& image) const {
+  auto& out = image.writer();
   printed_.save(out);
   out.put(static_cast<std::uint32_t>(currencies_.size()));
   for (auto const& money : currencies_) {
@@ -80,10 +109,7 @@ void book::save(byte_writer& out) const {
   }
   departures_.save_free(out);
   out.put(static_cast<std::uint32_t>(accounts_.slots()));
-  for (auto slot = std::size_t{0}; slot < accounts_.slots(); ++slot) {
-    out.put(accounts_[slot].id);
-    out.put(accounts_[slot].orders);
-  }
+  image.defer(producer_of_accounts(accounts_.freeze()));
   accounts_.save_free(out);
   tickets_.save(out);
   out.put(static_cast<std::uint32_t>(refunds_.size()));
@@ -97,12 +123,7 @@ void book::save(byte_writer& out) const {
     }
   }
   out.put(static_cast<std::uint32_t>(orders_.slots()));
-  for (auto slot = std::size_t{0}; slot < orders_.slots(); ++slot) {
-    put(out, orders_[slot]);
-    for (auto i = std::size_t{0}; i < orders_[slot].tickets; ++i) {
-      put(out, ticket(orders_[slot], i));
-    }
-  }
+  image.defer(producer_of_orders(orders_.freeze(), tickets_.freeze()));
   orders_.save_free(out);
   waiting_.save(out);
   exchanges_.save(out);

@@ -10,7 +10,7 @@ namespace {
 
 struct connecting_ticket {
   std::uint8_t index = 0;
-  ticket_row const* row = nullptr;
+  ticket_row row;
   journey_times sold;
   journey_times future;
 };
@@ -30,7 +30,7 @@ std::vector<connecting_ticket> connecting_tickets(book const& b,
     auto const future = (gone & ticket_bit(i)) == 0 ? times(t) : std::nullopt;
     if (future) {
       auto const sold = b.route_of(o, i).sold;
-      out.push_back({.index = i, .row = &t, .sold = {sold.from.at, sold.to.at}, .future = *future});
+      out.push_back({.index = i, .row = t, .sold = {sold.from.at, sold.to.at}, .future = *future});
     }
   }
   return out;
@@ -41,8 +41,8 @@ bool is_connection_broken(sale_limits const& limits,
                           connecting_ticket const& onward) {
   auto const sold_gap = onward.sold.departs - feeder.sold.arrives;
   // A connection that was sold with less than the usual time is kept with that much.
-  return feeder.row->document == onward.row->document &&
-         feeder.row->departure != onward.row->departure && sold_gap >= milliseconds{0} &&
+  return feeder.row.document == onward.row.document &&
+         feeder.row.departure != onward.row.departure && sold_gap >= milliseconds{0} &&
          onward.future.departs - feeder.future.arrives <
              std::min<milliseconds>(limits.connection_min, sold_gap);
 }

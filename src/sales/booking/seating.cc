@@ -108,7 +108,7 @@ class seating {
     }
   }
 
-  ticket_row const& ticket(party_on_board const& party, std::size_t i) const {
+  ticket_row ticket(party_on_board const& party, std::size_t i) const {
     return book_.ticket(book_.order(party.order), party.tickets[i]);
   }
 

@@ -40,6 +40,8 @@ class slot_pool {
   std::size_t slots() const { return rows_.size(); }  // those that are free included
   std::size_t size() const { return rows_.size() - free_.size(); }
 
+  auto freeze() const { return rows_.freeze(); }  // free slots included
+
   // The list of free slots, after the rows were written (read, T{} for a free one).
   void save_free(byte_writer& out) const {
     out.put(static_cast<std::uint32_t>(free_.size()));

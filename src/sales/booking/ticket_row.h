@@ -15,7 +15,7 @@ constexpr bool takes_room(ticket_place place) {
   return place == ticket_place::seat || place == ticket_place::standing;
 }
 
-// A ticket as it is kept, in 48 bytes: there are millions. Its strings are numbers.
+// A ticket as decisions read it; ticket_store keeps it packed. Its strings are numbers.
 class ticket_row {
  public:
   static constexpr auto kPriceMax = minor_units{(std::int64_t{1} << 40U) - 1};
@@ -64,6 +64,5 @@ class ticket_row {
                               std::uint64_t{std::to_underlying(rules)} << 8U | marks;
   }
 };
-static_assert(sizeof(ticket_row) == 48);
 
 }  // namespace chepiao

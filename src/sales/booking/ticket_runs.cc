@@ -13,23 +13,21 @@ std::uint32_t ticket_runs::add(std::size_t tickets) {
     free.pop_back();
     return first;
   }
-  auto const first = rows_.size();
+  auto const first = slots();
   CHECK(first + tickets < slot_index::kNone);
-  for (auto i = std::size_t{0}; i < tickets; ++i) {
-    rows_.push_back({});
-  }
+  add_slots(tickets);
   return static_cast<std::uint32_t>(first);
 }
 
 void ticket_runs::remove(std::uint32_t first, std::size_t tickets) {
   for (auto i = std::size_t{0}; i < tickets; ++i) {
-    rows_[first + i] = {};
+    clear(first + i);
   }
   free_[tickets].push_back(first);
 }
 
 void ticket_runs::save(byte_writer& out) const {
-  out.put(static_cast<std::uint32_t>(rows_.size()));
+  out.put(static_cast<std::uint32_t>(slots()));
   for (auto tickets = std::size_t{1}; tickets <= kRunMax; ++tickets) {
     out.put(static_cast<std::uint32_t>(free_[tickets].size()));
     for (auto const first : free_[tickets]) {
@@ -43,9 +41,7 @@ void ticket_runs::load(byte_reader& in, std::vector<bool>& used) {
   if (slots > in.left()) {  // a ticket, and a free one too, takes more than a byte
     throw corrupt_bytes{"booking: fewer tickets than it says"};
   }
-  for (auto i = std::uint32_t{0}; i < slots; ++i) {
-    rows_.push_back({});
-  }
+  add_slots(slots);
   used.assign(slots, true);
   for (auto tickets = std::size_t{1}; tickets <= kRunMax; ++tickets) {
     for (auto left = in.get<std::uint32_t>(); left > 0; --left) {

@@ -40,6 +40,7 @@ engine::~engine() = default;
 engine::engine(engine&&) noexcept = default;
 
 result<engine::decision> engine::decide(command const& asked, instant now) const {
+  state_->prefetch(asked);
   if (asked.identity) {
     if (auto const* const known = state_->keys.find(asked.identity->id); known != nullptr) {
       if (known->digest != half_of(asked.identity->digest)) {
@@ -67,6 +68,16 @@ result<engine::decision> engine::decide(command const& asked, instant now) const
 
 void engine::apply(record const& happened) {
   state_->apply(happened);
+}
+
+void engine::apply_all(std::span<record const> records) {
+  constexpr auto kAhead = std::size_t{4};
+  for (auto i = std::size_t{0}; i < records.size(); ++i) {
+    if (i + kAhead < records.size()) {
+      state_->prefetch(records[i + kAhead]);
+    }
+    state_->apply(records[i]);
+  }
 }
 
 order_view engine::view(recorded_result const& told) const {
@@ -197,8 +208,14 @@ void engine::look_at_all_who_wait() {
 }
 
 void engine::save(byte_writer& out) const {
-  // A state is saved in the oldest version that can hold it, from 7 on, because recovery accepts a
-  // snapshot only if its state saves to the same bytes.
+  image().write_to([&](auto piece) { out.put_bytes(piece); });
+}
+
+deferred_bytes engine::image() const {
+  auto saved = deferred_bytes{};
+  auto& out = saved.writer();
+  // A state is saved in the oldest version that can hold it, from 7 on, so that its root is the
+  // same in every release.
   auto const& payments = state_->book.payments();
   auto const& promos = state_->book.promos();
   auto const version = promos.size() > 0                ? kFirstWithPromoCodes
@@ -206,8 +223,8 @@ void engine::save(byte_writer& out) const {
                        : payments.has_reversal_state()  ? kFirstWithReversals
                                                         : kFirstWithPayments;
   out.put(version);
-  state_->book.save(out);
-  state_->keys.save(out);
+  state_->book.save(saved);
+  state_->keys.save(saved);
   state_->book.save_added(out);
   if (version >= kFirstWithReversals) {
     payments.save_reversals(out);
@@ -218,6 +235,11 @@ void engine::save(byte_writer& out) const {
   if (version >= kFirstWithPromoCodes) {
     promos.save(out);
   }
+  return saved;
+}
+
+bool engine::is_outdated(std::span<std::byte const> saved) {
+  return byte_reader{saved}.get<std::uint32_t>() < kFirstWithPayments;
 }
 
 void engine::load(byte_reader& in) {
@@ -260,9 +282,9 @@ void engine::load(byte_reader& in) {
 }
 
 digest256 engine::state_root() const {
-  auto out = byte_writer{};
-  save(out);
-  return sha256_of(out.bytes());
+  auto hash = sha256{};
+  image().write_to([&](auto piece) { hash.update(piece); });
+  return hash.finish();
 }
 
 std::vector<engine::open_departure> engine::open_departures() const {

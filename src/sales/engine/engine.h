@@ -3,10 +3,12 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
 #include "platform/base/bytes.h"
+#include "platform/base/deferred_bytes.h"
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
 #include "platform/base/result.h"
@@ -42,6 +44,8 @@ class engine {
 
   // Folds one record. A record that does not fit the state is a bug or corruption: CHECK.
   void apply(record const&);
+  // The same for several, in order, and faster.
+  void apply_all(std::span<record const>);
 
   // --- catalog versions
 
@@ -115,6 +119,11 @@ class engine {
   // The whole state as bytes, the same for the same history, and back. load() throws corrupt_bytes.
   void save(byte_writer&) const;
   void load(byte_reader&);
+  // The bytes of save(), for another thread to read while the engine goes on. Orders, tickets,
+  // accounts and keys are copied only where they change meanwhile. May outlive the engine.
+  deferred_bytes image() const;
+  // Whether these bytes of save() lack parts that a replay would give. Throws corrupt_bytes.
+  static bool is_outdated(std::span<std::byte const> saved);
   // Hash of save(): equal for live, recovered and restored state.
   digest256 state_root() const;
 

@@ -39,17 +39,34 @@ key_row const* key_book::find(command_id id) const {
   return slot == slot_index::kNone ? nullptr : &row(slot);
 }
 
+void key_book::prefetch(command_id id) const {
+  slots_.prefetch(hash_of(id));
+}
+
+bool key_book::index_all() {
+  constexpr auto kAhead = std::size_t{16};
+  first_ = 0;
+  slots_ = {};
+  slots_.reserve(rows_.size());
+  for (auto slot = std::uint32_t{0}; slot < rows_.size(); ++slot) {
+    if (slot + kAhead < rows_.size()) {
+      slots_.prefetch(hash_of(rows_[slot + kAhead].id));
+    }
+    if (find(rows_[slot].id) != nullptr) {
+      return false;
+    }
+    slots_.insert(slot, [this](std::uint32_t s) { return hash_of(row(s).id); });
+  }
+  return true;
+}
+
 bool key_book::add(key_row const& fresh) {
   if (find(fresh.id) != nullptr) {
     return false;
   }
   if (static_cast<std::uint32_t>(first_ + rows_.size()) == slot_index::kNone) {
     // That slot number means "none": start counting anew. Once in four billion keys.
-    first_ = 0;
-    slots_ = {};
-    for (auto i = std::uint32_t{0}; i < rows_.size(); ++i) {
-      slots_.insert(i, [this](std::uint32_t s) { return hash_of(row(s).id); });
-    }
+    index_all();
   }
   auto const slot = static_cast<std::uint32_t>(first_ + rows_.size());
   rows_.push_back(fresh);
@@ -63,19 +80,22 @@ void key_book::forget_oldest() {
   ++first_;
 }
 
-void key_book::save(byte_writer& out) const {
-  out.put(static_cast<std::uint32_t>(rows_.size()));
-  for (auto i = std::size_t{0}; i < rows_.size(); ++i) {
-    auto const& one = rows_[i];
-    out.put_bytes(row_packer<kKeyBytes>{}
-                      .put(one.id.value)
-                      .put(one.digest)
-                      .put(one.at().time_since_epoch().count())
-                      .put(one.order)
-                      .put(one.status())
-                      .put(one.refunds())
-                      .bytes());
-  }
+void key_book::save(deferred_bytes& image) const {
+  image.writer().put(static_cast<std::uint32_t>(rows_.size()));
+  image.defer(rows_in_pieces(rows_.size(),
+                             [rows = rows_](byte_writer& out, std::size_t first, std::size_t last) {
+                               for (auto i = first; i < last; ++i) {
+                                 auto const& one = rows[i];
+                                 out.put_bytes(row_packer<kKeyBytes>{}
+                                                   .put(one.id.value)
+                                                   .put(one.digest)
+                                                   .put(one.at().time_since_epoch().count())
+                                                   .put(one.order)
+                                                   .put(one.status())
+                                                   .put(one.refunds())
+                                                   .bytes());
+                               }
+                             }));
 }
 
 void key_book::load(byte_reader& bytes) {
@@ -83,7 +103,6 @@ void key_book::load(byte_reader& bytes) {
   if (keys > bytes.left() / kKeyBytes) {
     throw corrupt_bytes{"engine: fewer keys than it says"};
   }
-  slots_.reserve(keys);
   while (rows_.size() < keys) {
     auto in = row_unpacker<kKeyBytes>{bytes};
     auto one = key_row{};
@@ -96,9 +115,13 @@ void key_book::load(byte_reader& bytes) {
     one.order = in.get<std::uint32_t>();
     auto const status = in.get<std::uint8_t>();
     one.set(at, order_status{status}, in.get<std::uint8_t>());
-    if (status > std::to_underlying(order_status::changed) || !add(one)) {
+    if (status > std::to_underlying(order_status::changed)) {
       throw corrupt_bytes{"engine: a key that does not fit"};
     }
+    rows_.push_back(one);
+  }
+  if (!index_all()) {
+    throw corrupt_bytes{"engine: a key twice"};
   }
 }
 

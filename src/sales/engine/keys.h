@@ -7,6 +7,7 @@
 
 #include "platform/base/bytes.h"
 #include "platform/base/check.h"
+#include "platform/base/deferred_bytes.h"
 #include "platform/base/instant.h"
 #include "sales/booking/slot_index.h"
 #include "sales/engine/row_queue.h"
@@ -53,6 +54,7 @@ key_row::digest_half half_of(digest128 const&);
 class key_book {
  public:
   key_row const* find(command_id) const;  // null: never used, or forgotten
+  void prefetch(command_id) const;        // for find() and add()
   // False, and nothing added, when the key is in use.
   bool add(key_row const&);
   // Forgets the oldest key. Requires that there is one.
@@ -61,15 +63,16 @@ class key_book {
   std::size_t size() const { return rows_.size(); }
   key_row const& oldest(std::size_t i) const { return rows_[i]; }
 
-  void save(byte_writer&) const;
+  void save(deferred_bytes&) const;
   void load(byte_reader&);  // into a new one; throws corrupt_bytes
 
  private:
   key_row const& row(std::uint32_t slot) const;
+  bool index_all();  // from slot 0; false when a key is there twice
 
   row_queue<key_row> rows_;
   std::uint32_t first_ = 0;  // the slot of the oldest; slots count on and wrap around
-  slot_index slots_;
+  wide_slot_index slots_;
 };
 
 }  // namespace chepiao

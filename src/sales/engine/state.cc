@@ -46,6 +46,38 @@ std::vector<changed_departure> engine::state::changed_by(timetable const& next) 
   }));
 }
 
+void engine::state::prefetch(command const& asked) const {
+  if (asked.identity) {
+    keys.prefetch(asked.identity->id);
+  }
+  if (auto const* const hold = std::get_if<hold_seats>(&asked.body)) {
+    book.prefetch(hold->order);
+    book.prefetch(hold->account);
+    for (auto const& each : hold->passengers) {
+      book.prefetch(each.document);
+    }
+  } else if (auto const* const pay = std::get_if<pay_order>(&asked.body)) {
+    book.prefetch(pay->order);
+  }
+}
+
+void engine::state::prefetch(record const& next) const {
+  if (next.identity) {
+    keys.prefetch(next.identity->id);
+  }
+  if (next.result) {
+    book.prefetch(next.result->order);
+  }
+  for (auto const& one : next.events) {
+    if (auto const* const hold = std::get_if<order_reserved>(&one)) {
+      book.prefetch(hold->account);
+      for (auto const& each : hold->tickets) {
+        book.prefetch(each.document);
+      }
+    }
+  }
+}
+
 bool engine::state::has_to_serve(instant now) const {
   return !book.catalog().is_following &&
          (book.waitlist().is_to_serve() || releases.due(now).has_value());

@@ -48,6 +48,10 @@ struct engine::state {
 
   std::vector<changed_departure> changed_by(timetable const&) const;
 
+  // Start to load the index cells that deciding or applying it will read.
+  void prefetch(command const&) const;
+  void prefetch(record const&) const;
+
   bool has_to_serve(instant now) const;
   result<outcome> decide_body(command_body const&, instant now) const;
   result<outcome> decide_forget(instant now) const;

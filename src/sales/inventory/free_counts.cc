@@ -144,8 +144,10 @@ void free_counts::change(std::size_t class_position,
   auto const gap_to = std::to_underlying(gap.to);
   auto const taken_from = std::to_underlying(taken.from);
   for (auto f = std::to_underlying(gap.from); f < std::to_underlying(taken.to); ++f) {
-    for (auto t = static_cast<std::uint16_t>(std::max(f, taken_from) + 1U); t <= gap_to; ++t) {
-      auto& value = cells_[cell(seated_matrix(class_position), f, t)];
+    auto const first = static_cast<std::uint16_t>(std::max(f, taken_from) + 1U);
+    auto* const row = &cells_[cell(seated_matrix(class_position), f, first)];
+    for (auto t = std::size_t{first}; t <= gap_to; ++t) {
+      auto& value = row[t - first];
       // One writer: a plain load and store is enough, and cheaper than a locked instruction.
       value.store(static_cast<std::uint16_t>(value.load(std::memory_order_relaxed) + step),
                   std::memory_order_relaxed);

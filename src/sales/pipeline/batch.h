@@ -5,6 +5,7 @@
 #include <optional>
 #include <vector>
 
+#include "platform/base/deferred_bytes.h"
 #include "platform/base/instant.h"
 #include "sales/event/record.h"
 #include "sales/pipeline/request.h"
@@ -19,8 +20,7 @@ struct batch {
   std::size_t bytes = 0;             // about what the records will take in the journal
   std::uint64_t records_so_far = 0;  // decided since the start, this batch included
   std::vector<waiting> answers;
-  std::optional<std::vector<std::byte>>
-      state;  // the engine's, after this batch: becomes a snapshot
+  std::optional<deferred_bytes> state;  // the engine's, after this batch: becomes a snapshot
 
   bool empty() const { return records.empty() && answers.empty() && !state; }
 };

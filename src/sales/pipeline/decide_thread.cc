@@ -60,7 +60,9 @@ instant pipeline::impl::snapshot_due() const {
 }
 
 bool pipeline::impl::snapshot_wanted() const {
-  return !snapshots.busy() && journal_bytes.load(std::memory_order_relaxed) > bytes_at_snapshot;
+  return !snapshots.busy() &&
+         snapshots.is_worth_writing(journal_bytes.load(std::memory_order_relaxed) -
+                                    bytes_at_snapshot);
 }
 
 void pipeline::impl::take_snapshot_when_due() {

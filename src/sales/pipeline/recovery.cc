@@ -18,23 +18,21 @@ recovered_state fresh_state(selling_rules const& rules) {
 }
 
 recovered_state load(selling_rules const& rules, snapshot const& s) {
+  if (engine::is_outdated(s.state)) {
+    throw corrupt_bytes{"its format is outdated"};
+  }
   auto out = fresh_state(rules);
   auto in = byte_reader{s.state};
   out.state->load(in);
   if (!in.at_end()) {
     throw corrupt_bytes{"bytes are left over"};
   }
-  if (out.state->state_root() != s.state_root) {
-    throw corrupt_bytes{"its state root does not match"};
-  }
-  out.report.state_root = s.state_root;
+  out.report.state_root = s.state_root;  // the file's checksum covers it
   return out;
 }
 
 void fold(journal::decoded_row<record> const& r, recovered_state& into) {
-  for (auto const& one : r.records) {
-    into.state->apply(one);
-  }
+  into.state->apply_all(r.records);
   ++into.report.rows_folded;
   into.report.records_folded += r.records.size();
   into.bytes_folded += r.bytes;

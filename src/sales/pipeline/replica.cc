@@ -4,7 +4,6 @@
 #include <mutex>
 #include <utility>
 
-#include "platform/base/bytes.h"
 #include "platform/base/check.h"
 #include "platform/runtime/worker_pool.h"
 #include "sales/pipeline/recovery.h"
@@ -34,7 +33,6 @@ struct replica::impl {
   journal::position at;
 
   std::uint64_t bytes_since_snapshot = 0;
-  std::uint64_t state_bytes = 0;
   instant last_snapshot;
   bool takes_snapshots = true;
   snapshot_thread snapshots;
@@ -61,9 +59,7 @@ std::vector<std::string> const& replica::notes() const {
 void replica::apply(journal::row const& row, std::vector<record> const& records) {
   auto const lock = std::scoped_lock{impl_->mutex};
   CHECK(row.seq == impl_->at.seq + 1);
-  for (auto const& each : records) {
-    impl_->loaded.state->apply(each);
-  }
+  impl_->loaded.state->apply_all(records);
   impl_->at = journal::position_of(row);
   impl_->bytes_since_snapshot += records.empty() ? 0 : row.payload.size();
 }
@@ -88,20 +84,17 @@ void replica::use_catalog(shared_catalog catalog) {
 void replica::snapshot_if_due() {
   auto& self = *impl_;
   auto const now = self.time.now();
-  auto const is_due =
-      self.bytes_since_snapshot >=
-          std::max(kReplicaSnapshotBytes, self.state_bytes / kStateBytesPerJournalByte) ||
-      now >= self.last_snapshot + pipeline_options{}.snapshot_every;
-  if (!is_due || self.bytes_since_snapshot == 0 || !self.takes_snapshots || self.snapshots.busy()) {
+  auto const is_due = self.bytes_since_snapshot >=
+                          std::max(kReplicaSnapshotBytes,
+                                   self.snapshots.state_bytes() / kStateBytesPerJournalByte) ||
+                      (now >= self.last_snapshot + pipeline_options{}.snapshot_every &&
+                       self.snapshots.is_worth_writing(self.bytes_since_snapshot));
+  if (!is_due || !self.takes_snapshots || self.snapshots.busy()) {
     return;
   }
-  auto out = byte_writer{};
-  {
-    auto const lock = std::scoped_lock{self.mutex};
-    self.loaded.state->save(out);
-  }
-  auto state = out.take();
-  self.state_bytes = state.size();
+  auto lock = std::unique_lock{self.mutex};
+  auto state = self.loaded.state->image();
+  lock.unlock();
   self.bytes_since_snapshot = 0;
   self.last_snapshot = now;
   self.snapshots.reserve();

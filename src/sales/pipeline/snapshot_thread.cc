@@ -3,20 +3,27 @@
 #include <system_error>
 #include <utility>
 
-#include "platform/crypto/hash.h"
-
 namespace chepiao {
+namespace {
 
-void snapshot_thread::write_later(std::vector<std::byte> state, journal::position const& at) {
+constexpr auto kSmallStateBytes = std::uint64_t{16} << 20U;
+
+}  // namespace
+
+bool snapshot_thread::is_worth_writing(std::uint64_t journal_bytes) const {
+  return journal_bytes > (state_bytes() <= kSmallStateBytes ? 0 : state_bytes() / 2);
+}
+
+void snapshot_thread::write_later(deferred_bytes state, journal::position const& at) {
   pool_.run(urgency::money, [this, state = std::move(state), at]() noexcept {
     write(state, at);
     busy_.store(false, std::memory_order_release);
   });
 }
 
-void snapshot_thread::write(std::vector<std::byte> const& state, journal::position const& at) {
+void snapshot_thread::write(deferred_bytes const& state, journal::position const& at) {
   try {
-    folder_.write({.at = at, .state_root = sha256_of(state), .state = state}, kept_);
+    state_bytes_.store(folder_.write(at, state, kept_), std::memory_order_relaxed);
     written_.fetch_add(1, std::memory_order_relaxed);
   } catch (std::system_error const&) {
     // Snapshots save time only: the next one is tried when it is due.

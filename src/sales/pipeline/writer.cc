@@ -266,9 +266,7 @@ bool writer::full() const {
 }
 
 void writer::attach_state() {
-  auto out = byte_writer{};
-  engine_.save(out);
-  open_.state = out.take();
+  open_.state = engine_.image();
 }
 
 batch writer::seal() {

@@ -9,6 +9,7 @@
 
 #include <spdlog/spdlog.h>
 
+#include "platform/base/large_file.h"
 #include "platform/db/sql.h"
 #include "platform/journal/open_journal.h"
 #include "sales/reporting/reporting_store.h"
@@ -88,7 +89,7 @@ journal_follower::journal_follower(module_environment const& env,
       feed_{feed},
       waiter_{waiter},
       log_{journal::open_journal(env.config.folder)},
-      replica_{env.catalog.current(), *log_, env.time, env.files, made_snapshot_folder(env)},
+      replica_{env.catalog.current(), *log_, env.time, local_files(), made_snapshot_folder(env)},
       stores_{std::make_unique<local_stores>(env)},
       catalog_{env},
       chain_{chain_after(*log_, std::min(replica_.position().seq, stores_->projected_at_start))} {

@@ -7,6 +7,7 @@
 #include <spdlog/spdlog.h>
 #include <sqlite3.h>
 
+#include "platform/base/large_file.h"
 #include "platform/db/open_database.h"
 
 namespace chepiao::app {
@@ -52,7 +53,7 @@ sales_module::sales_module(module_environment const& env,
               .rules = first.content.rules,
               .log = log,
               .time = env.time,
-              .files = env.files,
+              .files = local_files(),
               .snapshot_folder = (env.config.folder / "snapshots").string(),
               .quotas = first.quotas},
              with_limits(env.config.sales, first.limits)} {}

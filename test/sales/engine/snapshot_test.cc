@@ -65,6 +65,21 @@ TEST(snapshot, gives_back_every_order_deadline_and_key) {
   EXPECT_TRUE(retry->replayed);
 }
 
+TEST(snapshot, an_image_keeps_the_state_of_its_moment) {
+  auto const world = two_classes();
+  auto d = desk{world};
+  trade(d);
+  auto bytes = byte_writer{};
+  d.machine.save(bytes);
+  auto const image = d.machine.image();
+  ASSERT_TRUE(d.ask(pay_order{{0, 7}, d.machine.find_order({0, 7})->account, {}}, key(200)));
+  ASSERT_TRUE(d.ask(refund_tickets{{0, 3}, account_id{3}, {}}));
+  d.clock.advance(std::chrono::days{3});
+  d.run_timers();
+  ASSERT_EQ(d.machine.count().keys, 0U);
+  EXPECT_EQ(image.to_vector(), bytes.take());
+}
+
 TEST(snapshot, publishes_the_free_seats_again) {
   auto const world = two_classes();
   auto d = desk{world};

@@ -3,8 +3,12 @@
 #include <gtest/gtest.h>
 
 #include "platform/base/bytes.h"
+#include "platform/base/large_file.h"
+#include "platform/crypto/hash.h"
 #include "platform/journal/snapshot_folder.h"
 #include "rig.h"
+#include "sales/pipeline/snapshot_thread.h"
+#include "test/support/temporary_folder.h"
 
 namespace chepiao {
 namespace {
@@ -36,6 +40,45 @@ TEST(snapshot_file, refuses_every_flipped_byte_and_every_cut) {
     bytes[i] ^= std::byte{0x10};
     EXPECT_THROW(parse_snapshot(std::span{bytes}.first(i)), corrupt_bytes) << i;
   }
+}
+
+deferred_bytes state_of_pieces(std::size_t pieces) {
+  auto state = deferred_bytes{};
+  state.writer().put(std::uint32_t{1});
+  state.defer([pieces](byte_sink const& sink) {
+    for (auto i = std::size_t{0}; i < pieces; ++i) {
+      sink(kState);
+    }
+  });
+  state.writer().put(std::uint32_t{2});
+  return state;
+}
+
+TEST(snapshot_folder, streams_the_same_file_and_removes_unfinished_ones) {
+  auto const temp = test::temporary_folder{};
+  local_files().write_atomic(temp.path() / "00000000000000000001.snap.tmp", kState);
+  auto folder = snapshot_folder{local_files(), temp.path().string()};
+  auto const state = state_of_pieces(40'000);
+  auto const whole = state.to_vector();
+  auto const at = sample(12).at;
+  EXPECT_EQ(folder.write(at, state, 3), whole.size());
+  auto const expected = to_bytes({.at = at, .state_root = sha256_of(whole), .state = whole});
+  auto is_equal = false;
+  folder.visit(12, [&](auto bytes) { is_equal = std::ranges::equal(bytes, expected); });
+  EXPECT_TRUE(is_equal);
+  EXPECT_EQ(local_files().list(temp.path()).size(), 1U);
+  EXPECT_THROW(folder.visit(13, [](auto) {}), std::system_error);
+}
+
+TEST(snapshot_thread, a_large_state_waits_for_a_journal_of_half_its_size) {
+  auto files = test::memory_io{};
+  auto snapshots = snapshot_thread{snapshot_folder{files, "/s"}, 1};
+  snapshots.write(state_of_pieces(10), sample(1).at);
+  EXPECT_FALSE(snapshots.is_worth_writing(0));
+  EXPECT_TRUE(snapshots.is_worth_writing(1));
+  snapshots.write(state_of_pieces(60'000), sample(2).at);
+  EXPECT_FALSE(snapshots.is_worth_writing(8'900'000));
+  EXPECT_TRUE(snapshots.is_worth_writing(9'100'000));
 }
 
 TEST(snapshot_folder, keeps_the_newest) {

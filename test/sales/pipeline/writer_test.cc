@@ -179,7 +179,7 @@ TEST_F(writer_alone, a_batch_is_full_by_records_and_by_state) {
   EXPECT_TRUE(w.full());
   auto bytes = byte_writer{};
   machine.save(bytes);
-  EXPECT_EQ(*w.seal().state, bytes.take());
+  EXPECT_EQ(w.seal().state->to_vector(), bytes.take());
 }
 
 TEST_F(writer_alone, without_room_only_settled_orders_are_read) {
