@@ -6,6 +6,11 @@ chepiao_sources(bench standard ${sources})
 target_link_libraries(bench PUBLIC domain_server bid_prices load)
 chepiao_program(chepiao_bench SOURCES main.cc LINKS bench spdlog::spdlog)
 
+# Preloaded into the servers of the realistic benchmark.
+add_library(chepiao_slow_flush MODULE slow_disk/slow_flush.cc)
+target_link_libraries(chepiao_slow_flush PRIVATE strict)
+set_target_properties(chepiao_slow_flush PROPERTIES PREFIX "" LIBRARY_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")
+
 # The optimum in hindsight, against which admission policies are measured.
 file(GLOB sources CONFIGURE_DEPENDS bid_prices/*.cc)
 add_library(bid_prices STATIC)
@@ -18,7 +23,7 @@ file(GLOB sources CONFIGURE_DEPENDS load/*.cc)
 list(FILTER sources EXCLUDE REGEX "main\\.cc$")
 add_library(load STATIC)
 chepiao_sources(load json ${sources})
-target_link_libraries(load PUBLIC Boost::json PRIVATE OpenSSL::Crypto)
+target_link_libraries(load PUBLIC Boost::json PRIVATE OpenSSL::Crypto OpenSSL::SSL)
 target_include_directories(load PUBLIC "${PROJECT_SOURCE_DIR}")
 chepiao_program(chepiao_load SOURCES load/main.cc LINKS load)
 chepiao_program(chepiao_crowd SOURCES load/crowd_main.cc LINKS load)

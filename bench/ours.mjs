@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { finish, folder, listening, run, start } from './programs.mjs'
 import { line, writeTimetable } from './timetable.mjs'
 
-const build = process.env.BENCH_BUILD ?? new URL('../build/release', import.meta.url).pathname
+export const build = process.env.BENCH_BUILD ?? new URL('../build/release', import.meta.url).pathname
 export const program = join(build, 'chepiao')
 
 // 5 lines x 20 trains a day x 13 days = 1,300 departures; on each line a search finds 20 departures with 3 classes.
@@ -33,24 +33,28 @@ export function unsold(imported, name) {
 }
 
 // Identity, limits, orders, metrics: everything is on; the limits are only wide enough for few accounts to buy much.
-export async function serve(data, binary = program, more = []) {
-  const server = start(binary, [
-    'serve', '--data', data, '--listen', '127.0.0.1:0', '--hold-seconds', '3600', '--log-level', 'warn',
-    '--unpaid-orders-per-account', '1000000', '--open-orders-per-account', '1000000000',
-    '--documents', 'any', '--cancellations-per-day', '0', '--unguarded', ...more,
-  ])
-  while (!/http:\/\/127\.0\.0\.1:\d+/.test(server.output)) {
+export const easySettings = [
+  '--hold-seconds', '3600', '--unpaid-orders-per-account', '1000000', '--open-orders-per-account', '1000000000',
+  '--documents', 'any', '--cancellations-per-day', '0', '--unguarded',
+]
+
+export const serve = (data, binary = program, more = []) => launch(binary, data, [...easySettings, ...more])
+
+export async function launch(binary, data, settings, env = {}) {
+  const server = start(binary, ['serve', '--data', data, '--listen', '127.0.0.1:0', '--log-level', 'warn', ...settings], { env: { ...process.env, ...env } })
+  const address = /https?:\/\/127\.0\.0\.1:(\d+)/
+  while (!address.test(server.output)) {
     const ended = await Promise.race([server.ended, new Promise((next) => setTimeout(next, 20))])
     if (ended) throw new Error(`the server ended: ${server.output}`)
   }
-  const port = Number(server.output.match(/http:\/\/127\.0\.0\.1:(\d+)/)[1])
+  const port = Number(server.output.match(address)[1])
   await listening(server, { port, host: '127.0.0.1' })
   const status = (name) => Number(readFileSync(`/proc/${server.pid}/status`, 'utf8').match(new RegExp(`${name}:\\s+(\\d+) kB`))[1]) * 1024
   return { port, pid: server.pid, memory: () => status('VmRSS'), stop: () => server.stop() }
 }
 
-export async function load(port, { scenario, connections, seconds, warmUpSeconds = limits.warmUpSeconds, lines = shape.lines, more = [] }) {
-  const given = ['--port', port, '--scenario', scenario, '-c', Math.min(connections, limits.connections), '--seconds', seconds, '--warm-up', warmUpSeconds, '--accounts', 8, '--json', ...more]
+export async function load(port, { scenario, connections, seconds, warmUpSeconds = limits.warmUpSeconds, lines = shape.lines, accounts = 8, more = [] }) {
+  const given = ['--port', port, '--scenario', scenario, '-c', Math.min(connections, limits.connections), '--seconds', seconds, '--warm-up', warmUpSeconds, '--accounts', accounts, '--json', ...more]
   for (let n = 0; n < lines; ++n) given.push('--line', line(n, shape.stations))
   return JSON.parse(await finish(join(build, 'chepiao_load'), given.map(String)))
 }

@@ -1,4 +1,5 @@
 // What is measured, in the order in which it runs. Each function returns {name: {perSecond, p99Ms} or number}.
+import { median } from './figures.mjs'
 import * as ours from './ours.mjs'
 import { startNginx } from './rivals/nginx.mjs'
 import { Postgres } from './rivals/postgres.mjs'
@@ -67,13 +68,15 @@ export async function measureRedis(seconds) {
   return seen
 }
 
-export async function measureInProcess(imported, { commands, rounds, days, admission = [], tickets = 300 }) {
+export async function measureInProcess(imported, { commands, rounds, days, admission = [], tickets = 300 }, replays) {
   const seen = {}
   const flow = (data, count, inFlight) => ours.inProcess('pipeline', '--data', data, '--commands', count, '--in-flight', inFlight)
   seen.pipeline_64 = await flow(ours.unsold(imported, 'flow'), commands / 4, 64)
   const sold = ours.unsold(imported, 'flow')
   seen.pipeline_1024 = await flow(sold, commands, 1024)
-  seen.replay = await ours.inProcess('replay', '--data', sold) // of the same journal: three events a purchase
+  const starts = []
+  while (starts.length < replays) starts.push(await ours.inProcess('replay', '--data', sold)) // of the same journal: three events a purchase
+  seen.replay = Object.fromEntries(Object.keys(starts[0]).map((name) => [name, median(starts.map((each) => each[name]))]))
   seen.memory = await ours.inProcess('memory', '--data', ours.unsold(imported, 'weighed'), '--tickets', tickets)
   seen.seats = await ours.inProcess('seats', '--rounds', rounds)
   seen.admission = await ours.inProcess('admission', '--days', days, ...admission)

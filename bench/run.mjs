@@ -1,7 +1,7 @@
 // ./dev bench: ours and its rivals in one run, one after the other, several rounds; prints the table, keeps the figures.
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { cpus, loadavg, release, totalmem } from 'node:os'
-import { dirname, join } from 'node:path'
+import { dirname, join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { compareWithBaseline } from './baseline.mjs'
 import { rows, tableText } from './bars.mjs'
@@ -10,33 +10,49 @@ import { clusterRows } from './cluster/rows.mjs'
 import { median, shown } from './figures.mjs'
 import { importTimetable, limits, shape } from './ours.mjs'
 import { run } from './programs.mjs'
+import { measureRealistic } from './realistic/measure.mjs'
+import { realisticFigures, realisticRows } from './realistic/rows.mjs'
 import { measureInProcess, measureNation, measureNginx, measureOurs, measurePostgres, measureRedis, searchReplyBytes } from './rounds.mjs'
 
 const here = new URL('.', import.meta.url).pathname
 const { values: wish } = parseArgs({
   options: {
-    quick: { type: 'boolean', default: false }, // 2 minutes instead of 15, without the cluster
+    quick: { type: 'boolean', default: false }, // one short round, without the cluster
+    realistic: { type: 'boolean', default: false }, // only the realistic benchmark
     cluster: { type: 'boolean', default: false }, // only chepiao on PostgreSQL and what it is compared with: 3 minutes
     rounds: { type: 'string' },
     national: { type: 'string' }, // a folder that `chepiao import cn` reads
     out: { type: 'string', default: join(here, '../build/bench-result.json') },
     smoke: { type: 'boolean', default: false }, // every step once, too briefly to mean anything
-    baseline: { type: 'string' }, // the build folder of another version
+    baseline: { type: 'string' }, // the build folder of another version; default: release 0.1.0, built from git history
+    'no-baseline': { type: 'boolean', default: false },
   },
 })
 const plan = wish.quick
   ? { rounds: 1, seconds: 2, rivalSeconds: 2, inProcess: { commands: 200_000, rounds: 5, days: 5 } }
   : { rounds: 3, seconds: 5, rivalSeconds: 4, inProcess: { commands: 1_000_000, rounds: 20, days: 50 } }
+const realisticPlan = { seconds: wish.quick ? 2 : 3, accounts: 100_000, pairs: 5000, commands: 200_000, holdsPerSecond: 1500 }
 if (wish.smoke) {
+  Object.assign(realisticPlan, { seconds: 0.3, accounts: 400, pairs: 20, commands: 1000, holdsPerSecond: 100 })
   Object.assign(plan, { rounds: 1, seconds: 0.3, rivalSeconds: 1, inProcess: { commands: 4_000, rounds: 1, days: 1, admission: ['--demands', 0.1], tickets: 10 } })
   Object.assign(limits, { connections: 4, warmUpSeconds: 0, rivalDepartures: 50, nationLines: 5 })
 }
 if (wish.rounds) plan.rounds = Number(wish.rounds)
 
 const say = (text) => process.stderr.write(`${text}\n`)
-const started = performance.now()
 const busy = loadavg()[0] > 0.7
 if (busy) say(`The machine is busy (load ${loadavg()[0].toFixed(1)}): take the figures with care.`)
+
+function baselineBuild() {
+  if (wish['no-baseline'] || wish.cluster) return undefined
+  if (wish.baseline) return resolve(wish.baseline)
+  if (wish.smoke) return undefined
+  const built = run('bash', [join(here, 'build-baseline.sh')], { stdio: ['ignore', 'pipe', 'inherit'] }).trim()
+  if (!built) say('No baseline: the git history lacks release 0.1.0. Fetch it, or use --baseline BUILD.')
+  return built || undefined
+}
+const rival = baselineBuild()
+const started = performance.now()
 
 function report(found, table) {
   const git = (...args) => run('git', ['-C', here, ...args]).trim()
@@ -50,11 +66,14 @@ function report(found, table) {
   mkdirSync(dirname(wish.out), { recursive: true })
   writeFileSync(wish.out, `${JSON.stringify({ ...about, table, ...found }, null, 1)}\n`)
   console.log(`\n${about.machine.cpu}, ${about.machine.cores} cores, Linux ${about.machine.kernel}; commit ${about.commit}${busy ? '; the machine was busy' : ''}`)
-  console.log(`median of ${plan.rounds} round${plan.rounds > 1 ? 's' : ''}; client and server on the same cores, loopback, no TLS\n`)
+  console.log(`median of ${plan.rounds} round${plan.rounds > 1 ? 's' : ''}; client and server on the same cores, loopback; TLS in the realistic mix only\n`)
   console.log(tableText(table))
   say(`\n${Math.round((performance.now() - started) / 1000)} s; everything in ${wish.out}`)
   process.exit(0)
 }
+
+const realistic = wish.cluster ? undefined : await measureRealistic({ ...realisticPlan, rounds: plan.rounds }, { national: wish.national, baseline: rival }, say)
+if (realistic && wish.realistic) report({ figures: realisticFigures(realistic), realistic }, realisticRows(realistic))
 
 const imported = importTimetable('lines', shape)
 const cluster = wish.cluster || !(wish.quick || wish.smoke) ? await measureCluster(imported, plan, say) : undefined
@@ -80,7 +99,7 @@ for (let n = 0; n < plan.rounds; ++n) {
   rounds.push(seen)
 }
 say('in process')
-const alone = await measureInProcess(imported, plan.inProcess)
+const alone = await measureInProcess(imported, plan.inProcess, plan.rounds)
 say('nationwide')
 const nation = await measureNation(wish.national)
 
@@ -89,10 +108,12 @@ for (const name of Object.keys(rounds[0])) {
   const of = (field) => median(rounds.map((round) => round[name][field]))
   seen[name] = { perSecond: of('perSecond'), p99Ms: of('p99Ms') }
 }
-const baseline = wish.baseline ? await compareWithBaseline(imported, wish.baseline, wish.smoke ? 1 : 30, say) : undefined
-const table = [...rows(seen, baseline), ...(cluster ? clusterRows(cluster) : [])]
+const baseline = rival ? await compareWithBaseline(imported, rival, wish.smoke ? 1 : 30, say) : undefined
+const table = [...realisticRows(realistic), ...rows(seen, baseline), ...(cluster ? clusterRows(cluster) : [])]
 const result = {
   figures: {
+    ...realisticFigures(realistic),
+    snapshot_start_of_replay: seen.replay.snapshot_start_seconds / seen.replay.replay_seconds,
     holds_16: seen.holds_16.perSecond, holds_64: seen.holds_64.perSecond, holds_256: seen.holds_256.perSecond, holds_1024: seen.holds_1024.perSecond,
     hold_p99_ms_64: seen.holds_64.p99Ms, search: seen.search.perSecond, purchases: seen.purchase.perSecond,
     nginx_256: seen.nginx_256.perSecond, holds_of_nginx: seen.holds_256.perSecond / seen.nginx_256.perSecond,
@@ -105,4 +126,4 @@ const result = {
     journeys_p99_ms: seen.journeys && Math.max(seen.journeys.any_p99_ms, seen.journeys.busy_p99_ms, seen.journeys.cities_p99_ms),
   },
 }
-report({ ...result, rounds, baseline, alone, nation, searchBytes, cluster }, table)
+report({ ...result, realistic, rounds, baseline, alone, nation, searchBytes, cluster }, table)

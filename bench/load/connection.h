@@ -1,10 +1,12 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 
 #include "bench/load/http_reply.h"
+#include "bench/load/tls_stream.h"
 
 namespace chepiao::load {
 
@@ -17,7 +19,7 @@ class connection {
   connection& operator=(connection const&) = delete;
 
   // Throws std::system_error.
-  void open(std::string const& host, std::uint16_t port);
+  void open(std::string const& host, std::uint16_t port, bool tls = false);
   void close();
   bool is_open() const { return socket_ >= 0; }
   int socket() const { return socket_; }
@@ -32,7 +34,11 @@ class connection {
   void done();
 
  private:
+  // Bytes added to the input; nothing if the connection is broken.
+  std::optional<std::size_t> read_some();
+
   int socket_ = -1;
+  std::optional<tls_stream> tls_;
   std::string out_;
   std::size_t sent_ = 0;
   std::string in_;

@@ -4,6 +4,8 @@
 
 #include <fmt/format.h>
 
+#include "bench/load/resident.h"
+
 namespace chepiao::load {
 namespace {
 
@@ -18,11 +20,14 @@ bool succeeded(int status) {
 course::course(market const& m, load_settings const& settings, std::uint64_t run)
     : market_{m}, settings_{settings}, run_{run} {}
 
-void course::begin(scenario what, random& chance) {
+void course::begin(scenario what, random& chance, std::size_t turn) {
   scenario_ = what;
   step_ = 0;
   done_ = false;
   choose(chance);
+  if (what == scenario::get && has_seeded_accounts()) {
+    wanted_.account = turn % market_.tokens.size();
+  }
   write(chance);
 }
 
@@ -49,10 +54,15 @@ bool course::advance(http_reply const& reply, random& chance) {
 
 void course::choose(random& chance) {
   wanted_.order.clear();
-  if (market_.departures.empty()) {
+  if (market_.tokens.empty()) {
     return;
   }
   wanted_.account = chance.below(market_.tokens.size());
+  auto const& party = settings_.party;
+  wanted_.passengers = party.sizes.size() == 0 ? party.passengers : 1 + party.sizes.draw(chance);
+  if (market_.departures.empty()) {
+    return;
+  }
   wanted_.departure = chance.below(market_.departures.size());
   auto const stops = market_.departures[wanted_.departure].stops.size();
   wanted_.from = 0;
@@ -70,9 +80,9 @@ void course::write(random& chance) {
     case operation::sign_in:
       return write_sign_in(chance);
     case operation::get:
-      return write_get(settings_.path, false);
+      return write_get(settings_.path, has_seeded_accounts());
     case operation::search:
-      return write_get(market_.search_paths[chance.below(market_.search_paths.size())], false);
+      return write_search(chance);
     case operation::ticket:
       return write_get("/api/v1/orders/" + wanted_.order, true);
     case operation::hold:
@@ -93,10 +103,29 @@ void course::write_get(std::string_view path, bool signed_in) {
   request_.clear();
   fmt::format_to(std::back_inserter(request_), "GET {} HTTP/1.1\r\nHost: load\r\n", path);
   if (signed_in) {
-    fmt::format_to(std::back_inserter(request_), "Authorization: Bearer {}\r\n",
-                   market_.tokens[wanted_.account]);
+    append_caller();
   }
   request_ += "\r\n";
+}
+
+void course::write_search(random& chance) {
+  if (!market_.skewed) {
+    return write_get(market_.search_paths[chance.below(market_.search_paths.size())],
+                     has_seeded_accounts());
+  }
+  write_get(market_.skewed->draw_search_path(chance), has_seeded_accounts());
+  // As a browser does. The results are not read.
+  request_.insert(request_.size() - 2, "Accept-Encoding: gzip\r\n");
+}
+
+// A seeded account has an address of its own in 198.18.0.0/15, the range reserved for benchmarks.
+void course::append_caller() {
+  auto const n = wanted_.account;
+  fmt::format_to(std::back_inserter(request_), "Authorization: Bearer {}\r\n", market_.tokens[n]);
+  if (has_seeded_accounts()) {
+    fmt::format_to(std::back_inserter(request_), "X-Forwarded-For: 198.{}.{}.{}\r\n",
+                   18 + (n >> 16U) % 2, (n >> 8U) % 256, n % 256);
+  }
 }
 
 void course::write_sign_in(random& chance) {
@@ -114,33 +143,54 @@ void course::write_sign_in(random& chance) {
 void course::write_post(std::string_view path, std::string_view body, random& chance) {
   wanted_.key = fmt::format("{:016x}{:016x}", run_, chance.next());
   request_.clear();
+  fmt::format_to(std::back_inserter(request_), "POST {} HTTP/1.1\r\nHost: load\r\n", path);
+  append_caller();
   fmt::format_to(std::back_inserter(request_),
-                 "POST {} HTTP/1.1\r\nHost: load\r\nAuthorization: Bearer {}\r\n"
                  "Content-Type: application/json\r\nIdempotency-Key: {}\r\n"
                  "Content-Length: {}\r\n\r\n{}",
-                 path, market_.tokens[wanted_.account], wanted_.key, body.size(), body);
+                 wanted_.key, body.size(), body);
+}
+
+leg_choice course::leg(random& chance) const {
+  if (market_.skewed) {
+    return market_.skewed->draw_leg(chance);
+  }
+  auto const& departure = market_.departures[wanted_.departure];
+  return {.departure = departure.id,
+          .from = departure.stops[wanted_.from],
+          .to = departure.stops[wanted_.to],
+          .place_class = departure.place_class};
 }
 
 void course::append_order(std::string& out, random& chance) const {
-  auto const& leg = market_.departures[wanted_.departure];
+  auto const chosen = leg(chance);
   fmt::format_to(
       std::back_inserter(out),
       R"({{"legs":[{{"departure_id":"{}","from":"{}","to":"{}","class":"{}"}}],"passengers":[)",
-      leg.id, leg.stops[wanted_.from], leg.stops[wanted_.to], leg.place_class);
-  for (auto i = std::size_t{0}; i < settings_.party.passengers; ++i) {
+      chosen.departure, chosen.from, chosen.to, chosen.place_class);
+  // Consecutive, so that nobody is in one order twice.
+  auto const first = chance.below(settings_.party.travellers);
+  for (auto i = std::size_t{0}; i < wanted_.passengers; ++i) {
     out += i == 0 ? "" : ",";
-    append_passenger(out, chance);
+    append_passenger(out, (first + i) % settings_.party.travellers, chance);
   }
   out += "]}";
 }
 
 // Passport numbers: E with 8 digits for who is known, P with 11 for who was never here.
-void course::append_passenger(std::string& out, random& chance) const {
+void course::append_passenger(std::string& out, std::size_t known, random& chance) const {
   auto const fresh =
       settings_.party.fresh_travellers > 0 && chance.fraction() < settings_.party.fresh_travellers;
+  if (fresh && settings_.party.resident_ids) {
+    auto const person = resident_of(chance.next() ^ run_);
+    fmt::format_to(
+        std::back_inserter(out),
+        R"({{"name":"{}","document_type":"resident_id","document_number":"{}","type":"adult"}})",
+        person.name, person.id_number);
+    return;
+  }
   auto const n = fresh ? chance.below(kFreshNumbers)
-                       : 10'000'000 + wanted_.account * settings_.party.travellers +
-                             chance.below(settings_.party.travellers);
+                       : 10'000'000 + wanted_.account * settings_.party.travellers + known;
   fmt::format_to(
       std::back_inserter(out),
       R"({{"name":"Traveller {}","document_type":"passport","document_number":"{}{}","type":"adult"}})",

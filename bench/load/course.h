@@ -19,6 +19,7 @@ struct purchase {
   std::size_t departure = 0;  // in the market
   std::size_t from = 0;       // stops of the departure
   std::size_t to = 0;
+  std::size_t passengers = 0;
   std::string key;    // empty: the step changes nothing
   std::string order;  // empty until held
 };
@@ -29,7 +30,8 @@ class course {
   // Both outlive this. `run` stands in every key.
   course(market const&, load_settings const&, std::uint64_t run);
 
-  void begin(scenario, random&);
+  // `turn` counts the run's scenarios: scenario get takes the accounts in that order.
+  void begin(scenario, random&, std::size_t turn = 0);
   // Takes the reply to request(). True: the course goes on, with another request or the same again.
   bool advance(http_reply const&, random&);
 
@@ -43,10 +45,14 @@ class course {
   void choose(random&);
   void write(random&);
   void write_get(std::string_view path, bool signed_in);
+  void write_search(random&);
   void write_sign_in(random&);
   void write_post(std::string_view path, std::string_view body, random&);
+  void append_caller();
   void append_order(std::string& out, random&) const;
-  void append_passenger(std::string& out, random&) const;
+  void append_passenger(std::string& out, std::size_t known, random&) const;
+  leg_choice leg(random&) const;
+  bool has_seeded_accounts() const { return !settings_.market.tokens_file.empty(); }
 
   market const& market_;
   load_settings const& settings_;

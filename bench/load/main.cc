@@ -14,7 +14,7 @@
 #include "bench/load/report.h"
 #include "bench/load/worker.h"
 
-// An HTTP load generator that knows how tickets are bought; docs/performance.md says how to use it.
+// An HTTP load generator that knows how tickets are bought; docs/benchmarks.md says how to use it.
 
 namespace chepiao::load {
 namespace {
@@ -34,6 +34,7 @@ server's limits for one account must allow what is asked: serve --unpaid-orders-
 struct wishes {
   std::vector<std::string> scenarios;
   std::vector<std::string> lines;
+  std::vector<double> party_sizes;
   bool json_to_stdout = false;
 };
 
@@ -59,11 +60,14 @@ line_ends line_from(std::string const& text) {
 void add_options(CLI::App& app, load_settings& s, wishes& w) {
   app.add_option("--host", s.host, "IPv4 address")->capture_default_str();
   app.add_option("--port", s.port)->capture_default_str();
+  app.add_flag("--tls", s.tls, "connect with TLS, without verifying the server");
   app.add_option("-c,--connections", s.connections)
       ->capture_default_str()
       ->check(CLI::PositiveNumber);
   app.add_option("-t,--threads", s.threads)->capture_default_str()->check(CLI::PositiveNumber);
   app.add_option("--seconds", s.seconds, "measured")->capture_default_str();
+  app.add_option("--count", s.scenarios_max, "end early, after this many scenarios");
+  app.add_option("--tickets", s.tickets_max, "end early, once this many tickets are paid");
   app.add_option("--warm-up", s.warm_up_seconds, "seconds before that")->capture_default_str();
   app.add_option("--timeout", s.timeout_seconds, "of one request")->capture_default_str();
   app.add_option("--rate", s.rate,
@@ -76,19 +80,32 @@ void add_options(CLI::App& app, load_settings& s, wishes& w) {
   app.add_option("--scenario", w.scenarios, "NAME or NAME=WEIGHT, several times")->required();
   app.add_option("--path", s.path, "of scenario get")->capture_default_str();
   app.add_option("--line", w.lines, "FROM,TO: sells what runs there, several times");
+  app.add_option("--demand", s.market.demand_file,
+                 "weighted station pairs and days instead of --line; bench/load/demand.h")
+      ->excludes("--line");
   app.add_option("--first-day", s.market.first_day, "from today")->capture_default_str();
   app.add_option("--last-day", s.market.last_day)->capture_default_str();
   app.add_option("--departures", s.market.departures_max, "at the most; 1: a hot one");
   app.add_option("--class", s.market.place_class, "left out: the one with the most seats");
   app.add_option("--accounts", s.market.accounts, "buyers")->capture_default_str();
   app.add_option("--account-prefix", s.market.account_prefix)->capture_default_str();
+  app.add_option("--tokens", s.market.tokens_file,
+                 "sessions, one a line, instead of --accounts; every request then has a session, "
+                 "and its account's address in X-Forwarded-For");
+  app.add_option("--party-sizes", w.party_sizes, "weights of orders with 1,2,... passengers")
+      ->delimiter(',')
+      ->check(CLI::NonNegativeNumber);
   app.add_option("--passengers", s.party.passengers, "of an order")->capture_default_str();
-  app.add_option("--travellers", s.party.travellers, "known to an account")->capture_default_str();
+  app.add_option("--travellers", s.party.travellers, "known to an account")
+      ->capture_default_str()
+      ->check(CLI::PositiveNumber);
   app.add_option("--fresh-travellers", s.party.fresh_travellers, "share never seen before");
+  app.add_flag("--resident-ids", s.party.resident_ids, "for fresh travellers, not passports");
   app.add_flag("--whole-way", s.party.whole_way, "from end to end, not between any two stops");
   app.add_option("--repeats", s.party.repeats, "share of changes sent twice with the same key");
   app.add_option("--history", s.history_file,
-                 "every operation as a JSON line; bench/load/history.h");
+                 "every operation as a JSON line; bench/load/history.h")
+      ->excludes("--demand");
   app.add_option("--json-file", s.json_file, "the result");
   app.add_flag("--json", w.json_to_stdout, "the result as JSON, not as text");
   app.add_option("--label", s.label, "name of the run in the result");
@@ -98,8 +115,18 @@ void check(load_settings const& s) {
   auto const sells = [](weighted_scenario const& each) {
     return each.what != scenario::get && each.what != scenario::sign_in;
   };
-  if (s.market.lines.empty() && std::ranges::any_of(s.mix, sells)) {
-    throw std::runtime_error{"name a --line to sell"};
+  if (s.market.lines.empty() && s.market.demand_file.empty() && std::ranges::any_of(s.mix, sells)) {
+    throw std::runtime_error{"name a --line or a --demand to sell"};
+  }
+  auto const buys = [](weighted_scenario const& each) {
+    return steps_of(each.what).front() == operation::hold;
+  };
+  if (s.market.accounts == 0 && s.market.tokens_file.empty() && std::ranges::any_of(s.mix, buys)) {
+    throw std::runtime_error{"orders need --accounts or --tokens"};
+  }
+  auto const has_files = !s.market.demand_file.empty() && !s.market.tokens_file.empty();
+  if (s.tls && !has_files && std::ranges::any_of(s.mix, sells)) {
+    throw std::runtime_error{"selling with --tls needs --demand and --tokens"};
   }
   if (s.connections < s.threads) {
     throw std::runtime_error{"fewer connections than threads"};
@@ -112,7 +139,7 @@ std::uint64_t drawn_number() {
 }
 
 tally run(load_settings const& s) {
-  auto const found = s.market.lines.empty() ? market{} : visit_market(s.host, s.port, s.market);
+  auto const found = visit_market(s.host, s.port, s.market);
   auto whole = std::unique_ptr<history>{};
   if (!s.history_file.empty()) {
     whole = std::make_unique<history>(s.history_file, found);
@@ -134,9 +161,12 @@ tally run(load_settings const& s) {
     }
   }
   auto seen = tally{times.measure, times.end};
+  auto end = times.measure;
   for (auto const& each : workers) {
     seen.add(each->seen());
+    end = std::max(end, each->seen().end());
   }
+  seen.end_at(end);
   return seen;
 }
 
@@ -159,6 +189,9 @@ int load(int argc, char** argv) {
   try {
     std::ranges::transform(asked.scenarios, std::back_inserter(settings.mix), scenario_from);
     std::ranges::transform(asked.lines, std::back_inserter(settings.market.lines), line_from);
+    for (auto const weight : asked.party_sizes) {
+      settings.party.sizes.add(weight);
+    }
     check(settings);
     return report(settings, run(settings), asked);
   } catch (std::exception const& e) {

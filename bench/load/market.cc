@@ -2,13 +2,16 @@
 
 #include <algorithm>
 #include <chrono>
+#include <fstream>
 #include <map>
+#include <sstream>
 #include <stdexcept>
 
 #include <fmt/format.h>
 #include <boost/json.hpp>
 
 #include "bench/load/api_client.h"
+#include "bench/load/dates.h"
 
 namespace chepiao::load {
 namespace {
@@ -43,16 +46,12 @@ std::string signed_in(api_client& api, std::string const& name) {
       "token");
 }
 
-// "2026-11-21" and a number of days.
-std::string day_after(std::string const& today, int days) {
-  auto const number = [&](std::size_t at, std::size_t count) {
-    return std::stoi(today.substr(at, count));
-  };
-  auto const start =
-      std::chrono::sys_days{std::chrono::year{number(0, 4)} / number(5, 2) / number(8, 2)};
-  auto const day = std::chrono::year_month_day{start + std::chrono::days{days}};
-  return fmt::format("{:04}-{:02}-{:02}", int{day.year()}, unsigned{day.month()},
-                     unsigned{day.day()});
+std::string file_text(std::string const& path) {
+  auto text = std::ostringstream{};
+  if (!(text << std::ifstream{path}.rdbuf())) {
+    throw std::runtime_error{path + " is missing or empty"};
+  }
+  return std::move(text).str();
 }
 
 std::string roomiest_class(json::array const& classes) {
@@ -80,7 +79,7 @@ class visitor {
     auto const today = text_of(must(api_.get("/api/v1/settings"), 200, "settings"), "today");
     for (auto day = wish_.first_day; day <= wish_.last_day; ++day) {
       for (auto const& line : wish_.lines) {
-        look_at(line, day_after(today, day));
+        look_at(line, format_date(parse_date(today) + std::chrono::days{day}, "-"));
       }
     }
     auto const max = wish_.departures_max;
@@ -132,12 +131,24 @@ class visitor {
 }  // namespace
 
 market visit_market(std::string const& host, std::uint16_t port, market_settings const& wish) {
-  auto api = api_client{host, port};
   auto found = market{};
-  for (auto i = std::size_t{0}; i < wish.accounts; ++i) {
-    found.tokens.push_back(signed_in(api, wish.account_prefix + std::to_string(i)));
+  if (!wish.tokens_file.empty()) {
+    auto lines = std::istringstream{file_text(wish.tokens_file)};
+    for (auto token = std::string{}; std::getline(lines, token);) {
+      found.tokens.push_back(token);
+    }
+  } else if (!wish.lines.empty() || !wish.demand_file.empty()) {
+    auto api = api_client{host, port};
+    for (auto i = std::size_t{0}; i < wish.accounts; ++i) {
+      found.tokens.push_back(signed_in(api, wish.account_prefix + std::to_string(i)));
+    }
   }
-  visitor{api, wish, found}.look();
+  if (!wish.demand_file.empty()) {
+    found.skewed.emplace(file_text(wish.demand_file));
+  } else if (!wish.lines.empty()) {
+    auto api = api_client{host, port};
+    visitor{api, wish, found}.look();
+  }
   return found;
 }
 

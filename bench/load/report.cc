@@ -59,6 +59,7 @@ json::object operation_json(tally const& seen, operation o) {
   return {{"succeeded_per_second", static_cast<double>(of.succeeded.count()) / seen.seconds()},
           {"refused_per_second", static_cast<double>(of.refused.count()) / seen.seconds()},
           {"replayed", of.replayed},
+          {"tickets", of.tickets},
           {"status", std::move(statuses)},
           {"code", std::move(codes)},
           {"latency", latency(of.succeeded)},
@@ -126,10 +127,12 @@ std::string report_text(load_settings const& settings, tally const& seen) {
 
 std::string report_json(load_settings const& settings, tally const& seen) {
   auto operations = json::object{};
+  auto succeeded = histogram{};
   for (auto i = std::size_t{0}; i < kOperations; ++i) {
     auto const o = static_cast<operation>(i);
     if (has_replies(seen.of(o))) {
       operations[name_of(o)] = operation_json(seen, o);
+      succeeded.add(seen.of(o).succeeded);
     }
   }
   auto scenarios = json::object{};
@@ -147,6 +150,7 @@ std::string report_json(load_settings const& settings, tally const& seen) {
                                       {"rate", settings.rate},
                                       {"seconds", seen.seconds()},
                                       {"dropped", seen.dropped()},
+                                      {"latency", latency(succeeded)},
                                       {"operations", std::move(operations)},
                                       {"scenarios", std::move(scenarios)}}) +
          "\n";

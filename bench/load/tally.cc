@@ -4,7 +4,11 @@
 
 namespace chepiao::load {
 
-void tally::reply(operation o, http_reply const& reply, nanos since, nanos at) {
+void tally::reply(operation o,
+                  http_reply const& reply,
+                  nanos since,
+                  nanos at,
+                  std::size_t tickets) {
   if (!counts(at)) {
     return;
   }
@@ -15,7 +19,9 @@ void tally::reply(operation o, http_reply const& reply, nanos since, nanos at) {
     seen.succeeded.add(at - since);
     second.latency.add(at - since);
     ++second.succeeded;
-    seen.replayed += reply.field("idempotency-replayed") ? 1U : 0U;
+    auto const replayed = reply.field("idempotency-replayed").has_value();
+    seen.replayed += replayed ? 1U : 0U;
+    seen.tickets += replayed ? 0 : tickets;
     return;
   }
   seen.refused.add(at - since);
@@ -58,6 +64,7 @@ void tally::add(tally const& other) {
     mine.succeeded.add(theirs.succeeded);
     mine.refused.add(theirs.refused);
     mine.replayed += theirs.replayed;
+    mine.tickets += theirs.tickets;
     for (auto const& [status, count] : theirs.by_status) {
       mine.by_status[status] += count;
     }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <cstdint>
 #include <map>
@@ -21,6 +22,7 @@ struct operation_tally {
   std::map<int, std::uint64_t> by_status;  // 0: no reply, the connection broke or timed out
   std::map<std::string, std::uint64_t, std::less<>> by_code;  // of problem details
   std::uint64_t replayed = 0;
+  std::uint64_t tickets = 0;  // in the orders of successful replies that were not replayed
 };
 
 // What happened in one second of the run.
@@ -36,11 +38,14 @@ class tally {
   tally(nanos start, nanos end) : start_{start}, end_{end} {}
 
   // `since` is when it was sent; the first step of an open loop: when it should have been.
-  void reply(operation, http_reply const&, nanos since, nanos at);
+  void reply(operation, http_reply const&, nanos since, nanos at, std::size_t tickets = 0);
   void no_reply(operation, nanos at);
   void whole(scenario, nanos since, nanos at);                  // every step of it succeeded
   void dropped(nanos at) { dropped_ += counts(at) ? 1U : 0U; }  // the backlog was full
   void add(tally const&);
+  // For a run that ended before its time.
+  void end_at(nanos at) { end_ = std::clamp(at, start_ + 1, end_); }
+  nanos end() const { return end_; }
 
   double seconds() const {
     return static_cast<double>(end_ - start_) / static_cast<double>(kSecond);

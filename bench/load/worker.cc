@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
+#include <chrono>
 #include <stdexcept>
 #include <system_error>
+#include <thread>
 
 #include <sys/epoll.h>
 #include <time.h>
@@ -32,6 +34,7 @@ worker::worker(load_settings const& settings,
     : settings_{settings},
       market_{m},
       times_{times},
+      thread_{thread},
       chance_{settings.seed * 1'000'003 + thread},
       seen_{times.measure, times.end},
       poll_{::epoll_create1(EPOLL_CLOEXEC)} {
@@ -64,7 +67,7 @@ worker::~worker() {
 // False: nobody listens there now; tried again later.
 bool worker::connect(client& c) {
   try {
-    c.wire.open(settings_.host, settings_.port);
+    c.wire.open(settings_.host, settings_.port, settings_.tls);
   } catch (std::system_error const&) {
     return false;
   }
@@ -83,6 +86,8 @@ void worker::watch(client& c, int how) {
 }
 
 void worker::run() {
+  // A reply that came before the start would not be counted.
+  std::this_thread::sleep_for(std::chrono::nanoseconds{times_.start - now()});
   for (auto const& each : clients_) {
     rest(*each);
   }
@@ -93,6 +98,10 @@ void worker::run() {
       let_in(at);
     }
     if (at >= times_.end && (busy_ == 0 || at >= times_.end + kGrace)) {
+      break;
+    }
+    if (busy_ == 0 && has_reached_limit()) {
+      seen_.end_at(at);
       break;
     }
     auto const wait = std::max<nanos>(0, next_deadline(at) - at);
@@ -111,6 +120,15 @@ void worker::run() {
   }
 }
 
+// Scenarios that have begun still run to their end, so that every reply is counted.
+bool worker::has_reached_limit() const {
+  auto const reached = [this](std::size_t count, std::size_t max) {
+    return max != 0 && count >= share_of(max, settings_.threads, thread_);
+  };
+  return reached(begun_, settings_.scenarios_max) ||
+         reached(seen_.of(operation::pay).tickets, settings_.tickets_max);
+}
+
 nanos worker::next_deadline(nanos at) const {
   auto const soon = at + kLookAfterEvery;
   if (at >= times_.end) {
@@ -124,7 +142,7 @@ void worker::let_in(nanos at) {
   for (auto turned_away = arrivals_->admit(at, chance_); turned_away > 0; --turned_away) {
     seen_.dropped(at);
   }
-  while (arrivals_->waiting() && !idle_.empty()) {
+  while (arrivals_->waiting() && !idle_.empty() && !has_reached_limit()) {
     auto& c = *idle_.back();
     idle_.pop_back();
     begin(c, arrivals_->take());
@@ -149,7 +167,7 @@ void worker::begin(client& c, nanos came) {
   c.busy = true;
   ++busy_;
   c.came = came;
-  c.way.begin(draw(), chance_);
+  c.way.begin(draw(), chance_, begun_++ * settings_.threads + thread_);
   send(c, came);
 }
 
@@ -192,7 +210,7 @@ void worker::serve(client& c, unsigned events) {
 void worker::finish(client& c, http_reply const& reply) {
   auto const at = now();
   auto const what = c.way.current();
-  seen_.reply(what, reply, c.since, at);
+  seen_.reply(what, reply, c.since, at, c.way.wanted().key.empty() ? 0 : c.way.wanted().passengers);
   if (history_) {
     history_->reply(what, c.way.wanted(), c.sent, at, reply);
   }
@@ -234,7 +252,7 @@ void worker::lose(client& c) {
 // Free again: the next one in a closed loop, or whoever comes.
 void worker::rest(client& c) {
   auto const at = now();
-  if (at >= times_.end) {
+  if (at >= times_.end || has_reached_limit()) {
     return;
   }
   if (arrivals_) {

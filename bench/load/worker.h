@@ -61,10 +61,12 @@ class worker {
   void look_after(nanos at);
   nanos next_deadline(nanos at) const;
   scenario draw();
+  bool has_reached_limit() const;
 
   load_settings const& settings_;
   market const& market_;
   schedule const times_;
+  std::size_t const thread_;
   random chance_;
   tally seen_;
   std::optional<history::part> history_;
@@ -73,6 +75,7 @@ class worker {
   std::vector<std::unique_ptr<client>> clients_;
   std::vector<client*> idle_;
   std::size_t busy_ = 0;
+  std::size_t begun_ = 0;
   nanos looked_after_ = 0;
   double weights_ = 0;
 };

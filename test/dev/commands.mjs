@@ -67,7 +67,10 @@ const commands = {
   bench() {
     const out = join(scratch, 'bench.json')
     assert.match(dev('bench', '--smoke', '--baseline', 'build/dev', '--out', out), /against the baseline/)
-    for (const [name, value] of Object.entries(JSON.parse(readFileSync(out, 'utf8')).figures)) assert.ok(value > 0, name)
+    const { figures, table } = JSON.parse(readFileSync(out, 'utf8'))
+    for (const [name, value] of Object.entries(figures)) assert.ok(value > 0, name)
+    assert.match(table[0].measure, /^realistic mix/)
+    assert.equal(table[0].ratio, figures.realistic_of_baseline)
     assert.ok(JSON.parse(dev('bench', 'seats', '--rounds', '1', '--json')).best_fit_of_bound > 0)
   },
   sim: () => passes('sim', '--seeds', '1..2'),

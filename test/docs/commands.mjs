@@ -25,7 +25,7 @@ function invocationProblems(tree, text) {
 const invocation = /(?:^\s*(?:\$ )?|[|;&(]\s*|sudo (?:-u \S+ )?)(?:[\w./-]*\/)?chepiao +([^|;&)#\n]*)/gm
 
 // Pages for contributors also describe ./dev, the simulators and the benchmarks, which have options of their own.
-const isForContributors = (page) => /^(CONTRIBUTING|docs\/(internals|performance)|test\/|sim\/|bench\/)/.test(page)
+const isForContributors = (page) => /^(CONTRIBUTING|docs\/(benchmarks|internals|performance)|test\/|sim\/|bench\/)/.test(page)
 const isToolSource = (file) =>
   /^(dev$|\.ci\/|tools\/|sim\/|bench\/|test\/(?!docs\/))/.test(file) && !file.endsWith('.md')
 const toolFlags = new Set(files.filter(isToolSource).flatMap((file) => flagsIn(read(file))))

@@ -1,4 +1,5 @@
 // Runs drills against the real program: `node test/drill/run.mjs [--short] [NAME...]`. Ends with one line.
+import { parseArgs } from 'node:util'
 import * as activations from './activations.mjs'
 import * as agency from './agency.mjs'
 import * as agencyAir from './agency-air.mjs'
@@ -55,6 +56,7 @@ import * as personalFields from './personal-fields.mjs'
 import * as pricing from './pricing.mjs'
 import * as printing from './printing.mjs'
 import * as promoCodes from './promo-codes.mjs'
+import * as recordDay from './record-day.mjs'
 import * as reports from './reports.mjs'
 import * as saleStart from './sale-start.mjs'
 import * as sandbox from './sandbox.mjs'
@@ -71,13 +73,22 @@ import * as wireForms from './wire-forms.mjs'
 import * as wire12306 from './wire12306.mjs'
 import * as wire12306Waiting from './wire12306-waiting.mjs'
 
-const drills = { newcomer, migrate, sandbox, services, counter, crowd, feeds, kafka, keeping, 'catalog-versions': catalogVersions, 'catalog-drafts': catalogDrafts, 'catalog-editors': catalogEditors, stores, kill, disk, 'durable-requests': durableRequests, emails, expiry, 'bad-input': badInput, 'bid-prices': bidPrices, 'long-run': longRun, 'lowest-fares': lowestFares, startup, telemetry, tickets, trips, currencies, customers, 'first-run': firstRun, invoices, canary, grpc, 'guest-checkout': guestCheckout, history, 'order-history': orderHistory, 'order-search': orderSearch, orders, operations, overload, activations, reports, 'sale-start': saleStart, 'sign-ins': signIns, 'watch-jobs': watchJobs, wire12306, assistant, 'wire12306-waiting': wire12306Waiting, 'wire-forms': wireForms, channels, agency, 'agency-air': agencyAir, 'agency-billing': agencyBilling, 'agency-deaths': agencyDeaths, 'agency-fares': agencyFares, 'agency-integration': agencyIntegration, 'agency-polls': agencyPolls, 'agency-python': agencyPython, 'agency-refunds': agencyRefunds, 'agency-terminals': agencyTerminals, 'agency-tasks': agencyTasks, 'agency-users': agencyUsers, 'personal-fields': personalFields, pricing, printing, 'promo-codes': promoCodes, dashboard, departures, dialects, 'file-forms': fileForms, 'import-messages': importMessages, 'watch-matching': watchMatching }
-const names = process.argv.slice(2).filter((a) => !a.startsWith('--'))
-const short = process.argv.includes('--short')
+const drills = { newcomer, migrate, sandbox, services, counter, crowd, feeds, kafka, keeping, 'catalog-versions': catalogVersions, 'catalog-drafts': catalogDrafts, 'catalog-editors': catalogEditors, stores, kill, disk, 'durable-requests': durableRequests, emails, expiry, 'bad-input': badInput, 'bid-prices': bidPrices, 'long-run': longRun, 'lowest-fares': lowestFares, startup, telemetry, tickets, trips, currencies, customers, 'first-run': firstRun, invoices, canary, grpc, 'guest-checkout': guestCheckout, history, 'order-history': orderHistory, 'order-search': orderSearch, orders, operations, overload, activations, 'record-day': recordDay, reports, 'sale-start': saleStart, 'sign-ins': signIns, 'watch-jobs': watchJobs, wire12306, assistant, 'wire12306-waiting': wire12306Waiting, 'wire-forms': wireForms, channels, agency, 'agency-air': agencyAir, 'agency-billing': agencyBilling, 'agency-deaths': agencyDeaths, 'agency-fares': agencyFares, 'agency-integration': agencyIntegration, 'agency-polls': agencyPolls, 'agency-python': agencyPython, 'agency-refunds': agencyRefunds, 'agency-terminals': agencyTerminals, 'agency-tasks': agencyTasks, 'agency-users': agencyUsers, 'personal-fields': personalFields, pricing, printing, 'promo-codes': promoCodes, dashboard, departures, dialects, 'file-forms': fileForms, 'import-messages': importMessages, 'watch-matching': watchMatching }
+const { values: options, positionals: names } = parseArgs({
+  allowPositionals: true,
+  options: {
+    short: { type: 'boolean', default: false },
+    postgres: { type: 'boolean' }, // read by postgres.mjs
+    // For record-day:
+    tickets: { type: 'string' },
+    national: { type: 'string' },
+    'known-travellers': { type: 'boolean' },
+  },
+})
 
 let passed = 0
 const failures = []
-for (const name of names.length ? names : Object.keys(drills)) {
+for (const name of names.length ? names : Object.keys(drills).filter((each) => options.short || !drills[each].isLong)) {
   if (!drills[name]) {
     console.error(`no drill ${name}; there are ${Object.keys(drills).join(', ')}`)
     process.exit(2)
@@ -91,7 +102,7 @@ for (const name of names.length ? names : Object.keys(drills)) {
   }
   const began = performance.now()
   try {
-    await drills[name].drill(check, { short })
+    await drills[name].drill(check, options)
   } catch (error) {
     check(`${name} ran to its end`, false, error.stack)
   }

@@ -111,5 +111,35 @@ TEST(course, that_only_reads_sends_no_key_and_no_token) {
   EXPECT_THAT(way.request(), Not(HasSubstr("Authorization")));
 }
 
+TEST(course, of_seeded_accounts_sends_each_ones_session_and_address) {
+  auto s = shop{};
+  s.settings.market.tokens_file = "tokens";
+  s.sells.tokens.resize(70'000, "token-z");
+  auto way = course{s.sells, s.settings, 1};
+  way.begin(scenario::get, s.chance, 1);
+  EXPECT_THAT(way.request(), HasSubstr("Bearer token-b\r\nX-Forwarded-For: 198.18.0.1\r\n"));
+  way.begin(scenario::get, s.chance, 65'536 + 258);
+  EXPECT_THAT(way.request(), HasSubstr("Bearer token-z\r\nX-Forwarded-For: 198.19.1.2\r\n"));
+  for (auto const each : {scenario::search, scenario::hold}) {
+    way.begin(each, s.chance);
+    EXPECT_THAT(way.request(), HasSubstr("X-Forwarded-For: 198.1"));
+  }
+}
+
+TEST(course, draws_a_party_of_distinct_travellers) {
+  auto s = shop{};
+  s.sells.tokens.resize(1);
+  s.settings.party.travellers = 3;
+  for (auto const weight : {0, 0, 1}) {
+    s.settings.party.sizes.add(weight);
+  }
+  auto way = course{s.sells, s.settings, 1};
+  way.begin(scenario::hold, s.chance);
+  EXPECT_EQ(way.wanted().passengers, 3U);
+  for (auto const* const passport : {"E10000000", "E10000001", "E10000002"}) {
+    EXPECT_THAT(way.request(), HasSubstr(passport));
+  }
+}
+
 }  // namespace
 }  // namespace chepiao::load

@@ -1,0 +1,138 @@
+// The realistic benchmark: this build and the baseline take turns at each measurement. See docs/benchmarks.md.
+import { join } from 'node:path'
+import { median, shown } from '../figures.mjs'
+import * as ours from '../ours.mjs'
+import { folder, run } from '../programs.mjs'
+import { writeTimetable } from '../timetable.mjs'
+import { Contender } from './contender.mjs'
+import { newTravellers, parties, writeDemand } from './demand.mjs'
+
+/**
+ * @typedef {object} Plan
+ * @property {number} rounds
+ * @property {number} seconds of each load
+ * @property {number} accounts
+ * @property {number} pairs of stations
+ * @property {number} commands holds in process
+ * @property {number} holdsPerSecond beside the searches
+ */
+
+const SEARCHES_PER_HOLD = 100
+const REFUSED_SHARE_MAX = 0.01
+const demandFile = join(folder, 'demand.json')
+const tls = { certificate: join(folder, 'certificate.pem'), key: join(folder, 'key.pem') }
+
+function syntheticFeed(name, shape) {
+  const path = join(folder, `${name}-feed`)
+  writeTimetable(path, shape)
+  return { format: 'native', path }
+}
+
+async function prepare(contenders, plan, national) {
+  const feeds = {
+    lines: syntheticFeed('lines', ours.shape),
+    nation: national ? { format: 'cn', path: national } : syntheticFeed('synthetic', { ...ours.shape, lines: ours.limits.nationLines }),
+  }
+  await Promise.all(contenders.map((each) => each.seed(feeds, plan.accounts)))
+  const server = await ours.serve(contenders[0].unsold('nation'))
+  await writeDemand(demandFile, { port: server.port, feed: feeds.nation.path, pairs: plan.pairs, exponent: 1 })
+  await server.stop()
+  run('openssl', ['req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-subj', '/CN=bench', '-out', tls.certificate, '-keyout', tls.key])
+}
+
+// With protection on, a rare refusal is right, such as an account's second unpaid order. It never counts as served.
+function served(report) {
+  const operations = Object.entries(report.operations)
+  for (const [name, { status, code, refused_per_second, succeeded_per_second }] of operations) {
+    if (status['0'] || refused_per_second > REFUSED_SHARE_MAX * succeeded_per_second) {
+      throw new Error(`${name}: ${JSON.stringify(status)} ${JSON.stringify(code)}`)
+    }
+  }
+  return { perSecond: operations.reduce((sum, [, each]) => sum + each.succeeded_per_second, 0), p99Ms: report.latency.p99_us / 1000 }
+}
+
+async function mix(contender, { seconds }) {
+  const slowDisk = { LD_PRELOAD: join(ours.build, 'chepiao_slow_flush.so') }
+  const server = await contender.serve('nation', ['--tls-certificate', tls.certificate, '--tls-key', tls.key], slowDisk)
+  await contender.warmSessions(server, ['--tls'])
+  const more = ['--scenario', 'purchase=1', '--tls', '--demand', demandFile, ...parties, ...newTravellers]
+  const report = await contender.load(server, { scenario: `search=${SEARCHES_PER_HOLD}`, connections: 64, seconds, lines: 0, more })
+  await server.stop()
+  const { perSecond, p99Ms } = served(report)
+  const { hold } = report.operations
+  return { mix_per_second: perSecond, mix_p99_ms: p99Ms, mix_hold_p99_ms: hold && hold.latency.p99_us / 1000 }
+}
+
+async function checkedHolds(contender, { seconds }) {
+  // The run makes more holds than there are accounts, and pays for none.
+  const server = await contender.serve('lines', ['--unpaid-orders-per-account', '100'])
+  await contender.warmSessions(server)
+  const report = await contender.load(server, { scenario: 'hold', connections: 256, seconds, more: newTravellers })
+  await server.stop()
+  return { checked_holds_per_second: served(report).perSecond }
+}
+
+async function easyHolds(contender, { seconds }) {
+  const server = await ours.serve(contender.unsold('lines'), contender.program)
+  const report = await ours.load(server.port, { scenario: 'hold', connections: 256, seconds })
+  await server.stop()
+  return { easy_holds_per_second: ours.succeeded(report, 'hold').perSecond }
+}
+
+async function searches(contender, { seconds }, holdsPerSecond) {
+  const server = await contender.serve('lines', ours.easySettings)
+  // Neither generator signs accounts up, so both start at once. The holds outlast the searches.
+  const holding = { scenario: 'hold', connections: 64, seconds: seconds + 0.3, more: ['--rate', holdsPerSecond, ...newTravellers] }
+  const [searched, held] = await Promise.all([
+    ours.load(server.port, { scenario: 'search', connections: 64, seconds, accounts: 0 }),
+    holdsPerSecond > 0 && contender.load(server, holding),
+  ])
+  await server.stop()
+  const { perSecond } = ours.succeeded(searched, 'search')
+  if (!held) return { idle_searches_per_second: perSecond }
+  return { selling_searches_per_second: perSecond, selling_holds_per_second: ours.succeeded(held, 'hold').perSecond }
+}
+
+async function inProcess(contender, { commands }) {
+  const data = contender.unsold('lines')
+  const pipeline = await contender.inProcess('pipeline', '--data', data, '--commands', commands, '--in-flight', 1024)
+  const replay = await contender.inProcess('replay', '--data', data)
+  return { in_process_per_second: pipeline.holds_per_second, replayed_records_per_second: replay.records / replay.replay_seconds }
+}
+
+/**
+ * @param {Plan} plan
+ * @param {{ national?: string, baseline?: string }} folders a feed for `import cn`, and the rival's build folder
+ * @param {(text: string) => void} say
+ * @returns {Promise<{ ours: Record<string, number>, baseline?: Record<string, number>, rounds: object[] }>} medians
+ */
+export async function measureRealistic(plan, { national, baseline }, say) {
+  const own = new Contender('ours', ours.build)
+  const contenders = baseline ? [own, new Contender('baseline', baseline)] : [own]
+  say(`realistic: ${shown(plan.accounts)} accounts and the demand`)
+  await prepare(contenders, plan, national)
+
+  // What a ratio compares runs back to back.
+  const turns = [
+    ...contenders.map((each) => [each, mix]),
+    [own, easyHolds],
+    ...contenders.map((each) => [each, checkedHolds]),
+    [own, () => searches(own, plan, 0)],
+    [own, () => searches(own, plan, plan.holdsPerSecond)],
+    ...contenders.map((each) => [each, inProcess]),
+  ]
+  const rounds = []
+  while (rounds.length < plan.rounds) {
+    say(`realistic: round ${rounds.length + 1} of ${plan.rounds}`)
+    const round = Object.fromEntries(contenders.map(({ name }) => [name, {}]))
+    for (const [contender, measure] of turns) {
+      const found = await measure(contender, plan)
+      for (const [name, value] of Object.entries(found)) say(`  ${contender.name.padEnd(9)}${name.padEnd(28)} ${shown(value).padStart(9)}`)
+      Object.assign(round[contender.name], found)
+    }
+    rounds.push(round)
+    turns.reverse()
+  }
+  const mediansOf = (who) => Object.fromEntries(Object.keys(rounds[0][who]).map((name) => [name, median(rounds.map((round) => round[who][name]))]))
+  return { ...Object.fromEntries(contenders.map(({ name }) => [name, mediansOf(name)])), rounds }
+}

@@ -1,0 +1,36 @@
+// The table rows of the realistic benchmark. The bars against the baseline are meant for release 0.1.0.
+import { judged } from '../bars.mjs'
+
+/** @param {{ ours: Record<string, number>, baseline?: Record<string, number> }} medians */
+export function realisticRows({ ours, baseline }) {
+  const row = (measure, name, unit, more) => ({ measure, ours: ours[name], unit, ...more })
+  const versus = (measure, name, unit, bar) => row(measure, name, unit, baseline && { rival: baseline[name], ...bar })
+  return [
+    versus('realistic mix: requests, against the baseline', 'mix_per_second', '/s', { atLeast: 2 }),
+    versus('  their p99', 'mix_p99_ms', ' ms', { atMost: 1 }),
+    versus('  p99 of its holds', 'mix_hold_p99_ms', ' ms'),
+    row('holds with new travellers and all checks, against easy ones', 'checked_holds_per_second', '/s', { rival: ours.easy_holds_per_second, atLeast: 0.7 }),
+    versus('  against the baseline', 'checked_holds_per_second', '/s', { atLeast: 3 }),
+    row('search while selling, against an idle search', 'selling_searches_per_second', '/s', { rival: ours.idle_searches_per_second, atLeast: 0.9 }),
+    row('  holds meanwhile', 'selling_holds_per_second', '/s'),
+    versus('in process: durable holds, against the baseline', 'in_process_per_second', '/s', { atLeast: 3 }),
+    versus('replay: records, against the baseline', 'replayed_records_per_second', '/s', { atLeast: 2 }),
+  ].map(judged)
+}
+
+/** Its part of `figures` in the result file. Ratios to the baseline are there only if it ran. */
+export function realisticFigures({ ours, baseline }) {
+  const ofBaseline = (name) => baseline && ours[name] / baseline[name]
+  return {
+    realistic_requests: ours.mix_per_second,
+    realistic_p99_ms: ours.mix_p99_ms,
+    realistic_of_baseline: ofBaseline('mix_per_second'),
+    realistic_p99_of_baseline: ofBaseline('mix_p99_ms'),
+    checked_holds: ours.checked_holds_per_second,
+    checked_holds_of_easy: ours.checked_holds_per_second / ours.easy_holds_per_second,
+    checked_holds_of_baseline: ofBaseline('checked_holds_per_second'),
+    search_selling_of_idle: ours.selling_searches_per_second / ours.idle_searches_per_second,
+    pipeline_of_baseline: ofBaseline('in_process_per_second'),
+    replay_speed_of_baseline: ofBaseline('replayed_records_per_second'),
+  }
+}
