@@ -15,11 +15,13 @@ const mean = (numbers) => numbers.reduce((sum, each) => sum + each) / numbers.le
  * @returns {Promise<Record<string, { ours: number, baseline: number }>>} mean requests a second
  */
 export async function compareWithBaseline(imported, buildFolder, rounds, say) {
+  const rival = resolve(buildFolder, 'chepiao')
+  const rivalsImport = ours.importTimetable('baseline-import', ours.shape, rival)
   const means = {}
   for (const [name, load] of Object.entries(loads)) {
     const servers = {
       ours: await ours.serve(ours.unsold(imported, 'ours')),
-      baseline: await ours.serve(ours.unsold(imported, 'baseline'), resolve(buildFolder, 'chepiao')),
+      baseline: await ours.serve(ours.unsold(rivalsImport, 'baseline'), rival),
     }
     const rates = { ours: [], baseline: [] }
     const turns = Object.keys(servers)

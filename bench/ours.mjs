@@ -15,11 +15,11 @@ export const seats = 1040 // of the class that is sold
 // A smoke run lowers these: an unoptimised server on a busy machine would shed load.
 export const limits = { connections: Infinity, warmUpSeconds: 1, rivalDepartures: departures, nationLines: 500 }
 
-export function importTimetable(name, wanted) {
+export function importTimetable(name, wanted, binary = program) {
   const feed = join(folder, `${name}-feed`)
   const data = join(folder, name)
   writeTimetable(feed, wanted)
-  run(program, ['import', 'native', feed, '--data', data])
+  run(binary, ['import', 'native', feed, '--data', data])
   rmSync(feed, { recursive: true })
   return data
 }
