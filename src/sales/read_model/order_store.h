@@ -17,7 +17,7 @@
 #include "sales/read_model/notice.h"
 #include "sales/read_model/provider_move.h"
 
-// Orders and tickets as relational rows (DIR/store.db): a read model, written behind the journal
+// The stored orders and tickets (DIR/store.db): a read model, written behind the journal
 // and rebuilt from it on demand. Losing it loses nothing.
 
 namespace chepiao {
