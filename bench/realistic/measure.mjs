@@ -1,5 +1,6 @@
 // The realistic benchmark: this build and the baseline take turns at each measurement. See docs/benchmarks.md.
 import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { median, shown } from '../figures.mjs'
 import * as ours from '../ours.mjs'
 import { folder, run } from '../programs.mjs'
@@ -19,6 +20,8 @@ import { newTravellers, parties, writeDemand } from './demand.mjs'
 
 const SEARCHES_PER_HOLD = 100
 const REFUSED_SHARE_MAX = 0.01
+// Protection challenges an account that orders several times sooner than this after viewing a departure.
+const READING_MS = 700
 const demandFile = join(folder, 'demand.json')
 const tls = { certificate: join(folder, 'certificate.pem'), key: join(folder, 'key.pem') }
 
@@ -67,6 +70,7 @@ async function checkedHolds(contender, { seconds }) {
   // The run makes more holds than there are accounts, and pays for none.
   const server = await contender.serve('lines', ['--unpaid-orders-per-account', '100'])
   await contender.warmSessions(server)
+  await sleep(READING_MS)
   const report = await contender.load(server, { scenario: 'hold', connections: 256, seconds, more: newTravellers })
   await server.stop()
   return { checked_holds_per_second: served(report).perSecond }
