@@ -60,6 +60,8 @@ export class Contender {
 
   /** Runs one of chepiao_bench's measurements. */
   async inProcess(...words) {
-    return JSON.parse(await finish(this.bench, [...words.map(String), '--json']))
+    const output = await finish(this.bench, [...words.map(String), '--json'])
+    // Release 0.1.0 also logs to standard output.
+    return JSON.parse(output.split('\n').find((line) => line.startsWith('{')))
   }
 }
