@@ -45,9 +45,10 @@ ledger ledger_of(journal::log& log) {
       std::visit([&](auto const& e) { apply_to(folded, e, r.at); }, one);
     }
   });
-  auto out = byte_writer{};
-  folded.save(out);
-  auto in = byte_reader{out.bytes()};
+  auto image = deferred_bytes{};
+  folded.save(image);
+  auto const saved = image.to_vector();
+  auto in = byte_reader{saved};
   auto loaded = book{};
   loaded.load(in);
   return loaded.money_ledger();
