@@ -4,6 +4,7 @@
 #include <array>
 #include <cstdint>
 #include <memory>
+#include <span>
 
 #include <isa-l/igzip_lib.h>
 
@@ -24,8 +25,8 @@ constexpr std::size_t compressed_size_max(std::size_t plain_size) {
 }
 
 // ISA-L takes its input as mutable, but only reads it.
-std::uint8_t* isal_bytes(char const* text) {
-  return reinterpret_cast<std::uint8_t*>(const_cast<char*>(text));
+std::uint8_t* isal_bytes(std::span<char const> text) {
+  return reinterpret_cast<std::uint8_t*>(const_cast<char*>(text.data()));
 }
 
 }  // namespace
@@ -50,11 +51,11 @@ std::string gzip(std::string_view plain) {
   stream.level_buf_size = static_cast<std::uint32_t>(memory->level.size());
   stream.gzip_flag = IGZIP_GZIP;
   stream.end_of_stream = 1;
-  stream.next_in = isal_bytes(plain.data());
+  stream.next_in = isal_bytes(plain);
   stream.avail_in = static_cast<std::uint32_t>(plain.size());
   auto const room = compressed_size_max(plain.size());
   auto const out = std::make_unique_for_overwrite<char[]>(room);
-  stream.next_out = isal_bytes(out.get());
+  stream.next_out = reinterpret_cast<std::uint8_t*>(out.get());
   stream.avail_out = static_cast<std::uint32_t>(room);
   CHECK(isal_deflate_stateless(&stream) == COMP_OK);
   return {out.get(), stream.total_out};
@@ -65,9 +66,9 @@ std::string gunzip(std::string_view compressed, std::size_t plain_size) {
   isal_inflate_init(state.get());
   auto out = std::string(plain_size, '\0');
   state->crc_flag = ISAL_GZIP;
-  state->next_in = isal_bytes(compressed.data());
+  state->next_in = isal_bytes(compressed);
   state->avail_in = static_cast<std::uint32_t>(compressed.size());
-  state->next_out = isal_bytes(out.data());
+  state->next_out = reinterpret_cast<std::uint8_t*>(out.data());
   state->avail_out = static_cast<std::uint32_t>(out.size());
   CHECK(isal_inflate_stateless(state.get()) == ISAL_DECOMP_OK && state->total_out == plain_size);
   return out;

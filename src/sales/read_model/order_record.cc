@@ -71,7 +71,9 @@ class order_packer {
 
   template <typename Value>
   static std::byte* put(std::byte* at, Value const& value) {
-    if constexpr (packed_number<Value>) {
+    if constexpr (std::is_same_v<Value, char>) {
+      return put(at, static_cast<unsigned char>(value));
+    } else if constexpr (packed_number<Value>) {
       auto bits = static_cast<std::uint64_t>(value);
       for (; bits >= 0x80U; bits >>= 7U) {
         *at++ = static_cast<std::byte>(bits | 0x80U);

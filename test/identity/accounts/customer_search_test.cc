@@ -160,12 +160,11 @@ TEST_F(customer_lookup, indexes_the_travellers_of_version_4) {
 }
 
 TEST_F(customer_lookup, finds_the_travellers_of_a_peak_once_it_is_over) {
-  auto const remember = [&](std::string number, auto done) {
-    world->remember(owner,
-                    {{.name = "Peak Buyer",
-                      .document = document_type::passport,
-                      .document_number = std::move(number)}},
-                    std::move(done));
+  auto const remember = [&](std::string const& number, auto done) {
+    world->remember(
+        owner,
+        {{.name = "Peak Buyer", .document = document_type::passport, .document_number = number}},
+        std::move(done));
   };
   constexpr auto kPeak = write_queue::kBusyBatch;
   for (auto const round : {1U, 2U}) {
