@@ -4,6 +4,7 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
+import { fileURLToPath } from 'node:url'
 import { newFolder, program, removeFolder } from '../drill/server.mjs'
 
 const documentedAddress = '127.0.0.1:8080'
@@ -22,6 +23,7 @@ export class Shell {
     mkdirSync(this.cwd)
     mkdirSync(join(this.#folder, 'bin'))
     symlinkSync(resolve(program), join(this.#folder, 'bin', 'chepiao'))
+    symlinkSync(fileURLToPath(new URL('retrying-curl.sh', import.meta.url)), join(this.#folder, 'bin', 'curl'))
     writeFileSync(this.#variables, '')
   }
 

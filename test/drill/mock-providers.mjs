@@ -43,6 +43,8 @@ export async function mockProviders(folder) {
     const [url, form] = [new URL(request.url, address), new URLSearchParams(body)]
     if (request.method === 'POST' && /refund/.test(url.pathname + url.searchParams.get('method'))) ++mock.refunds
     if (mock.isDown) return response.writeHead(503).end()
+    // Without an icon the browser asks for one late, and the next page's content security policy reports that.
+    if (url.pathname.startsWith('/pay/')) return response.writeHead(200, { 'content-type': 'text/html' }).end('<link rel="icon" href="data:,">')
     const isAlipay = url.pathname === '/gateway.do'
     response.writeHead(200, { 'content-type': 'application/json' })
     response.end(isAlipay ? alipay(url.searchParams.get('method'), JSON.parse(form.get('biz_content'))) : JSON.stringify(stripe(url.pathname, form)))
