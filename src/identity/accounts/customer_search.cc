@@ -20,6 +20,8 @@ namespace {
 // Buyers with new travellers wait for one such batch at most.
 constexpr auto kIndexedAtOnce = std::size_t{200};
 
+enum class indexing_state : std::uint8_t { postponed, under_way, done };
+
 // Rows read for each name that is wanted, since anagrams share a key.
 constexpr auto kNameCandidatesFactor = std::size_t{4};
 
@@ -63,9 +65,9 @@ std::string_view name_of(matched_field field) {
 }
 
 customer_search::customer_search(identity_means const& with)
-    : with_{with},
-      is_index_complete_{
-          with.readers.with([](identity_db& db) { return db.search.unindexed(1).empty(); })} {
+    : with_{with}, is_index_complete_{with.readers.with([](identity_db& db) {
+        return !db.travellers.has_pending() && db.search.unindexed(1).empty();
+      })} {
   if (!is_index_complete_) {
     catch_up();
   }
@@ -74,33 +76,37 @@ customer_search::customer_search(identity_means const& with)
 void customer_search::catch_up() {
   is_index_complete_ = false;
   if (!std::exchange(is_indexing_, true)) {
-    index_next_batch();
+    index_next_batch(writing::now);
   }
 }
 
 // A batch that is refused, as on a full disk, ends the work until the next catch_up() or start.
-void customer_search::index_next_batch() {
-  decide<bool>(
+void customer_search::index_next_batch(writing when) {
+  decide<indexing_state>(
       with_.writes,
-      [this](identity_db& db) -> result<bool> {
+      [this](identity_db& db) -> result<indexing_state> {
         if (with_.writes.is_busy()) {
-          return false;
+          return indexing_state::postponed;
         }
+        db.travellers.settle_oldest(kIndexedAtOnce);
         auto const batch = db.search.unindexed(kIndexedAtOnce);
         for (auto const& hit : batch) {
           auto const who = readable_traveller(db, with_.seals, hit.passenger).value_or(traveller{});
           db.search.set_keys(hit.passenger, name_search_key(with_.keys, who.name),
                              number_search_key(with_.keys, normal_number(who.document_number)));
         }
-        return batch.size() < kIndexedAtOnce;
+        auto const is_done = batch.size() < kIndexedAtOnce && !db.travellers.has_pending();
+        return is_done ? indexing_state::done : indexing_state::under_way;
       },
-      [this](result<bool> const& is_last) {
-        if (is_last && !*is_last) {
-          return index_next_batch();
+      [this](result<indexing_state> const& state) {
+        if (state && *state != indexing_state::done) {
+          auto const waits = *state == indexing_state::postponed;
+          return index_next_batch(waits ? writing::with_others : writing::now);
         }
         is_indexing_ = false;
-        is_index_complete_ = is_last.has_value();
-      });
+        is_index_complete_ = state.has_value();
+      },
+      when);
 }
 
 customer_matches customer_search::find(std::string_view typed, std::size_t limit) const {

@@ -35,11 +35,11 @@ class customer_search {
  public:
   static constexpr auto kTextBytesMax = std::size_t{512};
 
-  // Calls catch_up() if there are travellers without search keys.
+  // Calls catch_up() if there are travellers who are pending or have no search keys.
   explicit customer_search(identity_means const&);
 
-  // Indexes such travellers in the background, whenever the write queue is not busy. Call it on
-  // that queue's thread after committing one.
+  // Settles and indexes such travellers in the background, whenever the write queue is not busy.
+  // Call it on that queue's thread after committing one.
   void catch_up();
 
   // Tries the text as every kind of field; a longer text than kTextBytesMax matches nothing.
@@ -47,7 +47,7 @@ class customer_search {
   customer_matches find(std::string_view typed, std::size_t limit) const;
 
  private:
-  void index_next_batch();
+  void index_next_batch(writing);
 
   identity_means const with_;
   std::atomic<bool> is_index_complete_;

@@ -10,6 +10,7 @@
 
 #include "identity/accounts/guest_checkouts.h"
 #include "identity/accounts/last_sign_in.h"
+#include "identity/accounts/pending_travellers.h"
 #include "platform/crypto/hash.h"
 #include "platform/db/open_database.h"
 #include "platform/text/hex.h"
@@ -66,7 +67,8 @@ std::vector<migration> identity_migrations(std::string const& fingerprint) {
           {4, fmt::format("{}{}", kNotificationTable, kListingColumn)},
           {5, fmt::format("{}{}", kCustomerColumns, kSearchColumns)},
           {6, kLastSignInTable},
-          {7, kGuestReviewColumn}};
+          {7, kGuestReviewColumn},
+          {8, kPendingTravellersTable}};
 }
 
 }  // namespace

@@ -24,18 +24,19 @@ void store_account::finish(write_outcome outcome) noexcept {
 }
 
 void store_travellers::write(identity_db& db) {
-  // In SQLite the two search indexes are half of the pages that a traveller dirties. In PostgreSQL
-  // round trips are the cost, and indexing later would add some.
+  // In SQLite the pages that a traveller dirties are the cost. In PostgreSQL round trips are, and
+  // settling later would add some.
   auto const postpones = parts_.writes.is_busy() && db.connection.speaks() == sql::dialect::sqlite;
   for (auto i = std::size_t{0}; i < parts_.travellers.size(); ++i) {
     auto const id = parts_.known[i].passenger;
+    auto const& who = parts_.travellers[i];
     if (db.travellers.contains(id)) {
       db.travellers.move(id, listing::named, listing::bought_for);
+    } else if (postpones &&
+               db.travellers.append_pending(id, parts_.account, who, parts_.now, parts_.seals)) {
+      has_unindexed_rows_ = true;
     } else {
-      db.travellers.insert(id, parts_.account, parts_.travellers[i], parts_.now, parts_.seals,
-                           parts_.keys, listing::bought_for,
-                           postpones ? search_indexing::later : search_indexing::now);
-      has_unindexed_rows_ = postpones;
+      db.travellers.insert(id, parts_.account, who, parts_.now, parts_.seals, parts_.keys);
     }
   }
 }

@@ -33,14 +33,15 @@ std::optional<std::int64_t> seal_some(identity_db& db,
                                       sealed_column const& at,
                                       std::int64_t after) {
   auto query = db.connection.prepare(fmt::format(
-      "SELECT {0}, {1} FROM {2} WHERE {0} > ? AND length({1}) > 0 ORDER BY {0} LIMIT {3}", at.key,
-      at.column, at.table, kRowsAtOnce));
+      "SELECT {0}, {1}, {4} AS cell_key FROM {2} WHERE {0} > ? AND length({1}) > 0 ORDER BY {0}"
+      " LIMIT {3}",
+      at.key, at.column, at.table, kRowsAtOnce, at.cell_key));
   auto changed = std::vector<changed_value>{};
   auto last = std::optional<std::int64_t>{};
   query.bind(1, after);
   while (query.step()) {
     last = query.integer(0);
-    auto const place = cell{at.cell, static_cast<std::uint64_t>(*last)};
+    auto const place = cell{at.cell, static_cast<std::uint64_t>(query.integer(2))};
     if (auto sealed = seals.renewed(query.blob(1), place)) {
       changed.push_back({.key = *last, .sealed = *std::move(sealed)});
     }

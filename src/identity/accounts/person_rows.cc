@@ -1,5 +1,6 @@
 #include "identity/accounts/person_rows.h"
 
+#include "identity/accounts/pending_travellers.h"
 #include "platform/db/transaction.h"
 
 namespace chepiao {
@@ -22,8 +23,10 @@ std::vector<Id> ids(sql::statement& query) {
 
 person_rows::person_rows(sql::connection& db)
     : facts_{db.prepare("SELECT username, email, created_at FROM accounts WHERE id = ?")},
-      travellers_{db.prepare("SELECT passenger FROM travellers WHERE account = ?"
-                             " ORDER BY created_at, passenger")},
+      travellers_{db.prepare("SELECT passenger FROM (SELECT passenger, created_at FROM travellers"
+                             " WHERE account = ?1 UNION ALL SELECT passenger, created_at FROM " +
+                             pending_travellers_with("account") +
+                             ") AS known GROUP BY passenger ORDER BY min(created_at), passenger")},
       phone_{db.prepare("SELECT number FROM phones WHERE account = ?")},
       set_phone_{
           db.prepare("INSERT OR REPLACE INTO phones (account, number, hash) VALUES (?, ?, ?)")},

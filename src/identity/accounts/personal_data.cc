@@ -61,6 +61,7 @@ class erasure final : public write_job {
     if (works_here_) {
       return;
     }
+    db.travellers.settle(parts_.account);
     travellers_ = db.persons.travellers_of(parts_.account);
     tokens_ = session_book::erase_others(db, parts_.account, session_id{});
     db.persons.erase(parts_.account);
@@ -138,6 +139,7 @@ void personal_data::name_traveller(account_id account,
       with_.writes,
       [this, account, id, who = std::move(who)](identity_db& db) -> result<passenger_id> {
         if (!db.persons.facts_of(account)) return refuse(refusal_code::unauthenticated);
+        db.travellers.settle(account);
         // The id covers the name and the type, so a correction is a new row that replaces others.
         auto replaced = read(db, with_.seals, db.travellers.listed(account));
         std::erase_if(replaced, [&](known_person const& known) {
@@ -167,6 +169,7 @@ void personal_data::take_off(account_id account,
   decide<void>(
       with_.writes,
       [this, account, id](identity_db& db) -> result<void> {
+        db.travellers.settle(account);
         auto const all = read(db, with_.seals, db.travellers.listed(account));
         auto const gone = std::ranges::find(all, id, &known_person::first);
         if (gone == all.end()) return refuse(refusal_code::not_found);

@@ -11,12 +11,16 @@ struct sealed_column {
   std::string_view key;  // an integer that names the row
   std::string_view column;
   std::string_view cell;  // "table.column"
+  std::string_view cell_key = key;  // the column with the key that it is sealed for
 };
 
 // All there are: these are sealed anew when the keys are exchanged. What is missing here stays
 // readable, but with the old key.
 inline constexpr auto kSealedColumns = std::to_array<sealed_column>({
     {"accounts", "id", "email", "accounts.email"},
+    // Before `travellers`, into which these rows move at any time.
+    {"pending_travellers", "row_no", "name", "travellers.name", "passenger"},
+    {"pending_travellers", "row_no", "number", "travellers.number", "passenger"},
     {"travellers", "passenger", "name", "travellers.name"},
     {"travellers", "passenger", "number", "travellers.number"},
     {"proofs", "number", "email", "proofs.email"},

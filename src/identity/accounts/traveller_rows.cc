@@ -1,10 +1,13 @@
 #include "identity/accounts/traveller_rows.h"
 
+#include <string>
 #include <utility>
 
+#include "identity/accounts/pending_travellers.h"
 #include "identity/accounts/search_keys.h"
 #include "platform/base/bytes.h"
 #include "platform/db/transaction.h"
+#include "platform/db/values.h"
 
 namespace chepiao {
 namespace {
@@ -25,6 +28,15 @@ Enum enumerator(std::int64_t stored, Enum last) {
   return static_cast<Enum>(stored);
 }
 
+std::string copy_pending(std::string const& rows) {
+  return "INSERT OR IGNORE INTO travellers (passenger, account, document, type, name, number,"
+         " created_at) SELECT passenger, account, document, type, name, number, created_at FROM " +
+         rows + " ORDER BY row_no";
+}
+
+constexpr auto kOldestPending =
+    "pending_travellers WHERE row_no < (SELECT min(row_no) FROM pending_travellers) + ?1";
+
 }  // namespace
 
 traveller_rows::traveller_rows(sql::connection& db)
@@ -32,12 +44,26 @@ traveller_rows::traveller_rows(sql::connection& db)
       insert_{db.prepare("INSERT INTO travellers (passenger, account, document, type, name, number,"
                          " created_at, listing, name_key, number_key)"
                          " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)")},
-      find_{db.prepare("SELECT document, type, name, number FROM travellers WHERE passenger = ?")},
-      listed_{db.prepare("SELECT passenger FROM travellers WHERE account = ? AND listing != 2"
-                         " ORDER BY created_at, passenger")},
+      // One statement reads both tables, or it could miss a row that is being settled.
+      find_{db.prepare("SELECT document, type, name, number FROM travellers WHERE passenger = ?1"
+                       " UNION ALL SELECT document, type, name, number FROM " +
+                       pending_travellers_with("passenger"))},
+      listed_{db.prepare("SELECT passenger FROM (SELECT passenger, created_at FROM travellers"
+                         " WHERE account = ?1 AND listing != 2"
+                         " UNION ALL SELECT passenger, created_at FROM " +
+                         pending_travellers_with("account") +
+                         ") AS known GROUP BY passenger ORDER BY min(created_at), passenger")},
       named_{db.prepare("SELECT count(*) FROM travellers WHERE account = ? AND listing = 1")},
       move_{db.prepare("UPDATE travellers SET listing = ? WHERE passenger = ? AND listing = ?")},
-      erase_named_{db.prepare("DELETE FROM travellers WHERE passenger = ? AND listing = 1")} {}
+      erase_named_{db.prepare("DELETE FROM travellers WHERE passenger = ? AND listing = 1")},
+      last_pending_{db.prepare("SELECT ifnull(max(row_no), 0) FROM pending_travellers")},
+      append_pending_{db.prepare("INSERT OR IGNORE INTO pending_travellers (run, passenger,"
+                                 " account, document, type, name, number, created_at)"
+                                 " VALUES (?, ?, ?, ?, ?, ?, ?, ?)")},
+      copy_of_account_{db.prepare(copy_pending(pending_travellers_with("account")))},
+      drop_of_account_{db.prepare("DELETE FROM " + pending_travellers_with("account"))},
+      copy_oldest_{db.prepare(copy_pending(kOldestPending))},
+      drop_oldest_{db.prepare(std::string{"DELETE FROM "} + kOldestPending)} {}
 
 bool traveller_rows::contains(passenger_id id) {
   auto const reset = reset_after{contains_};
@@ -50,8 +76,7 @@ void traveller_rows::insert(passenger_id id,
                             instant created_at,
                             cipher const& seals,
                             key_ring const& keys,
-                            listing known_as,
-                            search_indexing indexing) {
+                            listing known_as) {
   auto const name = seals.seal(t.name, name_cell(id));
   auto const number = seals.seal(t.document_number, number_cell(id));
   insert_.bind(1, static_cast<std::int64_t>(id))
@@ -61,14 +86,49 @@ void traveller_rows::insert(passenger_id id,
       .bind_blob(5, name)
       .bind_blob(6, number)
       .bind(7, created_at.time_since_epoch().count())
-      .bind(8, std::to_underlying(known_as));
-  if (indexing == search_indexing::now) {
-    insert_.bind(9, name_search_key(keys, t.name))
-        .bind(10, number_search_key(keys, t.document_number));
-  } else {
-    insert_.bind_null(9).bind_null(10);
+      .bind(8, std::to_underlying(known_as))
+      .bind(9, name_search_key(keys, t.name))
+      .bind(10, number_search_key(keys, t.document_number))
+      .run();
+}
+
+std::int64_t traveller_rows::last_pending_row() {
+  auto const reset = reset_after{last_pending_};
+  last_pending_.step();
+  return last_pending_.integer(0);
+}
+
+bool traveller_rows::append_pending(passenger_id id,
+                                    account_id account,
+                                    traveller const& t,
+                                    instant created_at,
+                                    cipher const& seals) {
+  auto const last = last_pending_row();  // the numbers start again whenever the table is empty
+  if (last >= kPendingRowsMax) {
+    return false;
   }
-  insert_.run();
+  auto const name = seals.seal(t.name, name_cell(id));
+  auto const number = seals.seal(t.document_number, number_cell(id));
+  fill(append_pending_, last / kPendingRunRows, id, account, t.document, t.type, name, number,
+       created_at)
+      .run();
+  return true;
+}
+
+bool traveller_rows::has_pending() {
+  return last_pending_row() > 0;
+}
+
+void traveller_rows::settle(account_id account) {
+  if (has_pending()) {
+    fill(copy_of_account_, account).run();
+    fill(drop_of_account_, account).run();
+  }
+}
+
+void traveller_rows::settle_oldest(std::size_t rows_max) {
+  fill(copy_oldest_, rows_max).run();
+  fill(drop_oldest_, rows_max).run();
 }
 
 std::vector<passenger_id> traveller_rows::listed(account_id account) {

@@ -24,10 +24,8 @@ enum class listing : std::uint8_t {
 inline constexpr auto kListingColumn =
     std::string_view{"ALTER TABLE travellers ADD COLUMN listing INTEGER NOT NULL DEFAULT 0;"};
 
-// When a new row gets its search keys. Later, it is customer_search that adds them.
-enum class search_indexing : std::uint8_t { now, later };
-
 // The table of travellers; names and numbers are sealed on the way in and opened on the way out.
+// find() and listed() also see pending_travellers. The others do not: settle() an account first.
 // One thread at a time; throws sql::error, corrupt_bytes.
 class traveller_rows {
  public:
@@ -40,8 +38,7 @@ class traveller_rows {
               instant created_at,
               cipher const&,
               key_ring const&,
-              listing = listing::bought_for,
-              search_indexing = search_indexing::now);
+              listing = listing::bought_for);
   std::optional<traveller> find(passenger_id, cipher const&);
 
   // Those on the list, the oldest first.
@@ -51,7 +48,16 @@ class traveller_rows {
   void move(passenger_id, listing from, listing to);
   void erase_named(passenger_id);  // likewise
 
+  // As insert() of someone who was bought for, but into pending_travellers. False if that is full.
+  bool append_pending(passenger_id, account_id, traveller const&, instant, cipher const&);
+  bool has_pending();
+  // These move pending rows into the table, where they have no search keys yet.
+  void settle(account_id);
+  void settle_oldest(std::size_t rows_max);
+
  private:
+  std::int64_t last_pending_row();  // 0 if there is none
+
   sql::statement contains_;
   sql::statement insert_;
   sql::statement find_;
@@ -59,6 +65,12 @@ class traveller_rows {
   sql::statement named_;
   sql::statement move_;
   sql::statement erase_named_;
+  sql::statement last_pending_;
+  sql::statement append_pending_;
+  sql::statement copy_of_account_;
+  sql::statement drop_of_account_;
+  sql::statement copy_oldest_;
+  sql::statement drop_oldest_;
 };
 
 }  // namespace chepiao

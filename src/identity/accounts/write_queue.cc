@@ -1,5 +1,6 @@
 #include "identity/accounts/write_queue.h"
 
+#include <algorithm>
 #include <exception>
 #include <utility>
 
@@ -9,6 +10,15 @@
 #include "platform/db/transaction.h"
 
 namespace chepiao {
+namespace {
+
+// Each job prolongs a peak by this much, so 1,000 a second sustain it.
+constexpr auto kPeakPerJob = milliseconds{1};
+constexpr auto kPeakAheadMax = milliseconds{50};
+// A flush costs far more CPU than a row. Jobs that finish together also share the journal's flush.
+constexpr auto kPeakCommitInterval = milliseconds{4};
+
+}  // namespace
 
 refusal_id refusal_of(write_outcome outcome) {
   CHECK(outcome != write_outcome::durable);
@@ -76,16 +86,31 @@ void write_queue::run() {
       return;
     }
     changed_.wait_for(lock, company_within_, [&] { return stopping_ || is_urgent_; });
+    if (is_busy_) {
+      auto const due = batch_started_ + kPeakCommitInterval;
+      lock.unlock();
+      std::this_thread::sleep_until(due);
+      lock.lock();
+    }
     is_urgent_ = false;
     auto jobs = std::exchange(queue_, {});
     lock.unlock();
-    batch_size_ = jobs.size();
+    track_peak(jobs.size());
     auto const outcome = commit(jobs);
     for (auto const& job : jobs) {
       job->finish(outcome);
     }
     jobs.clear();
     lock.lock();
+  }
+}
+
+void write_queue::track_peak(std::size_t jobs) {
+  auto const now = batch_started_ = std::chrono::steady_clock::now();
+  is_busy_ = jobs >= kBusyBatch || now < peak_ends_;
+  if (is_busy_) {
+    auto const added = kPeakPerJob * static_cast<milliseconds::rep>(jobs);
+    peak_ends_ = std::min(std::max(peak_ends_, now) + added, now + kPeakAheadMax);
   }
 }
 

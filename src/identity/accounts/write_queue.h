@@ -1,5 +1,6 @@
 #pragma once
 
+#include <chrono>
 #include <condition_variable>
 #include <cstddef>
 #include <cstdint>
@@ -58,9 +59,9 @@ class write_queue {
   void post(std::unique_ptr<write_job>, writing = writing::now);
   void stop();  // writes what is queued
 
-  // For a job's write(): whether so many jobs share its transaction that work which can wait
-  // should be left for later.
-  bool is_busy() const { return batch_size_ >= kBusyBatch; }
+  // For a job's write(): whether work that can wait should be left for later. A peak starts when
+  // kBusyBatch jobs share a transaction, and lasts while a thousand arrive each second.
+  bool is_busy() const { return is_busy_; }
 
  private:
   using batch = std::vector<std::unique_ptr<write_job>>;
@@ -68,12 +69,16 @@ class write_queue {
   // Why it was not taken, or nothing.
   std::optional<write_outcome> take(std::unique_ptr<write_job>& job, writing);
   void run();
+  void track_peak(std::size_t jobs);
   write_outcome commit(batch const&);
 
   std::unique_ptr<identity_db> db_;
   std::size_t const queue_max_;
   milliseconds const company_within_;
-  std::size_t batch_size_ = 0;  // the queue's thread only
+  // These three belong to the queue's thread.
+  bool is_busy_ = false;
+  std::chrono::steady_clock::time_point peak_ends_;
+  std::chrono::steady_clock::time_point batch_started_;
   std::mutex mutex_;
   std::condition_variable changed_;
   batch queue_;

@@ -143,7 +143,7 @@ TEST_F(customer_lookup, indexes_the_travellers_of_version_4) {
       DROP INDEX accounts_by_email; CREATE INDEX accounts_by_email ON accounts (email_key);
       ALTER TABLE travellers DROP COLUMN name_key; ALTER TABLE travellers DROP COLUMN number_key;
       ALTER TABLE accounts DROP COLUMN is_guest; ALTER TABLE accounts DROP COLUMN disabled_at;
-      DROP TABLE last_sign_ins;
+      DROP TABLE last_sign_ins; DROP TABLE pending_travellers;
       DROP INDEX accounts_by_guest_review; ALTER TABLE accounts DROP COLUMN guest_review_at;
       PRAGMA user_version = 4;
       UPDATE travellers SET name = x'00' WHERE passenger = )sql" +

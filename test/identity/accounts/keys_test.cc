@@ -136,7 +136,7 @@ TEST(keys, are_exchanged_in_every_column_that_is_sealed) {
     auto const text = bytes_of(entry.path());
     for (auto at = std::sregex_iterator{text.begin(), text.end(), place};
          at != std::sregex_iterator{}; ++at, ++found) {
-      EXPECT_TRUE(std::ranges::count(kSealedColumns, (*at)[1].str(), &sealed_column::cell) == 1)
+      EXPECT_TRUE(std::ranges::count(kSealedColumns, (*at)[1].str(), &sealed_column::cell) > 0)
           << (*at)[1] << " of " << entry.path().filename() << " is not in sealed_columns.h";
     }
   }

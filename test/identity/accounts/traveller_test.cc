@@ -4,6 +4,7 @@
 
 #include <gtest/gtest.h>
 
+#include "identity/accounts/customer_search.h"
 #include "identity/accounts/field_reasons.h"
 #include "identity/accounts/recent_travellers.h"
 #include "test/identity/accounts/people.h"
@@ -135,6 +136,9 @@ TEST(travellers, of_many_orders_are_all_stored) {
   }
   answered.wait();
   EXPECT_EQ(refused, 0);
+  while (!who->search().find("x", 1).is_index_complete) {
+    std::this_thread::yield();
+  }
   who.close();
   auto db = test::connect_to_store(who.folder() / "identity.db");
   EXPECT_EQ(db.query_text("SELECT count(*) FROM travellers"), "500");
