@@ -8,6 +8,7 @@
 
 #include <sys/mman.h>
 
+#include "platform/base/check.h"
 #include "platform/base/file_descriptor.h"
 
 namespace chepiao {
@@ -22,6 +23,44 @@ constexpr auto kPageReleaseInterval = std::chrono::milliseconds{50};
 void read_through(int fd, std::size_t size, std::filesystem::path const& path) {
   auto buffer = std::vector<std::byte>(std::min(size, kFileBufferBytes));
   while (posix::read_fully(fd, buffer, path) > 0) {
+  }
+}
+
+void seek(int fd, std::size_t offset, std::filesystem::path const& path) {
+  if (::lseek(fd, static_cast<off_t>(offset), SEEK_SET) < 0) {
+    posix::fail(path, "lseek");
+  }
+}
+
+void write_pieces(int fd, byte_producer const& source, std::filesystem::path const& path) {
+  auto buffer = std::vector<std::byte>{};
+  auto unflushed = std::size_t{0};
+  source([&](std::span<std::byte const> piece) {
+    buffer.insert(buffer.end(), piece.begin(), piece.end());
+    if (buffer.size() >= kFileBufferBytes) {
+      posix::write_all(fd, buffer, path);
+      unflushed += buffer.size();
+      buffer.clear();
+    }
+    if (unflushed >= kUnflushedBytesMax) {
+      unflushed = 0;
+      if (::fdatasync(fd) != 0) {
+        posix::fail(path, "fdatasync");
+      }
+    }
+  });
+  posix::write_all(fd, buffer, path);
+}
+
+void read_pieces(std::filesystem::path const& path, std::size_t offset, byte_sink const& sink) {
+  auto const fd = posix::descriptor{path, O_RDONLY};
+  if (!fd.is_open()) {
+    posix::fail(path, "open");
+  }
+  seek(fd.get(), offset, path);
+  auto buffer = std::vector<std::byte>(kFileBufferBytes);
+  while (auto const size = posix::read_fully(fd.get(), buffer, path)) {
+    sink(std::span{buffer}.first(size));
   }
 }
 
@@ -43,25 +82,15 @@ system_io& local_files() {
   return files;
 }
 
-void write_large_file(std::filesystem::path const& path, byte_producer const& source) {
+void write_large_file(std::filesystem::path const& path, headed_file const& content) {
   posix::replace_file(path, [&](int fd, std::filesystem::path const& temporary) {
-    auto buffer = std::vector<std::byte>{};
-    auto unflushed = std::size_t{0};
-    source([&](std::span<std::byte const> piece) {
-      buffer.insert(buffer.end(), piece.begin(), piece.end());
-      if (buffer.size() >= kFileBufferBytes) {
-        posix::write_all(fd, buffer, temporary);
-        unflushed += buffer.size();
-        buffer.clear();
-      }
-      if (unflushed >= kUnflushedBytesMax) {
-        unflushed = 0;
-        if (::fdatasync(fd) != 0) {
-          posix::fail(temporary, "fdatasync");
-        }
-      }
-    });
-    posix::write_all(fd, buffer, temporary);
+    seek(fd, content.header_bytes, temporary);
+    write_pieces(fd, content.body, temporary);
+    auto const header = content.header(
+        [&](byte_sink const& sink) { read_pieces(temporary, content.header_bytes, sink); });
+    CHECK(header.size() == content.header_bytes);
+    seek(fd, 0, temporary);
+    posix::write_all(fd, header, temporary);
   });
 }
 

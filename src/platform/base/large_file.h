@@ -2,8 +2,10 @@
 
 #include <cstddef>
 #include <filesystem>
+#include <functional>
 #include <span>
 #include <thread>
+#include <vector>
 
 #include "platform/base/deferred_bytes.h"
 #include "platform/base/io.h"
@@ -15,9 +17,17 @@ namespace chepiao {
 // The process-wide system_io.
 system_io& local_files();
 
+// A file whose header depends on its body.
+struct headed_file {
+  std::size_t header_bytes = 0;
+  byte_producer body;  // called once
+  // Called after `body`, with a producer that reads it back from the file.
+  std::function<std::vector<std::byte>(byte_producer const&)> header;
+};
+
 // As io::write_atomic(), in pieces. Flushes as it goes, so that flushes of other files do not queue
 // behind gigabytes of dirty pages.
-void write_large_file(std::filesystem::path const&, byte_producer const&);
+void write_large_file(std::filesystem::path const&, headed_file const&);
 
 // A read-only mapping of a whole file, which must not change meanwhile. Only the pages of the last
 // moments stay in the resident set.

@@ -4,6 +4,7 @@
 #include <string_view>
 
 #include "platform/base/bytes.h"
+#include "platform/base/large_file.h"
 #include "platform/crypto/hash.h"
 
 namespace chepiao {
@@ -46,22 +47,29 @@ std::vector<std::byte> to_bytes(snapshot const& s) {
   return out.take();
 }
 
-std::uint64_t stream_snapshot(journal::position const& at,
-                              deferred_bytes const& state,
-                              byte_sink const& sink) {
+// The checksum starts with the header, which has the state's root, so it takes a second pass. The
+// file is several times faster to read than the state is to serialise.
+std::uint64_t stream_snapshot(std::filesystem::path const& path,
+                              journal::position const& at,
+                              deferred_bytes const& state) {
   auto root = sha256{};
   auto size = std::uint64_t{0};
-  state.write_to([&](auto piece) {
-    root.update(piece);
-    size += piece.size();
-  });
-  auto header = header_of({.at = at, .state_root = root.finish(), .state = {}}, size);
-  auto sum = sha256{};
-  sum.update(header.bytes());
-  state.write_to([&](auto piece) { sum.update(piece); });
-  header.put_bytes(sum.finish());
-  sink(header.bytes());
-  state.write_to(sink);
+  auto const body = [&](byte_sink const& sink) {
+    state.write_to([&](auto piece) {
+      root.update(piece);
+      size += piece.size();
+      sink(piece);
+    });
+  };
+  auto const header = [&](byte_producer const& written) {
+    auto out = header_of({.at = at, .state_root = root.finish(), .state = {}}, size);
+    auto sum = sha256{};
+    sum.update(out.bytes());
+    written([&](auto piece) { sum.update(piece); });
+    out.put_bytes(sum.finish());
+    return out.take();
+  };
+  write_large_file(path, {.header_bytes = to_bytes(snapshot{}).size(), .body = body, .header = header});
   return size;
 }
 

@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <filesystem>
 #include <span>
 #include <vector>
 
@@ -20,9 +21,11 @@ struct snapshot {
 };
 
 std::vector<std::byte> to_bytes(snapshot const&);
-// The same for a state that is not in memory as a whole, which it reads three times. Returns the
-// state's size.
-std::uint64_t stream_snapshot(journal::position const&, deferred_bytes const&, byte_sink const&);
+// The same into a local file, for a state that is not in memory as a whole. Returns the state's
+// size; throws std::system_error.
+std::uint64_t stream_snapshot(std::filesystem::path const&,
+                              journal::position const&,
+                              deferred_bytes const&);
 
 // Reads the current format and the legacy one of the agency journal. The state points into the
 // bytes. Throws corrupt_bytes when they are not whole.

@@ -9,6 +9,7 @@
 
 #include "platform/base/bytes.h"
 #include "platform/base/large_file.h"
+#include "platform/crypto/hash.h"
 
 namespace chepiao {
 namespace {
@@ -76,16 +77,13 @@ void snapshot_folder::write(snapshot const& s, std::size_t kept) {
 std::uint64_t snapshot_folder::write(journal::position const& at,
                                      deferred_bytes const& state,
                                      std::size_t kept) {
-  prepare();
-  auto size = std::uint64_t{0};
-  auto const source = [&](byte_sink const& sink) { size = stream_snapshot(at, state, sink); };
-  if (is_local()) {
-    write_large_file(path_of(at.seq), source);
-  } else {
-    auto file = byte_writer{};
-    source([&](auto piece) { file.put_bytes(piece); });
-    files_.write_atomic(path_of(at.seq), file.bytes());
+  if (!is_local()) {
+    auto const bytes = state.to_vector();
+    write({.at = at, .state_root = sha256_of(bytes), .state = bytes}, kept);
+    return bytes.size();
   }
+  prepare();
+  auto const size = stream_snapshot(path_of(at.seq), at, state);
   prune(kept);
   return size;
 }
