@@ -107,6 +107,9 @@ void book::end_hold(std::uint32_t slot, order_status next) {
   move_on(o, next);
   --accounts_[o.account].unpaid;
   unpaid_.settle([this](auto const& e) { return holds(e); });
+  if (unpaid_.empty()) {
+    unpaid_ = {};  // a drained deque would keep the memory of its peak
+  }
 }
 
 void book::apply(ticket_checked_in const& e, instant) {
