@@ -80,7 +80,18 @@ export function succeeded(seen, operation) {
   return { perSecond: of.succeeded_per_second, p99Ms: of.latency.p99_us / 1000 }
 }
 
-export const inProcess = async (...args) => JSON.parse(await finish(join(build, 'chepiao_bench'), [...args.map(String), '--json']))
+// The server runs on jemalloc. chepiao_bench does not link it, because its memory figures come from the C library's allocator.
+const timedLikeTheServer = ['pipeline', 'replay']
+
+/** @returns {Promise<Record<string, number>>} the figures of one measurement of a chepiao_bench */
+export async function measureWith(bench, measurement, ...args) {
+  const env = { ...process.env, ...(timedLikeTheServer.includes(measurement) && { LD_PRELOAD: 'libjemalloc.so.2' }) }
+  const output = await finish(bench, [measurement, ...args.map(String), '--json'], { env })
+  // Release 0.1.0 also logs to standard output.
+  return JSON.parse(output.split('\n').find((line) => line.startsWith('{')))
+}
+
+export const inProcess = (...args) => measureWith(join(build, 'chepiao_bench'), ...args)
 
 // A national feed, when somebody has one; else as many made-up trains.
 export function importNation(feed) {

@@ -59,9 +59,7 @@ export class Contender {
   }
 
   /** Runs one of chepiao_bench's measurements. */
-  async inProcess(...words) {
-    const output = await finish(this.bench, [...words.map(String), '--json'])
-    // Release 0.1.0 also logs to standard output.
-    return JSON.parse(output.split('\n').find((line) => line.startsWith('{')))
+  inProcess(...words) {
+    return ours.measureWith(this.bench, ...words)
   }
 }

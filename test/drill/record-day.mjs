@@ -18,7 +18,7 @@ export const title = 'record-day: a national day of tickets, with payments, expi
 /** Its full size runs only when it is named. */
 export const isLong = true
 
-const full = { tickets: 27_000_000, accounts: 100_000, pairs: 20_000, lines: 500, connections: 256, holdSeconds: 30 }
+const full = { tickets: 27_000_000, accounts: 100_000, pairs: 20_000, lines: 500, connections: 1024, holdSeconds: 30 }
 const small = { tickets: 1000, accounts: 300, pairs: 30, lines: 2, connections: 8, holdSeconds: 2 }
 const MINUTES_MAX = 60
 const BYTES_MAX = 8e9
@@ -109,6 +109,12 @@ async function untilHoldsExpired(client, token, search, totals) {
   }
 }
 
+/** @returns {Promise<(name: string) => number>} */
+async function metricsOf(client) {
+  const { text } = await client.call('GET', '/metrics')
+  return (name) => Number(text.match(new RegExp(`^chepiao_${name} (\\S+)`, 'm'))[1])
+}
+
 // What a server has in memory: its idempotency keys, and the free seats that the searches find.
 async function stateOf(client, searches) {
   const seats = []
@@ -116,8 +122,7 @@ async function stateOf(client, searches) {
     const { journeys } = (await client.call('GET', search)).body
     seats.push(...journeys.flatMap(({ classes }) => classes.map(({ available }) => available)))
   }
-  const { text } = await client.call('GET', '/metrics')
-  return { keys: Number(text.match(/^chepiao_idempotency_keys (\S+)/m)[1]), seats: seats.join() }
+  return { keys: (await metricsOf(client))('idempotency_keys'), seats: seats.join() }
 }
 
 /** @returns {Promise<{ report?: object, output: string, peak: number }>} */
@@ -165,6 +170,8 @@ async function runDay(check, server, folder, size, options) {
   const travellers = options.knownTravellers ? ['--travellers', 5] : newTravellers
   const rates = await sell(server, totals, size.tickets, ['--demand', demand, '--tokens', tokens, '-c', size.connections, ...travellers])
   const sellingSeconds = secondsSince(began)
+  const metrics = await metricsOf(client)
+  say(`reports have yet to read ${shown(metrics('reporting_lag_rows'))} of the journal's ${shown(metrics('journal_durable_seq'))} rows`)
   await untilHoldsExpired(client, readFileSync(tokens, 'utf8').split('\n', 1)[0], searches[0], totals)
   const { hold, pay, refund } = totals.tickets
   say(`${shown(pay)} tickets paid in ${shown(sellingSeconds)} s, in ${shown(totals.orders.pay)} orders; ${shown(refund)} refunded, ${shown(hold - pay)} expired`)
