@@ -96,7 +96,7 @@ listener::listener(std::shared_ptr<service> shared,
 }
 
 void listener::accept() {
-  auto const turn = turn_++ % threads_.size();
+  auto const turn = turn_ % threads_.size();
   acceptor_.async_accept(threads_[turn]->context(),
                          [this, turn](error_code ec, tcp::socket socket) {
                            on_accepted(ec, turn, std::move(socket));
@@ -120,7 +120,7 @@ void listener::on_accepted(error_code ec, std::size_t turn, tcp::socket socket) 
 
 void listener::accept_who_waits() {
   for (auto i = 1; i < kAcceptedAtOnce; ++i) {
-    auto const turn = turn_++ % threads_.size();
+    auto const turn = turn_ % threads_.size();
     auto ec = error_code{};
     auto socket = acceptor_.accept(threads_[turn]->context(), ec);
     if (ec) {
@@ -139,6 +139,7 @@ void listener::welcome(std::size_t turn, tcp::socket socket) {
     }
     return;
   }
+  ++turn_;  // not for each attempt to accept: failed ones would skip every second thread
   figures.connections_total.fetch_add(1, std::memory_order_relaxed);
   auto ignored = error_code{};
   socket.set_option(tcp::no_delay{true}, ignored);

@@ -1,12 +1,15 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <map>
 #include <optional>
 #include <stdexcept>
 #include <string>
 #include <system_error>
 #include <thread>
 #include <vector>
+
+#include <unistd.h>
 
 #include "test/platform/http_server/test_server.h"
 
@@ -244,6 +247,19 @@ TEST(server, outlived_by_a_responder) {
   }
   ASSERT_TRUE(kept);
   kept->respond({.body = {}});
+}
+
+TEST(server, spreads_connections_that_arrive_one_by_one_over_its_threads) {
+  auto const naming_its_thread = [](request, auto reply) {
+    reply->respond({.body = std::to_string(::gettid())});
+  };
+  auto server = test_server{{get("/", naming_its_thread)}, {.io_threads = 4}};
+  auto connections = std::map<std::string, int>{};
+  for (auto i = 0; i < 8; ++i) {
+    ++connections[server.connect().get("/").body];
+  }
+  EXPECT_THAT(connections, testing::SizeIs(4));
+  EXPECT_THAT(connections, testing::Each(testing::Pair(testing::_, 2)));
 }
 
 TEST(server, answers_2000_requests_on_200_connections) {
