@@ -74,7 +74,18 @@ export class Shell {
     })
     clearTimeout(server.timer)
     this.#server = server
+    const folder = script.match(/^chepiao serve .*--data (\S+)/m)?.[1]
+    if (folder) await this.#waitForOverdueJobs(folder)
     return server.output
+  }
+
+  // A new server first runs its overdue daily jobs. A reader types too slowly to meet one, but the next example would.
+  async #waitForOverdueJobs(folder) {
+    await this.run(`while true; do
+      jobs=$(chepiao jobs --data ${folder})
+      [[ $jobs =~ 'running)'|'waiting): never ran' ]] || break
+      sleep 0.05
+    done`)
   }
 
   #spawn(script) {
