@@ -54,7 +54,7 @@ export async function runClangTidy(files) {
 
   mkdirSync(join(folder, 'tidy'), { recursive: true })
   const queue = [...units.values()].sort((a, b) => b.files.length - a.files.length)
-  const [version] = execFileSync('clang-tidy-19', ['--version'], { encoding: 'utf8' }).match(/version \S+/)
+  const [version] = execFileSync('clang-tidy-22', ['--version'], { encoding: 'utf8' }).match(/version \S+/)
   const cache = new TidyCache({ root, version, checked: files, settings: ['.clang-tidy', 'tools/lint/clang-tidy.mjs'] })
   let isClean = true
   async function work() {
@@ -65,7 +65,7 @@ export async function runClangTidy(files) {
       if (cache.hasPassed(unit.target, key)) continue
       const words = ['--quiet', `--config-file=${join(root, '.clang-tidy')}`, path, '--', ...unit.flags]
       const { error, output } = await new Promise((resolve) => {
-        execFile('clang-tidy-19', words, { maxBuffer: 1 << 28 }, (failure, out) => resolve({ error: failure, output: out }))
+        execFile('clang-tidy-22', words, { maxBuffer: 1 << 28 }, (failure, out) => resolve({ error: failure, output: out }))
       })
       const findings = findingsIn(output, files)
       if (findings.length > 0 || error) {
