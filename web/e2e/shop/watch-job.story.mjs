@@ -16,9 +16,10 @@ export default async function ({ server, t, step, open }) {
     await goto('/watch')
     await inspect('empty')
     await button(t('watch.add')).click()
-    for (const [label, code] of [['search.from', 'VNP'], ['search.to', 'AOH']]) {
+    for (const [label, code, name] of [['search.from', 'VNP', '北京南'], ['search.to', 'AOH', '上海虹桥']]) {
       await page.getByRole('combobox', { name: t(label), exact: true }).fill(code)
-      await page.getByRole('listbox').getByRole('option').first().click()
+      // By name, because the list shows the popular stations until the lookup returns.
+      await page.getByRole('listbox').getByRole('option', { name }).click()
     }
     await page.getByRole('button', { name: t('watch.firstDay') }).click()
     await page.locator(`[data-day="${await dateIn(api, 3)}"]`).click()
