@@ -26,7 +26,7 @@ await leader.start()
 
 // The follower reaches the database through a link that can be cut.
 const link = await Proxy.open(Number(new URL(cluster.url).port))
-const linkedUrl = Object.assign(new URL(cluster.url), { port: link.port }).href
+const linkedUrl = Object.assign(new URL(cluster.url), { port: link.port, search: 'application_name=follower' }).href
 const follower = new Server(join(cluster.folder, 'second'), '--database', linkedUrl, '--key-file', key, '--node', 'second', '--lease-seconds', '600', ...flags)
 await follower.start()
 await until('the follower is ready', async () => (await statusOf(follower.port, '/readyz')) === 200)
@@ -70,6 +70,14 @@ async function activateLine(services, staff = office) {
   const activation = await draft.activate()
   assert.equal(activation.status, 200, activation.text)
   return activation
+}
+
+// The follower cannot release a lock meanwhile: its link runs in this process, which waits for psql.
+function renameFilesColumn(from, to) {
+  cluster.sql(`SET lock_timeout = '60s';
+    SELECT pg_terminate_backend(pid) FROM pg_locks JOIN pg_stat_activity USING (pid)
+      WHERE application_name = 'follower' AND relation = 'chepiao.files'::regclass;
+    ALTER TABLE chepiao.files RENAME ${from} TO ${to}`)
 }
 
 async function openStream(path) {
@@ -168,12 +176,12 @@ await runCases({
     const call = (method, path, body, etag) => atLeader.call(method, path, { token, body, headers: etag ? { 'if-match': etag } : {} })
     follower.process.kill('SIGSTOP')
     const activation = await activateLine(3, { server: leader, token, call })
-    cluster.sql('ALTER TABLE chepiao.files RENAME name TO hidden')
+    renameFilesColumn('name', 'hidden')
     const logged = follower.output.length
     follower.process.kill('SIGCONT')
     await until('the follower fails to fetch it', () => /"name" does not exist/.test(follower.output.slice(logged)))
     const meanwhile = await atFollower.call('GET', search)
-    cluster.sql('ALTER TABLE chepiao.files RENAME hidden TO name')
+    renameFilesColumn('hidden', 'name')
     assert(isLocal(meanwhile) && meanwhile.body.journeys.length === 2)
     assert.equal((await localAfter(atFollower, search, activation)).body.journeys.length, 3)
   },
