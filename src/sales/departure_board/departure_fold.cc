@@ -33,7 +33,13 @@ class departure_fold final : public reporting_fold {
     for (auto const& [id, row] : changed_) {
       rows_.put(row);
     }
+    for (auto const& [id, tickets] : held_changes_) {
+      if (tickets != 0) {
+        rows_.add_held(id, tickets);
+      }
+    }
     changed_.clear();
+    held_changes_.clear();
   }
 
  private:
@@ -43,6 +49,7 @@ class departure_fold final : public reporting_fold {
   void on(departure_opened const& e) {
     auto* row = find(e.departure);
     if (row == nullptr) {
+      held_changes_.erase(e.departure);
       row = &(changed_[e.departure] = {.record = {.id = e.departure}});
     }
     auto& d = row->record;
@@ -139,6 +146,8 @@ class departure_fold final : public reporting_fold {
       changed_.erase(e.departure);
       rows_.erase(e.departure);
     }
+    held_changes_.erase(e.departure);
+    held_changes_.erase(e.successor);
     auto& row = changed_[e.successor];
     row.record = {.id = e.successor,
                   .stops = static_cast<std::uint16_t>(e.route.run.stops.size()),
@@ -261,13 +270,16 @@ class departure_fold final : public reporting_fold {
 
   void count(board_order& order, std::int32_t sign) {
     for (auto const& ticket : order.tickets) {
-      if (!ticket.is_gone) {
+      if (ticket.is_gone) {
+        continue;
+      }
+      if (order.is_paid) {
         change(ticket.departure, [&](departure_record& d) {
-          (order.is_paid ? d.sold : d.held) += sign;
-          if (order.is_paid) {
-            count_segments(d, ticket, sign);
-          }
+          d.sold += sign;
+          count_segments(d, ticket, sign);
         });
+      } else {
+        held_changes_[ticket.departure] += sign;
       }
     }
     if (order.is_paid) {
@@ -327,6 +339,8 @@ class departure_fold final : public reporting_fold {
   board_orders orders_;
   instant now_{};
   std::map<departure_id, departure_row_data> changed_;
+  // Kept apart from the rows, so that a hold does not have to read and rewrite its departure.
+  std::map<departure_id, std::int32_t> held_changes_;
 };
 
 }  // namespace

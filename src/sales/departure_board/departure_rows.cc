@@ -150,6 +150,8 @@ departure_rows::departure_rows(sql::connection& db)
       put_{
           db.prepare("INSERT OR REPLACE INTO departures VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?,"
                      " ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ifnull(?, x''), ?, ?)")},
+      add_held_{db.prepare(
+          "UPDATE OR FAIL departures SET held = held + ?3 WHERE day = ?1 AND service = ?2")},
       erase_{db.prepare("DELETE FROM departures WHERE day = ? AND service = ?")},
       add_to_day_{db.prepare(kAddToDay)},
       find_itinerary_{db.prepare("SELECT itinerary_no FROM departure_itineraries WHERE form = ?")},
@@ -177,6 +179,10 @@ void departure_rows::put(departure_row_data const& row) {
        blocks)
       .run();
   add_to_day(d.id, 1);
+}
+
+void departure_rows::add_held(departure_id id, std::int32_t tickets) {
+  fill(add_held_, id.day.days, id.service, tickets).run();
 }
 
 void departure_rows::erase(departure_id id) {

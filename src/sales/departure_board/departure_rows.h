@@ -33,6 +33,8 @@ class departure_rows {
 
   std::optional<departure_row_data> find(departure_id);
   void put(departure_row_data const&);
+  // Much cheaper than find() and put(): no index or sum depends on the count of held tickets.
+  void add_held(departure_id, std::int32_t tickets);
   void erase(departure_id);
   std::int64_t itinerary_number(itinerary const&);
 
@@ -41,6 +43,7 @@ class departure_rows {
 
   sql::statement find_;
   sql::statement put_;
+  sql::statement add_held_;
   sql::statement erase_;
   sql::statement add_to_day_;
   sql::statement find_itinerary_;

@@ -213,6 +213,26 @@ TEST_F(departure_board, counts_what_the_engine_has_after_a_random_mix) {
               has_seen<departure_shortened>() && has_seen<departure_cancelled>());
 }
 
+TEST_F(departure_board, counts_a_hold_once_over_several_transactions_of_one_fold) {
+  auto const id = departure_id{kMorning, kToday + 1};
+  auto const lasting = definition.make(db);
+  auto const held_and_sold = [&] {
+    for (; folded < d.history.size(); ++folded) {
+      lasting->apply(folded + 1, d.history[folded]);
+    }
+    lasting->flush();
+    auto const shown = find_departure_record(db, id).value();
+    return std::pair{shown.held, shown.sold};
+  };
+  ASSERT_TRUE(d.ask(hold_of(1, {leg_of(kMorning, 0, 2, id.day)}, 3)));
+  EXPECT_EQ(held_and_sold(), std::pair(3, 0));
+  ASSERT_TRUE(d.ask(hold_of(2, {leg_of(kMorning, 0, 2, id.day)}, 2)));
+  ASSERT_TRUE(d.ask(pay_order{{0, 1}, kOwner, {}}));
+  EXPECT_EQ(held_and_sold(), std::pair(2, 3));
+  ASSERT_TRUE(d.ask(cancel_order{{0, 2}, kOwner}));
+  EXPECT_EQ(held_and_sold(), std::pair(0, 3));
+}
+
 TEST_F(departure_board, keeps_a_departure_that_has_left_the_engine_and_the_catalog) {
   auto const id = departure_id{kMorning, kToday + 1};
   ASSERT_TRUE(d.ask(hold_of(1, {leg_of(kMorning, 0, 2, id.day)}, 3)));
