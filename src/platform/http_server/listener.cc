@@ -16,8 +16,9 @@ namespace {
 
 // Out of descriptors or memory: some will come back.
 constexpr auto kPauseAfterFailure = milliseconds{50};
-// One a turn of the loop would let those who come wait behind all who are there already.
-constexpr auto kAcceptedAtOnce = 128;
+// The whole backlog. A busy loop takes long to come round again, and the load shedder cannot see
+// how long a request has waited to be accepted.
+constexpr auto kAcceptedAtOnce = int{asio::socket_base::max_listen_connections};
 
 tcp::endpoint endpoint_of(server_options const& options) {
   auto ec = error_code{};

@@ -18,6 +18,11 @@ bool tells_to_wait(response const& answer) {
   return answer.status == 503;
 }
 
+// By the body, which is all that a follower knows of a refusal that it forwards.
+bool is_overloaded(response const& answer) {
+  return answer.body.contains(R"("code":"overloaded")");
+}
+
 seconds wait_told(response const& answer) {
   using field = std::pair<std::string, std::string>;
   auto const found = std::ranges::find(answer.headers, "Retry-After", &field::first);
@@ -47,6 +52,17 @@ void retry_wait::begin(response const& answer, moment now) {
   auto const wait = wait_told(answer);
   auto const apart = now.time_since_epoch() % seconds{1};
   end_ = wait > seconds{0} ? now + wait + apart : now;
+}
+
+void extend_retry_after(response& answer) {
+  if (!is_overloaded(answer) || wait_told(answer) == kWaitMax) {
+    return;
+  }
+  for (auto& [name, value] : answer.headers) {
+    if (name == "Retry-After") {
+      value = std::to_string(kWaitMax.count());
+    }
+  }
 }
 
 }  // namespace chepiao::http

@@ -23,4 +23,9 @@ class retry_wait {
   moment end_{};
 };
 
+// Raises the Retry-After of a held-back `overloaded` to the longest wait that is enforced. Each
+// connection that ignores it costs one refusal per wait, which thousands of them take from sales.
+// Other refusals keep theirs, or clients would stay away long after a failover has ended.
+void extend_retry_after(response&);
+
 }  // namespace chepiao::http

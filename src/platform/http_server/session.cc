@@ -331,6 +331,7 @@ void session::hold_back() {
       std::make_unique<boost::asio::steady_timer>(thread_->context(), retry_wait_.end());
   holding_back_->async_wait([self = shared_from_this()](error_code ec) {
     if (!ec && self->phase_ == phase::holding_back) {
+      extend_retry_after(self->answer_);
       self->retry_wait_.begin(self->answer_, std::chrono::steady_clock::now());
       self->write_answer();
     }

@@ -21,11 +21,13 @@ bool load_shedder::is_too_many(urgency u, milliseconds lag) {
   if (lag <= most) {
     return false;
   }
+  // Cubed, because a share that only falls in proportion takes seconds to drain a sudden backlog.
+  auto const ratio = std::chrono::duration<double>{most} / lag;
+  auto const share = ratio * ratio * ratio;
   // Evenly: the n-th is let in when n shares of one are a whole number more than before.
   auto const n = asked_late_[index].fetch_add(1, std::memory_order_relaxed);
   auto const let_in = [&](std::uint64_t asked) {
-    return asked * static_cast<std::uint64_t>(most.count()) /
-           static_cast<std::uint64_t>(lag.count());
+    return static_cast<std::uint64_t>(static_cast<double>(asked) * share);
   };
   return let_in(n + 1) == let_in(n);
 }

@@ -11,7 +11,7 @@ namespace chepiao::api {
 
 // Middleware that refuses requests before they cost anything, lowest priority first. It refuses all
 // of a priority while the command queue has no room for it. When connections wait too long for an
-// I/O thread it refuses only the excess (every third request at 225 ms where 150 are allowed),
+// I/O thread it refuses a share that grows with the wait (seven in eight at twice the limit),
 // because refusing all would leave the server idle. Payments are never shed here.
 class load_shedder {
  public:

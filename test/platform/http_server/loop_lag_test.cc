@@ -1,6 +1,7 @@
 #include <chrono>
 #include <latch>
 #include <string>
+#include <vector>
 
 #include <gtest/gtest.h>
 #include <boost/asio/io_context.hpp>
@@ -53,6 +54,27 @@ TEST(loop_lag, is_what_a_busy_thread_lets_others_wait) {
   busy.sent.count_down();
   EXPECT_GE(std::stoi(second.receive().body), 30);
   EXPECT_EQ(first.receive().body, "done");
+}
+
+TEST(loop_lag, is_not_hidden_in_the_accept_backlog) {
+  auto busy = busy_handler{.least = 0ms};
+  test_server server{
+      {get("/busy", busy.handle()),
+       get("/accepted",
+           [&server](request, std::unique_ptr<responder> reply) {
+             reply->respond({.body = std::to_string(server->figures().connections_total)});
+           })},
+      {.io_threads = 1}};
+  auto first = server.connect();
+  first.send(asking_for("/busy"));
+  busy.begun.wait();
+  auto crowd = std::vector<http_client>{};
+  for (auto i = 0; i < 400; ++i) {
+    crowd.push_back(server.connect());
+  }
+  crowd.front().send(asking_for("/accepted"));
+  busy.sent.count_down();
+  EXPECT_EQ(crowd.front().receive().body, "401");
 }
 
 TEST(loop_lag, is_nothing_after_a_second_without_requests) {

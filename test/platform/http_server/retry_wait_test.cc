@@ -11,8 +11,8 @@ namespace {
 
 using namespace std::chrono_literals;
 
-response refusal(std::string wait) {
-  return {.status = 503, .headers = {{"Retry-After", std::move(wait)}}, .body = "no"};
+response refusal(std::string wait, refusal_id code = refusal_code::overloaded) {
+  return {.status = 503, .headers = {{"Retry-After", std::move(wait)}}, .body = problem(code).body};
 }
 
 constexpr auto kNoon = retry_wait::moment{12h};
@@ -38,6 +38,20 @@ TEST(retry_wait, is_never_long) {
   auto wait = retry_wait{};
   EXPECT_FALSE(wait.holds_back(refusal("3600"), kNoon));
   EXPECT_EQ(wait.end(), kNoon + 5s);
+}
+
+TEST(retry_wait, is_extended_but_never_shortened) {
+  for (auto const& [given, extended] : {std::pair{"1", "5"}, {"5", "5"}, {"60", "60"}}) {
+    auto answer = refusal(given);
+    extend_retry_after(answer);
+    EXPECT_EQ(answer.headers, refusal(extended).headers);
+  }
+}
+
+TEST(retry_wait, is_extended_only_for_an_overload) {
+  auto answer = refusal("1", refusal_code::storage_full);
+  extend_retry_after(answer);
+  EXPECT_EQ(answer.headers, refusal("1").headers);
 }
 
 TEST(retry_wait, draws_those_apart_who_were_refused_together) {
@@ -70,7 +84,9 @@ struct refusing_server {
 TEST(refused_client, that_comes_again_too_early_is_refused_later) {
   auto const since = std::chrono::steady_clock::now();
   auto world = refusing_server{};
-  EXPECT_EQ(world.client.receive().status, 503);
+  auto const second = world.client.receive();
+  EXPECT_EQ(second.status, 503);
+  EXPECT_EQ(second.header("retry-after"), "5");
   EXPECT_GE(std::chrono::steady_clock::now() - since, 1s);
   EXPECT_EQ(world.client.get("/yes").body, "a");
 }

@@ -90,18 +90,23 @@ TEST(overload, never_turns_away_who_pays_because_it_is_late) {
 
 TEST(overload, turns_away_as_many_as_are_too_many) {
   auto const world = shop{};
-  auto refused = 0;
-  for (auto i = 0; i < 300; ++i) {
-    refused += answer_at(world, 225ms, "POST", "/api/v1/orders").status == 503 ? 1 : 0;
-  }
-  EXPECT_EQ(refused, 100) << "150 of 225 ms are allowed";
+  auto const accepted_of_128 = [&](milliseconds lag) {
+    auto accepted = 0;
+    for (auto i = 0; i < 128; ++i) {
+      accepted += answer_at(world, lag, "POST", "/api/v1/orders").status == 503 ? 0 : 1;
+    }
+    return accepted;
+  };
+  EXPECT_EQ(accepted_of_128(200ms), 54);
+  EXPECT_EQ(accepted_of_128(300ms), 16);
+  EXPECT_EQ(accepted_of_128(600ms), 2);
 }
 
 TEST(overload, is_counted_by_urgency) {
   auto const world = shop{};
   for (auto i = 0; i < 10; ++i) {
     answer_at(world, 1s, "GET", "/api/v1/journeys");
-    answer_at(world, 1s, "POST", "/api/v1/orders");
+    answer_at(world, 300ms, "POST", "/api/v1/orders");
   }
   auto const text = answer_at(world, 0ms, "GET", "/metrics").body;
   for (auto const* line : {"chepiao_overloaded_total{urgency=\"browse\",why=\"lag\"} 10\n",
