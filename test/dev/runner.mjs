@@ -5,7 +5,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { PassRecord } from '../../tools/test/changes.mjs'
-import { countTests } from '../../tools/test/tally.mjs'
+import { countTests, excerpt } from '../../tools/test/tally.mjs'
 import { runCases } from './cases.mjs'
 
 const project = mkdtempSync(join(tmpdir(), 'chepiao-runner-'))
@@ -41,6 +41,12 @@ await runCases({
     assert.equal(countTests('[==========] Running 9 tests.\n', 139).failed, 1)
     assert.equal(countTests('0 passed, 0 failed\n', 0).failed, 1)
     assert.equal(countTests('', 0).failed, 1)
+  },
+  'the excerpt of a failed suite ends with the cause'() {
+    const cause = ['a_test.cc:9: Failure', 'Value of: found', '  Actual: false', 'Expected: true', '[  FAILED  ] a.b (1 ms)']
+    const summary = ['[  FAILED  ] 1 test, listed below:', '[  FAILED  ] a.b', '', ' 1 FAILED TEST']
+    const shown = excerpt([...cause, ...Array(100).fill('[       OK ] a.c'), ...summary].join('\n')).split('\n')
+    assert.deepEqual(shown.slice(-7, -2).map((line) => line.replace(/^ +\| /, '')), cause)
   },
   'a suite that failed runs again'() {
     record().record(suite, true)

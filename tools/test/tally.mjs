@@ -20,12 +20,18 @@ export function countTests(output, status) {
 
 const sentence = ({ passed, failed, skipped }) => `${passed} passed, ${failed} failed${skipped ? `, ${skipped} skipped` : ''}`
 
-/** What failed may be far from the end of the output. */
-function excerpt(output) {
+/**
+ * The end of a suite's output, then its failures. They come last, because a CI service may show only the end of a log.
+ * @param {string} output
+ * @returns {string}
+ */
+export function excerpt(output) {
   const lines = output.trimEnd().split('\n')
-  const found = lines.flatMap((line, at) =>
-    /Failure$|CHECK failed|ERROR: |SUMMARY: |FAILED|^not ok|^ *FAIL (?!.*not reached)/.test(line) ? lines.slice(at, at + 7) : [])
-  return [...found.slice(0, 80), '...', ...lines.slice(-25)].map((line) => `      | ${line}`).join('\n')
+  // GoogleTest's summary repeats the names of the failed tests, and says nothing of the cause.
+  const isFailure = (line) => /Failure$|CHECK failed|ERROR: |SUMMARY: |FAILED(?! TEST| {2}\])|^not ok|^ *FAIL (?!.*not reached)/.test(line)
+  const found = new Set(lines.flatMap((line, at) => (isFailure(line) ? Array.from({ length: 7 }, (_, i) => at + i) : [])))
+  const failures = lines.filter((_, at) => found.has(at)).slice(0, 80)
+  return [...lines.slice(-25), '...', ...failures].map((line) => `      | ${line}`).join('\n')
 }
 
 export class Tally {
