@@ -1,8 +1,11 @@
 #include "test/server/api/shop.h"
 
 #include <future>
+#include <tuple>
 #include <utility>
 
+#include "agency/service/cloud.h"
+#include "agency/service/told_by.h"
 #include "identity/accounts/api_clients.h"
 #include "retail/waiting_room/sale_gate.h"
 #include "test/server/small_server.h"
@@ -153,6 +156,11 @@ void shop::advance(milliseconds by) {
   sales().clock_moved();
   if (has_agencies_) {
     agencies().clock_moved();
+    // The writer runs its due timers before any request. Without this wait, a test that polls and
+    // advances in a loop can use up its attempts during one slow flush.
+    std::ignore = api::cloud::told_by<bool>([this](auto done) {
+      agencies().rooms().tasks.terminals().has_open_tasks({}, std::move(done));
+    });
   }
 }
 
