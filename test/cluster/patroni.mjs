@@ -81,6 +81,13 @@ class Member {
   async status() {
     return (await fetch(`http://127.0.0.1:${this.apiPort}/patroni`, { signal: AbortSignal.timeout(2000) })).json()
   }
+
+  /** Runs statements as the superuser, and returns psql's unaligned output. */
+  async sql(statements, database) {
+    const { processes, superuserPassword } = this.cluster
+    const flags = ['-XqAt', '-v', 'ON_ERROR_STOP=1', '-h', '127.0.0.1', '-p', this.port, '-U', 'postgres', database]
+    return (await processes.output(join(POSTGRES_BIN, 'psql'), flags, { input: statements, env: { PGPASSWORD: superuserPassword } })).trim()
+  }
 }
 
 export class PatroniCluster {
@@ -89,7 +96,7 @@ export class PatroniCluster {
     this.members = ['db1', 'db2', 'db3'].map((name) => new Member(this, name, nextPort))
   }
 
-  /** Resolves once the database `chepiao` exists and commits reach a synchronous standby. */
+  /** Resolves once the database `chepiao` exists on every member and commits reach a synchronous standby. */
   async start(options) {
     this.account = await this.#serverAccount()
     await this.#startEtcd()
@@ -100,6 +107,9 @@ export class PatroniCluster {
     await this.untilRedundant()
     // An ordinary role, as an operator would create it. It needs pg_monitor to see the standbys.
     await this.sql(`CREATE ROLE chepiao LOGIN PASSWORD '${this.password}' IN ROLE pg_monitor; CREATE DATABASE chepiao OWNER chepiao;`, 'postgres')
+    // libpq does not try the next host after a standby has rejected an unknown role or database.
+    const hasDatabase = async (member) => (await member.sql("SELECT count(*) FROM pg_database WHERE datname = 'chepiao'", 'postgres')) === '1'
+    await until('the database on every member', async () => (await Promise.all(this.members.map(hasDatabase))).every(Boolean))
   }
 
   // PostgreSQL refuses to run as root.
@@ -147,10 +157,8 @@ export class PatroniCluster {
     }, { seconds: 180, every: 250 })
   }
 
-  /** Runs statements on the primary as the superuser, and returns psql's unaligned output. */
+  /** Runs statements on the primary. */
   async sql(statements, database = 'chepiao') {
-    const { port } = await until('a primary', () => this.primary())
-    const flags = ['-XqAt', '-v', 'ON_ERROR_STOP=1', '-h', '127.0.0.1', '-p', port, '-U', 'postgres', database]
-    return (await this.processes.output(join(POSTGRES_BIN, 'psql'), flags, { input: statements, env: { PGPASSWORD: this.superuserPassword } })).trim()
+    return (await until('a primary', () => this.primary())).sql(statements, database)
   }
 }
