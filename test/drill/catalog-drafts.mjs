@@ -129,6 +129,15 @@ async function firstSale(check, office) {
   check('a draft is activated once', again.body.code === 'draft_locked' && (await draft.get()).body.version === 1, said(again))
 }
 
+async function searches(check, office) {
+  const draft = await office.draft('车次')
+  for (const [key, numbers] of [['a', ['C10']], ['b', ['C11']], ['c', ['C2', 'C1']]]) await draft.put(`/services/${key}`, { ...service, numbers })
+  const keys = async (query) => (await draft.get(`/services?${query}`)).body.items.map((each) => each.key).join()
+  const [short, all, sorted] = [await keys('q=ｃ1&limit=2'), await keys('q=c1'), await keys('q=c1&sort=key')]
+  check('a number is found before the longer ones that contain it', short === 'C1,c' && all === 'C1,c,a,b', `${short} ${all}`)
+  check('unless the list is sorted', sorted === 'a,b,c,C1', sorted)
+}
+
 async function twoEditors(check, office) {
   const draft = await office.draft('票价')
   const { etag } = (await draft.get(fare)).headers
@@ -315,7 +324,7 @@ async function uploads(check, office) {
 export async function drill(check) {
   const office = new Office(newFolder('drafts'))
   try {
-    for (const part of [firstSale, twoEditors, badInput, singleDepartures, schedules, uploads]) await part(check, office)
+    for (const part of [firstSale, searches, twoEditors, badInput, singleDepartures, schedules, uploads]) await part(check, office)
   } finally {
     office.client?.close()
     await office.server.kill()

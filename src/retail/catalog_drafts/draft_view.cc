@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <ranges>
+#include <set>
 #include <utility>
 
 #include <fmt/format.h>
@@ -153,14 +154,21 @@ boost::json::object draft_view::show(collection const& of, entity_key const& key
 
 std::vector<entity_key> draft_view::keys(collection const& of, std::string_view search) const {
   auto const wanted = folded(half_width(search));
+  auto const whole_word = ' ' + wanted + ' ';
   auto out = std::vector<entity_key>{};
+  auto whole_matches = std::set<entity_key>{};
   auto const offer = [&](entity_key key, std::string_view words) {
-    auto const fits =
-        wanted.empty() ||
-        folded(half_width(fmt::format("{} {}", fmt::join(key, ","), words))).contains(wanted);
-    if (fits && !is_void(of, key)) {
-      out.push_back(std::move(key));
+    auto const text =
+        wanted.empty()
+            ? std::string{}
+            : ' ' + folded(half_width(fmt::format("{} {}", fmt::join(key, ","), words))) + ' ';
+    if (!text.contains(wanted) || is_void(of, key)) {
+      return;
     }
+    if (text.contains(whole_word)) {
+      whole_matches.insert(key);
+    }
+    out.push_back(std::move(key));
   };
   of.each(base_, [&](entity_key key, std::string_view words) {
     if (edit_of(of, key) == nullptr) {
@@ -174,6 +182,8 @@ std::vector<entity_key> draft_view::keys(collection const& of, std::string_view 
   }
   std::ranges::sort(out);
   out.erase(std::ranges::unique(out).begin(), out.end());
+  // Pickers read one page, which G10 to G1999 would fill before G1.
+  std::ranges::stable_partition(out, [&](auto const& key) { return whole_matches.contains(key); });
   return out;
 }
 

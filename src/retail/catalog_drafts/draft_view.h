@@ -31,7 +31,8 @@ class draft_view {
   entity_key key_of(collection const&, std::string_view segment) const;
   entity_value find(collection const&, entity_key const&) const;
   entity_value find(std::string_view collection_name, entity_key const&) const;
-  std::vector<entity_key> keys(collection const&, std::string_view search) const;  // sorted
+  // Sorted, except that those with `search` as a whole word come first.
+  std::vector<entity_key> keys(collection const&, std::string_view search) const;
   // The value with its key's fields, `key`, `etag`, `edit` and the `station_names` of its codes.
   boost::json::object show(collection const&, entity_key const&) const;
   // "added", "changed" or "removed"; empty if the draft has not edited it.

@@ -33,6 +33,6 @@ export function routeOf({ stops, station_names: names = {} }: Pick<Entity<'servi
 }
 
 export async function suggestServices(text: string) {
-  const { items } = await useWorkingDraft().list('services', { q: text, sort: 'key', limit: 50 })
+  const { items } = await useWorkingDraft().list('services', { q: text, limit: 50 })
   return best(items, text, (service) => service.numbers).map((service) => ({ value: service.key, text: service.numbers.join('/'), note: routeOf(service) }))
 }
