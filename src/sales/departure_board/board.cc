@@ -42,6 +42,7 @@ struct board_candidate {
   stop_index stop{};
   instant at{};
   std::string_view title{};  // valid as long as its search
+  bool is_exact_train = false;
   std::int64_t sold = 0;
   std::int64_t peak_permille = 0;
   std::int64_t waiting = 0;
@@ -60,7 +61,8 @@ struct board_call {
 struct board_route {
   std::string title;
   std::vector<board_call> calls;
-  bool matches = false;  // the query's train and stations
+  bool matches = false;         // the query's train and stations
+  bool is_exact_train = false;  // the query's train is one of its numbers, not only a prefix
 };
 
 std::string number_key(std::string_view text) {
@@ -84,7 +86,8 @@ std::strong_ordering compare_by(board_sort sort,
     case board_sort::time:
       return a.at <=> b.at;
     case board_sort::train:
-      return train_order(a.title) <=> train_order(b.title);
+      return std::tuple{!a.is_exact_train, train_order(a.title)} <=>
+             std::tuple{!b.is_exact_train, train_order(b.title)};
     case board_sort::sold:
       return a.sold <=> b.sold;
     case board_sort::load:
@@ -212,6 +215,7 @@ class board_search {
     }
     c.at = time_at(route.calls.at(position(c.stop)));
     c.title = route.title;
+    c.is_exact_train = route.is_exact_train;
     if (!has_left(c)) {
       found_.push_back(c);
     }
@@ -233,18 +237,14 @@ class board_search {
     return std::ranges::find(query_.stations, station) != query_.stations.end();
   }
 
-  bool has_number(std::string const& title) const {
-    if (train_.empty()) {
-      return true;
-    }
-    auto const key = number_key(title);
-    return key.starts_with(train_) || key.contains('/' + train_);
-  }
-
-  bool matches(board_route const& route) const {
+  void match(board_route& route) const {
     auto const calls_there = [&](board_call each) { return is_wanted(each.station); };
-    return (query_.stations.empty() || std::ranges::any_of(route.calls, calls_there)) &&
-           has_number(route.title);
+    route.matches = query_.stations.empty() || std::ranges::any_of(route.calls, calls_there);
+    if (route.matches && !train_.empty()) {
+      auto const numbers = '/' + number_key(route.title) + '/';
+      route.matches = numbers.contains('/' + train_);
+      route.is_exact_train = numbers.contains('/' + train_ + '/');
+    }
   }
 
   board_route const& recorded_route(std::int64_t itinerary_no) {
@@ -257,7 +257,7 @@ class board_search {
         for (auto in = byte_reader{find_route_.blob(1)}; !in.at_end();) {
           route.calls.push_back({in.get<station_id>(), in.get<std::int32_t>()});
         }
-        route.matches = matches(route);
+        match(route);
       }
     }
     return route;
@@ -272,7 +272,7 @@ class board_search {
         route.calls.push_back(
             {each.at, each.departs_s != kNoTime ? each.departs_s : each.arrives_s});
       }
-      route.matches = matches(route);
+      match(route);
     }
     return route;
   }

@@ -265,6 +265,12 @@ TEST_F(departure_board, takes_the_date_at_a_station_and_sorts_numbers_by_value) 
             (lines{"G10 day 0 sold 0", "G10 day 1 sold 0"}));
 }
 
+TEST_F(departure_board, sorts_the_number_that_was_asked_for_before_longer_ones) {
+  activate([](timetable& t) { t.services[1].numbers = {"Z9", "G1"}; });
+  EXPECT_EQ(board({.first_day = kToday + 1, .train = "g1", .sort = board_sort::train}),
+            (lines{"Z9/G1 day 1 sold 0", "G10 day 1 sold 0"}));
+}
+
 TEST_F(departure_board, a_delayed_train_is_next_until_its_new_time) {
   auto const id = departure_id{kMorning, kToday + 1};
   auto const first = stop_ref{station_id{0}, stop_index{0}};

@@ -90,11 +90,15 @@ export default async function ({ open, step, t, server }) {
 
   await step('the gate chooses its departure, downloads the list, and reads a QR code by camera', async () => {
     await button(g('choose')).click()
-    await field(g('train')).fill(train.service)
     await field(g('date')).fill(train.departs_at.slice(0, 10))
-    await page.waitForResponse(/admin\/departures\?.*date=/)
+    const firstChoice = page.getByRole('dialog').getByRole('listitem').first()
+    // G1921 to G1940 leave before G19, and would fill the list.
+    await field(g('train')).fill('G19')
+    await visible(firstChoice.getByText('G19 ·'))
+    await visible(page.getByText(g('moreDepartures')))
     await gate.inspect('picker')
-    await page.getByRole('dialog').getByRole('button', { name: `${train.service} ·` }).first().click()
+    await field(g('train')).fill(train.service)
+    await firstChoice.getByRole('button', { name: `${train.service} ·` }).click()
     await page.waitForURL(`**/gate?departure=${train.departure_id}`)
     await button(g('downloadThis')).click()
     await visible(page.getByText(g(isBuilt ? 'pageCached' : 'pageNotCached')))

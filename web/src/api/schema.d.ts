@@ -15484,7 +15484,7 @@ export interface operations {
                 offset?: number;
                 /** @description Only items whose key or names contain this text. */
                 q?: string;
-                /** @description A field to sort by, with `-` before it for descending order. A path such as `stops.depart` takes the first value. Default: the key. */
+                /** @description A field to sort by, with `-` before it for descending order. A path such as `stops.depart` takes the first value. Default: the key, after the items that have `q` as a whole word. */
                 sort?: string;
                 /** @description `field:value`: only items with this value, such as `stops.station:LIS`. */
                 where?: string;
@@ -17551,7 +17551,7 @@ export interface operations {
                 date?: string;
                 /** @description Departures on a page. */
                 limit?: number;
-                /** @description `load` is `peak_permille`. A leading `-` reverses the order. */
+                /** @description `load` is `peak_permille`. `train` puts an exact match of the `train` parameter first. A leading `-` reverses the order. */
                 sort?: "time" | "train" | "sold" | "load" | "waiting" | "delay" | "-time" | "-train" | "-sold" | "-load" | "-waiting" | "-delay";
                 /** @description Only departures in this state. */
                 state?: "delayed" | "cancelled" | "shortened" | "sales_closed" | "waitlisted";

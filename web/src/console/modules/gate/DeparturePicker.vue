@@ -25,17 +25,20 @@ const today = useSettingsStore().settings?.today
 const query = refDebounced(
   computed(() => {
     const number = train.value.trim()
-    return date.value ? { train: number, date: date.value } : { train: number, until: today && addDays(today, 1), upcoming: String(!number) }
+    const days = date.value ? { date: date.value } : { until: today && addDays(today, 1), upcoming: String(!number) }
+    // By time, the longer numbers that start with this one could fill the list.
+    return { ...days, train: number, sort: number ? 'train' : 'time' }
   }),
   250,
 )
 const isLocal = !offline.isOnline && offline.lists.length > 0
 
-const found = useResource<Omit<DepartureSummary, 'closesAt'>[]>(
+const found = useResource<{ choices: Omit<DepartureSummary, 'closesAt'>[]; hasMore: boolean }>(
   async (signal) => {
-    if (isLocal) return offline.lists.map(({ departure }) => departure)
-    const { departures } = await gateApi.departures(query.value, signal)
-    return departures.map(({ departure_id: id, service, origin, terminus }) => ({ id, service, from: origin.station, to: terminus.station, departsAt: origin.departs_at ?? '' }))
+    if (isLocal) return { choices: offline.lists.map(({ departure }) => departure), hasMore: false }
+    const { departures, total } = await gateApi.departures(query.value, signal)
+    const choices = departures.map(({ departure_id: id, service, origin, terminus }) => ({ id, service, from: origin.station, to: terminus.station, departsAt: origin.departs_at ?? '' }))
+    return { choices, hasMore: total > choices.length }
   },
   { watch: query },
 )
@@ -48,15 +51,16 @@ const found = useResource<Omit<DepartureSummary, 'closesAt'>[]>(
       <FormField v-model="date" :label="$t('c.gate.date')" :hint="$t('c.gate.dateHint')" type="date" />
     </div>
     <div class="h-80 overflow-y-auto">
-      <AsyncContent v-slot="{ data }" :of="found" :empty="found.data?.length === 0" :empty-heading="$t('c.gate.noDepartures')">
+      <AsyncContent v-slot="{ data }" :of="found" :empty="found.data?.choices.length === 0" :empty-heading="$t('c.gate.noDepartures')">
         <ul class="divide-y divide-line">
-          <li v-for="each in data" :key="each.id">
+          <li v-for="each in data.choices" :key="each.id">
             <button type="button" class="block w-full px-2 py-2 text-start -outline-offset-3 hover:bg-rail-soft" @click="$emit('pick', each.id)">
               <span class="block font-medium">{{ each.service }} · {{ text.time(each.departsAt) }}</span>
               <span class="block text-sm text-muted">{{ text.route(each) }}</span>
             </button>
           </li>
         </ul>
+        <p v-if="data.hasMore" class="border-t border-line px-2 py-2 text-sm text-muted">{{ $t('c.gate.moreDepartures') }}</p>
       </AsyncContent>
     </div>
   </UiDialog>

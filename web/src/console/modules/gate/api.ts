@@ -9,6 +9,6 @@ export const gateApi = {
   checkIn: (scan: Schemas['CheckIn'], key: string) => post<BoardingTicket>('/checkins', scan, key),
   boarding: (id: string) => get<Schemas['Boarding']>(`/admin/departures/${encodeURIComponent(id)}/boarding`),
   ticketKeys: () => get<Schemas['TicketKeys']>('/ticket-keys'),
-  departures: (query: Partial<Record<'train' | 'date' | 'until' | 'upcoming', string>>, signal?: AbortSignal) =>
-    get<{ departures: Schemas['BoardDeparture'][] }>('/admin/departures', { ...query, limit: 20 }, signal),
+  departures: (query: Partial<Record<'train' | 'date' | 'until' | 'upcoming' | 'sort', string>>, signal?: AbortSignal) =>
+    get<Schemas['DepartureBoard']>('/admin/departures', { ...query, limit: 20 }, signal),
 }
