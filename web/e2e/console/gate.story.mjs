@@ -95,7 +95,7 @@ export default async function ({ open, step, t, server }) {
     // G1921 to G1940 leave before G19, and would fill the list.
     await field(g('train')).fill('G19')
     await visible(firstChoice.getByText('G19 ·'))
-    await visible(page.getByText(g('moreDepartures')))
+    await page.getByText(g('moreDepartures', { count: 20 })).scrollIntoViewIfNeeded()
     await gate.inspect('picker')
     await field(g('train')).fill(train.service)
     await firstChoice.getByRole('button', { name: `${train.service} ·` }).click()

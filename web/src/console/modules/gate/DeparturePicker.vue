@@ -60,7 +60,7 @@ const found = useResource<{ choices: Omit<DepartureSummary, 'closesAt'>[]; hasMo
             </button>
           </li>
         </ul>
-        <p v-if="data.hasMore" class="border-t border-line px-2 py-2 text-sm text-muted">{{ $t('c.gate.moreDepartures') }}</p>
+        <p v-if="data.hasMore" class="border-t border-line px-2 py-2 text-sm text-muted">{{ $t('c.gate.moreDepartures', { count: data.choices.length }) }}</p>
       </AsyncContent>
     </div>
   </UiDialog>

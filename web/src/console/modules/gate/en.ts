@@ -41,7 +41,7 @@ export default {
   train: 'Train',
   date: 'Date',
   dateHint: 'Empty: today and tomorrow',
-  moreDepartures: 'Not all departures are shown. Type the whole train number to find yours.',
+  moreDepartures: 'Only the first {count} departures are shown.',
   noDepartures: 'No departure matches',
   lists: 'Offline lists',
   listsText: 'Download a departure’s boarding list beforehand to check its tickets without a network.',

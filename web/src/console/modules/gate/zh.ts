@@ -39,7 +39,7 @@ export default {
   train: '车次',
   date: '日期',
   dateHint: '留空为今天和明天',
-  moreDepartures: '未显示全部班次。请输入完整的车次查找。',
+  moreDepartures: '仅显示前 {count} 个班次。',
   noDepartures: '没有符合条件的班次',
   lists: '离线名单',
   listsText: '提前下载班次的乘车名单，没有网络时也能检票。',
