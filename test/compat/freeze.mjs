@@ -1,9 +1,11 @@
-// Writes the fixture of a release with the program in $CHEPIAO: `node test/compat/freeze.mjs NAME`.
+// Writes the fixture of a release with the program in $CHEPIAO: `bash tools/with-postgres.sh node test/compat/freeze.mjs NAME`.
 import { mkdirSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { newFolder, removeFolder } from '../drill/server.mjs'
+import { deliverFrozenEvents } from './lib/event-endpoints.mjs'
 import { Fixture } from './lib/fixture.mjs'
-import { collectNames } from './lib/names.mjs'
+import { collectNames, serveAllInterfaces } from './lib/names.mjs'
+import { Cluster } from './lib/postgres.mjs'
 import { Release } from './lib/release.mjs'
 import { countRows } from './lib/sqlite.mjs'
 import { readWatchState } from './lib/watch.mjs'
@@ -18,12 +20,27 @@ function undocumentedRoutes() {
   })
 }
 
+// A node leads once before the dump, so that the database also has the rows that only a node writes.
+async function dumpPostgres(fixture) {
+  const cluster = new Cluster(fixture)
+  await cluster.migrate(fixture.unpack('server'))
+  const node = await cluster.serve()
+  if ((await node.stop()) !== 0) throw new Error(`the node did not stop cleanly: ${node.process.output}`)
+  cluster.dump()
+  return cluster.verify()
+}
+
 // What the release itself makes of its folders is what later ones are compared with.
 async function record(release, scratch) {
   const fixture = new Fixture(release, scratch)
-  release.writeJson('reports', { verify: await fixture.verify(fixture.unpack('server')), watch: await readWatchState(fixture.clock, fixture.unpack('watch')) })
+  release.writeJson('reports', {
+    verify: await fixture.verify(fixture.unpack('server')),
+    verify_postgres: await dumpPostgres(fixture),
+    watch: await readWatchState(fixture.clock, fixture.unpack('watch')),
+  })
+  release.writeJson('events', await deliverFrozenEvents(fixture))
   release.writeList('tables', ['server', 'watch'].flatMap((name) => countRows(fixture.unpack(name), name)))
-  const server = await fixture.serve()
+  const server = await serveAllInterfaces(fixture)
   release.writeJson('responses', await recordResponses(server, fixture.manifest))
 
   const knownRoutes = undocumentedRoutes()
@@ -35,8 +52,8 @@ async function record(release, scratch) {
 }
 
 const name = process.argv[2]
-if (!/^\w[\w.-]*$/.test(name ?? '')) {
-  console.error('usage: CHEPIAO=PROGRAM node test/compat/freeze.mjs NAME')
+if (!/^\w[\w.-]*$/.test(name ?? '') || !process.env.CHEPIAO_TEST_POSTGRES) {
+  console.error('usage: CHEPIAO=PROGRAM bash tools/with-postgres.sh node test/compat/freeze.mjs NAME')
   process.exit(2)
 }
 const release = new Release(fileURLToPath(new URL(name, import.meta.url)))

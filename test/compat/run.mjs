@@ -1,21 +1,27 @@
-// Compatibility test: the program in $CHEPIAO against every frozen release in this folder. `node test/compat/run.mjs [FOLDER...]`.
-import { readdirSync } from 'node:fs'
-import { basename } from 'node:path'
+// Compatibility test: the program in $CHEPIAO against every frozen release in this folder. `node test/compat/run.mjs [--postgres] [RELEASE...]`.
+import { existsSync, readdirSync } from 'node:fs'
+import { basename, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { onPostgres } from '../drill/postgres.mjs'
 import { newFolder, removeFolder } from '../drill/server.mjs'
 import * as clients from './checks/clients.mjs'
 import * as customers from './checks/customers.mjs'
+import * as events from './checks/events.mjs'
 import * as names from './checks/names.mjs'
+import * as operations from './checks/operations.mjs'
 import * as orders from './checks/orders.mjs'
+import * as postgres from './checks/postgres.mjs'
 import * as recovery from './checks/recovery.mjs'
 import * as reports from './checks/reports.mjs'
 import * as stores from './checks/stores.mjs'
 import * as usage from './checks/usage.mjs'
 import { Fixture } from './lib/fixture.mjs'
+import { dumpFile } from './lib/postgres.mjs'
 import { Release } from './lib/release.mjs'
 
 // The clients come first: a server makes terminals wait for ten seconds after it starts.
-const scenarios = [clients, customers, orders, recovery, reports, stores, usage, names].flatMap((module) => Object.entries(module))
+const modules = onPostgres ? [postgres] : [clients, customers, events, operations, orders, recovery, reports, stores, usage, names]
+const scenarios = modules.flatMap((module) => Object.entries(module))
 const concurrency = 4
 const detailLines = 15
 let [passed, failed] = [0, 0]
@@ -49,13 +55,18 @@ async function runScenario(folder, [title, scenario], scratch) {
   await fixture?.close()
 }
 
+const here = fileURLToPath(new URL('.', import.meta.url))
+
 function frozenReleases() {
-  return readdirSync(new URL('.', import.meta.url), { withFileTypes: true })
+  return readdirSync(here, { withFileTypes: true })
     .filter((entry) => entry.isDirectory() && !['checks', 'lib', 'seed'].includes(entry.name))
-    .map((entry) => fileURLToPath(new URL(entry.name, import.meta.url)))
+    .map((entry) => join(here, entry.name))
+    .filter((folder) => !onPostgres || new Release(folder).has(dumpFile))
 }
 
-const folders = process.argv.length > 2 ? process.argv.slice(2) : frozenReleases()
+// A release is named as its folder here, or by a path.
+const named = process.argv.slice(2).filter((word) => word !== '--postgres').map((name) => (existsSync(join(here, name)) ? join(here, name) : name))
+const folders = named.length > 0 ? named : frozenReleases()
 if (folders.length === 0) report('releases', new Error('there is no release folder'))
 const scratch = newFolder('compat')
 process.on('exit', () => removeFolder(scratch))

@@ -1,6 +1,6 @@
 // Every way of opening the release's data gives the recorded responses.
 import assert from 'node:assert/strict'
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { assertNone, differences } from '../lib/compare.mjs'
 import { replay } from '../lib/responses.mjs'
@@ -10,6 +10,12 @@ import { query } from '../lib/sqlite.mjs'
 const journals = { sales: '.', agency: 'agency' }
 
 const removeSnapshots = (data, journal) => rmSync(join(data, journal, 'snapshots'), { recursive: true })
+
+// A start reads this row to recognise the journal. Folders of 003bb6a have no list of stores.
+function identifyingRow(data, journal) {
+  const list = join(data, 'stores.json')
+  return existsSync(list) ? parseInt(JSON.parse(readFileSync(list, 'utf8')).stores[join(journal, 'journal.db')], 10) : 0
+}
 
 async function checkResponses(fixture, check, data, recorded = fixture.release.readJson('responses')) {
   const server = await fixture.serve(data)
@@ -42,7 +48,7 @@ export async function snapshots(fixture, check) {
   const damage = (data, journal) => {
     const newest = Math.max(...readdirSync(join(data, journal, 'snapshots')).map((name) => parseInt(name, 10)))
     const counts = query(join(data, journal, 'journal.db'), `
-      UPDATE journal SET payload = zeroblob(length(payload)) WHERE seq < ${newest} AND records > 0;
+      UPDATE journal SET payload = zeroblob(length(payload)) WHERE seq > ${identifyingRow(data, journal)} AND seq < ${newest} AND records > 0;
       SELECT changes();
       SELECT count(*) FROM journal WHERE seq > ${newest} AND records > 0;`)
     assert(counts.every((count) => count > 0), `${journal}: the fixture needs records before and after the snapshot, and has ${counts}`)
@@ -73,10 +79,22 @@ export async function rebuild(fixture, check) {
   await checkCleanStop(fixture, check, await checkResponses(fixture, check, data))
 }
 
+// A backup of 003bb6a holds neither the outbox nor the state of the daily jobs. Later ones lack only terminals' screenshots.
+function responsesFromBackup({ release, manifest }) {
+  const recorded = release.readJson('responses')
+  if (release.name === '003bb6a') return recorded.filter(({ path }) => !/^admin\/(letters|jobs)/.test(path))
+  const { id } = manifest.simple_terminal
+  const withoutScreenshot = (terminal) => (terminal.terminal_id === id ? { ...terminal, screen_at: null } : terminal)
+  const restored = {
+    'admin/agency/terminals': (body) => ({ ...body, terminals: body.terminals.map(withoutScreenshot) }),
+    [`admin/agency/terminals/${id}`]: withoutScreenshot,
+    [`admin/agency/terminals/${id}/screens`]: (body) => ({ ...body, images: [] }),
+  }
+  return recorded.map((entry) => ({ ...entry, body: restored[entry.path]?.(entry.body) ?? entry.body }))
+}
+
 export async function restore(fixture, check) {
   const data = mkdtempSync(join(fixture.scratch, 'restored-'))
   await fixture.run('restore', fixture.unpack('backup'), '--data', data)
-  // A backup holds neither the outbox nor the state of the daily jobs.
-  const recorded = fixture.release.readJson('responses').filter(({ path }) => !/^admin\/(letters|jobs)/.test(path))
-  await checkCleanStop(fixture, check, await checkResponses(fixture, check, data, recorded))
+  await checkCleanStop(fixture, check, await checkResponses(fixture, check, data, responsesFromBackup(fixture)))
 }

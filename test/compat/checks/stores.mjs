@@ -33,7 +33,7 @@ function ciphertexts(file) {
     .flatMap(([table, column]) => query(file, `SELECT '${table}.${column} ' || hex(${column}) FROM ${table} WHERE length(${column}) >= 28`))
 }
 
-// The release rotated its keys once, and left these files under the first key. That they stay readable is checked by `upgrade`.
+// The release rotated its keys, and left these files under an earlier key. That they stay readable is checked by `upgrade`.
 export async function rotatedKeys(fixture, check) {
   const files = ['outbox.db', 'agency.db', 'host.db', 'agency/bureau.db', 'agency/traces.db']
   const data = fixture.unpack('server')

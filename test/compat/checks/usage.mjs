@@ -1,17 +1,10 @@
 // The server goes on working with the release's data: old credentials are accepted, and old orders can be paid, used and refunded.
 import assert from 'node:assert/strict'
 import { day } from '../lib/clock.mjs'
-import { findDeparture, leg, passenger } from '../lib/orders.mjs'
+import { leg, passenger, sellTicket } from '../lib/orders.mjs'
 import { password } from '../lib/server.mjs'
 import { totp } from '../lib/totp.mjs'
 import { waitFor } from '../lib/wait.mjs'
-
-async function sellTicket(server, token) {
-  const departure = await findDeparture(server, server.clock.date(2), 'X2')
-  const order = await server.call(token, 'POST', 'orders', { legs: [leg(departure)], passengers: [passenger(990)] })
-  assert.equal((await server.call(token, 'POST', `orders/${order.order_id}/payments`, { method: 'sandbox' })).status, 'TICKETED')
-  return order
-}
 
 export async function credentials(fixture, check) {
   const { manifest } = fixture

@@ -27,9 +27,9 @@ export class Fixture {
   }
 
   // Without --callback-network the server refuses the loopback addresses that are stored for callbacks and push messages.
-  async serve(data = this.unpack('server')) {
+  async serve(data = this.unpack('server'), flags = []) {
     this.mail = await new MailServer(() => 250).start()
-    return this.start(new Server(this.clock, data, this.mail.flags()))
+    return this.start(new Server(this.clock, data, [...this.mail.flags(), ...flags]))
   }
 
   // The folder's settings are pointed at `server` and at a new receiver for its notifications.

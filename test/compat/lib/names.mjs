@@ -1,6 +1,11 @@
-// The public names of the running program: routes, fields, error codes, subcommands, flags, settings and metrics.
+// The public names of the running program, and of the event schema and the Python client in this checkout.
+import { execFileSync } from 'node:child_process'
 import http from 'node:http'
 import https from 'node:https'
+import { fileURLToPath } from 'node:url'
+import { EventEndpoints } from './event-endpoints.mjs'
+import { eventNames } from './event-names.mjs'
+import { grpcNames } from './grpc-names.mjs'
 import { documentedFields, documentedRoutes, errorCodes } from './openapi.mjs'
 import { run } from './process.mjs'
 import { port12306 } from './server.mjs'
@@ -44,6 +49,14 @@ function metricNames(text) {
   return [...types, ...labels]
 }
 
+const pythonNames = () => execFileSync('python3', ['-B', fileURLToPath(new URL('python_names.py', import.meta.url))], { encoding: 'utf8' }).trimEnd().split('\n')
+
+// gRPC and event delivery have names only while they are switched on.
+export async function serveAllInterfaces(fixture) {
+  const endpoints = await new EventEndpoints().start(fixture.scratch, ['crm'])
+  return fixture.serve(undefined, ['--grpc', '127.0.0.1:0', ...endpoints.flags()])
+}
+
 // One list for each file of the fixture. The program cannot list its undocumented routes: `knownRoutes` says which to look for.
 export async function collectNames({ server, watch, adminToken, knownRoutes }) {
   const document = await server.call(undefined, 'GET', '/openapi.json')
@@ -57,5 +70,8 @@ export async function collectNames({ server, watch, adminToken, knownRoutes }) {
     ...(await commandLine(server.clock)),
     settings: [...[...settingsFile.matchAll(/^#([\w-]+) ?=/gm)].map((match) => `serve ${match[1]}`), ...settings.map(({ key }) => `agency ${key}`)],
     metrics: metricNames(await server.call(undefined, 'GET', '/metrics')),
+    grpc: await grpcNames(server),
+    'event-fields': eventNames(),
+    python: pythonNames(),
   }
 }

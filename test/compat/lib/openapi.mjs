@@ -6,7 +6,7 @@ function resolve(document, node) {
 }
 
 // "orders[].status" for a field, "orders[].status=RESERVED" for a value of an enumeration.
-function fieldsOf(document, node, path = '', parents = []) {
+export function fieldsOf(document, node, path = '', parents = []) {
   const schema = resolve(document, node)
   if (typeof schema !== 'object' || parents.includes(schema)) return []
   const below = (child, childPath) => fieldsOf(document, child, childPath, [...parents, schema])

@@ -1,4 +1,6 @@
 // Request bodies and look-ups for the fixture's line: services X1 to X4 from AAA to EEE, ten seats each.
+import assert from 'node:assert/strict'
+
 export const route = { from: 'AAA', to: 'EEE' }
 
 export const passenger = (n, type = 'adult') => ({ name: `测试 ${n}`, document_type: 'passport', document_number: `E${10_000_000 + n}`, type })
@@ -8,4 +10,11 @@ export const leg = (departure, extra = {}) => ({ departure_id: departure, ...rou
 export async function findDeparture(server, date, service = 'X1') {
   const { journeys } = await server.call(undefined, 'GET', `journeys?from=${route.from}&to=${route.to}&date=${date}`)
   return journeys.find((journey) => journey.legs[0].service === service).legs[0].departure_id
+}
+
+export async function sellTicket(server, token) {
+  const departure = await findDeparture(server, server.clock.date(2), 'X2')
+  const order = await server.call(token, 'POST', 'orders', { legs: [leg(departure)], passengers: [passenger(990)] })
+  assert.equal((await server.call(token, 'POST', `orders/${order.order_id}/payments`, { method: 'sandbox' })).status, 'TICKETED')
+  return order
 }

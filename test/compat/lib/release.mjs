@@ -1,11 +1,20 @@
 // The files of one frozen release.
 import { execFileSync } from 'node:child_process'
-import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { existsSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
+import { basename, join } from 'node:path'
 
 export class Release {
   constructor(folder) {
     this.folder = folder
+    this.name = basename(folder)
+  }
+
+  path(file) {
+    return join(this.folder, file)
+  }
+
+  has(file) {
+    return existsSync(this.path(file))
   }
 
   pack(name, source) {

@@ -1,9 +1,11 @@
 // Replay of the recorded API requests, and the rules for what may differ in their responses.
 import { differences } from './compare.mjs'
 import { correctedBody } from './corrections.mjs'
+import { waitFor } from './wait.mjs'
 
 // [request path, field]: fields whose value is not compared.
 const varying = [
+  [/^settings$/, /^\.version$/],
   [/^sessions$/, /\.used_at$/],
   [/^sales\/.*\/entry$/, /^\.ask_after_ms$/],
   // Descriptions for people, which a release may reword.
@@ -22,8 +24,12 @@ const growing = [
 
 const matches = (rules, path) => (field) => rules.some(([pathPattern, fieldPattern]) => pathPattern.test(path) && fieldPattern.test(field))
 
+// Reports and indexes catch up in the background after a start, and their responses say when they have.
 export async function send(server, manifest, { user, path, request }) {
-  const response = await server.request(manifest.tokens[user], request ? 'POST' : 'GET', path, request)
+  const response = await waitFor(`${path} to be up to date`, async () => {
+    const current = await server.request(manifest.tokens[user], request ? 'POST' : 'GET', path, request)
+    return current.body?.up_to_date !== false && current
+  })
   return { status: response.status, body: response.body ?? response.text }
 }
 

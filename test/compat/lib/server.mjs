@@ -53,6 +53,15 @@ export class Server {
     return (await this.call(undefined, 'POST', 'sessions', { username, password, ...extra })).token
   }
 
+  // A signed request of a simple terminal. Resolves to the response's `data`.
+  async terminalCall({ id, secret }, target, fields) {
+    const body = JSON.stringify({ terminal_id: id, ...fields })
+    const headers = signedHeaders({ target, body, key: id, secret, id: randomUUID(), time: Math.floor(this.clock.now() / 1000) })
+    const response = await this.call(undefined, 'POST', target, body, { headers })
+    if (response.code !== 0) throw new Error(`${target}: ${JSON.stringify(response)}`)
+    return response.data
+  }
+
   // A request to the agency API, signed as the key's tier demands.
   async signedCall({ username, key }, operation, parameters, id = randomUUID()) {
     const target = `/api/${operation}`

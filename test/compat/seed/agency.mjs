@@ -9,7 +9,7 @@ import { waitFor } from '../lib/wait.mjs'
 
 const [office, branch] = ['AAA001', 'BBB002']
 
-const asAdmin = ({ server, tokens }) => (method, path, body) => server.call(tokens.admin, method, `admin/agency/${path}`, body)
+export const asAdmin = ({ server, tokens }) => (method, path, body) => server.call(tokens.admin, method, `admin/agency/${path}`, body)
 const asUser = ({ server, tokens }) => (method, path, body) => server.call(tokens.publisher, method, path, body)
 
 let passengerCount = 0

@@ -1,14 +1,24 @@
 // The fixture's history: ten days of a small operator, ending in a crash. Writes the archives and the manifest.
+import { mkdtempSync } from 'node:fs'
 import { join } from 'node:path'
+import { Inbox } from '../../drill/guest-mail.mjs'
+import { mockProviders } from '../../drill/mock-providers.mjs'
 import { Clock, day, hour, minute } from '../lib/clock.mjs'
+import { EventEndpoints } from '../lib/event-endpoints.mjs'
 import { HttpMock } from '../lib/http-mock.mjs'
-import { MailServer } from '../lib/mail-server.mjs'
 import { run } from '../lib/process.mjs'
 import { password, randomLoopback, Server } from '../lib/server.mjs'
 import { waitFor } from '../lib/wait.mjs'
 import { awaitSilentTerminals, seedAgency, seedTasks, seedUnassignedTasks } from './agency.mjs'
+import { seedAirOffice, seedFlightTasks, seedPendingFlightTask } from './agency-air.mjs'
+import { seedBackOffice, seedShopAppearance } from './back-office.mjs'
+import { seedCatalogVersions, seedDrafts, seedSellingSettings } from './catalog.mjs'
+import { seedGuestOrder, seedPromoCodes } from './checkout.mjs'
+import { seedClosedShift, seedOpenShift } from './counter.mjs'
+import { seedDepartureStatus } from './departure-status.mjs'
 import { createAccounts, seedIdentity, seedRenewableSession, signInAll } from './identity.mjs'
 import { importNetwork } from './network.mjs'
+import { seedProviderPayments, seedTopUps } from './providers.mjs'
 import * as sales from './sales.mjs'
 import { SignOnProvider } from './sign-on.mjs'
 import { seedWatchFolder } from './watch.mjs'
@@ -23,16 +33,31 @@ async function restart(context, step) {
   await context.server.start()
 }
 
+// Providers switch the sandbox off, so they are configured for one run only. It also delivers events, which leaves the later ones undelivered.
+async function seedWithProviders(context) {
+  const { server, scratch } = context
+  const usualFlags = server.flags
+  const endpoints = await new EventEndpoints().start(scratch, ['crm'])
+  context.providers = await mockProviders(mkdtempSync(join(scratch, 'providers-')))
+  server.flags = [...usualFlags, '--payments', context.providers.file, ...endpoints.flags()]
+  await restart(context, minute)
+  for (const step of [seedTopUps, seedProviderPayments]) await step(context)
+  await waitFor('the events', () => endpoints.received('crm').some(({ type }) => type === 'chepiao.payment.abandoned.v1'))
+  server.flags = usualFlags
+  await restart(context, minute)
+}
+
 // Each failed attempt lengthens the back-off, until no retry falls into a test run.
-async function seedOutbox(context, mail) {
-  const { server, tokens } = context
+async function seedOutbox(context) {
+  const { server, tokens, mail } = context
   await server.call(await server.signIn('deferred'), 'POST', 'me/password', { old_password: password, password: `${password}-new` })
   await server.call(undefined, 'POST', 'password-recoveries', { account: 'bounced' })
   await waitFor('the bounce', () => mail.attempts.includes('bounced@example.org'))
   for (const [attempts, step] of [[1, minute], [2, 2 * minute], [3, 5 * minute], [4, 20 * minute], [5]]) {
     await waitFor(`attempt ${attempts}`, async () => {
       const { letters } = await server.call(tokens.admin, 'GET', 'admin/letters?status=waiting')
-      return letters.length >= 2 && letters.every((letter) => letter.attempts >= attempts)
+      // Push messages are not waited for, because their receiver asks for a pause of a day.
+      return letters.some(({ kind, attempts: made }) => kind === 'password_changed' && made >= attempts)
     })
     if (step) await restart(context, step)
   }
@@ -52,25 +77,30 @@ export async function seed(release, scratch) {
   // Callbacks and push messages may go to a few ports only, so the receiver takes a loopback address of its own.
   const address = randomLoopback()
   const receiver = await new HttpMock(({ url }) => httpReplies[url.split('/')[1]]).start(8443, address)
-  const mail = await new MailServer((to) => mailReplies[to] ?? 250).start()
+  const mail = await Object.assign(new Inbox(), { replyTo: (to) => mailReplies[to] ?? 250 }).start()
   const provider = await new SignOnProvider(clock).start(join(scratch, 'sign-on.toml'))
   const server = new Server(clock, data, [...mail.flags(), '--callback-network', address, '--sign-on', join(scratch, 'sign-on.toml')])
-  const context = { server, clock, scratch, receiver, tokens: {}, secrets: {} }
+  const context = { server, clock, scratch, receiver, mail, tokens: {}, secrets: {} }
 
   await server.start()
-  for (const step of [createAccounts, signInAll, seedIdentity, sales.seedPastOrders, seedAgency]) await step(context)
+  for (const step of [createAccounts, signInAll, seedIdentity, sales.seedPastOrders, seedAgency, seedSellingSettings, seedShopAppearance, seedClosedShift, sales.seedEndedSale]) await step(context)
   await provider.signIn(server)
   await run(clock, 'keys', 'rotate', '--data', data)
 
   await restart(context, 10 * day)
   for (const step of [signInAll, sales.seedOrders, sales.seedDisruptions, sales.seedWaitlist, sales.seedWatchJobs, sales.seedWaitingRoom]) await step(context)
+  for (const step of [seedCatalogVersions, seedDepartureStatus, seedPromoCodes, seedGuestOrder, seedOpenShift, seedBackOffice, seedAirOffice]) await step(context)
+  await seedWithProviders(context)
+  await seedFlightTasks(context)
   release.pack('agent', await seedTasks(context))
   await awaitSilentTerminals(context)
-  await seedOutbox(context, mail)
+  await seedOutbox(context)
 
   // Both journals have a snapshot from the last stop. What follows is in their tails only.
-  for (const step of [sales.seedCheckIn, sales.seedIdempotentOrder, seedUnassignedTasks, seedRenewableSession, seedDailyJobs]) await step(context)
+  for (const step of [sales.seedCheckIn, sales.seedIdempotentOrder, seedUnassignedTasks, seedPendingFlightTask, seedDrafts, seedRenewableSession, seedDailyJobs]) await step(context)
   release.pack('watch', await seedWatchFolder(context))
+  // The outbox and the agency databases stay under the old key until the next start.
+  await run(clock, 'keys', 'rotate', '--data', data)
   const { checkpoint } = await server.call(context.tokens.admin, 'GET', 'admin/logbook/checkpoint')
   await run(clock, 'backup', join(scratch, 'backup'), '--data', data)
   release.pack('backup', join(scratch, 'backup'))

@@ -4,15 +4,16 @@ import { passenger } from '../lib/orders.mjs'
 import { run } from '../lib/process.mjs'
 import { password } from '../lib/server.mjs'
 import { totp } from '../lib/totp.mjs'
+import { waitFor } from '../lib/wait.mjs'
 
-const users = ['admin', 'alice', 'bob', 'watcher', 'publisher', 'buyer']
+const users = ['admin', 'alice', 'bob', 'watcher', 'publisher', 'buyer', 'carol', 'cashier']
 
 export async function createAccounts({ server, clock }) {
-  for (const username of [...users, 'guarded', 'erased', 'bounced', 'deferred']) {
+  for (const username of [...users, 'guarded', 'erased', 'bounced', 'deferred', 'suspended']) {
     await server.call(undefined, 'POST', 'accounts', { username, password, email: `${username}@example.org`, language: username === 'bob' ? 'en' : 'zh' })
   }
   await run(clock, 'staff', 'appoint', 'admin', '--data', server.data)
-  await run(clock, 'staff', 'appoint', 'publisher', '--role', 'clerk', '--data', server.data)
+  for (const clerk of ['publisher', 'cashier']) await run(clock, 'staff', 'appoint', clerk, '--role', 'clerk', '--data', server.data)
 }
 
 // Sessions last half a day, so this follows every long step of the clock.
@@ -36,6 +37,14 @@ export async function seedIdentity({ server, clock, tokens, secrets }) {
   secrets.api_client = await server.call(admin, 'PUT', 'admin/clients/gate-1', { title: 'Gate 1' })
 
   await server.call(await server.signIn('erased'), 'POST', 'me/erasure', { username: 'erased', password })
+}
+
+export async function confirmEmail({ server, tokens, mail }, username) {
+  const linkTokens = () => mail.emailsTo(`${username}@example.org`).flatMap(({ text }) => /confirm-email#([\w-]+)/.exec(text)?.[1] ?? [])
+  const earlier = linkTokens().length
+  await server.call(tokens[username], 'POST', 'me/email', {})
+  const token = await waitFor('the confirmation link', () => linkTokens()[earlier])
+  await server.call(tokens[username], 'POST', 'email-confirmations', { token })
 }
 
 export async function seedRenewableSession({ server, secrets }) {

@@ -28,6 +28,20 @@ from = 2019-04-01
 permille = 90
 `
 
+// X4 continues as X5 with its passengers on board, and the other trains connect to it under a transfer rule.
+function addBranchLine(feed) {
+  const rows = {
+    'stations.csv': 'FFF,Station FFF,stationfff,s,',
+    'services.csv': 'X5,X5,X,drill,daily',
+    'stops.csv': 'X5,1,EEE,,14:00:00,0\nX5,2,FFF,14:30:00,,50',
+    'transfer_trips.csv': 'id,key,trip\nin,X4,1\nout,X5,2',
+    'transfer_rules.csv': 'from,to,seconds\nEEE,EEE,1200',
+    'through_trains.csv': 'from_id,to_id\nin,out',
+    'forecasts.csv': 'train,weekday,class,from,to,by_day\nX5,,second,EEE,FFF,4 2 1',
+  }
+  for (const [file, text] of Object.entries(rows)) appendFileSync(join(feed, file), `${text}\n`)
+}
+
 export async function importNetwork(clock, feed, data) {
   writeLine(feed, { seats: 10, rows: 2, services: 4, departs: '12:00:00', code: stationCodes })
   // A second formation to restock a departure with, and a second passenger type.
@@ -35,6 +49,7 @@ export async function importNetwork(clock, feed, data) {
   const services = join(feed, 'services.csv')
   writeFileSync(services, readFileSync(services, 'utf8').replace('X4,X4,X,drill', 'X4,X4,X,long'))
   appendFileSync(join(feed, 'passengers.csv'), 'child,50\n')
+  addBranchLine(feed)
   await run(clock, 'import', 'native', feed, '--data', data)
   writeFileSync(join(data, 'quotas.toml'), quotas)
   writeFileSync(join(data, 'invoices.toml'), invoices)

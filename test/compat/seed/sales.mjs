@@ -5,7 +5,7 @@ import { waitFor } from '../lib/wait.mjs'
 import { readBarcode } from './barcode.mjs'
 
 let passengerCount = 0
-const party = (size) => Array.from({ length: size }, () => passenger(++passengerCount))
+export const party = (size) => Array.from({ length: size }, () => passenger(++passengerCount))
 
 export class Shop {
   constructor({ server, clock, tokens }, user) {
@@ -139,6 +139,16 @@ export async function seedWaitingRoom(context) {
   const admission = await waitFor('an admission', async () => (await alice.call('GET', `sales/${sale}/entry`)).admission)
   await alice.pay(await alice.hold(await alice.departure(9), party(1), { headers: { admission } }))
   await admin.call('POST', `admin/sales/${sale}/pace`, { per_minute: 0 })
+}
+
+export async function seedEndedSale(context) {
+  const { clock } = context
+  const admin = new Shop(context, 'admin')
+  const { sale_id: sale } = await admin.call('POST', 'admin/sales', {
+    name: 'Cancelled sale', first_date: clock.date(3), last_date: clock.date(3), services: ['X1'],
+    doors_at: clock.timestamp(-2000), opens_at: clock.timestamp(hour), ends_at: clock.timestamp(2 * hour),
+  })
+  await admin.call('POST', `admin/sales/${sale}/end`)
 }
 
 // The test repeats the request and must get the same order.

@@ -1,0 +1,32 @@
+// The release's PostgreSQL database opens whole, and a node sells on it.
+import assert from 'node:assert/strict'
+import { assertNone, differences } from '../lib/compare.mjs'
+import { sellTicket } from '../lib/orders.mjs'
+import { Cluster } from '../lib/postgres.mjs'
+import { replay } from '../lib/responses.mjs'
+
+export async function postgres(fixture, check) {
+  const { release, manifest } = fixture
+  const cluster = new Cluster(fixture)
+  cluster.restore()
+  const totals = release.readJson('reports').verify_postgres
+  await check('verify reports the recorded totals', async () => assertNone(differences(totals, await cluster.verify())))
+
+  const server = await cluster.serve()
+  const recorded = release.readJson('responses')
+  await check(`${recorded.length} responses are as recorded`, async () => {
+    assert(recorded.length > 0)
+    assertNone(await replay(server, manifest, recorded))
+  })
+  await check('a new ticket is sold, and its invoice continues the numbering', async () => {
+    const token = await server.signIn('alice')
+    const order = await sellTicket(server, token)
+    const { invoices } = await server.call(token, 'PUT', `orders/${order.order_id}/invoice`, { name: 'Example Buyer Ltd' })
+    assert.match(invoices[0].number, /-000003$/)
+  })
+  await check('the node stops, and verify is clean and counts the new order', async () => {
+    assert.equal(await server.stop(), 0, server.process.output)
+    const { clean, orders } = await cluster.verify()
+    assert.deepEqual({ clean, orders }, { clean: true, orders: totals.orders + 1 })
+  })
+}

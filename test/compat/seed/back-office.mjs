@@ -1,0 +1,27 @@
+// What staff keep in the console: order notes, a report schedule, customer states and the shop's appearance.
+import { png } from '../../drill/png.mjs'
+import { confirmEmail } from './identity.mjs'
+import { Shop } from './sales.mjs'
+
+export async function seedBackOffice(context) {
+  const [carol, admin] = ['carol', 'admin'].map((user) => new Shop(context, user))
+  await confirmEmail(context, 'carol')
+  context.secrets.annotated_order = (await carol.buy(await carol.departure(4))).order_id
+  const order = `admin/orders/${context.secrets.annotated_order}`
+  await admin.call('POST', `${order}/notes`, { text: '旅客需要轮椅 / needs a wheelchair' })
+  await admin.call('POST', `${order}/confirmations`)
+  await admin.call('PUT', 'admin/report-schedules/monthly-sales', { name: 'Monthly sales', report: 'sales', frequency: 'monthly', format: 'csv', lang: 'en', recipients: ['finance@example.org'] })
+
+  const accountOf = async (q) => (await admin.call('POST', 'admin/customer-searches', { q })).customers[0].account_id
+  await admin.call('PUT', `admin/customers/${await accountOf('suspended')}/status`, { status: 'disabled' })
+  await admin.call('POST', `admin/watched/${await accountOf('carol')}/excuse`)
+}
+
+export async function seedShopAppearance(context) {
+  const admin = new Shop(context, 'admin')
+  const logo = png(64, 32, (y) => Buffer.alloc(3 * 64, 8 * y)).toString('base64')
+  const { appearance } = await admin.call('GET', 'shop')
+  await admin.call('PATCH', 'admin/shop/appearance', { color: '#0a7d55', images: { logo } }, { headers: { 'if-match': appearance.etag } })
+  await admin.call('PUT', 'admin/shop/pages/terms', { title: { zh: '购票须知', en: 'Terms' }, text: { zh: '## 退票\n按规则收费。', en: '## Refunds\nFees apply.' } })
+  await admin.call('PUT', 'admin/shop/pages/luggage', { title: { zh: '行李', en: 'Luggage' }, text: { zh: '每人两件。', en: 'Two bags each.' }, order: 1 })
+}
