@@ -15,7 +15,8 @@ const shopKey = new RegExp(`(?<![\\w./@-])(?:${shopSections.join('|')})\\.(?!(?:
 // Returns api(method, path, body), which gives the JSON of a successful response and throws on any other.
 export function apiClient(url, token) {
   return async (method, path, body) => {
-    const headers = { ...(token && { authorization: `Bearer ${token}` }), ...(body && { 'content-type': 'application/json' }) }
+    // The account page shows this name for the session, and the default differs between versions of Node.
+    const headers = { 'user-agent': 'chepiao', ...(token && { authorization: `Bearer ${token}` }), ...(body && { 'content-type': 'application/json' }) }
     if (method === 'POST') headers['idempotency-key'] = randomUUID()
     const response = await fetchWithRetry(`${url}/api/v1${path}`, { method, headers, body: body && JSON.stringify(body) })
     const text = await response.text()

@@ -5,6 +5,12 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { newFolder, removeFolder, run, Server } from '../../../test/drill/server.mjs'
 
+// Also ends open connections, which would otherwise keep the HTTP server alive.
+export function closeNow(httpServer) {
+  httpServer.close()
+  httpServer.closeAllConnections()
+}
+
 // With VITE_URL, pages come from that development server, so a story runs without a build.
 async function serveLivePages(viteUrl, port) {
   const proxy = createServer((incoming, outgoing) => {
@@ -36,7 +42,7 @@ export async function startServer({ empty = false, flags = [] } = {}) {
     url: `http://127.0.0.1:${proxy ? proxy.address().port : server.port}`,
     program: server,
     async stop() {
-      proxy?.close?.().closeAllConnections()
+      if (proxy) closeNow(proxy)
       await server.stop()
       removeFolder(folder)
     },

@@ -144,7 +144,7 @@ export default async function ({ step, open, t, language, device }) {
     assert.equal(parameter('arrive_by'), '13:00')
     const arrivals = (await cards.locator('.board-time:last-child').allInnerTexts()).map((text) => text.slice(0, 5))
     assert(arrivals[0] <= '13:00')
-    assert.deepEqual(arrivals, arrivals.toSorted().toReversed())
+    assert.deepEqual(arrivals, [...arrivals].sort().reverse())
     await visible(cards.getByText('+1', { exact: true }))
     await cards.getByRole('button', { expanded: false }).first().click()
     await visible(cards.first().getByText(t('journey.live')))

@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import { json } from 'node:stream/consumers'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { newFolder, program, removeFolder } from '../../../test/drill/server.mjs'
-import { startServer } from '../console/server.mjs'
+import { closeNow, startServer } from '../console/server.mjs'
 
 export const consolePassword = 'console-password'
 
@@ -23,7 +23,7 @@ export async function until(what, read) {
 async function listen(handler) {
   const server = createServer(handler)
   await once(server.listen(0, '127.0.0.1'), 'listening')
-  return { url: `http://127.0.0.1:${server.address().port}`, close: () => server.close().closeAllConnections() }
+  return { url: `http://127.0.0.1:${server.address().port}`, close: () => closeNow(server) }
 }
 
 // With VITE_URL, the page comes from that development server, so a story runs without a build.
