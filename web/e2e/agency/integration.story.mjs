@@ -5,6 +5,8 @@ import { promisify } from 'node:util'
 import { signedHeaders } from '../../../test/drill/agency-caller.mjs'
 import { Callbacks } from '../../../test/drill/callbacks.mjs'
 
+export const variants = ['en-phone', 'zh-desktop']
+
 export default async function (story) {
   const receiver = new Callbacks()
   await receiver.open()

@@ -2,6 +2,8 @@
 import assert from 'node:assert/strict'
 import { inDays } from './fixture.mjs'
 
+export const variants = ['en-phone', 'zh-desktop']
+
 export default async function ({ open, step, t }) {
   const admin = await open({ username: 'north-admin' })
   const { page, button, field } = admin

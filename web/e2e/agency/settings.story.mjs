@@ -3,6 +3,8 @@ import assert from 'node:assert/strict'
 import { flight } from './fixture.mjs'
 import { addTerminal } from './terminal.mjs'
 
+export const variants = ['en-phone', 'zh-desktop']
+
 export default async function ({ open, step, t, server }) {
   const valueOf = async (key, scope) =>
     (await server.staff('GET', `/admin/agency/settings?scope=${scope}`)).settings.find((setting) => setting.key === key).value

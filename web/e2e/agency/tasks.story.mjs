@@ -21,6 +21,7 @@ const receiver = createServer((request, response) => request.resume().on('end', 
 await once(receiver.listen(0, '127.0.0.1').unref(), 'listening')
 
 export const server = { flags: ['--callback-port', String(receiver.address().port)] }
+export const variants = ['en-phone', 'zh-desktop']
 
 export default async ({ open, step, t, server }) => {
   const { north, south } = server

@@ -3,6 +3,8 @@ import assert from 'node:assert/strict'
 import { demoPassword, signInToApi } from '../console/harness.mjs'
 import { flight } from './fixture.mjs'
 
+export const variants = ['en-phone', 'zh-desktop']
+
 export default async function ({ open, step, t, server }) {
   const [admin, guest] = await Promise.all([open({ username: 'north-admin' }), open()])
   const { page, button, field } = admin

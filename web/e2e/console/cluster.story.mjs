@@ -5,6 +5,8 @@ import { startTrialCluster } from '../../../test/cluster/trial-cluster.mjs'
 import { run } from '../../../test/drill/server.mjs'
 import { visible } from '../browser.mjs'
 
+export const variants = ['en-phone', 'zh-desktop']
+
 export default async function ({ open, step, t, server }) {
   const staff = await open({ username: 'staff' })
   const row = (name, role) => staff.page.getByRole('row').filter({ hasText: name }).getByText(t(`c.cluster.roles.${role}`), { exact: true })

@@ -3,6 +3,8 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { apiClient, demoPassword, signInToApi } from './harness.mjs'
 
+export const variants = ['en-phone', 'zh-desktop']
+
 async function customerWithTicket(url) {
   await apiClient(url)('POST', '/accounts', { username: 'maria', password: demoPassword, email: 'maria@example.org' })
   const { api } = await signInToApi(url, 'maria')

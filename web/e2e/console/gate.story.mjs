@@ -8,6 +8,7 @@ import { barcodeOnScreen, scanTicket, verdictAfter } from './gate.steps.mjs'
 import { demoPassword, signInToApi } from './harness.mjs'
 
 export const browserFlags = cameraFlags
+export const variants = ['en-phone', 'zh-desktop']
 
 const hour = 3_600_000
 // The development server has no service worker, so there the page itself cannot load offline.

@@ -3,6 +3,8 @@ import assert from 'node:assert/strict'
 import { residentId } from '../people.mjs'
 import { signInToApi } from './harness.mjs'
 
+export const variants = ['en-phone', 'zh-desktop']
+
 const passengers = [
   { name: 'Maria Müller', document_type: 'passport', document_number: 'C01X00T47', type: 'adult' },
   { name: '王小明', document_type: 'resident_id', document_number: residentId(), type: 'adult' },

@@ -6,6 +6,7 @@ import { signInToApi } from './harness.mjs'
 import { readReportRows, readSalesTotals } from './reports.steps.mjs'
 
 export const server = { flags: (await new MailServer(() => 250).start()).flags() }
+export const variants = ['en-phone', 'zh-desktop']
 
 // Six tickets in three orders, of which one is refunded. Returns the revenue.
 async function sell(url) {

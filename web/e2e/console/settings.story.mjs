@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { openOnCoachLine } from './pricing.steps.mjs'
 
 export const server = { empty: true, flags: ['--unguarded', '--presale-days', '20'] }
+export const variants = ['en-phone', 'zh-desktop']
 
 export default async function ({ open, step, t, server }) {
   const { page, button, field, goto, inspect, api } = await openOnCoachLine(open, server)

@@ -4,6 +4,7 @@ import { zip } from '../../../test/drill/zip-writer.mjs'
 import { activate, coastCoaches, continueToReview, createAdministrator, describeOperator, fillLine, firstLine, openSetupLink } from './setup.steps.mjs'
 
 export const server = { empty: true }
+export const variants = ['en-phone', 'zh-desktop']
 
 const feed = zip(Object.entries({
   'network.toml': 'name = "Valley Railway"\ncurrency = "CHF"\nzone = "Europe/Zurich"\n',

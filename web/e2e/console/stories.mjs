@@ -1,5 +1,7 @@
 // Runs the stories of a console in Chromium, each against a server of its own.
 // A story is NAME.story.mjs: a default function, and optionally `server` (for startServer), its own `startServer` and `variants`.
+// A story plays the first of its variants, and the rest with --other-variants. `pages` plays all of them at once.
+// CMake finds the stories without other variants by their text, so `variants` must be a literal list on one line.
 import { readdirSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
@@ -10,17 +12,25 @@ const { Checks } = await import('../checks.mjs')
 const { openPerson } = await import('./harness.mjs')
 const { translator } = await import('./messages.mjs')
 
+function variantsToPlay(storyName, { variants = ['zh-desktop', 'en-phone'] }, options) {
+  if (options.variant) return options.variant
+  const defaultCount = storyName === 'pages' ? variants.length : 1
+  return options['other-variants'] ? variants.slice(defaultCount) : variants.slice(0, defaultCount)
+}
+
 // `application` is the console's path and the folder of its stories. Returns the exit code.
 export async function runStories(application, startServer) {
   const folder = new URL(`../${application}/`, import.meta.url)
-  const { values, positionals } = parseArgs({ allowPositionals: true, options: { variant: { type: 'string', multiple: true } } })
+  const { values, positionals } = parseArgs({ allowPositionals: true, options: { variant: { type: 'string', multiple: true }, 'other-variants': { type: 'boolean' } } })
   const all = readdirSync(folder).flatMap((file) => file.match(/^(.*)\.story\.mjs$/)?.[1] ?? [])
   const checks = new Checks()
   for (const storyName of positionals.length ? positionals : all) {
     const story = await import(new URL(`${storyName}.story.mjs`, folder))
+    const variants = variantsToPlay(storyName, story, values)
+    if (variants.length === 0) continue
     const browser = await launch(story.browserFlags)
     try {
-      for (const variant of values.variant ?? story.variants ?? ['zh-desktop', 'en-phone']) {
+      for (const variant of variants) {
         const server = await (story.startServer ?? startServer)(story.server)
         await play({ application, browser, checks, server }, story, `${application}-${storyName}-${variant}`, variant).finally(server.stop)
       }

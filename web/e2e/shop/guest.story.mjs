@@ -10,6 +10,8 @@ import { startServer as startEmptyServer } from '../console/server.mjs'
 import { chooseTrain, searchFor } from './search.steps.mjs'
 import { dateIn } from './trips.steps.mjs'
 
+export const variants = ['en-phone', 'zh-desktop']
+
 const email = 'alex.smith@example.org'
 
 const feed = {

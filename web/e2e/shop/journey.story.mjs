@@ -7,6 +7,8 @@ import { enterPassenger, placedOrder } from './booking.steps.mjs'
 import { chooseDate, chooseStations, chooseTrain, searchFor } from './search.steps.mjs'
 import { dateIn } from './trips.steps.mjs'
 
+export const variants = ['en-phone', 'zh-desktop']
+
 const inputs = {
   zh: { people: ['王小明'], className: '二等座', destination: '上海虹桥' },
   en: { people: ['Li Hua', 'Zhao Lei'], className: 'Second', destination: 'Shanghai Hongqiao' },

@@ -1,8 +1,10 @@
 // Search and results: lowest fares, filters in the address, the phone's first screen, the keyboard, and a return trip as one order.
 import assert from 'node:assert/strict'
-import { fitWidth, visible } from '../browser.mjs'
+import { devices, fitWidth, visible } from '../browser.mjs'
 import { enterPassenger, placedOrder } from './booking.steps.mjs'
 import { chooseDate, chooseFirstTrainByKeyboard, chooseStations, chooseTrain } from './search.steps.mjs'
+
+export const variants = ['en-phone', 'zh-desktop']
 
 const longNames = { VNP: 'Frankfurt (Main) Flughafen Regionalbahnhof', AOH: 'Mönchengladbach Hauptbahnhof' }
 
@@ -151,22 +153,24 @@ export default async function ({ step, open, t, language, device }) {
     await buyer.inspect('arrive-by')
   })
 
-  if (device === 'desktop') {
-    await step('a class is chosen with at most 16 keys, and each toolbar is one tab stop', async () => {
-      let keys = 0
-      await buyer.goto('/')
-      await chooseFirstTrainByKeyboard(buyer, { from: name('北京南', 'Beijing South'), to: name('上海虹桥', 'Shanghai Hongqiao') }, (key) => (++keys, page.keyboard.press(key)))
-      assert(keys <= 16, `${keys} keys`)
-      await page.goBack()
-      await visible(cards)
-      for (const label of ['date.strip', 'journey.filters']) {
-        assert.equal(await page.getByRole('toolbar', { name: t(label) }).locator('button:not([tabindex="-1"])').count(), 1)
-      }
-      await page.locator(`[data-date="${day(1)}"]`).press('ArrowRight')
-      await page.keyboard.press('Enter')
-      await visible(page.locator(`[data-date="${day(2)}"][aria-pressed=true]:focus`))
-    })
-  } else {
+  await step('on a desktop, a class is chosen with at most 16 keys, and each toolbar is one tab stop', async () => {
+    const typist = device === 'desktop' ? buyer : await open({ username: 'demo', options: { viewport: devices.desktop.viewport, isMobile: false, hasTouch: false, serviceWorkers: 'block' } })
+    const { page } = typist
+    let keys = 0
+    await typist.goto('/')
+    await chooseFirstTrainByKeyboard(typist, { from: name('北京南', 'Beijing South'), to: name('上海虹桥', 'Shanghai Hongqiao') }, (key) => (++keys, page.keyboard.press(key)))
+    assert(keys <= 16, `${keys} keys`)
+    await page.goBack()
+    await visible(page.getByRole('article'))
+    for (const label of ['date.strip', 'journey.filters']) {
+      assert.equal(await page.getByRole('toolbar', { name: t(label) }).locator('button:not([tabindex="-1"])').count(), 1)
+    }
+    await page.locator(`[data-date="${day(1)}"]`).press('ArrowRight')
+    await page.keyboard.press('Enter')
+    await visible(page.locator(`[data-date="${day(2)}"][aria-pressed=true]:focus`))
+  })
+
+  if (device === 'phone') {
     await step('long station names and dates stay whole at 320 pixels', async () => {
       await page.setViewportSize({ width: 320, height: 640 })
       await page.route(/\/api\/v1\/(journeys|stations|departures\/[^/]+$)/, async (route) => {

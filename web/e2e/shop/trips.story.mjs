@@ -5,6 +5,8 @@ import { barcodeOnScreen } from '../console/gate.steps.mjs'
 import { apiClient, demoPassword, signInToApi } from '../console/harness.mjs'
 import { buy, findLeg, hold, passengers, pay, refund, seeLive, sellOut } from './trips.steps.mjs'
 
+export const variants = ['en-phone', 'zh-desktop']
+
 // A development server has no service worker, and goes on serving the pages itself.
 const isBuilt = !process.env.VITE_URL
 
