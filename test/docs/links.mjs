@@ -1,8 +1,11 @@
-// Checks of references to pages: links in Markdown, paths in source files, and the README's table of pages.
+// Checks of references to pages: links in Markdown, paths in source files, the index, and the READMEs' number of links.
 import { existsSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { files, read, root } from '../../tools/reference/repository.mjs'
 import { anchors, linkTargets, parse } from './markdown.mjs'
+
+export const index = 'docs/README.md'
+export const readmeLinksMax = 25
 
 const proseOf = (page) => parse(read(page)).prose
 
@@ -44,9 +47,16 @@ export function missingPathsInFiles() {
 }
 
 // A link to a folder stands for the pages directly in it.
-export function pagesMissingFromTable(readme) {
-  const rows = proseOf(readme).split('\n').filter((line) => line.startsWith('|'))
-  const linked = new Set(localLinks(readme, rows.join('\n')).map(({ path }) => path.replace(/\/(README\.md)?$/, '')))
+export function pagesMissingFromIndex(prose = proseOf(index)) {
+  const linked = new Set(localLinks(index, prose).map(({ path }) => path.replace(/\/$/, '')))
   const isPage = (file) => file.endsWith('.md') && (file.startsWith('docs/') || /^(?!README)[^/]+$/.test(file))
-  return files.filter((file) => isPage(file) && !linked.has(file) && !linked.has(dirname(file)))
+  return files.filter((file) => isPage(file) && file !== index && !linked.has(file) && !linked.has(dirname(file)))
+}
+
+// Images and links to headings count too.
+export function readmeProblems(readme, prose = proseOf(readme)) {
+  const count = linkTargets(prose).length
+  const problems = count > readmeLinksMax ? [`${count} links: move some to ${index}`] : []
+  if (!localLinks(readme, prose).some(({ path }) => path === index)) problems.push(`no link to ${index}`)
+  return problems
 }

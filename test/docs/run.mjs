@@ -3,7 +3,7 @@ import { commandTree } from '../../tools/reference/command-tree.mjs'
 import { files } from '../../tools/reference/repository.mjs'
 import { commandProblems } from './commands.mjs'
 import { runExamples } from './examples.mjs'
-import { brokenLinks, missingPathsInFiles, pagesMissingFromTable } from './links.mjs'
+import { brokenLinks, index, missingPathsInFiles, pagesMissingFromIndex, readmeLinksMax, readmeProblems } from './links.mjs'
 import { selfTest } from './self-test.mjs'
 
 let passed = 0
@@ -18,6 +18,7 @@ function check(what, problems) {
 
 const pages = files.filter((file) => file.endsWith('.md'))
 const readmes = ['README.md', 'README.zh.md']
+const quickstarts = ['docs/quickstart.md', 'docs/quickstart.zh.md']
 const operations = pages.filter((page) => page.startsWith('docs/operations/'))
 const inEveryPage = (problemsOf) => pages.flatMap((page) => problemsOf(page).map((problem) => `${page}: ${problem}`))
 
@@ -27,8 +28,11 @@ try {
   check(`links and anchors in ${pages.length} pages`, inEveryPage(brokenLinks))
   check(`commands and options in ${pages.length} pages`, inEveryPage((page) => commandProblems(tree, page)))
   check('pages that files mention by path', missingPathsInFiles())
-  for (const readme of readmes) check(`${readme} lists every page`, pagesMissingFromTable(readme))
-  for (const page of [...readmes, 'docs/quickstart.md', ...operations]) await runExamples(page, check)
+  check(`${index} lists every page`, pagesMissingFromIndex())
+  for (const readme of readmes) {
+    check(`${readme} has at most ${readmeLinksMax} links, one of them to the index`, readmeProblems(readme))
+  }
+  for (const page of [...readmes, ...quickstarts, ...operations]) await runExamples(page, check)
 } catch (error) {
   check('the tests ran to their end', [error.stack])
 }

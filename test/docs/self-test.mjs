@@ -1,7 +1,8 @@
 // Tests of the documentation checks themselves: each must report a planted mistake.
+import { read } from '../../tools/reference/repository.mjs'
 import { commandProblems } from './commands.mjs'
 import { matchesOutput } from './examples.mjs'
-import { brokenLinks, missingPaths } from './links.mjs'
+import { brokenLinks, index, missingPaths, pagesMissingFromIndex, readmeLinksMax, readmeProblems } from './links.mjs'
 import { Shell } from './shell.mjs'
 
 async function failuresOf(script) {
@@ -25,6 +26,11 @@ export async function selfTest(tree, check) {
     'an unknown option on its own': inPage('Set `--mail`.'),
     'a link to a missing file': brokenLinks('README.md', '[a](absent.md)'),
     'a link to a missing heading': brokenLinks('README.md', '[a](docs/quickstart.md#absent)'),
+    'a page that the index lacks': pagesMissingFromIndex(read(index).replaceAll('(guide/shop.md)', '')).filter(
+      (page) => page === 'docs/guide/shop.md',
+    ),
+    'one link too many': readmeProblems('README.md', `![a](a.png) ${`[a](${index}) `.repeat(readmeLinksMax)}`),
+    'a README without the index': readmeProblems('README.md', '[a](docs/quickstart.md)'),
     // Joined, so that this file does not itself mention a missing page.
     'a missing page in a comment': missingPaths(['// See docs', 'absent.md.'].join('/')),
     'a failing command in a pipeline': await failuresOf('false | cat\ntrue'),

@@ -55,10 +55,11 @@ function writePaymentKeys(shell) {
   shell.write('stripe-webhook', 'whsec_example')
 }
 
+const quickstart = { after: (shell) => shell.run('[[ $(head -c 5 ticket.pdf) == %PDF- ]]') }
+
 export const setups = {
-  'docs/quickstart.md': {
-    after: (shell) => shell.run('[[ $(head -c 5 ticket.pdf) == %PDF- ]]'),
-  },
+  'docs/quickstart.md': quickstart,
+  'docs/quickstart.zh.md': quickstart,
   'docs/operations/install-and-configure.md': {
     before: writeGtfsFeed,
     async after(shell) {
