@@ -1,11 +1,11 @@
 // The browser, the devices and the page of one person, for every story.
-import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
 import { chromium } from 'playwright-core'
 import { isOverloaded } from '../../test/drill/retry-overloaded.mjs'
 
 const pictures = process.env.SCREENSHOT_DIR
-if (pictures) mkdirSync(pictures, { recursive: true })
+const failurePictures = pictures || fileURLToPath(new URL('../../build/screenshots', import.meta.url))
 
 export const devices = {
   desktop: { locale: 'zh-CN', viewport: { width: 1280, height: 900 } },
@@ -14,13 +14,14 @@ export const devices = {
 
 export const launch = (flags = []) =>
   chromium.launch({
-    executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium',
+    executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium-headless-shell',
     args: ['--no-sandbox', '--disable-gpu', '--disable-background-networking', '--no-first-run', ...flags],
   })
 
-// `complaints` is what the console says of errors; `picture` takes one where SCREENSHOT_DIR is given.
+// `complaints` are the errors that the page logged. `picture` takes a screenshot only if SCREENSHOT_DIR is set; `failurePicture` always does.
 export async function open(browser, name, device) {
-  const context = await browser.newContext(device)
+  // Without a GPU, drawing animations takes about a third of a story's CPU time.
+  const context = await browser.newContext({ reducedMotion: 'reduce', ...device })
   const page = await context.newPage()
   page.setDefaultTimeout(45_000)
   const complaints = []
@@ -34,12 +35,14 @@ export async function open(browser, name, device) {
   page.on('pageerror', (error) => complaints.push(String(error)))
 
   let pictureCount = 0
-  const picture = async (of, { fullPage = true } = {}) => {
-    if (!pictures) return
+  const screenshot = async (folder, of, { fullPage = true } = {}) => {
     const number = String(++pictureCount).padStart(2, '0')
-    await page.screenshot({ path: join(pictures, `${name}-${number}-${of}.png`), fullPage, animations: 'disabled' })
+    await page.screenshot({ path: join(folder, `${name}-${number}-${of}.png`), fullPage, animations: 'disabled' })
   }
-  return { context, page, complaints, picture }
+  const picture = async (of, options) => {
+    if (pictures) await screenshot(pictures, of, options)
+  }
+  return { context, page, complaints, picture, failurePicture: () => screenshot(failurePictures, 'failed') }
 }
 
 export const visible = (locator) => locator.first().waitFor({ state: 'visible' })

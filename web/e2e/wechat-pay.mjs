@@ -6,13 +6,11 @@ import { createServer } from 'node:net'
 import { join } from 'node:path'
 import { Client, day, departureOn, order } from '../../test/drill/client.mjs'
 import { importLine, newFolder, removeFolder, Server } from '../../test/drill/server.mjs'
+import { devices, fitWidth, launch, open, visible } from './browser.mjs'
 import { Checks } from './checks.mjs'
 import { translator } from './console/messages.mjs'
 
 const build = new URL('../../build/', import.meta.url).pathname
-process.env.SCREENSHOT_DIR ??= join(build, 'screenshots')
-const { devices, fitWidth, launch, open, visible } = await import('./browser.mjs')
-
 const insideWeChat = 'Mozilla/5.0 (Linux; Android 14) AppleWebKit/537.36 Chrome/122.0 Mobile Safari/537.36 MicroMessenger/8.0.49'
 const password = 'correct horse battery'
 const locales = { zh: 'zh-CN', en: 'en-GB' }
@@ -76,7 +74,7 @@ async function buy(language) {
     return { page, picture, pay: page.getByRole('button', { name: new RegExp(`^${t('order.pay').trim()}`) }) }
   }
 
-  checks.begin(language, () => current.picture('failed'))
+  checks.begin(language, () => current.failurePicture())
   let cashierUrl
 
   async function payOnPhone(name, url) {

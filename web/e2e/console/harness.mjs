@@ -1,12 +1,15 @@
 // What a console story works with: people with browsers of their own, the API, and the checks of a page.
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
-import axe from 'axe-core'
+import { readFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
 import { fetchWithRetry } from '../../../test/drill/retry-overloaded.mjs'
 import { devices, fitWidth, open } from '../browser.mjs'
 import { shopSections } from './messages.mjs'
 
 export const demoPassword = 'demo-password'
+
+const axeSource = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
 
 // A missing message is shown as its key.
 const consoleKey = /\b[acw]\.[a-z][a-zA-Z]+\.[\w.-]+/g
@@ -30,9 +33,16 @@ export async function signInToApi(url, username, password = demoPassword) {
   return { session, api: apiClient(url, session.token) }
 }
 
+// Runs in the page. Sizes and contrast would be wrong in the middle of a transition.
+function finishAnimations() {
+  for (const animation of document.getAnimations()) {
+    if (Number.isFinite(animation.effect.getComputedTiming().endTime)) animation.finish()
+  }
+}
+
 // With `strict`, any finding fails, and the rules that WCAG 2.2 added are on.
 async function checkAccessibility(page, strict) {
-  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe.source)
+  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axeSource)
   const { violations } = await page.evaluate((enabled) => window.axe.run({ resultTypes: ['violations'], rules: { 'target-size': { enabled } } }), strict)
   const failing = violations.filter(({ impact }) => strict || impact === 'serious' || impact === 'critical')
   const lines = failing.flatMap(({ id, nodes }) => nodes.slice(0, 3).map(({ html, failureSummary }) => `${id}: ${html.slice(0, 160)}\n${failureSummary}`))
@@ -42,21 +52,22 @@ async function checkAccessibility(page, strict) {
 // A browser of its own, signed in as `username` if that is given.
 export async function openPerson({ application, browser, url, name, language, device, t }, { username, password, options } = {}) {
   const locale = language === 'zh' ? 'zh-CN' : 'en-GB'
-  const { context, page, complaints, picture } = await open(browser, name, { ...devices[device], deviceScaleFactor: 1, locale, ...options })
+  const { context, page, complaints, picture, failurePicture } = await open(browser, name, { ...devices[device], deviceScaleFactor: 1, locale, ...options })
 
   // The shop and the watch client's console are at the root of their servers, and may have no axe finding at all.
   const isForPassengers = application === 'shop' || application === 'watch'
   const person = {
-    context, page, picture, t, language, url,
+    context, page, picture, failurePicture, t, language, url,
     api: apiClient(url),
     goto: (path) => page.goto(isForPassengers ? url + path : `${url}/${application}${path}`),
     button: (text, scope = page) => scope.getByRole('button', { name: text, exact: true }),
     field: (text, scope = page) => scope.getByLabel(text, { exact: true }),
     // Until no placeholder of loading content is left.
     loaded: () => page.waitForFunction(() => document.querySelector('main h1') && !document.querySelector('[data-state=loading], [aria-busy=true]')),
-    // Takes a screenshot. Fails on a serious axe finding, sideways scrolling, a missing message or a script error.
+    // Fails on a serious axe finding, sideways scrolling, a missing message or a script error. `what` names the screenshot.
     async inspect(what) {
       await person.loaded()
+      await page.evaluate(finishAnimations)
       await picture(what)
       await fitWidth(page)
       assert.deepEqual((await page.locator('body').innerText()).match(application === 'shop' ? shopKey : consoleKey) ?? [], [], 'messages are missing')

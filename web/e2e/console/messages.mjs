@@ -1,14 +1,12 @@
 // The application's own messages, so that a story finds controls by their text in either language.
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import ts from 'typescript'
+import { transformWithEsbuild } from 'vite'
 
 const source = new URL('../../src/', import.meta.url)
 
 async function load(path) {
-  const { outputText } = ts.transpileModule(readFileSync(new URL(path, source), 'utf8'), {
-    compilerOptions: { module: ts.ModuleKind.ESNext, target: ts.ScriptTarget.ES2022 },
-  })
-  return import(`data:text/javascript,${encodeURIComponent(outputText)}`)
+  const { code } = await transformWithEsbuild(readFileSync(new URL(path, source), 'utf8'), path, { tsconfigRaw: '{}', sourcemap: false })
+  return import(`data:text/javascript,${encodeURIComponent(code)}`)
 }
 
 async function messagesOf(application, language) {

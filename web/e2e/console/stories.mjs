@@ -3,14 +3,11 @@
 // A story plays the first of its variants, and the rest with --other-variants. `pages` plays all of them at once.
 // CMake finds the stories without other variants by their text, so `variants` must be a literal list on one line.
 import { readdirSync } from 'node:fs'
-import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
-
-process.env.SCREENSHOT_DIR ??= fileURLToPath(new URL('../../../build/screenshots', import.meta.url))
-const { launch } = await import('../browser.mjs')
-const { Checks } = await import('../checks.mjs')
-const { openPerson } = await import('./harness.mjs')
-const { translator } = await import('./messages.mjs')
+import { launch } from '../browser.mjs'
+import { Checks } from '../checks.mjs'
+import { openPerson } from './harness.mjs'
+import { translator } from './messages.mjs'
 
 function variantsToPlay(storyName, { variants = ['zh-desktop', 'en-phone'] }, options) {
   if (options.variant) return options.variant
@@ -45,7 +42,7 @@ async function play({ application, browser, checks, server }, story, name, varia
   const [language, device] = variant.split('-')
   const t = await translator(language)
   const people = []
-  checks.begin(name, () => Promise.all(people.map(({ picture }) => picture('failed'))))
+  checks.begin(name, () => Promise.allSettled(people.map(({ failurePicture }) => failurePicture())))
   try {
     await story.default({
       server, language, device, t,

@@ -25,7 +25,8 @@ function brokenWords() {
 }
 
 export default async function ({ step, open, t, language, device }) {
-  const buyer = await open({ username: 'demo', options: { serviceWorkers: 'block' } })
+  // Most passengers have smooth scrolling, and Back must restore the position with it.
+  const buyer = await open({ username: 'demo', options: { serviceWorkers: 'block', reducedMotion: 'no-preference' } })
   const { page, api, button } = buyer
   const { today } = await api('GET', '/settings')
   const day = (offset) => new Date(Date.parse(today) + offset * 86_400_000).toISOString().slice(0, 10)
