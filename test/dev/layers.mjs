@@ -27,7 +27,7 @@ function includeFlags(library) {
 const sees = (library, other) => includeFlags(library)?.some((flag) => flag.endsWith(`/include/${targetOf(other)}`)) ?? false
 
 function preprocess(library, header) {
-  return spawnSync('g++', ['-std=c++23', '-x', 'c++', '-MM', ...includeFlags(library), '-'], { input: `#include "${header}"\n`, encoding: 'utf8' })
+  return spawnSync('clang++-19', ['-std=c++23', '-x', 'c++', '-MM', ...includeFlags(library), '-'], { input: `#include "${header}"\n`, encoding: 'utf8' })
 }
 
 /** What CMake says to a graph made of these lines. */
@@ -40,6 +40,20 @@ function configure(lines) {
   } finally {
     rmSync(folder, { recursive: true })
   }
+}
+
+/** The qualified names of the classes and enumerations outside unnamed namespaces, in formatted code. */
+function typesDefinedIn(text) {
+  const scopes = []
+  const names = []
+  for (const line of text.split('\n')) {
+    const namespace = line.match(/^namespace ?([\w:]*) \{$/)
+    const type = line.match(/^(?:struct|class|enum class) (\w+) (?:final )?[:{]/)
+    if (namespace) scopes.push(namespace[1])
+    else if (line.startsWith('}  // namespace')) scopes.pop()
+    else if (type && !scopes.includes('')) names.push([...scopes, type[1]].join('::'))
+  }
+  return names
 }
 
 await runCases({
@@ -57,7 +71,7 @@ await runCases({
   },
   'a downward include compiles and an upward one does not'() {
     assert.equal(preprocess('sales/booking', 'platform/base/ids.h').status, 0)
-    assert.match(preprocess('catalog/fare', 'sales/event/event.h').stderr, /No such file/)
+    assert.match(preprocess('catalog/fare', 'sales/event/event.h').stderr, /file not found/)
   },
   'CMake rejects an upward or circular dependency'() {
     const domains = ['chepiao_domain(low)', 'chepiao_domain(high USES low)']
@@ -68,6 +82,13 @@ await runCases({
   "only the pipeline and the offline commands see the engine's state"() {
     const seeing = libraries.filter((library) => sees(library, 'sales/booking'))
     assert.deepEqual(seeing.sort(), ['cli/commands', 'sales/booking', 'sales/engine', 'sales/pipeline'])
+  },
+  // The linker takes their inline functions, such as constructors, for the same, and keeps one of them.
+  'no two types have the same name'() {
+    const sources = spawnSync('git', ['ls-files', 'src/*.h', 'src/*.cc'], { cwd: root, encoding: 'utf8' }).stdout.trim().split('\n')
+    const names = sources.flatMap((file) => typesDefinedIn(readFileSync(join(root, file), 'utf8')))
+    assert.ok(names.includes('chepiao::refusal'))
+    assert.deepEqual(names.filter((name, at) => names.indexOf(name) !== at), [])
   },
   'the verifier shares no code with the engine'() {
     assert.ok(sees('sales/verify', 'sales/event') && !sees('sales/verify', 'sales/inventory'))

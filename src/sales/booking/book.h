@@ -121,7 +121,7 @@ class book {
   std::size_t orders() const { return orders_.size(); }
   waiting_orders const& waitlist() const { return waiting_; }
   exchanges const& changes() const { return exchanges_; }
-  conduct const& habits() const { return conduct_; }
+  usage_counters const& habits() const { return conduct_; }
   disruptions const& disrupted() const { return disruptions_; }
   till const& payments() const { return till_; }
   // When money first moved since the books were closed; nothing when it did not.
@@ -318,7 +318,7 @@ class book {
   std::map<std::uint32_t, std::vector<refund_row>> refunds_;  // by order slot; oldest first
   waiting_orders waiting_;
   exchanges exchanges_;
-  conduct conduct_;
+  usage_counters conduct_;
   disruptions disruptions_;
   printed_seats printed_;
   ledger ledger_;

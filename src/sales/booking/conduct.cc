@@ -10,20 +10,20 @@ constexpr auto kDaysMax = std::uint32_t{1'000'000};
 
 }  // namespace
 
-std::vector<service_day> const& conduct::student_days(document_hash who) const {
+std::vector<service_day> const& usage_counters::student_days(document_hash who) const {
   static auto const none = std::vector<service_day>{};
   auto const at = students_.find(who);
   return at == students_.end() ? none : at->second;
 }
 
-void conduct::add_student_day(document_hash who, service_day day) {
+void usage_counters::add_student_day(document_hash who, service_day day) {
   auto& days = students_[who];
   days.insert(std::ranges::upper_bound(days, day), day);
   auto const first = days.back() + -kRememberedDays;
   std::erase_if(days, [&](service_day d) { return d < first; });
 }
 
-void conduct::remove_student_day(document_hash who, service_day day) {
+void usage_counters::remove_student_day(document_hash who, service_day day) {
   auto const at = students_.find(who);
   if (at == students_.end()) {
     return;
@@ -37,12 +37,12 @@ void conduct::remove_student_day(document_hash who, service_day day) {
   }
 }
 
-std::uint32_t conduct::cancelled(account_id who, service_day day) const {
+std::uint32_t usage_counters::cancelled(account_id who, service_day day) const {
   auto const at = cancelled_.find(who);
   return day != day_ || at == cancelled_.end() ? 0 : at->second;
 }
 
-void conduct::add_cancelled(account_id who, service_day day, std::uint8_t fifths) {
+void usage_counters::add_cancelled(account_id who, service_day day, std::uint8_t fifths) {
   if (day_ < day) {
     cancelled_.clear();
     day_ = day;
@@ -50,7 +50,7 @@ void conduct::add_cancelled(account_id who, service_day day, std::uint8_t fifths
   cancelled_[who] += fifths;
 }
 
-void conduct::save(byte_writer& out) const {
+void usage_counters::save(byte_writer& out) const {
   out.put(static_cast<std::uint32_t>(students_.size()));
   for (auto const& [who, days] : students_) {
     out.put(who);
@@ -67,7 +67,7 @@ void conduct::save(byte_writer& out) const {
   }
 }
 
-void conduct::load(byte_reader& in) {
+void usage_counters::load(byte_reader& in) {
   for (auto left = in.get<std::uint32_t>(); left > 0; --left) {
     auto& days = students_[document_hash{in.get<std::uint64_t>()}];
     auto const size = in.get<std::uint32_t>();

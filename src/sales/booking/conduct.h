@@ -12,7 +12,7 @@ namespace chepiao {
 
 // What yearly and daily limits count and no order in the book may show any more: journeys of
 // students, and how often an account cancelled today. Part of the fold; used by the writer only.
-class conduct {
+class usage_counters {
  public:
   // Days on which the student gets on a train, earliest first, one for each ticket. Days more than
   // a year and a month before the latest are forgotten.
