@@ -52,9 +52,9 @@ void inventory() {
   });
   for (auto const& [policy, name] : {std::pair{seat_policy::first_fit, "first fit, take and give"},
                                      std::pair{seat_policy::best_fit, "best fit, take and give"}}) {
-    measure(name, 500'000, [&, policy = policy](auto i) {
+    measure(name, 500'000, [&, chosen = policy](auto i) {
       auto const j = journey(i);
-      auto const s = stock.choose(0, j, 1, {}, policy);
+      auto const s = stock.choose(0, j, 1, {}, chosen);
       if (!s) {
         return std::uint64_t{0};
       }

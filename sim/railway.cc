@@ -143,7 +143,7 @@ instant railway::arrives(departure_id id, std::uint16_t stop) const {
 std::string const& railway::label(std::uint64_t seat) {
   static auto const kLabels = [] {
     auto all = std::vector<std::string>{};
-    for (auto i = 0; i < kLabelsMax; ++i) {
+    for (auto i = std::size_t{0}; i < kLabelsMax; ++i) {
       all.push_back(fmt::format("0{}{}", i / 5 + 1, std::string_view{"ABCDF"}[i % 5]));
     }
     return all;

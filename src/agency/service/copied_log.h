@@ -24,7 +24,7 @@ class copied_log final : public journal::log {
   void copy_to(std::filesystem::path const& folder, std::uint64_t last) {
     auto copy = journal::sqlite_log{folder};
     for (;;) {
-      auto rows = some_after(copy.end().seq);
+      auto rows = next_rows(copy.end().seq);
       std::erase_if(rows, [&](journal::row const& each) { return each.seq > last; });
       if (rows.empty()) {
         return;
@@ -65,7 +65,7 @@ class copied_log final : public journal::log {
  private:
   static constexpr auto kPiece = std::size_t{256} << 10;  // a millisecond or two
 
-  std::vector<journal::row> some_after(std::uint64_t seq) {
+  std::vector<journal::row> next_rows(std::uint64_t seq) {
     auto const lock = std::lock_guard{mutex_};
     return inner_->some_after(seq, kPiece);
   }
