@@ -5,18 +5,23 @@ import assert from 'node:assert/strict'
 import { cpSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
-import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { Client, day, traveller } from '../test/drill/client.mjs'
 import { startLoad } from '../test/drill/load-generator.mjs'
+import { missingData, realData } from '../test/drill/real-data.mjs'
 import { newFolder, removeFolder, run, Server } from '../test/drill/server.mjs'
 
 const { values: options } = parseArgs({
   options: {
     orders: { type: 'string', default: '1000000' },
-    national: { type: 'string', default: fileURLToPath(new URL('../../shared/data/cn-timetable-2019', import.meta.url)) },
+    national: { type: 'string' },
   },
 })
+options.national ??= realData('cn-timetable-2019')
+if (!options.national) {
+  console.error(`${missingData('cn-timetable-2019')}, or use --national DIR`)
+  process.exit(2)
+}
 
 const salesPerSecond = 6000
 const samples = 60

@@ -1,7 +1,7 @@
 // Catalog versions are activated under a steady load of holds. The long form compares that run with one without
 // activations, both from the same data folder. CHEPIAO_DRILL_SCALE=0.1 makes it a tenth as large.
 import { execFile } from 'node:child_process'
-import { cpSync, existsSync, readFileSync } from 'node:fs'
+import { cpSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { promisify } from 'node:util'
@@ -9,12 +9,12 @@ import { line, writeTimetable } from '../../bench/timetable.mjs'
 import { Client, day } from './client.mjs'
 import { Feed } from './feed-edits.mjs'
 import { startLoad } from './load-generator.mjs'
+import { missingData, realData } from './real-data.mjs'
 import { newFolder, program, removeFolder, run, Server } from './server.mjs'
 
 export const title = 'activations: catalog versions change under a steady load of holds'
 
-const shared = process.env.CHEPIAO_SHARED_DATA ?? new URL('../../../shared/data', import.meta.url).pathname
-const national = `${shared}/cn-timetable-2019`
+const national = realData('cn-timetable-2019')
 const scale = Number(process.env.CHEPIAO_DRILL_SCALE ?? 1)
 const partySize = 2
 
@@ -130,11 +130,8 @@ function compare(check, plan, calm, busy) {
   check(`memory grew ${extra.toFixed(0)} MB more than without activations, at most a tenth (${allowed.toFixed(0)} MB)`, extra <= allowed)
 }
 
-export async function drill(check, { short }) {
-  if (!short && !existsSync(national)) {
-    console.log('    left out: the national timetable is not on this machine (set CHEPIAO_SHARED_DATA)')
-    return
-  }
+export async function drill(check, { short, skip }) {
+  if (!short && !national) return skip('the long form', missingData('cn-timetable-2019'))
   const plan = short ? plans.short : plans.long
   const folder = newFolder('activations')
   const data = join(folder, 'data')

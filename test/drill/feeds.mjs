@@ -1,15 +1,15 @@
 // A GTFS feed with tickets sold is imported again under other trip ids, exported, and published.
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { Client, day, traveller } from './client.mjs'
 import { saveFiles } from './imported.mjs'
+import { missingData, realData } from './real-data.mjs'
 import { newFolder, removeFolder, run, Server } from './server.mjs'
 import { unzip } from './zip-reader.mjs'
 
 export const title = 'feeds: new trip ids affect no ticket, and an export sells the same journeys'
 
-const shared = process.env.CHEPIAO_SHARED_DATA
 const realFeeds = ['gtfs-thsr-2016', 'gtfs-via-2024', 'gtfs-caltrain-2023', 'gtfs-db-fernverkehr-2026']
 const said = (done) => `${done.code} ${done.out.slice(-600)}${done.err}`
 
@@ -150,13 +150,13 @@ async function drillFeed(check, folder, name, files, searchCount) {
   check(`in an empty folder it sells the same ${sold.length} journeys at the same prices`, isDeepStrictEqual(offers(found), offers(sold)), said(copied))
 }
 
-export async function drill(check, { short }) {
+export async function drill(check, { short, skip }) {
   const folder = newFolder('feeds')
   await drillFeed(check, folder, 'small', smallFeed, 3)
   for (const name of short ? [] : realFeeds) {
-    const archive = `${shared}/${name}/${name}.zip`
-    if (existsSync(archive)) await drillFeed(check, folder, name, current(unzip(readFileSync(archive))), 100)
-    else console.log(`    left out: ${name} is not on this machine (set CHEPIAO_SHARED_DATA)`)
+    const archive = realData(`${name}/${name}.zip`)
+    if (archive) await drillFeed(check, folder, name, current(unzip(readFileSync(archive))), 100)
+    else skip(name, missingData(name))
   }
   removeFolder(folder)
 }

@@ -187,8 +187,8 @@ async function checkSessions(check, grpc) {
   check('password guesses are limited, with the wait', guess.problem?.retryAfterSeconds > 0 && guess.metadata['retry-after'] === String(guess.problem.retryAfterSeconds), shown(guess))
 }
 
-function checkGrpcurl(check, port, departure) {
-  if (spawnSync('grpcurl', ['-version']).error) return console.log('    grpcurl is not on PATH')
+function checkGrpcurl(check, skip, port, departure) {
+  if (spawnSync('grpcurl', ['-version']).error) return skip('grpcurl buys a ticket', 'grpcurl is not on PATH')
   const grpcurl = (method, request, ...headers) => JSON.parse(execFileSync('grpcurl',
     ['-plaintext', ...headers.flatMap((each) => ['-H', each]), '-d', JSON.stringify(request), `127.0.0.1:${port}`, `chepiao.v1.${method}`], { encoding: 'utf8' }))
   const bearer = `authorization: Bearer ${grpcurl('Sessions/SignIn', { username: 'buyer', password }).token}`
@@ -197,7 +197,7 @@ function checkGrpcurl(check, port, departure) {
   check('grpcurl buys a ticket, by reflection alone', paid.order.status === 'ORDER_STATUS_TICKETED', shown(paid))
 }
 
-async function checkPlain(check, server, descriptors, short) {
+async function checkPlain(check, server, descriptors, { short, skip }) {
   await server.start()
   const port = grpcPortOf(server)
   const grpc = new GrpcClient(descriptors, `127.0.0.1:${port}`)
@@ -214,7 +214,7 @@ async function checkPlain(check, server, descriptors, short) {
     await checkPermissions(check, shop, server)
     await checkDeadline(check, shop, server)
     await checkLimits(check, shop, port, short)
-    checkGrpcurl(check, port, await departureOn(7))
+    checkGrpcurl(check, skip, port, await departureOn(7))
     await checkSessions(check, grpc)
     const second = run('serve', '--data', `${server.data}-second`, '--listen', '127.0.0.1:0', '--grpc', `127.0.0.1:${port}`)
     check('a second server cannot share the port', second.code === 1 && /gRPC cannot listen on .*in use/.test(second.err), second.err)
@@ -273,7 +273,7 @@ async function checkCluster(check, data, descriptors) {
   }
 }
 
-export async function drill(check, { short }) {
+export async function drill(check, { short, skip }) {
   const folder = newFolder('grpc')
   const data = join(folder, 'data')
   const tls = { certificate: join(folder, 'chain.pem'), key: join(folder, 'key.pem') }
@@ -282,7 +282,7 @@ export async function drill(check, { short }) {
   try {
     importLine(folder, { seats: 100 })
     const descriptors = compileProtos(folder)
-    await checkPlain(check, plain, descriptors, short)
+    await checkPlain(check, plain, descriptors, { short, skip })
     execFileSync('openssl', ['req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-subj', '/CN=drill',
       '-addext', 'subjectAltName=IP:127.0.0.1', '-out', tls.certificate, '-keyout', tls.key], { stdio: 'ignore' })
     await checkTls(check, secure, descriptors, tls)

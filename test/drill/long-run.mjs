@@ -1,14 +1,14 @@
 // A real run of 67 stops, sold on every one of its 2,211 pairs of stops, and each seat on each segment once.
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { Client, day, traveller } from './client.mjs'
 import { Ledger } from './ledger.mjs'
+import { missingData, realData } from './real-data.mjs'
 import { newFolder, removeFolder, run, Server } from './server.mjs'
 import { unzip } from './zip-reader.mjs'
 
 export const title = 'long-run: a 67-stop run sold on all 2,211 pairs of stops'
 
-const shared = process.env.CHEPIAO_SHARED_DATA ?? new URL('../../../shared/data', import.meta.url).pathname
-const feed = `${shared}/gtfs-via-2024/gtfs-via-2024.zip`
+const feedName = 'gtfs-via-2024/gtfs-via-2024.zip'
 
 // Thirty plain coaches: room for everybody, whoever sits where.
 const mapping = `default = "long"
@@ -44,11 +44,9 @@ async function longest(client, settings) {
   return undefined
 }
 
-export async function drill(check) {
-  if (!existsSync(feed)) {
-    console.log('    left out: the feed is not on this machine (set CHEPIAO_SHARED_DATA)')
-    return
-  }
+export async function drill(check, { skip }) {
+  const feed = realData(feedName)
+  if (!feed) return skip('a run of 67 stops', missingData(feedName))
   const folder = newFolder('long')
   writeFileSync(`${folder}/long.toml`, mapping)
   unpackMovedOn(feed, `${folder}/feed`)

@@ -2,15 +2,15 @@
 // docs/benchmarks.md describes the set-up.
 import assert from 'node:assert/strict'
 import { execFile, execFileSync } from 'node:child_process'
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { fileURLToPath } from 'node:url'
 import { shown } from '../../bench/figures.mjs'
 import { newTravellers, parties, writeDemand } from '../../bench/realistic/demand.mjs'
 import { writeTimetable } from '../../bench/timetable.mjs'
 import { Client, traveller } from './client.mjs'
 import { startLoad } from './load-generator.mjs'
+import { realData } from './real-data.mjs'
 import { newFolder, program, removeFolder, run, Server } from './server.mjs'
 
 export const title = 'record-day: a national day of tickets, with payments, expiries and refunds, then a restart and verify'
@@ -24,7 +24,6 @@ const MINUTES_MAX = 60
 const BYTES_MAX = 8e9
 const LAST_TENTH_MIN = 0.8
 
-const sharedData = process.env.CHEPIAO_SHARED_DATA ?? fileURLToPath(new URL('../../../shared/data', import.meta.url))
 const scenarios = ['purchase=88', 'purchase-refund=5', 'hold=7'].flatMap((each) => ['--scenario', each])
 const say = (text) => console.log(`    ${text}`)
 const gigabytes = (bytes) => `${shown(bytes / 1e9)} GB`
@@ -209,8 +208,7 @@ async function runDay(check, server, folder, size, options) {
 export async function drill(check, { short, tickets, national, 'known-travellers': knownTravellers }) {
   const size = { ...(short ? small : full), ...(tickets && { tickets: Number(tickets) }) }
   assert(Number.isInteger(size.tickets) && size.tickets > 0, '--tickets takes a positive whole number')
-  const sharedFeed = join(sharedData, 'cn-timetable-2019')
-  if (!short && existsSync(sharedFeed)) national ??= sharedFeed
+  if (!short) national ??= realData('cn-timetable-2019')
 
   const folder = newFolder('record-day')
   // Each account stands for many buyers, and the day is compressed.

@@ -87,6 +87,7 @@ const { values: options, positionals: names } = parseArgs({
 })
 
 let passed = 0
+let skipped = 0
 const failures = []
 for (const name of names.length ? names : Object.keys(drills).filter((each) => options.short || !drills[each].isLong)) {
   if (!drills[name]) {
@@ -100,9 +101,13 @@ for (const name of names.length ? names : Object.keys(drills).filter((each) => o
     else failures.push(`${name}: ${text}`)
     console.log(`  ${holds ? 'ok    ' : 'FAILED'} ${text}`)
   }
+  const skip = (what, reason) => {
+    ++skipped
+    console.log(`  SKIPPED ${what}: ${reason}`)
+  }
   const began = performance.now()
   try {
-    await drills[name].drill(check, options)
+    await drills[name].drill(check, { ...options, skip })
   } catch (error) {
     check(`${name} ran to its end`, false, error.stack)
   }
@@ -110,5 +115,5 @@ for (const name of names.length ? names : Object.keys(drills).filter((each) => o
 }
 // Once more, for who sees only the end.
 for (const each of failures) console.log(`FAILED ${each.split('\n').slice(0, 10).join('\n')}`)
-console.log(`${passed} passed, ${failures.length} failed`)
+console.log(`${passed} passed, ${failures.length} failed${skipped ? `, ${skipped} skipped` : ''}`)
 process.exit(failures.length === 0 ? 0 : 1)

@@ -1,4 +1,3 @@
-#include <cstdlib>
 #include <string>
 
 #include <fmt/format.h>
@@ -13,6 +12,7 @@
 #include "catalog/feed/finding_text.h"
 #include "test/catalog/export/same_bundle.h"
 #include "test/catalog/timetable/inline_feed.h"
+#include "test/catalog/timetable/shared_data.h"
 
 namespace chepiao::test {
 namespace {
@@ -391,14 +391,10 @@ TEST(gtfs_export, publishes_only_fares_that_all_trains_of_a_route_share) {
 }
 
 TEST(native_export, round_trips_real_feeds) {
-  auto const* const data = std::getenv("CHEPIAO_SHARED_DATA");
-  if (data == nullptr) {
-    GTEST_SKIP() << "CHEPIAO_SHARED_DATA names no folder of real feeds";
-  }
   for (auto const* const name : {"gtfs-thsr-2016", "gtfs-via-2024", "gtfs-caltrain-2023",
                                  "gtfs-db-fernverkehr-2026", "cn-timetable-2019"}) {
     SCOPED_TRACE(name);
-    auto const folder = std::filesystem::path{data} / name;
+    NEEDS_SHARED_DATA(folder, name);
     auto const source = name[0] == 'g' ? folder / (std::string{name} + ".zip") : folder;
     auto const prices = expect_round_trip(read(detect_format(source), source).bundle, 1);
     EXPECT_GT(prices, 0U);

@@ -213,12 +213,7 @@ std::vector<trusted_row> trusted_rows(std::filesystem::path const& file,
   return rows;
 }
 
-#define NEEDS_TABLE(file)                                                                      \
-  auto const file = test::shared_data() / "cn-fare-bands-derived-2016" / "fare_bands_KTZ.csv"; \
-  if (!std::filesystem::exists(file)) {                                                        \
-    GTEST_SKIP() << file << " is not there";                                                   \
-  }                                                                                            \
-  static_assert(true)
+#define NEEDS_TABLE(file) NEEDS_SHARED_DATA(file, "cn-fare-bands-derived-2016/fare_bands_KTZ.csv")
 
 TEST(ktz_table, is_reproduced_exactly) {
   NEEDS_TABLE(file);

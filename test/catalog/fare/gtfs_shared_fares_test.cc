@@ -17,13 +17,6 @@
 namespace chepiao {
 namespace {
 
-#define NEEDS_FEED(name)                                                         \
-  auto const feed = test::shared_data() / (name) / (std::string{name} + ".zip"); \
-  if (!std::filesystem::exists(feed)) {                                          \
-    GTEST_SKIP() << feed << " is not there";                                     \
-  }                                                                              \
-  static_assert(true)
-
 using row = std::map<std::string, std::string>;
 
 std::vector<row> rows_of(std::filesystem::path const& feed, std::string const& file) {

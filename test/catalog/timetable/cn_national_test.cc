@@ -19,14 +19,14 @@ namespace {
 class cn_national : public testing::Test {
  protected:
   static void SetUpTestSuite() {
-    auto const data = test::shared_data();
-    if (data.empty() || !std::filesystem::exists(data / "cn-timetable-2019")) {
+    auto const data = test::shared_data("cn-timetable-2019");
+    if (data.empty()) {
       return;
     }
     auto options = import_options{};
     options.today = *parse_service_day("2026-11-22");
-    options.stations = data / "cn-stations-2024" / "stations.txt";
-    made_ = new imported{import_cn(data / "cn-timetable-2019", nullptr, options, {})};
+    options.stations = test::shared_data("cn-stations-2024/stations.txt");
+    made_ = new imported{import_cn(data, nullptr, options, {})};
   }
   static void TearDownTestSuite() { delete made_; }
   void SetUp() override {

@@ -102,10 +102,7 @@ TEST(built_in_formations, hold_two_classes_in_one_coach) {
 }
 
 TEST(built_in_formations, agree_with_the_published_coaches) {
-  auto const file = test::shared_data() / "cn-rolling-stock" / "compositions.csv";
-  if (!std::filesystem::exists(file)) {
-    GTEST_SKIP() << "no cn-rolling-stock: set CHEPIAO_SHARED_DATA to the folder that holds it";
-  }
+  NEEDS_SHARED_DATA(file, "cn-rolling-stock/compositions.csv");
   auto const catalog = formation_catalog::built_in();
   auto lines = std::ifstream{file};
   auto line = std::string{};

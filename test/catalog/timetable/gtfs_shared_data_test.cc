@@ -1,5 +1,4 @@
 #include <algorithm>
-#include <cstdlib>
 #include <filesystem>
 #include <map>
 #include <string>
@@ -7,24 +6,12 @@
 #include <gtest/gtest.h>
 
 #include "catalog/import/import.h"
+#include "test/catalog/timetable/shared_data.h"
 
 namespace chepiao {
 namespace {
 
 using counts = std::map<std::string, std::uint64_t>;
-
-std::filesystem::path shared_data() {
-  auto const* named = std::getenv("CHEPIAO_SHARED_DATA");
-  return named != nullptr ? std::filesystem::path{named}
-                          : std::filesystem::path{CHEPIAO_SOURCE_DIR} / "../shared/data";
-}
-
-#define NEEDS_FEED(name)                                                   \
-  auto const feed = shared_data() / (name) / (std::string{name} + ".zip"); \
-  if (!std::filesystem::exists(feed)) {                                    \
-    GTEST_SKIP() << feed << " is not there";                               \
-  }                                                                        \
-  static_assert(true)
 
 imported import_of(std::filesystem::path const& feed, timetable const* previous = nullptr) {
   auto options = import_options{};

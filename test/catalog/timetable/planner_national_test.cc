@@ -33,15 +33,12 @@ std::vector<station_id> some_place(timetable const& t, test::seeded_rng& random)
 }
 
 TEST(planning_nationwide, agrees_with_the_exact_search) {
-  auto const data = test::shared_data();
-  if (data.empty() || !std::filesystem::exists(data / "cn-timetable-2019")) {
-    GTEST_SKIP() << "no cn-timetable-2019: set CHEPIAO_SHARED_DATA to the folder that holds it";
-  }
+  NEEDS_SHARED_DATA(data, "cn-timetable-2019");
   auto options = import_options{};
   auto const date = *parse_service_day("2026-11-22");
   options.today = date;
-  options.stations = data / "cn-stations-2024" / "stations.txt";
-  auto const made = import_cn(data / "cn-timetable-2019", nullptr, options, {});
+  options.stations = test::shared_data("cn-stations-2024/stations.txt");
+  auto const made = import_cn(data, nullptr, options, {});
   auto const& t = made.schedule;
   auto rules = change_rules{};
   rules.duration_max = std::chrono::hours{72};
