@@ -1,11 +1,19 @@
-// `./dev lint`: formatters and linters over the files added since the first release, and the web's type check.
+// `./dev lint`: formatters and linters over the files added since the first release, the web's type check, and gcc.
+// gcc and clang-tidy take seconds for each file, so they skip what is unchanged since a commit that passed.
 import { execFileSync, spawnSync } from 'node:child_process'
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { parseArgs } from 'node:util'
+import { Changes } from './lint/changes.mjs'
 import { runClangTidy } from './lint/clang-tidy.mjs'
+import { runGcc, sourcesForGcc } from './lint/gcc.mjs'
+import { compilations } from './lint/sources.mjs'
 import { root } from './test/suites.mjs'
 import { Tally } from './test/tally.mjs'
 
 const firstRelease = '003bb6a'
+const passedCommitFile = 'tools/lint/passed-commit.txt'
+const flag = { type: 'boolean', default: false }
+const { values: options } = parseArgs({ options: { list: flag, all: flag, record: flag } })
 process.chdir(root)
 
 const git = (...words) => execFileSync('git', words, { encoding: 'utf8', maxBuffer: 1 << 26 }).split('\0').filter(Boolean)
@@ -14,8 +22,11 @@ const git = (...words) => execFileSync('git', words, { encoding: 'utf8', maxBuff
 // threshold is below git's usual one.
 const added = git('diff', '-z', '--name-only', '--diff-filter=A', '--find-renames=35%', '-l0', firstRelease)
 const files = [...added, ...git('ls-files', '-z', '--others', '--exclude-standard')].filter(existsSync).sort()
-if (process.argv.includes('--list')) {
+if (options.list) {
   console.log(files.join('\n'))
+} else if (options.record && git('status', '-z', '--porcelain').length > 0) {
+  console.error('--record names a commit: commit your changes first')
+  process.exitCode = 2
 } else {
   const cpp = files.filter((file) => /\.(cc|h)$/.test(file))
   const scripts = files.filter((file) => /\.(js|mjs|ts|vue)$/.test(file))
@@ -45,6 +56,13 @@ if (process.argv.includes('--list')) {
   // mypy's step has installed it.
   report(`hadolint, ${containers.length} files`, run('build/lint-python/bin/hadolint', ...containers))
   report('vue-tsc', withPackages('web', 'npm', '--prefix', 'web', 'run', '--silent', 'check:types'))
-  report(`clang-tidy, ${cpp.length} files`, await runClangTidy(cpp))
+
+  const changes = new Changes(root, options.all ? undefined : readFileSync(passedCommitFile, 'utf8').trim())
+  const compiled = compilations()
+  const forGcc = sourcesForGcc([...compiled.keys()], changes)
+  report(`gcc, ${forGcc.length} files`, await runGcc(forGcc, compiled))
+  const forTidy = cpp.filter((file) => changes.has('.clang-tidy') || changes.affecting(file).length > 0)
+  report(`clang-tidy, ${forTidy.length} files`, await runClangTidy(forTidy, compiled))
+  if (options.record && tally.total.failed === 0) writeFileSync(passedCommitFile, git('rev-parse', 'HEAD')[0])
   tally.finish()
 }

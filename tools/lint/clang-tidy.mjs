@@ -4,25 +4,9 @@ import { execFile, execFileSync } from 'node:child_process'
 import { mkdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs'
 import { cpus } from 'node:os'
 import { dirname, join, relative } from 'node:path'
-import { build, buildFolder, root } from '../test/suites.mjs'
+import { root } from '../test/suites.mjs'
+import { folder } from './sources.mjs'
 import { TidyCache } from './tidy-cache.mjs'
-
-const folder = buildFolder('dev')
-
-/** @returns {Map<string, { target: string, flags: string[] }>} how each source is compiled, by its path from the root */
-function compileFlags() {
-  const found = new Map()
-  for (const { file, command } of JSON.parse(readFileSync(join(folder, 'compile_commands.json'), 'utf8'))) {
-    const target = command.match(/ -o \S*CMakeFiles\/(\w+)\.dir\//)[1]
-    // Without gcc's precompiled header, so that a missing include shows.
-    const flags = [...command.matchAll(/ (-[ID]\S+|-isystem \S+|-std=\S+)/g)].flatMap((match) => match[1].replaceAll('\\"', '"').split(' '))
-    const sources = file.includes('/unity/')
-      ? [...readFileSync(file, 'utf8').matchAll(/"[./]*(.+)"/g)].map((match) => match[1])
-      : [relative(root, file)]
-    for (const source of sources) found.set(source, { target, flags })
-  }
-  return found
-}
 
 /** A header is compiled like a source that includes it, or else like one beside it. */
 function flagsOf(file, compiled) {
@@ -42,10 +26,8 @@ function findingsIn(output, files) {
   })
 }
 
-/** @returns {Promise<boolean>} whether the files are clean */
-export async function runClangTidy(files) {
-  if (!build('dev', [join(folder, 'proto')])) return false
-  const compiled = compileFlags()
+/** @param {string[]} files @param {Map<string, import('./sources.mjs').Compilation>} compiled @returns {Promise<boolean>} whether they are clean */
+export async function runClangTidy(files, compiled) {
   const units = new Map()
   for (const file of files) {
     const { target, flags } = flagsOf(file, compiled)

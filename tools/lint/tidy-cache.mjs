@@ -39,7 +39,7 @@ export class TidyCache {
    */
   async keyOf(unit, flags) {
     try {
-      const { stdout } = await promisify(execFile)('g++', ['-M', '-MT', 'unit', ...flags, unit], { maxBuffer: 1 << 26 })
+      const { stdout } = await promisify(execFile)('g++-12', ['-M', '-MT', 'unit', ...flags, unit], { maxBuffer: 1 << 26 })
       const [, , ...included] = stdout.replaceAll('\\\n', ' ').trim().split(/\s+/)
       const parts = [...this.tool, ...flags.map((flag) => flag.replaceAll(this.root, '')), ...included.map((path) => this.#describe(path))]
       return sha256(parts.join('\n'))
