@@ -14,6 +14,7 @@ else() # a smoke test: quick, and not to be mistaken for the real package
   set(CPACK_DEBIAN_COMPRESSION_TYPE zstd)
 endif()
 
+set(CPACK_PROJECT_CONFIG_FILE "${PROJECT_SOURCE_DIR}/cmake/package_version.cmake")
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_SECTION net)
 set(CPACK_DEBIAN_PACKAGE_DESCRIPTION "ticket office for trains and coaches

@@ -14,6 +14,7 @@
 #include "cli/commands/accept_loss.h"
 #include "cli/commands/agent_command.h"
 #include "cli/commands/backup_commands.h"
+#include "cli/commands/build_commit.h"
 #include "cli/commands/catalog_command_line.h"
 #include "cli/commands/cluster_command.h"
 #include "cli/commands/departure.h"
@@ -314,7 +315,7 @@ int run_chosen(chosen const& choice) {
 int run(int argc, char** argv) {
   auto app = CLI::App{"chepiao: ticketing for trains and coaches", "chepiao"};
   app.require_subcommand(1);
-  app.set_version_flag("--version", CHEPIAO_VERSION);
+  app.set_version_flag("--version", fmt::format("{} (commit {})", CHEPIAO_VERSION, build_commit()));
   auto choice = chosen{};
   auto import = import_arguments{};
   auto serve_with = serve_arguments{};
