@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(chepiao VERSION 0.1.0 LANGUAGES C CXX)
+project(chepiao VERSION 0.2.0 LANGUAGES C CXX)
 
 set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
@@ -9,10 +9,12 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")
 
 include(cmake/options.cmake)
 include(cmake/packages.cmake)
+include(cmake/precompiled.cmake)
 include(cmake/compile.cmake)
 include(cmake/proto.cmake)
 include(cmake/library.cmake)
 include(cmake/embed.cmake)
+include(cmake/web.cmake)
 
 add_subdirectory(src)
 include(cmake/package.cmake)

@@ -5,7 +5,7 @@ WORKDIR /src
 # A layer of its own, so that a change to the source does not install them again.
 COPY packages.txt ./
 COPY tools/packages.sh tools/
-RUN bash -ec 'source tools/packages.sh; install_packages build package'
+RUN bash -ec 'source tools/packages.sh; install_packages build gcc package'
 COPY . .
 RUN ./dev package && mkdir /out && mv build/chepiao_*.deb /out/chepiao.deb
 

@@ -2,9 +2,9 @@
 file(GLOB sources CONFIGURE_DEPENDS *.cc)
 list(FILTER sources EXCLUDE REGEX "/main\\.cc$")
 add_library(bench STATIC)
-chepiao_sources(bench standard ${sources})
+chepiao_sources(bench DOMAIN server SOURCES ${sources})
 target_link_libraries(bench PUBLIC domain_server bid_prices load)
-chepiao_program(chepiao_bench SOURCES main.cc LINKS bench spdlog::spdlog)
+chepiao_program(chepiao_bench DOMAIN server SOURCES main.cc LINKS bench spdlog::spdlog)
 
 # Preloaded into the servers of the realistic benchmark.
 add_library(chepiao_slow_flush MODULE slow_disk/slow_flush.cc)
@@ -14,7 +14,7 @@ set_target_properties(chepiao_slow_flush PROPERTIES PREFIX "" LIBRARY_OUTPUT_DIR
 # The optimum in hindsight, against which admission policies are measured.
 file(GLOB sources CONFIGURE_DEPENDS bid_prices/*.cc)
 add_library(bid_prices STATIC)
-chepiao_sources(bid_prices standard ${sources})
+chepiao_sources(bid_prices SOURCES ${sources})
 target_link_libraries(bid_prices PUBLIC sales_inventory)
 target_include_directories(bid_prices PUBLIC "${PROJECT_SOURCE_DIR}")
 
@@ -22,7 +22,7 @@ target_include_directories(bid_prices PUBLIC "${PROJECT_SOURCE_DIR}")
 file(GLOB sources CONFIGURE_DEPENDS load/*.cc)
 list(FILTER sources EXCLUDE REGEX "main\\.cc$")
 add_library(load STATIC)
-chepiao_sources(load json ${sources})
+chepiao_sources(load JSON SOURCES ${sources})
 target_link_libraries(load PUBLIC Boost::json PRIVATE OpenSSL::Crypto OpenSSL::SSL)
 target_include_directories(load PUBLIC "${PROJECT_SOURCE_DIR}")
 chepiao_program(chepiao_load SOURCES load/main.cc LINKS load)

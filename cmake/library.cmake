@@ -18,7 +18,7 @@ endfunction()
 # target DOMAIN_NAME, made of every source under src/DOMAIN/NAME.
 #
 # Its include root holds one link, to its own folder, so including a library that the graph does not
-# give it fails with "No such file". It can only name libraries declared before it, so there is no
+# give it fails with "file not found". It can only name libraries declared before it, so there is no
 # cycle. The roots are shared by all presets, so that ccache sees the same paths.
 function(chepiao_library path)
   cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "PUBLIC;PRIVATE;EXTERNAL")
@@ -47,11 +47,11 @@ function(chepiao_library path)
   list(FILTER sources EXCLUDE REGEX "/main\\.cc$")
   if(sources)
     add_library(${target} STATIC)
+    set(how DOMAIN ${domain})
     if("Boost::json" IN_LIST arg_EXTERNAL)
-      chepiao_sources(${target} json ${sources})
-    else()
-      chepiao_sources(${target} standard ${sources})
+      list(APPEND how JSON)
     endif()
+    chepiao_sources(${target} ${how} SOURCES ${sources})
     target_include_directories(${target} PUBLIC "${root}")
     target_link_libraries(${target} PUBLIC ${arg_PUBLIC} fmt::fmt PRIVATE ${arg_PRIVATE} ${arg_EXTERNAL})
   else()

@@ -1,5 +1,6 @@
 option(CHEPIAO_UNITY "compile the sources of a target in batches" ON)
-option(CHEPIAO_SANITIZE "AddressSanitizer and UndefinedBehaviorSanitizer" OFF)
+option(CHEPIAO_QUICK "compile with tools/quick-compile.sh, and with UndefinedBehaviorSanitizer" OFF)
+option(CHEPIAO_SANITIZE "AddressSanitizer" OFF)
 option(CHEPIAO_TSAN "ThreadSanitizer" OFF)
 option(CHEPIAO_FUZZ "the fuzz targets of test/fuzz, with clang" OFF)
 
@@ -8,6 +9,9 @@ if(CCACHE)
   # Relative paths let clones share a cache. Depend mode saves a preprocessor run on every miss.
   set(CMAKE_CXX_COMPILER_LAUNCHER env "CCACHE_BASEDIR=${PROJECT_SOURCE_DIR}" CCACHE_NOHASHDIR=1 CCACHE_DEPEND=1
       CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime "${CCACHE}")
+  if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+    list(INSERT CMAKE_CXX_COMPILER_LAUNCHER 1 CCACHE_PCH_EXTSUM=1) # see cmake/precompiled.cmake
+  endif()
 endif()
 
 # Flags for our own code; generated code (protobuf) is compiled without the warnings.
@@ -17,6 +21,10 @@ target_compile_options(strict INTERFACE -Wall -Wextra -Wconversion -Wshadow -Wno
 # appear changes with what is inlined, and so with the optimisation level and the batch.
 target_compile_options(strict INTERFACE
   "$<$<CXX_COMPILER_ID:GNU>:-Wno-free-nonheap-object;-Wno-maybe-uninitialized;-Wno-stringop-overread;-Wno-stringop-overflow>")
+# libstdc++ 12 uses what it declares deprecated, and mixes struct and class. Leaving fields to their
+# defaults is our style.
+target_compile_options(strict INTERFACE
+  "$<$<CXX_COMPILER_ID:Clang>:-Wno-deprecated-declarations;-Wno-mismatched-tags;-Wno-missing-designated-field-initializers>")
 
 # The same for every target, or they could not share precompiled headers. Counting free seats is
 # counting bits; every x86-64 server since 2009 has the instruction.
@@ -32,23 +40,32 @@ find_program(MOLD mold)
 if(MOLD)
   add_link_options(-fuse-ld=mold)
 endif()
-if(CHEPIAO_SANITIZE)
-  # The checks of every pointer that is followed take a third of the whole build and say little that
-  # AddressSanitizer does not; the fuzz targets have them.
-  add_compile_options(-fsanitize=address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer
-                      -fno-sanitize=null,alignment,object-size,vptr,returns-nonnull-attribute,nonnull-attribute,pointer-overflow)
-  add_link_options(-fsanitize=address,undefined)
-endif()
-if(CHEPIAO_TSAN)
-  add_compile_options(-fsanitize=thread)
-  # TSan does not understand fences; Asio's mutexes, which it does, order the same things.
-  add_compile_definitions(BOOST_ASIO_DISABLE_FENCED_BLOCK)
-  add_link_options(-fsanitize=thread)
+if(CHEPIAO_QUICK)
+  set(sanitizer none)
+  if(CHEPIAO_TSAN)
+    set(sanitizer thread)
+    # Headers add annotations for TSan, so it cannot share the parsing of the other builds.
+    add_compile_options(-fsanitize=thread)
+    # TSan does not understand fences; Asio's mutexes, which it does, order the same things.
+    add_compile_definitions(BOOST_ASIO_DISABLE_FENCED_BLOCK)
+    add_link_options(-fsanitize=thread)
+  else()
+    # The checks of every pointer that is followed take a third of the whole build and say little that
+    # AddressSanitizer does not; the fuzz targets have them.
+    add_compile_options(-fsanitize=undefined -fno-sanitize-recover=all
+                        -fno-sanitize=null,alignment,object-size,vptr,function,returns-nonnull-attribute,nonnull-attribute,pointer-overflow)
+    add_link_options(-fsanitize=undefined)
+  endif()
+  if(CHEPIAO_SANITIZE)
+    set(sanitizer address)
+    add_link_options(-fsanitize=address)
+  endif()
+  add_compile_options(-fno-omit-frame-pointer)
+  list(PREPEND CMAKE_CXX_COMPILER_LAUNCHER "${PROJECT_SOURCE_DIR}/tools/quick-compile.sh" ${sanitizer})
+elseif(CHEPIAO_SANITIZE OR CHEPIAO_TSAN)
+  message(FATAL_ERROR "the sanitizers need CHEPIAO_QUICK: use the preset asan or tsan")
 endif()
 if(CHEPIAO_FUZZ)
-  # libstdc++ 12 uses what it declares deprecated; only g++ looks past that.
   add_compile_options(-fsanitize=fuzzer-no-link,address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer)
-  target_compile_options(strict INTERFACE -Wno-deprecated-declarations -Wno-mismatched-tags
-                         -Wno-missing-designated-field-initializers)
   add_link_options(-fsanitize=address,undefined)
 endif()

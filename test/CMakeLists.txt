@@ -7,12 +7,11 @@ add_subdirectory(history)
 
 # Every folder test/DOMAIN/NAME is one GoogleTest program, which may use DOMAIN and all below it.
 # These are the few that need more.
-set(agency/dispatch SOURCES sales/engine/story_words.cc)
+set(agency/dispatch SOURCES sales/engine/story_words.cc DOMAIN platform) # it shares names with the sales headers
 set(agency/reports SOURCES agency/tasks/house.cc)
 set(agency/signing INPUTS docs)
-set(catalog/export SOURCES catalog/timetable/inline_feed.cc)
+set(catalog/export SOURCES catalog/timetable/inline_feed.cc LONG native_export.round_trips_real_feeds)
 set(catalog/fare SOURCES scenarios/after_sale_case.cc catalog/timetable/inline_feed.cc)
-set(catalog/timetable OPTIMISED)
 set(cli/commands LINKS emulators bench)
 set(identity/accounts INPUTS src/identity/accounts)
 set(retail/payment LINKS emulators)
@@ -20,8 +19,6 @@ set(retail/realtime LINKS proto)
 set(retail/shop INPUTS web/src/styles)
 set(sales/engine SOURCES scenarios/after_sale_case.cc)
 set(sales/event LINKS proto)
-set(sales/inventory OPTIMISED)
-set(sales/pipeline OPTIMISED)
 set(sales/quota LINKS bid_prices INPUTS docs)
 set(server/api SOURCES agency/reports/readers.cc LINKS emulators cli_watch SHARDS 4)
 

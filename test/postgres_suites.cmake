@@ -15,7 +15,6 @@ chepiao_postgres_suite(server/wiring --gtest_filter=postgres*)
 add_library(postgres_folders OBJECT support/postgres_folders.cc)
 target_link_libraries(postgres_folders PRIVATE GTest::gtest platform_db strict)
 target_include_directories(postgres_folders PRIVATE "${PROJECT_SOURCE_DIR}")
-target_compile_options(postgres_folders PRIVATE -O0)
 foreach(name IN ITEMS
     agency/directory agency/host agency/reports agency/service agency/tasks identity/accounts identity/audit_log
     notify/outbox retail/counter retail/reports retail/waiting_room retail/watch)

@@ -1,7 +1,7 @@
 # Crashes and errors at every call on the disk, every byte damaged: ./dev crash.
 add_library(crash_door OBJECT door.c)
 file(GLOB sources CONFIGURE_DEPENDS *.cc)
-chepiao_program(chepiao_crash SOURCES ${sources} LINKS domain_sales crash_door)
+chepiao_program(chepiao_crash DOMAIN sales SOURCES ${sources} LINKS domain_sales crash_door)
 # So that SQLite and the C++ library call its own versions of the system calls.
 set_target_properties(chepiao_crash PROPERTIES ENABLE_EXPORTS ON)
 
