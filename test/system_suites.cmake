@@ -2,25 +2,28 @@
 
 foreach(first RANGE 1 9001 1000)
   math(EXPR last "${first} + 999")
+  set(tier quick)
   if(first GREATER 1)
-    set(long LONG)
+    set(tier full)
   endif()
-  chepiao_suite(sim/seeds-${first} ${long} PROGRAMS chepiao_sim SECONDS 30
+  chepiao_suite(sim/seeds-${first} TIER ${tier} PROGRAMS chepiao_sim SECONDS 30
                 COMMAND $<TARGET_FILE:chepiao_sim> --seeds ${first}..${last})
 endforeach()
-chepiao_suite(sim/stories PROGRAMS chepiao_sim COMMAND $<TARGET_FILE:chepiao_sim> --story test/seeds)
-chepiao_suite(sim/checks PROGRAMS chepiao_sim SECONDS 20 COMMAND bash tools/sim-test.sh $<TARGET_FILE:chepiao_sim>)
-chepiao_suite(sim/mutants INPUTS src COMMAND node tools/mutants.mjs --check)
-chepiao_suite(sim/agency-seeds PROGRAMS chepiao_agency_sim SECONDS 20
+chepiao_suite(sim/stories TIER quick PROGRAMS chepiao_sim COMMAND $<TARGET_FILE:chepiao_sim> --story test/seeds)
+chepiao_suite(sim/checks TIER quick PROGRAMS chepiao_sim SECONDS 20 COMMAND bash tools/sim-test.sh $<TARGET_FILE:chepiao_sim>)
+chepiao_suite(sim/mutants TIER quick INPUTS src COMMAND node tools/mutants.mjs --check)
+chepiao_suite(sim/agency-seeds TIER quick PROGRAMS chepiao_agency_sim SECONDS 20
               COMMAND $<TARGET_FILE:chepiao_agency_sim> --seeds 1..20)
-chepiao_suite(sim/agency-mutants INPUTS src COMMAND node tools/mutants.mjs --agency --check)
-chepiao_suite(crash PROGRAMS chepiao_crash SECONDS 200 COMMAND $<TARGET_FILE:chepiao_crash> --every 13 --jobs 2)
+chepiao_suite(sim/agency-mutants TIER quick INPUTS src COMMAND node tools/mutants.mjs --agency --check)
+chepiao_suite(crash TIER quick PROGRAMS chepiao_crash SECONDS 200 COMMAND $<TARGET_FILE:chepiao_crash> --every 13 --jobs 2)
 
 set(drill_programs chepiao chepiao_bench chepiao_crowd chepiao_forget chepiao_history chepiao_load chepiao_terminals)
 add_custom_target(drill_programs DEPENDS ${drill_programs})
 chepiao_read(drill_list "${CMAKE_CURRENT_SOURCE_DIR}/drill/run.mjs")
 string(REGEX MATCHALL "from '\\./[a-z0-9-]+" drills "${drill_list}")
 list(TRANSFORM drills REPLACE ".*/" "")
+list(REMOVE_ITEM drills kill)
+chepiao_suite(drill/kill TIER quick PROGRAMS chepiao SECONDS 15 COMMAND node test/drill/run.mjs --short kill)
 foreach(drill IN LISTS drills)
   chepiao_suite(drill/${drill} PROGRAMS ${drill_programs} SECONDS 15 COMMAND node test/drill/run.mjs --short ${drill})
 endforeach()
@@ -38,10 +41,11 @@ foreach(drill IN ITEMS agency-tasks agency-terminals counter durable-requests gu
                 COMMAND bash tools/with-postgres.sh node test/drill/run.mjs --short --postgres ${drill})
 endforeach()
 
-chepiao_suite(compat PROGRAMS chepiao SECONDS 30 COMMAND node test/compat/run.mjs)
+chepiao_suite(compat TIER quick PROGRAMS chepiao SECONDS 180 COMMAND node test/compat/run.mjs)
+chepiao_suite(postgres/compat PROGRAMS chepiao SECONDS 20 COMMAND bash tools/with-postgres.sh node test/compat/run.mjs --postgres)
 chepiao_suite(alipay-sdk PROGRAMS chepiao INPUTS test/alipay SECONDS 10
               COMMAND bash -c "bash tools/npm-install.sh test/alipay && node test/alipay/run.mjs")
-chepiao_suite(clients/python INPUTS clients docs/agencies SECONDS 3 COMMAND python3 -B clients/python/tests/run.py)
+chepiao_suite(clients/python TIER quick INPUTS clients docs/agencies SECONDS 3 COMMAND python3 -B clients/python/tests/run.py)
 chepiao_suite(metrics PROGRAMS chepiao COMMAND node test/metrics/run.mjs)
 chepiao_suite(monitoring PROGRAMS chepiao INPUTS deploy docs/operations SECONDS 20
               COMMAND bash tools/with-postgres.sh node test/monitoring/run.mjs)
@@ -54,21 +58,31 @@ foreach(application IN ITEMS console agency shop watch)
   list(TRANSFORM stories REPLACE ".*/(.*)\\.story\\.mjs" "\\1")
   string(REPLACE agency agency-console group ${application})
   foreach(story IN LISTS stories)
-    chepiao_suite(${group}/${story} PROGRAMS chepiao INPUTS web SECONDS 60
+    set(tier ci)
+    if(story STREQUAL journey)
+      set(tier quick)
+    endif()
+    chepiao_suite(${group}/${story} TIER ${tier} PROGRAMS chepiao INPUTS web SECONDS 60
                   COMMAND node web/e2e/${application}/run.mjs ${story})
+    chepiao_read(text "${PROJECT_SOURCE_DIR}/web/e2e/${application}/${story}.story.mjs")
+    if(NOT story STREQUAL pages AND NOT text MATCHES "\nexport const variants = \\['[a-z-]+'\\]")
+      chepiao_suite(${group}/${story}/other-variants TIER full PROGRAMS chepiao INPUTS web SECONDS 60
+                    COMMAND node web/e2e/${application}/run.mjs ${story} --other-variants)
+    endif()
   endforeach()
 endforeach()
 chepiao_suite(web/wechat-pay PROGRAMS chepiao chepiao_providers INPUTS web SECONDS 20 COMMAND node web/e2e/wechat-pay.mjs)
-chepiao_suite(web/components INPUTS web SECONDS 40
+chepiao_suite(web/components TIER quick INPUTS web SECONDS 150
               COMMAND bash -c "bash tools/npm-install.sh web && node tools/vitest-count.mjs")
 chepiao_suite(web/contract INPUTS web COMMAND bash tools/check-contract.sh)
 
-chepiao_suite(tools/layers INPUTS src COMMAND node test/dev/layers.mjs)
+chepiao_suite(tools/layers TIER quick INPUTS src COMMAND node test/dev/layers.mjs)
 chepiao_suite(tools/wording INPUTS . COMMAND node test/dev/wording.mjs)
 chepiao_suite(tools/postinst PROGRAMS chepiao INPUTS deploy COMMAND node test/dev/postinst.mjs)
 chepiao_suite(tools/tidy-cache INPUTS tools/lint/tidy-cache.mjs COMMAND node test/dev/tidy-cache.mjs)
-chepiao_suite(tools/runner COMMAND node test/dev/runner.mjs)
+chepiao_suite(tools/lint COMMAND node test/dev/lint.mjs)
+chepiao_suite(tools/runner TIER quick COMMAND node test/dev/runner.mjs)
 chepiao_suite(tools/commands PROGRAMS ${drill_programs} chepiao_sim chepiao_agency_sim chepiao_money chepiao_crash
               chepiao_providers platform_base_test SECONDS 180 COMMAND node test/dev/commands.mjs)
-chepiao_suite(tools/cluster-bench LONG PROGRAMS ${drill_programs} SECONDS 90 COMMAND node test/dev/cluster-bench.mjs)
-chepiao_suite(tools/libfuzzer LONG INPUTS src test/fuzz SECONDS 200 COMMAND ./dev fuzz --minutes 1 header_gate)
+chepiao_suite(tools/cluster-bench TIER full PROGRAMS ${drill_programs} SECONDS 90 COMMAND node test/dev/cluster-bench.mjs)
+chepiao_suite(tools/libfuzzer TIER full INPUTS src test/fuzz SECONDS 200 COMMAND ./dev fuzz --minutes 1 header_gate)

@@ -5,6 +5,10 @@ lines_of() { # SECTION
   awk -v section="[$1]" '/^\[/ { on = ($0 == section); next } /^#|^$/ { next } on' packages.txt
 }
 
+is_installed() { # PACKAGE
+  [[ $(dpkg-query -W -f='${db:Status-Status}' "$1" 2>/dev/null) == installed ]]
+}
+
 as_root() {
   if [[ $(id -u) == 0 ]]; then "$@"; else sudo "$@"; fi
 }
@@ -48,9 +52,9 @@ install_missing() { # PACKAGE...
 }
 
 # The folder gets its name last, so an interrupted run leaves nothing that looks complete.
-unpack_package() { # PACKAGE
+unpack_package() { # PACKAGE [VERSION]
   local partial=build/unpacked/$1.partial
-  local download=(env -C "$partial" apt-get download -qq -o APT::Sandbox::User=root "$1")
+  local download=(env -C "$partial" apt-get download -qq -o APT::Sandbox::User=root "$1${2:+=$2}")
   echo "Unpacking $1 into build/unpacked" >&2
   rm -rf "$partial"
   mkdir -p "$partial"
@@ -69,10 +73,13 @@ install_packages() { # SECTION...
       if [[ $first == unpack: ]]; then
         [[ -d build/unpacked/$name ]] || to_unpack+=("$name")
       elif [[ $first != *'?' ]] || ! command -v "${first%'?'}" >/dev/null; then
-        [[ $(dpkg-query -W -f='${db:Status-Status}' "$name" 2>/dev/null) == installed ]] || missing+=("$name")
+        is_installed "$name" || missing+=("$name")
       fi
     done < <(lines_of "$section")
   done
   if ((${#missing[@]})); then install_missing "${missing[@]}"; fi
   for name in "${to_unpack[@]}"; do unpack_package "$name"; done
 }
+
+# For every suite beyond the quick tier.
+install_ci_packages() { install_packages ci bench cluster gcc package "$@"; } # SECTION...

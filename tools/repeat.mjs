@@ -15,7 +15,7 @@ if (!/^[1-9]\d{0,3}$/.test(options.rounds)) {
   process.exit(2)
 }
 // A program that is run in shards is repeated as a whole.
-const units = listSuites('dev').filter((suite) => suite.unit).map((suite) => ({ ...suite, name: suite.name.replace(/\/1$/, '') }))
+const units = listSuites('dev').filter((suite) => suite.unit && suite.tier !== 'full').map((suite) => ({ ...suite, name: suite.name.replace(/\/1$/, '') }))
   .filter((suite) => !/\/\d+$/.test(suite.name))
 requireKnown(words, units)
 const suites = units.filter((suite) => words.length === 0 || words.some((word) => answersTo(suite, word)))

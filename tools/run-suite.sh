@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs one test suite for CTest, and keeps its output and exit status in BUILD/log.
+# Runs one test suite for CTest, and keeps its output, exit status and times in BUILD/log.
 # Usage: tools/run-suite.sh BUILD NAME COMMAND...
 set -uo pipefail
 export CHEPIAO=$1/chepiao
@@ -8,7 +8,8 @@ shift 2
 mkdir -p "$(dirname "$log")"
 # fontconfig, Pango and Cairo keep memory until the end that is not ours to free.
 export LSAN_OPTIONS="suppressions='$PWD/test/leaks.txt':print_suppressions=0"
-"$@" >"$log.log" 2>&1 </dev/null
+TIMEFORMAT='%0R %0U %0S'
+{ time "$@" >"$log.log" 2>&1 </dev/null; } 2>"$log.times"
 status=$?
 echo "$status" >"$log.status"
 cat "$log.log"

@@ -1,27 +1,22 @@
 // `./dev test`: builds the chosen suites, lets CTest run them in parallel, and adds up their counts.
-import { spawnSync } from 'node:child_process'
+import { execFileSync, spawnSync } from 'node:child_process'
 import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { cpus } from 'node:os'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { PassRecord } from './test/changes.mjs'
-import { answersTo, build, buildFolder, listSuites, requireKnown, root } from './test/suites.mjs'
+import { build, buildFolder, listSuites, requireKnown, root } from './test/suites.mjs'
 import { Tally } from './test/tally.mjs'
+import { choose, tiersByPreset } from './test/tiers.mjs'
 
 const flag = { type: 'boolean', default: false }
 const { values: options, positionals: words } = parseArgs({
-  options: { changed: flag, sanitizers: flag, full: flag, list: flag },
+  options: { build: flag, changed: flag, ci: flag, sanitizers: flag, full: flag, list: flag },
   allowPositionals: true,
 })
-const presets = options.full ? ['dev', 'asan', 'tsan'] : options.sanitizers ? ['asan', 'tsan'] : ['dev']
 const tally = new Tally()
 const started = performance.now()
 const say = (text) => console.log(`[${Math.round((performance.now() - started) / 1000)} s] ${text}`)
-
-function isChosen(suite) {
-  if (suite.long && !options.full) return words.includes(suite.name)
-  return words.length === 0 || words.some((word) => answersTo(suite, word))
-}
 
 function runSuites(preset, chosen) {
   const folder = buildFolder(preset)
@@ -30,6 +25,7 @@ function runSuites(preset, chosen) {
     tally.add(`${preset} build`, 'the build failed; see above', 1)
     return
   }
+  if (options.build) return
   const record = new PassRecord(root, folder)
   const changed = chosen.filter((suite) => record.hasChanged(suite))
   const suites = options.changed ? changed : chosen
@@ -37,7 +33,7 @@ function runSuites(preset, chosen) {
   if (suites.length === 0) return
 
   const logOf = (suite, kind) => join(folder, 'log', `${suite.name}.${kind}`)
-  for (const suite of suites) ['log', 'status'].forEach((kind) => rmSync(logOf(suite, kind), { force: true }))
+  for (const suite of suites) ['log', 'status', 'times'].forEach((kind) => rmSync(logOf(suite, kind), { force: true }))
   // Many suites mostly wait, for timers or the disk.
   const jobs = 2 * cpus().length
   const pattern = `^(${suites.map((suite) => suite.name).join('|')})$`
@@ -50,14 +46,22 @@ function runSuites(preset, chosen) {
   }
 }
 
-const known = new Map(presets.map((preset) => [preset, listSuites(preset)]))
-requireKnown(words, [...known.values()].flat())
-for (const [preset, suites] of known) {
-  const chosen = suites.filter(isChosen)
-  if (options.list) chosen.forEach((suite) => console.log(presets.length > 1 ? `${preset} ${suite.name}` : suite.name))
-  else if (chosen.length > 0) runSuites(preset, chosen)
+const plan = Object.entries(tiersByPreset(options, words)).map(([preset, tiers]) => ({ preset, tiers, suites: listSuites(preset) }))
+requireKnown(words, plan.flatMap(({ suites }) => suites))
+for (const { preset, tiers, suites } of plan) {
+  const chosen = choose(suites, tiers, words, options)
+  if (options.list) {
+    for (const { name, tier } of chosen) console.log(`${tier.padEnd(6)}${preset.padEnd(8)}${name}`)
+  } else if (chosen.length > 0) {
+    if (chosen.some((suite) => suite.tier !== 'quick')) {
+      execFileSync('bash', ['-ec', 'source tools/packages.sh; install_ci_packages'], { cwd: root, stdio: 'inherit' })
+    }
+    runSuites(preset, chosen)
+  }
 }
-if (!options.list) {
+if (options.build) {
+  process.exitCode = tally.total.failed
+} else if (!options.list) {
   say('done; the output of each suite is in build/PRESET/log')
   tally.finish()
 }

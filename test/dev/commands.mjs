@@ -47,22 +47,25 @@ async function tryDemo(program, words, cwd) {
 const commands = {
   run: () => tryDemo('./dev', ['run', '--data', join(scratch, 'run')], root),
   cluster: () => tryCluster(['./dev', 'cluster'], { cwd: root, env }),
-  test: () => assert.match(dev('test', '--list', 'drill'), /^drill\/kill$/m),
+  test: () => assert.match(dev('test', '--list', 'drill'), /^quick +dev +drill\/kill$/m),
   repeat: () => passes('repeat', '--rounds', '2', 'platform/base'),
   lint: () => assert.match(dev('lint', '--list'), /^tools\/lint\.mjs$/m),
   async build() {
     copyFileSync(join(root, dev('build').trim()), join(scratch, 'chepiao'))
+    const commit = execFileSync('git', ['rev-parse', '--short=8', 'HEAD'], { cwd: root, encoding: 'utf8' }).trim()
+    assert.match(execFileSync(join(scratch, 'chepiao'), ['--version'], { encoding: 'utf8' }), new RegExp(`^\\d+\\.\\d+\\.\\d+ \\(commit ${commit}(-dirty)?\\)\\n$`))
     assert.match(await tryDemo('./chepiao', ['demo'], scratch), /Loading the demo/, 'a copy runs anywhere')
     assert.doesNotMatch(await tryDemo('./chepiao', ['demo'], scratch), /Loading the demo/, 'and imports once')
   },
   package() {
     const made = dev('package').trim()
+    assert.match(made, /chepiao_\d+\.\d+\.\d+\+git\d{8}\.\d{6}\.[0-9a-f]{8,}_\w+\.deb$/)
     const contents = execFileSync('dpkg-deb', ['--contents', made], { encoding: 'utf8' })
     const depends = execFileSync('dpkg-deb', ['--field', made, 'Depends'], { encoding: 'utf8' })
     for (const name of ['fonts-noto-core', 'fonts-noto-cjk', 'libphonenumber8', 'libgrpc++']) assert.ok(depends.includes(name), name)
     for (const file of ['usr/bin/chepiao', 'usr/share/chepiao/serve.toml', 'proto/chepiao/v1/orders.proto', 'doc/chepiao/quickstart.md']) assert.ok(contents.includes(file), file)
   },
-  drill: () => passes('drill', '--short', 'long-run'),
+  drill: () => passes('drill', '--short', 'sandbox'),
   crash: () => passes('crash', '--every', '997', 'errors'),
   bench() {
     const out = join(scratch, 'bench.json')
@@ -77,8 +80,8 @@ const commands = {
   'sim-money': () => assert.match(dev('sim-money', '--payments', '100'), /^0 did not end as they must/m),
   'sim-agency': () => passes('sim-agency', '--seeds', '1..1'),
   mutants: () => assert.match(dev('mutants', '--no-table', 'account_never_leaves'), /^found by seed/m),
-  // Its build needs clang and minutes, so only the full run has it.
-  fuzz: () => assert.match(dev('test', '--list', 'tools/libfuzzer'), /^tools\/libfuzzer$/m),
+  // Its build needs minutes, so only the full run has it.
+  fuzz: () => assert.match(dev('test', '--list', 'tools/libfuzzer'), /^full +dev +tools\/libfuzzer$/m),
 }
 
 await runCases({

@@ -5,7 +5,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { PassRecord } from '../../tools/test/changes.mjs'
-import { countTests, excerpt } from '../../tools/test/tally.mjs'
+import { countTests, excerpt, skippedTests } from '../../tools/test/tally.mjs'
+import { choose, tiersByPreset } from '../../tools/test/tiers.mjs'
 import { runCases } from './cases.mjs'
 
 const project = mkdtempSync(join(tmpdir(), 'chepiao-runner-'))
@@ -28,6 +29,10 @@ function isAffectedBy(file) {
   return record().hasChanged(suite)
 }
 
+const tiered = [{ name: 'drill/kill', tier: 'quick' }, { name: 'drill/disk', tier: 'ci' }, { name: 'drill/long', tier: 'full' }]
+const planOf = (options, ...words) => Object.entries(tiersByPreset(options, words))
+  .flatMap(([preset, tiers]) => choose(tiered, tiers, words, options).map(({ name }) => `${preset} ${name}`))
+
 await runCases({
   'the last closing line counts'() {
     assert.deepEqual(countTests('1 passed, 0 failed\n7 passed, 2 failed\n', 1), { passed: 7, failed: 2, skipped: 0 })
@@ -41,6 +46,23 @@ await runCases({
     assert.equal(countTests('[==========] Running 9 tests.\n', 139).failed, 1)
     assert.equal(countTests('0 passed, 0 failed\n', 0).failed, 1)
     assert.equal(countTests('', 0).failed, 1)
+  },
+  'a suite that skips its only test has not failed'() {
+    assert.deepEqual(countTests('0 passed, 0 failed, 1 skipped\n', 0), { passed: 0, failed: 0, skipped: 1 })
+  },
+  'skipped tests are found once, with their reasons'() {
+    const gtest = '[ RUN      ] a.b\na_test.cc:9: Skipped\nno java\n[  SKIPPED ] a.b (0 ms)\n[  SKIPPED ] 1 test, listed below:\n[  SKIPPED ] a.b\n'
+    assert.deepEqual(skippedTests(gtest), [{ test: 'a.b', reason: 'no java' }])
+    assert.deepEqual(skippedTests('  SKIPPED a long run: no feed: set it\n'), [{ test: 'a long run', reason: 'no feed: set it' }])
+  },
+  'the tiers leave no suite out, and run none twice on one build'() {
+    assert.deepEqual(planOf({}), ['dev drill/kill'])
+    assert.deepEqual(planOf({ ci: true }), ['dev drill/disk'])
+    assert.deepEqual(planOf({ full: true }), ['dev drill/kill', 'dev drill/disk', 'asan drill/disk', 'tsan drill/disk', 'release drill/long'])
+  },
+  'a name reaches past the quick tier, but only a whole name reaches a long suite'() {
+    assert.deepEqual(planOf({}, 'drill'), ['dev drill/kill', 'dev drill/disk'])
+    assert.deepEqual(planOf({}, 'drill/long'), ['dev drill/long'])
   },
   'the excerpt of a failed suite ends with the cause'() {
     const cause = ['a_test.cc:9: Failure', 'Value of: found', '  Actual: false', 'Expected: true', '[  FAILED  ] a.b (1 ms)']

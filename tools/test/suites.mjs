@@ -7,7 +7,7 @@ export const root = fileURLToPath(new URL('../..', import.meta.url))
 export const buildFolder = (preset) => join(root, 'build', preset)
 
 /**
- * @typedef {{ name: string, programs: string[], inputs: string[], long: boolean, unit: boolean }} Suite
+ * @typedef {{ name: string, programs: string[], inputs: string[], tier: string, unit: boolean }} Suite
  */
 
 /** Builds programs, given by their paths. @returns {boolean} whether all were built */
@@ -22,12 +22,12 @@ export function listSuites(preset) {
   const listing = execFileSync('ctest', ['--show-only=json-v1'], { cwd: buildFolder(preset), maxBuffer: 1 << 26 })
   return JSON.parse(listing).tests.map(({ name, command, properties }) => {
     const property = (key) => properties.find((each) => each.name === key)?.value ?? []
-    const labels = property('LABELS')
+    const labelled = (prefix) => property('LABELS').filter((label) => label.startsWith(prefix)).map((label) => label.slice(prefix.length))
     return {
       name,
       programs: property('REQUIRED_FILES'),
-      inputs: labels.filter((label) => label.startsWith('input:')).map((label) => label.slice('input:'.length)),
-      long: labels.includes('long'),
+      inputs: labelled('input:'),
+      tier: labelled('tier:')[0],
       unit: command.includes('--gtest_color=no'),
     }
   })

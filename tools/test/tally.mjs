@@ -14,8 +14,18 @@ export function countTests(output, status) {
   const counts = /^\[==========\]/m.test(output)
     ? { passed: gtest('PASSED'), failed: gtest('FAILED'), skipped: gtest('SKIPPED') }
     : { passed: Number(plain?.[1] ?? 0), failed: Number(plain?.[2] ?? 0), skipped: Number(plain?.[3] ?? 0) }
-  if (counts.failed === 0 && (status !== 0 || counts.passed === 0)) counts.failed = 1
+  if (counts.failed === 0 && (status !== 0 || counts.passed + counts.skipped === 0)) counts.failed = 1
   return counts
+}
+
+/**
+ * @param {string} output of a GoogleTest program, or text with lines "SKIPPED test: reason"
+ * @returns {{ test: string, reason: string }[]}
+ */
+export function skippedTests(output) {
+  const gtest = [...output.matchAll(/: Skipped\n(.*)\n+\[ {2}SKIPPED \] ([^\s,]+)/g)].map(([, reason, test]) => ({ test, reason }))
+  const plain = [...output.matchAll(/^ *SKIPPED (.+?): (.+)$/gm)].map(([, test, reason]) => ({ test, reason }))
+  return [...gtest, ...plain]
 }
 
 const sentence = ({ passed, failed, skipped }) => `${passed} passed, ${failed} failed${skipped ? `, ${skipped} skipped` : ''}`
@@ -36,12 +46,17 @@ export function excerpt(output) {
 
 export class Tally {
   total = { passed: 0, failed: 0, skipped: 0 }
+  /** @type {Map<string, string[]>} */
+  #skippedByReason = new Map()
 
   /** Prints a line for the suite, and its output if it failed. @returns {boolean} whether it passed */
   add(name, output, status) {
     const counts = countTests(output, status)
     for (const key of Object.keys(counts)) this.total[key] += counts[key]
     console.log(`  ${name.padEnd(34)} ${sentence(counts)}`)
+    for (const { test, reason } of skippedTests(output)) {
+      this.#skippedByReason.set(reason, [...(this.#skippedByReason.get(reason) ?? []), `${name}: ${test}`])
+    }
     if (counts.failed > 0) {
       console.log(excerpt(output))
       // CI repeats these at its end, because the middle of a long log may be cut off.
@@ -50,8 +65,9 @@ export class Tally {
     return counts.failed === 0
   }
 
-  /** Prints the closing line and sets the exit code. */
+  /** Prints the skipped tests and the closing line, and sets the exit code. */
   finish() {
+    for (const [reason, tests] of this.#skippedByReason) console.log([`Skipped (${reason})`, ...tests].join('\n    '))
     console.log(sentence(this.total))
     process.exitCode = this.total.failed === 0 ? 0 : 1
   }

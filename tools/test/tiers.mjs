@@ -1,0 +1,23 @@
+// The choice of suites for a run of `./dev test`. Each suite has a tier: quick, ci or full (cmake/suite.cmake).
+import { answersTo } from './suites.mjs'
+
+/** @typedef {import('./suites.mjs').Suite} Suite */
+/** @typedef {{ ci?: boolean, sanitizers?: boolean, full?: boolean }} Options */
+
+/** @param {Options} options @param {string[]} words @returns {Record<string, string[]>} the tiers to run on each preset */
+export function tiersByPreset({ ci, sanitizers, full }, words) {
+  const sanitized = { asan: ['ci'], tsan: ['ci'] }
+  if (full) return { dev: ['quick', 'ci'], ...sanitized, release: ['full'] }
+  if (ci || sanitizers) return { ...(ci && { dev: ['ci'] }), ...(sanitizers && sanitized) }
+  return { dev: words.length > 0 ? ['quick', 'ci'] : ['quick'] }
+}
+
+/**
+ * Without --full, a suite of that tier runs only when it is given by its whole name.
+ * @param {Suite[]} suites @param {string[]} tiers @param {string[]} words @param {Options} options @returns {Suite[]}
+ */
+export function choose(suites, tiers, words, { full }) {
+  return suites.filter((suite) => tiers.includes(suite.tier)
+    ? words.length === 0 || words.some((word) => answersTo(suite, word))
+    : !full && words.includes(suite.name))
+}
