@@ -1,5 +1,5 @@
 // Checks the real program against Stripe's own tools: stripe-mock validates every request against the OpenAPI
-// specification, and the stripe library signs the webhooks. See docs/internals/testing.md for how to run it.
+// specification, and the stripe library signs the webhooks. See README.md for how to run it.
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { readFileSync, writeFileSync } from 'node:fs'
