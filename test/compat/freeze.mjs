@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url'
 import { newFolder, removeFolder } from '../drill/server.mjs'
 import { deliverFrozenEvents } from './lib/event-endpoints.mjs'
 import { Fixture } from './lib/fixture.mjs'
-import { collectNames, serveAllInterfaces } from './lib/names.mjs'
+import { collectNames, serveWithEvents } from './lib/names.mjs'
 import { Cluster } from './lib/postgres.mjs'
 import { Release } from './lib/release.mjs'
 import { countRows } from './lib/sqlite.mjs'
@@ -40,11 +40,11 @@ async function record(release, scratch) {
   })
   release.writeJson('events', await deliverFrozenEvents(fixture))
   release.writeList('tables', ['server', 'watch'].flatMap((name) => countRows(fixture.unpack(name), name)))
-  const server = await serveAllInterfaces(fixture)
+  const server = await serveWithEvents(fixture)
   release.writeJson('responses', await recordResponses(server, fixture.manifest))
 
   const knownRoutes = undocumentedRoutes()
-  const names = await collectNames({ server, watch: await fixture.watch(server), adminToken: fixture.manifest.tokens.admin, knownRoutes })
+  const names = await collectNames({ fixture, server, watch: await fixture.watch(server), adminToken: fixture.manifest.tokens.admin, knownRoutes })
   const absent = knownRoutes.filter((route) => !names.routes.includes(route))
   if (absent.length > 0) throw new Error(`listed in undocumented-routes.txt but not served: ${absent.join(', ')}`)
   for (const [name, lines] of Object.entries(names)) release.writeList(name, lines)

@@ -1,7 +1,7 @@
 // Every public name of the release still exists.
 import assert from 'node:assert/strict'
 import { assertNone } from '../lib/compare.mjs'
-import { collectNames, serveAllInterfaces } from '../lib/names.mjs'
+import { collectNames, serveWithEvents } from '../lib/names.mjs'
 import { replay } from '../lib/responses.mjs'
 
 // Lines of a release's lists that were wrong, each with the line that must exist in its place. The name and the samples are unchanged.
@@ -12,10 +12,10 @@ const laterLists = ['grpc', 'event-fields', 'python']
 
 export async function names(fixture, check) {
   const { release, manifest } = fixture
-  const server = await serveAllInterfaces(fixture)
+  const server = await serveWithEvents(fixture)
   // Some metrics have no labels until they have counted something.
   await replay(server, manifest, release.readJson('responses'))
-  const current = await collectNames({ server, watch: await fixture.watch(server), adminToken: manifest.tokens.admin, knownRoutes: release.readList('routes') })
+  const current = await collectNames({ fixture, server, watch: await fixture.watch(server), adminToken: manifest.tokens.admin, knownRoutes: release.readList('routes') })
   for (const [list, lines] of Object.entries(current)) {
     if (release.name === '003bb6a' && laterLists.includes(list)) continue
     await check(`all ${list} exist`, () => {

@@ -51,26 +51,35 @@ function metricNames(text) {
 
 const pythonNames = () => execFileSync('python3', ['-B', fileURLToPath(new URL('python_names.py', import.meta.url))], { encoding: 'utf8' }).trimEnd().split('\n')
 
-// gRPC and event delivery have names only while they are switched on.
-export async function serveAllInterfaces(fixture) {
+// Event delivery has metrics only while it is switched on.
+export async function serveWithEvents(fixture) {
   const endpoints = await new EventEndpoints().start(fixture.scratch, ['crm'])
-  return fixture.serve(undefined, ['--grpc', '127.0.0.1:0', ...endpoints.flags()])
+  return fixture.serve(undefined, endpoints.flags())
+}
+
+// From a server of its own that stops at once, because gRPC's timer threads spin while the clock is faked.
+async function namesWithGrpc(fixture) {
+  const server = await fixture.serve(undefined, ['--grpc', '127.0.0.1:0'])
+  const names = { grpc: await grpcNames(server), metrics: metricNames(await server.call(undefined, 'GET', '/metrics')) }
+  await server.stop('SIGKILL')
+  return names
 }
 
 // One list for each file of the fixture. The program cannot list its undocumented routes: `knownRoutes` says which to look for.
-export async function collectNames({ server, watch, adminToken, knownRoutes }) {
+export async function collectNames({ fixture, server, watch, adminToken, knownRoutes }) {
   const document = await server.call(undefined, 'GET', '/openapi.json')
   const candidates = [...documentedRoutes(document).map((route) => `main ${route}`), ...knownRoutes.filter((route) => !route.startsWith('main '))]
   const settingsFile = await run(server.clock, 'settings')
   const { settings } = await server.call(adminToken, 'GET', 'admin/agency/settings')
+  const withGrpc = await namesWithGrpc(fixture)
   return {
     routes: await servedRoutes(candidates, server, watch),
     fields: documentedFields(document),
     'error-codes': errorCodes(document),
     ...(await commandLine(server.clock)),
     settings: [...[...settingsFile.matchAll(/^#([\w-]+) ?=/gm)].map((match) => `serve ${match[1]}`), ...settings.map(({ key }) => `agency ${key}`)],
-    metrics: metricNames(await server.call(undefined, 'GET', '/metrics')),
-    grpc: await grpcNames(server),
+    metrics: [...new Set([...metricNames(await server.call(undefined, 'GET', '/metrics')), ...withGrpc.metrics])],
+    grpc: withGrpc.grpc,
     'event-fields': eventNames(),
     python: pythonNames(),
   }
