@@ -11,7 +11,7 @@ import { choose, tiersByPreset } from './test/tiers.mjs'
 
 const flag = { type: 'boolean', default: false }
 const { values: options, positionals: words } = parseArgs({
-  options: { build: flag, changed: flag, ci: flag, sanitizers: flag, full: flag, list: flag },
+  options: { changed: flag, ci: flag, sanitizers: flag, full: flag, list: flag },
   allowPositionals: true,
 })
 const tally = new Tally()
@@ -25,7 +25,6 @@ function runSuites(preset, chosen) {
     tally.add(`${preset} build`, 'the build failed; see above', 1)
     return
   }
-  if (options.build) return
   const record = new PassRecord(root, folder)
   const changed = chosen.filter((suite) => record.hasChanged(suite))
   const suites = options.changed ? changed : chosen
@@ -59,9 +58,7 @@ for (const { preset, tiers, suites } of plan) {
     runSuites(preset, chosen)
   }
 }
-if (options.build) {
-  process.exitCode = tally.total.failed
-} else if (!options.list) {
+if (!options.list) {
   say('done; the output of each suite is in build/PRESET/log')
   tally.finish()
 }
