@@ -12,9 +12,9 @@ export const devices = {
   phone: { locale: 'en-GB', viewport: { width: 390, height: 844 }, deviceScaleFactor: 2, hasTouch: true, isMobile: true },
 }
 
-export const launch = (flags = []) =>
+export const launch = ({ flags = [], program = 'chromium-headless-shell' } = {}) =>
   chromium.launch({
-    executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium-headless-shell',
+    executablePath: process.env.CHROMIUM ?? `/usr/bin/${program}`,
     args: ['--no-sandbox', '--disable-gpu', '--disable-background-networking', '--no-first-run', ...flags],
   })
 

@@ -7,7 +7,7 @@ import { cameraFlags, holdToCamera } from './fake-camera.mjs'
 import { barcodeOnScreen, scanTicket, verdictAfter } from './gate.steps.mjs'
 import { demoPassword, signInToApi } from './harness.mjs'
 
-export const browserFlags = cameraFlags
+export const browser = { flags: cameraFlags }
 export const variants = ['en-phone', 'zh-desktop']
 
 const hour = 3_600_000

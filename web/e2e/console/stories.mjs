@@ -1,5 +1,5 @@
 // Runs the stories of a console in Chromium, each against a server of its own.
-// A story is NAME.story.mjs: a default function, and optionally `server` (for startServer), its own `startServer` and `variants`.
+// A story is NAME.story.mjs: a default function, and optionally `server` (for startServer), `browser` (for launch), its own `startServer` and `variants`.
 // A story plays the first of its variants, and the rest with --other-variants. `pages` plays all of them at once.
 // CMake finds the stories without other variants by their text, so `variants` must be a literal list on one line.
 import { readdirSync } from 'node:fs'
@@ -25,7 +25,7 @@ export async function runStories(application, startServer) {
     const story = await import(new URL(`${storyName}.story.mjs`, folder))
     const variants = variantsToPlay(storyName, story, values)
     if (variants.length === 0) continue
-    const browser = await launch(story.browserFlags)
+    const browser = await launch(story.browser)
     try {
       for (const variant of variants) {
         const server = await (story.startServer ?? startServer)(story.server)

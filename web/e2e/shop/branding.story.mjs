@@ -11,6 +11,9 @@ const html = '<img src=x onerror=alert(1)>'
 const luggage = `# What you can bring\nTwo **bags**. ${html} [Click](javascript:alert(1))\n\n- [Terms](/terms)\n\n| Item | Fee |\n|---|---|\n| Bicycle | Free |`
 const icon = readFileSync(new URL('../../public/icons/icon_192.png', import.meta.url)).toString('base64')
 
+// The headless shell does not check whether a page can be installed.
+export const browser = { program: 'chromium' }
+
 export default async function ({ open, step, t, server, language }) {
   const staff = await open({ username: 'staff' })
   const passenger = await open()
