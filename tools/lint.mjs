@@ -58,11 +58,11 @@ if (options.list) {
   report('vue-tsc', withPackages('web', 'npm', '--prefix', 'web', 'run', '--silent', 'check:types'))
 
   const changes = new Changes(root, options.all ? undefined : readFileSync(passedCommitFile, 'utf8').trim())
-  const compiled = compilations()
-  const forGcc = sourcesForGcc([...compiled.keys()], changes)
+  const compiled = compilations('release')
+  const forGcc = sourcesForGcc(compiled, changes)
   report(`gcc, ${forGcc.length} files`, await runGcc(forGcc, compiled))
   const forTidy = cpp.filter((file) => changes.has('.clang-tidy') || changes.affecting(file).length > 0)
-  report(`clang-tidy, ${forTidy.length} files`, await runClangTidy(forTidy, compiled))
+  report(`clang-tidy, ${forTidy.length} files`, await runClangTidy(forTidy, compilations('dev')))
   if (options.record && tally.total.failed === 0) writeFileSync(passedCommitFile, git('rev-parse', 'HEAD')[0])
   tally.finish()
 }

@@ -26,6 +26,7 @@ const files = {
   'test/order_test.cc': '#include "sales/order.h"\n#include "test/support/clock.h"\n',
 }
 const sources = Object.keys(files).filter((file) => file.endsWith('.cc'))
+const targets = (names) => new Map(names.map((name) => [name, { target: name.startsWith('test/') ? 'sales_test' : 'sales' }]))
 for (const [file, text] of Object.entries(files)) write(file, text)
 git('init', '--quiet')
 git('add', '.')
@@ -34,15 +35,15 @@ git('commit', '--quiet', '--message', 'passed')
 function compiledAfterChanging(file) {
   git('checkout', '--quiet', '.')
   write(file, `${files[file]}// changed\n`)
-  return sourcesForGcc(sources, new Changes(project, 'HEAD'))
+  return sourcesForGcc(targets(sources), new Changes(project, 'HEAD'))
 }
 
 await runCases({
   'nothing is checked again without a change'() {
-    assert.deepEqual(sourcesForGcc(sources, new Changes(project, 'HEAD')), [])
+    assert.deepEqual(sourcesForGcc(targets(sources), new Changes(project, 'HEAD')), [])
   },
   'everything is checked if the history lacks the commit'() {
-    assert.deepEqual(sourcesForGcc(sources, new Changes(project, 'f'.repeat(40))), sources)
+    assert.deepEqual(sourcesForGcc(targets(sources), new Changes(project, 'f'.repeat(40))), sources)
   },
   'a change reaches the sources that include it'() {
     assert.deepEqual(compiledAfterChanging('src/base/ids.h'), ['src/sales/order.cc'])
@@ -51,7 +52,7 @@ await runCases({
   },
   'a file that git does not know yet is checked'() {
     write('src/sales/new.cc', '')
-    assert.deepEqual(sourcesForGcc(['src/sales/new.cc'], new Changes(project, 'HEAD')), ['src/sales/new.cc'])
+    assert.deepEqual(sourcesForGcc(targets(['src/sales/new.cc']), new Changes(project, 'HEAD')), ['src/sales/new.cc'])
   },
   async 'gcc rejects what only clang compiles'() {
     const errorsOf = (text) => {

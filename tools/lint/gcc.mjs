@@ -7,18 +7,19 @@ import { root } from '../test/suites.mjs'
 import { folder } from './sources.mjs'
 
 /**
- * Tests are not compiled again for a change in src/ alone: that would triple the time, and no package has them.
- * @param {string[]} sources @param {import('./changes.mjs').Changes} changes @returns {string[]}
+ * Unit tests are not compiled again for a change in src/ alone: that would double the time, and gcc does not otherwise build them.
+ * @param {Map<string, { target: string }>} compiled @param {import('./changes.mjs').Changes} changes @returns {string[]}
  */
-export const sourcesForGcc = (sources, changes) => sources.filter((source) => /^(src|test|sim|bench)\/.*\.cc$/.test(source) &&
-  changes.affecting(source).some((file) => source.startsWith('src/') || !file.startsWith('src/')))
+export const sourcesForGcc = (compiled, changes) => [...compiled.keys()].filter((source) => /^(src|test|sim|bench)\/.*\.cc$/.test(source) &&
+  changes.affecting(source).some((file) => !(compiled.get(source).target.endsWith('_test') && file.startsWith('src/'))))
 
 /**
  * It generates code, because some of gcc's errors come after parsing: a missing return, or a crash of its own.
+ * -Og is the quickest level at which _FORTIFY_SOURCE has effect.
  * @param {string} unit @param {string[]} flags @returns {Promise<string | undefined>} the errors, if it fails
  */
 export const gccErrors = (unit, flags) => new Promise((resolve) => {
-  execFile('g++-12', [...flags, '-S', '-o', '/dev/null', unit], { maxBuffer: 1 << 26 }, (error) => resolve(error?.message))
+  execFile('g++-12', [...flags, '-Og', '-S', '-o', '/dev/null', unit], { maxBuffer: 1 << 26 }, (error) => resolve(error?.message))
 })
 
 /** @param {string[]} sources @param {Map<string, import('./sources.mjs').Compilation>} compiled @returns {Promise<boolean>} */
