@@ -45,16 +45,16 @@ function runSuites(preset, chosen) {
   }
 }
 
-const plan = Object.entries(tiersByPreset(options, words)).map(([preset, tiers]) => ({ preset, tiers, suites: listSuites(preset) }))
-requireKnown(words, plan.flatMap(({ suites }) => suites))
-for (const { preset, tiers, suites } of plan) {
-  const chosen = choose(suites, tiers, words, options)
+const install = (command) => execFileSync('bash', ['-ec', `source tools/packages.sh; ${command}`], { cwd: root, stdio: 'inherit' })
+
+if (options.full) install('install_packages gcc') // to configure the release build
+const plan = Object.entries(tiersByPreset(options, words)).map(([preset, tiers]) => [preset, choose(listSuites(preset), tiers, words, options)])
+requireKnown(words, plan.flatMap(([, chosen]) => chosen))
+for (const [preset, chosen] of plan) {
   if (options.list) {
     for (const { name, tier } of chosen) console.log(`${tier.padEnd(6)}${preset.padEnd(8)}${name}`)
   } else if (chosen.length > 0) {
-    if (chosen.some((suite) => suite.tier !== 'quick')) {
-      execFileSync('bash', ['-ec', 'source tools/packages.sh; install_ci_packages'], { cwd: root, stdio: 'inherit' })
-    }
+    if (chosen.some((suite) => suite.tier !== 'quick')) install('install_ci_packages')
     runSuites(preset, chosen)
   }
 }

@@ -47,11 +47,13 @@ await runCases({
     assert.equal(countTests('0 passed, 0 failed\n', 0).failed, 1)
     assert.equal(countTests('', 0).failed, 1)
   },
-  'a suite that skips its only test has not failed'() {
-    assert.deepEqual(countTests('0 passed, 0 failed, 1 skipped\n', 0), { passed: 0, failed: 0, skipped: 1 })
+  'a suite may skip its only test for lack of a feed, and for no other reason'() {
+    const skipping = (reason) => countTests(`SKIPPED a: ${reason}\n0 passed, 0 failed, 1 skipped\n`, 0)
+    assert.deepEqual(skipping('set CHEPIAO_SHARED_DATA'), { passed: 0, failed: 0, skipped: 1 })
+    assert.equal(skipping('no PostgreSQL server').failed, 1)
   },
   'skipped tests are found once, with their reasons'() {
-    const gtest = '[ RUN      ] a.b\na_test.cc:9: Skipped\nno java\n[  SKIPPED ] a.b (0 ms)\n[  SKIPPED ] 1 test, listed below:\n[  SKIPPED ] a.b\n'
+    const gtest = '[ RUN      ] a.b\na_test.cc:9: Skipped\nno java\nGoogle Test trace:\n[  SKIPPED ] a.b (0 ms)\n[  SKIPPED ] 1 test, listed below:\n[  SKIPPED ] a.b\n'
     assert.deepEqual(skippedTests(gtest), [{ test: 'a.b', reason: 'no java' }])
     assert.deepEqual(skippedTests('  SKIPPED a long run: no feed: set it\n'), [{ test: 'a long run', reason: 'no feed: set it' }])
   },

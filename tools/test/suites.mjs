@@ -40,7 +40,7 @@ export const answersTo = (suite, word) => `/${suite.name}/`.includes(`/${word}/`
 export function requireKnown(words, suites) {
   const unknown = words.filter((word) => !suites.some((suite) => answersTo(suite, word)))
   if (unknown.length > 0) {
-    console.error(`no suite is called ${unknown.join(' or ')}; ./dev test --list names them`)
+    console.error(`no suite of this run is called ${unknown.join(' or ')}; ./dev test --list --full names all, with their tiers`)
     process.exit(2)
   }
 }

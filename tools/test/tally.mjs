@@ -2,7 +2,7 @@
 import { appendFileSync } from 'node:fs'
 
 /**
- * A suite that exits with an error, or counts nothing, has at least one failure.
+ * A suite that exits with an error, or passes nothing, has at least one failure. Only the lack of real feeds excuses the latter.
  * @param {string} output of a GoogleTest program, or text that ends with "N passed, M failed"
  * @param {number} status its exit status
  * @returns {{ passed: number, failed: number, skipped: number }}
@@ -14,7 +14,8 @@ export function countTests(output, status) {
   const counts = /^\[==========\]/m.test(output)
     ? { passed: gtest('PASSED'), failed: gtest('FAILED'), skipped: gtest('SKIPPED') }
     : { passed: Number(plain?.[1] ?? 0), failed: Number(plain?.[2] ?? 0), skipped: Number(plain?.[3] ?? 0) }
-  if (counts.failed === 0 && (status !== 0 || counts.passed + counts.skipped === 0)) counts.failed = 1
+  const lacksFeeds = skippedTests(output).some(({ reason }) => reason.includes('CHEPIAO_SHARED_DATA'))
+  if (counts.failed === 0 && (status !== 0 || (counts.passed === 0 && !lacksFeeds))) counts.failed = 1
   return counts
 }
 
@@ -23,7 +24,7 @@ export function countTests(output, status) {
  * @returns {{ test: string, reason: string }[]}
  */
 export function skippedTests(output) {
-  const gtest = [...output.matchAll(/: Skipped\n(.*)\n+\[ {2}SKIPPED \] ([^\s,]+)/g)].map(([, reason, test]) => ({ test, reason }))
+  const gtest = [...output.matchAll(/: Skipped\n(.*)\n[^]*?\[ {2}SKIPPED \] ([^\s,]+)/g)].map(([, reason, test]) => ({ test, reason }))
   const plain = [...output.matchAll(/^ *SKIPPED (.+?): (.+)$/gm)].map(([, test, reason]) => ({ test, reason }))
   return [...gtest, ...plain]
 }
