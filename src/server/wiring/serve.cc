@@ -131,7 +131,7 @@ int serve(serve_arguments const& arguments, server_companion* companion) {
   auto config = config_of(folder.path(), arguments);
   if (config.catalog->version == catalog_version{} && !arguments.agency_only) {
     spdlog::warn(
-        "there is nothing to sell in {0} yet; import a timetable (chepiao import native demo "
+        "there is nothing to sell in {0} yet; import a timetable (chepiao import native FOLDER "
         "--data {0}), or build one in the console",
         arguments.data.string());
   }
