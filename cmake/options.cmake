@@ -8,7 +8,7 @@ find_program(CCACHE ccache)
 if(CCACHE)
   # Relative paths let clones share a cache. Depend mode saves a preprocessor run on every miss.
   set(CMAKE_CXX_COMPILER_LAUNCHER env "CCACHE_BASEDIR=${PROJECT_SOURCE_DIR}" CCACHE_NOHASHDIR=1 CCACHE_DEPEND=1
-      CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime "${CCACHE}")
+      CCACHE_SLOPPINESS=locale,pch_defines,time_macros,include_file_mtime,include_file_ctime "${CCACHE}")
   if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
     list(INSERT CMAKE_CXX_COMPILER_LAUNCHER 1 CCACHE_PCH_EXTSUM=1) # see cmake/precompiled.cmake
   endif()
