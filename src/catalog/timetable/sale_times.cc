@@ -12,8 +12,8 @@ namespace chepiao {
 
 std::vector<seconds> read_sale_times(timetable const& t, side_table_input const& input) {
   constexpr auto kSaleTimeRowsMax = std::uint64_t{100'000};
-  auto rows =
-      side_table{input, "sale_times", {.required = {"station", "time"}}, {.rows = kSaleTimeRowsMax}};
+  auto rows = side_table{
+      input, "sale_times", {.required = {"station", "time"}}, {.rows = kSaleTimeRowsMax}};
   auto out = std::vector<seconds>(t.stations.size());
   auto lines = std::vector<std::uint64_t>(t.stations.size());
   while (rows.next()) {
