@@ -8,6 +8,8 @@ shift 2
 mkdir -p "$(dirname "$log")"
 # fontconfig, Pango and Cairo keep memory until the end that is not ours to free.
 export LSAN_OPTIONS="suppressions='$PWD/test/leaks.txt':print_suppressions=0"
+# clang turns this check on by default. It moves every frame to the heap, which slows the suites down.
+export ASAN_OPTIONS=detect_stack_use_after_return=0:${ASAN_OPTIONS:-}
 TIMEFORMAT='%0R %0U %0S'
 { time "$@" >"$log.log" 2>&1 </dev/null; } 2>"$log.times"
 status=$?
