@@ -61,8 +61,8 @@ if (options.list) {
   const compiled = compilations('release')
   const forGcc = sourcesForGcc(compiled, changes)
   report(`gcc, ${forGcc.length} files`, await runGcc(forGcc, compiled))
-  // The precompiled headers only list other headers, of libraries that no one target sees.
-  const forTidy = cpp.filter((file) => !/^cmake\/pch\/\w+_headers\.h$/.test(file))
+  // cmake/pch has no code of its own: it lists headers that no one target sees, and instantiates library templates.
+  const forTidy = cpp.filter((file) => !file.startsWith('cmake/pch/'))
     .filter((file) => changes.has('.clang-tidy') || changes.affecting(file).length > 0)
   report(`clang-tidy, ${forTidy.length} files`, await runClangTidy(forTidy, compilations('dev')))
   if (options.record && tally.total.failed === 0) writeFileSync(passedCommitFile, git('rev-parse', 'HEAD')[0])
