@@ -33,7 +33,7 @@ const plan = wish.quick
   : { rounds: 3, seconds: 5, rivalSeconds: 4, inProcess: { commands: 1_000_000, rounds: 20, days: 50 } }
 const realisticPlan = { seconds: wish.quick ? 2 : 3, accounts: 100_000, pairs: 5000, commands: 200_000, holdsPerSecond: 1500 }
 if (wish.smoke) {
-  Object.assign(realisticPlan, { seconds: 0.3, accounts: 400, pairs: 20, commands: 1000, holdsPerSecond: 100 })
+  Object.assign(realisticPlan, { seconds: 1, accounts: 2000, pairs: 20, commands: 1000, holdsPerSecond: 100 })
   Object.assign(plan, { rounds: 1, seconds: 0.3, rivalSeconds: 1, inProcess: { commands: 4_000, rounds: 1, days: 1, admission: ['--demands', 0.1], tickets: 10 } })
   Object.assign(limits, { connections: 4, warmUpSeconds: 0, rivalDepartures: 50, nationLines: 5 })
 }

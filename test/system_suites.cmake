@@ -84,7 +84,7 @@ chepiao_suite(tools/lint COMMAND node test/dev/lint.mjs)
 chepiao_suite(tools/runner TIER quick COMMAND node test/dev/runner.mjs)
 chepiao_suite(tools/commands PROGRAMS ${drill_programs} chepiao_sim chepiao_agency_sim chepiao_money chepiao_crash
               chepiao_providers platform_base_test SECONDS 180 COMMAND node test/dev/commands.mjs)
-# Alone, because the loads of its benchmark last 0.3 s, in which a starved server answers nothing.
+# Alone, because the loads of its benchmark last a second at most, in which a starved server answers nothing.
 set_tests_properties(tools/commands PROPERTIES RUN_SERIAL TRUE)
 chepiao_suite(tools/cluster-bench TIER full PROGRAMS ${drill_programs} SECONDS 90 COMMAND node test/dev/cluster-bench.mjs)
 chepiao_suite(tools/libfuzzer TIER full INPUTS src test/fuzz SECONDS 200 COMMAND ./dev fuzz --minutes 1 header_gate)
