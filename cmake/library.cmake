@@ -52,6 +52,7 @@ function(chepiao_library path)
       list(APPEND how JSON)
     endif()
     chepiao_sources(${target} ${how} SOURCES ${sources})
+    set_target_properties(${target} PROPERTIES SOURCE_FILES "${sources}") # for cmake/groups.cmake
     target_include_directories(${target} PUBLIC "${root}")
     target_link_libraries(${target} PUBLIC ${arg_PUBLIC} fmt::fmt PRIVATE ${arg_PRIVATE} ${arg_EXTERNAL})
   else()

@@ -7,8 +7,13 @@ set(standard_headers
   <algorithm> <array> <atomic> <bitset> <charconv> <chrono> <condition_variable> <deque> <expected> <filesystem>
   <functional> <future> <map> <memory> <mutex> <optional> <ranges> <set> <span> <sstream> <string> <thread>
   <unordered_map> <variant> <vector> <fmt/format.h>)
+set(empty_source "${PROJECT_BINARY_DIR}/generated/empty.cc")
+file(CONFIGURE OUTPUT "${empty_source}" CONTENT "")
 
 if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+  # An upgraded package may give a header an older date than the precompiled one. Ninja sees no change, and
+  # clang would refuse to compile until the build folder is deleted.
+  add_compile_options("SHELL:-Xclang -fno-validate-pch")
   include_directories("${PROJECT_SOURCE_DIR}/cmake/pch")
   list(PREPEND standard_headers <templates.h>)
   add_library(shared_templates STATIC "${PROJECT_SOURCE_DIR}/cmake/pch/templates.cc")
@@ -46,8 +51,7 @@ function(chepiao_precompiled target)
   set(pch pch_${name})
 
   if(NOT TARGET ${pch})
-    file(CONFIGURE OUTPUT "${PROJECT_BINARY_DIR}/generated/empty.cc" CONTENT "")
-    add_library(${pch} OBJECT EXCLUDE_FROM_ALL "${PROJECT_BINARY_DIR}/generated/empty.cc")
+    add_library(${pch} OBJECT EXCLUDE_FROM_ALL "${empty_source}")
     target_link_libraries(${pch} PRIVATE ${links})
     target_precompile_headers(${pch} PRIVATE ${headers})
     if(own)

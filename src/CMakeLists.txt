@@ -295,3 +295,6 @@ chepiao_library(cli/commands
 
 include("${PROJECT_SOURCE_DIR}/cmake/grpc.cmake")
 include("${PROJECT_SOURCE_DIR}/cmake/program.cmake")
+if(CHEPIAO_QUICK AND CHEPIAO_UNITY)
+  include("${PROJECT_SOURCE_DIR}/cmake/groups.cmake")
+endif()

@@ -69,6 +69,13 @@ await runCases({
       }
     }
   },
+  // The compiler cannot tell in this build, whose groups and precompiled headers see more.
+  'a library includes only what the graph gives it'() {
+    const found = spawnSync('grep', ['-roP', '^#include "\\K\\w+/\\w+(?=/)', 'src'], { cwd: root, encoding: 'utf8', maxBuffer: 1 << 26 })
+    const uses = [...found.stdout.matchAll(/^src\/(\w+\/\w+)\/.*:(.*)$/gm)].filter(([, library, used]) => includeFlags(library) && libraries.includes(used))
+    assert.ok(uses.length > 1000)
+    assert.deepEqual(uses.filter(([, library, used]) => !sees(library, used)).map(([line]) => line), [])
+  },
   'a downward include compiles and an upward one does not'() {
     assert.equal(preprocess('sales/booking', 'platform/base/ids.h').status, 0)
     assert.match(preprocess('catalog/fare', 'sales/event/event.h').stderr, /file not found/)

@@ -151,8 +151,8 @@ answer help(turn const&, std::string_view argument) {
 }
 
 answer set_key(turn const& t, std::string_view argument) {
-  constexpr auto kKeyMax = std::size_t{128};
-  if (argument.size() > kKeyMax) return no(why_not::format);
+  constexpr auto kArgumentMax = std::size_t{128};
+  if (argument.size() > kArgumentMax) return no(why_not::format);
   t.session.key = argument;
   return page{.lines = {argument.empty() ? "NO KEY" : "KEY SET"}};
 }

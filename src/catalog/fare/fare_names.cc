@@ -61,9 +61,9 @@ std::string_view berth_name(seat_position berth) {
 }
 
 std::optional<std::int32_t> clock_time(std::string_view text) {
-  constexpr auto kDay = 86'400;
+  constexpr auto kDaySeconds = 86'400;
   auto const made = parse_time(text);
-  return made && *made <= kDay ? std::optional{*made} : std::nullopt;
+  return made && *made <= kDaySeconds ? std::optional{*made} : std::nullopt;
 }
 
 }  // namespace chepiao

@@ -11,7 +11,7 @@ namespace chepiao {
 namespace {
 
 constexpr auto kMinutesMax = std::int64_t{24} * 60;
-constexpr auto kRowsMax = std::uint64_t{10'000};
+constexpr auto kChangeRowsMax = std::uint64_t{10'000};
 
 std::optional<seconds> least_of(side_table const& rows) {
   if (half_width(rows["minutes"]) == "-") {
@@ -30,7 +30,7 @@ std::optional<seconds> least_of(side_table const& rows) {
 std::vector<change_rules::row> read_change_table(timetable const& t,
                                                  side_table_input const& input) {
   auto rows = side_table{
-      input, "change_table", {.required = {"from", "to", "minutes"}}, {.rows = kRowsMax}};
+      input, "change_table", {.required = {"from", "to", "minutes"}}, {.rows = kChangeRowsMax}};
   auto out = std::vector<change_rules::row>{};
   while (rows.next()) {
     out.push_back({.from = rows.station_in(t, "from"),

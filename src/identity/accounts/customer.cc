@@ -24,9 +24,9 @@ std::string customer_id_text(account_id account) {
 }
 
 std::optional<account_id> parse_customer_id(std::string_view text) {
-  constexpr auto kDigits = std::size_t{16};
+  constexpr auto kIdDigits = std::size_t{16};
   auto value = std::uint64_t{};
-  if (text.size() != kDigits ||
+  if (text.size() != kIdDigits ||
       std::from_chars(text.begin(), text.end(), value, 16).ptr != text.end()) {
     return std::nullopt;
   }

@@ -14,7 +14,7 @@ namespace {
 
 constexpr auto kDraftFormat = 1;
 
-boost::json::value stored_account(std::optional<account_id> account) {
+boost::json::value stored_author(std::optional<account_id> account) {
   return account ? boost::json::value(std::to_underlying(*account)) : boost::json::value{};
 }
 
@@ -76,7 +76,7 @@ std::string encode_draft(draft const& d) {
                                  {"id", d.id},
                                  {"name", d.name},
                                  {"comment", d.comment},
-                                 {"author", stored_account(d.author)},
+                                 {"author", stored_author(d.author)},
                                  {"created_at", to_rfc3339_utc(d.created_at)},
                                  {"updated_at", to_rfc3339_utc(d.updated_at)},
                                  {"revision", d.revision},
@@ -88,7 +88,7 @@ std::string encode_draft(draft const& d) {
     out["schedule"] = boost::json::object{{"at", to_rfc3339_utc(d.schedule->at)},
                                           {"comment", d.schedule->comment},
                                           {"on_conflict", name_of(d.schedule->on_conflict)},
-                                          {"author", stored_account(d.schedule->author)}};
+                                          {"author", stored_author(d.schedule->author)}};
   }
   auto& edits = out["edits"].emplace_array();
   for (auto const& [name, edit] : d.edits) {

@@ -1,0 +1,53 @@
+# Libraries that the presets for tests compile together. Half the time of a compiler run goes into headers
+# and templates that the next library needs too (docs/internals/adr/0024).
+#
+# A group has up to about 500 kB of source, which takes a minute after a change. Groups of handlers are
+# smaller, because they change most. A library that is not listed is compiled by itself.
+
+# chepiao_group(NAME library...): moves the code of these libraries of one domain into one. Their
+# file-local names must differ, and must not hide a name that another of them uses.
+function(chepiao_group name)
+  set(group group_${name})
+  add_library(${group} STATIC)
+  set(sources)
+  list(TRANSFORM ARGN REPLACE "/" "_" OUTPUT_VARIABLE members)
+  foreach(member IN LISTS members)
+    get_target_property(files ${member} SOURCE_FILES)
+    get_target_property(links ${member} LINK_LIBRARIES)
+    get_target_property(includes ${member} INCLUDE_DIRECTORIES)
+    list(APPEND sources ${files})
+    target_link_libraries(${group} PRIVATE ${member} ${links})
+    target_include_directories(${group} PRIVATE ${includes})
+    # The member stays, empty, as its place in the graph.
+    set_target_properties(${member} PROPERTIES
+      SOURCES "${empty_source}" DISABLE_PRECOMPILE_HEADERS ON CXX_COMPILER_LAUNCHER "")
+    target_link_libraries(${member} INTERFACE $<LINK_ONLY:${group}>)
+  endforeach()
+  get_filename_component(domain "${ARGV1}" DIRECTORY)
+  chepiao_sources(${group} DOMAIN ${domain} SOURCES ${sources})
+endfunction()
+
+chepiao_group(http platform/runtime platform/http_server platform/http_proxy)
+chepiao_group(platform platform/base platform/text platform/crypto platform/db platform/ip platform/http_client
+  platform/journal platform/cluster platform/render)
+chepiao_group(timetables catalog/feed catalog/timetable catalog/routing)
+chepiao_group(fares catalog/import catalog/fare catalog/bundle catalog/bundle_import catalog/export)
+chepiao_group(engine sales/booking sales/engine)
+chepiao_group(sales sales/event sales/inventory sales/quota sales/live_catalog sales/availability sales/pipeline
+  sales/orders sales/read_model sales/reporting sales/dashboard sales/order_index sales/departure_board sales/verify)
+chepiao_group(notify notify/outbox notify/push)
+chepiao_group(identity identity/abuse identity/accounts identity/oidc)
+chepiao_group(retail_1 retail/back_office retail/shop retail/counter retail/catalog_drafts retail/settings
+  retail/order_notices retail/payment retail/waiting_room)
+chepiao_group(retail_2 retail/documents retail/catalog_versions retail/realtime retail/trips retail/watch_rules
+  retail/watch retail/order_notes retail/reports)
+chepiao_group(agency_1 agency/dispatch agency/signing agency/directory agency/host)
+chepiao_group(agency_2 agency/nlu agency/tasks agency/reports agency/service)
+chepiao_group(server server/telemetry server/common server/middleware server/grpc server/ops server/event_schema
+  server/event_relay server/follower)
+chepiao_group(passenger_routes server/v1 server/customers server/admin_orders)
+chepiao_group(console_routes server/departures server/reports server/dashboard server/admin server/counter
+  server/catalog server/pricing server/settings server/shop)
+chepiao_group(partner_routes server/agency server/compat12306)
+chepiao_group(clients cli/agent cli/watch)
+chepiao_group(commands cli/demo cli/commands)
