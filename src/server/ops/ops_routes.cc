@@ -49,9 +49,9 @@ constexpr auto kReferencePolicy =
     "object-src 'none'; base-uri 'self'; form-action 'self'; frame-ancestors 'none'";
 
 http::handler reference_page() {
-  return synchronous([page = std::make_shared<std::string const>(openapi_page(openapi_text()))](
-                         http::request const& request) {
-    auto response = shared_answer(request, "text/html; charset=utf-8", *page);
+  static auto const page = openapi_page(openapi_text());
+  return synchronous([](http::request const& request) {
+    auto response = shared_answer(request, "text/html; charset=utf-8", page);
     response.headers.emplace_back("Content-Security-Policy", kReferencePolicy);
     return response;
   });
