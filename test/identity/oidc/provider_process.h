@@ -1,5 +1,6 @@
 #pragma once
 
+#include <fcntl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -64,16 +65,13 @@ class provider_process {
   explicit provider_process(char const* algorithm) {
     auto in = std::array<int, 2>{};
     auto out = std::array<int, 2>{};
-    if (::pipe(in.data()) != 0 || ::pipe(out.data()) != 0) {
+    if (::pipe2(in.data(), O_CLOEXEC) != 0 || ::pipe2(out.data(), O_CLOEXEC) != 0) {
       throw std::runtime_error{"no pipe"};
     }
     child_ = ::fork();
     if (child_ == 0) {
       ::dup2(in[0], STDIN_FILENO);
       ::dup2(out[1], STDOUT_FILENO);
-      for (auto const each : {in[0], in[1], out[0], out[1]}) {
-        ::close(each);
-      }
       ::execlp("node", "node", CHEPIAO_SOURCE_DIR "/test/provider/provider.mjs", algorithm,
                nullptr);
       ::_exit(127);

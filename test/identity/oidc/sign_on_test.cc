@@ -1,5 +1,6 @@
 #include "identity/oidc/sign_on.h"
 
+#include <map>
 #include <optional>
 
 #include <gtest/gtest.h>
@@ -24,6 +25,12 @@ class shifted_clock final : public clock {
 std::string value_in(std::string const& url, std::string const& name) {
   auto const at = url.find(name + "=") + name.size() + 1;
   return url.substr(at, url.find('&', at) - at);
+}
+
+// A provider takes seconds to start, so the tests share one for each algorithm.
+test::provider_process const& provider_for(algorithm signing) {
+  static auto providers = std::map<algorithm, test::provider_process>{};
+  return providers.try_emplace(signing, std::string{text_of(signing)}.c_str()).first->second;
 }
 
 class at_a_provider : public ::testing::TestWithParam<algorithm> {
@@ -60,7 +67,7 @@ class at_a_provider : public ::testing::TestWithParam<algorithm> {
     return finish(std::move(ticket)).error().code;
   }
 
-  test::provider_process provider_{std::string{text_of(GetParam())}.c_str()};
+  test::provider_process const& provider_ = provider_for(GetParam());
   test::local_caller caller_;
   shifted_clock time_;
   test::seeded_rng chance_{3};
