@@ -1,26 +1,47 @@
 include("${PROJECT_SOURCE_DIR}/cmake/suite.cmake")
+include("${PROJECT_SOURCE_DIR}/cmake/unit_suite.cmake")
 
 add_subdirectory(crash)
 add_subdirectory(emulators)
 add_subdirectory(fuzz)
 add_subdirectory(history)
 
-# Every folder test/DOMAIN/NAME is one GoogleTest program, which may use DOMAIN and all below it.
+# Every folder test/DOMAIN/NAME is one suite of GoogleTest tests, which may use DOMAIN and all below it.
 # These are the few that need more.
 set(agency/dispatch SOURCES sales/engine/story_words.cc DOMAIN platform) # it shares names with the sales headers
 set(agency/reports SOURCES agency/tasks/house.cc)
 set(agency/signing INPUTS docs)
 set(catalog/export SOURCES catalog/timetable/inline_feed.cc LONG native_export.round_trips_real_feeds)
 set(catalog/fare SOURCES scenarios/after_sale_case.cc catalog/timetable/inline_feed.cc)
+set(catalog/timetable SLOW planning_by_exact_search.*:planning_nationwide.*)
 set(cli/commands LINKS emulators bench)
 set(identity/accounts INPUTS src/identity/accounts)
-set(retail/payment LINKS emulators)
+set(retail/payment LINKS emulators SLOW money_of_*)
 set(retail/realtime LINKS proto)
 set(retail/shop INPUTS web/src/styles)
 set(sales/engine SOURCES scenarios/after_sale_case.cc)
 set(sales/event LINKS proto)
+set(sales/inventory SLOW wished_seats.leave_no_child_alone_*:wished_seats.serve_letters_*)
+set(sales/pipeline SLOW crowd.of_ten_thousand_*)
 set(sales/quota LINKS bid_prices INPUTS docs)
 set(server/api SOURCES agency/reports/readers.cc LINKS emulators cli_watch SHARDS 4)
+
+chepiao_shared_program(platform platform/base platform/cluster platform/db platform/http_client platform/http_proxy
+  platform/ip platform/journal platform/render platform/runtime platform/text)
+chepiao_shared_program(catalog catalog/export catalog/fare)
+chepiao_shared_program(sales_rules sales/booking sales/event sales/inventory sales/quota)
+chepiao_shared_program(sales_writer sales/orders sales/pipeline)
+chepiao_shared_program(sales_views sales/dashboard sales/departure_board sales/order_index sales/read_model
+  sales/reporting sales/verify)
+chepiao_shared_program(notify notify/outbox notify/push)
+chepiao_shared_program(identity identity/abuse identity/accounts identity/audit_log identity/oidc)
+chepiao_shared_program(retail_1 retail/counter retail/trips retail/waiting_room retail/watch)
+chepiao_shared_program(retail_2 retail/catalog_drafts retail/catalog_versions retail/documents retail/payment
+  retail/realtime retail/reports retail/shop)
+chepiao_shared_program(agency agency/directory agency/host agency/nlu agency/reports agency/service agency/signing
+  agency/tasks)
+chepiao_shared_program(server server/event_relay server/follower server/telemetry server/wiring)
+chepiao_shared_program(cli cli/agent cli/commands)
 
 set(threaded platform/http_server platform/runtime sales/pipeline) # these run with TSan too
 
@@ -41,14 +62,14 @@ add_custom_target(provider_packages COMMAND bash tools/npm-install.sh test/provi
                   WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
 
 if(NOT CHEPIAO_TSAN)
-  add_dependencies(identity_oidc_test provider_packages)
+  add_dependencies(${program_of_identity/oidc} provider_packages)
   file(GLOB sources CONFIGURE_DEPENDS load/*.cc)
   chepiao_unit_suite(tools/load SOURCES ${sources} LINKS load)
   chepiao_unit_suite(tools/history SOURCES history/history_test.cc LINKS history)
 endif()
 
 # The sanitizer presets run the GoogleTest programs and the fuzz targets only.
-if(NOT CHEPIAO_SANITIZE AND NOT CHEPIAO_TSAN)
+if(NOT sanitized)
   include(postgres_suites.cmake)
   include(system_suites.cmake)
 endif()

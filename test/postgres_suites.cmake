@@ -1,9 +1,8 @@
 # The suites postgres/NAME: GoogleTest programs run again, with a temporary PostgreSQL server.
 
 function(chepiao_postgres_suite name)
-  string(REPLACE "/" "_" target "${name}_test")
-  chepiao_suite(postgres/${name} PROGRAMS ${target} SECONDS 20
-                COMMAND bash tools/with-postgres.sh $<TARGET_FILE:${target}> --gtest_color=no ${ARGN})
+  chepiao_unit_command(${name})
+  chepiao_suite(postgres/${name} PROGRAMS ${target} SECONDS 20 COMMAND bash tools/with-postgres.sh ${run} ${ARGN})
 endfunction()
 
 # These programs have tests of their own for PostgreSQL, which are skipped without a server.
@@ -18,7 +17,7 @@ target_include_directories(postgres_folders PRIVATE "${PROJECT_SOURCE_DIR}")
 foreach(name IN ITEMS
     agency/directory agency/host agency/reports agency/service agency/tasks identity/accounts identity/audit_log
     notify/outbox retail/counter retail/reports retail/waiting_room retail/watch)
-  string(REPLACE "/" "_" target "${name}_test")
+  chepiao_unit_command(${name})
   target_link_libraries(${target} PRIVATE postgres_folders)
   chepiao_postgres_suite(${name})
 endforeach()

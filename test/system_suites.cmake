@@ -1,21 +1,25 @@
 # Suites other than GoogleTest programs: the simulators, the real program, the web application, the tools.
 
-foreach(first RANGE 1 9001 1000)
-  math(EXPR last "${first} + 999")
-  set(tier quick)
-  if(first GREATER 1)
-    set(tier full)
-  endif()
-  chepiao_suite(sim/seeds-${first} TIER ${tier} PROGRAMS chepiao_sim SECONDS 30
+function(chepiao_seeds first last tier)
+  chepiao_suite(sim/seeds-${first} TIER ${tier} PROGRAMS chepiao_sim SECONDS 70
                 COMMAND $<TARGET_FILE:chepiao_sim> --seeds ${first}..${last})
+endfunction()
+chepiao_seeds(1 250 quick)
+chepiao_seeds(251 1000 ci)
+foreach(first RANGE 1001 9001 1000)
+  math(EXPR last "${first} + 999")
+  chepiao_seeds(${first} ${last} full)
 endforeach()
 chepiao_suite(sim/stories TIER quick PROGRAMS chepiao_sim COMMAND $<TARGET_FILE:chepiao_sim> --story test/seeds)
 chepiao_suite(sim/checks TIER quick PROGRAMS chepiao_sim SECONDS 20 COMMAND bash tools/sim-test.sh $<TARGET_FILE:chepiao_sim>)
 chepiao_suite(sim/mutants TIER quick INPUTS src COMMAND node tools/mutants.mjs --check)
 chepiao_suite(sim/agency-seeds TIER quick PROGRAMS chepiao_agency_sim SECONDS 20
-              COMMAND $<TARGET_FILE:chepiao_agency_sim> --seeds 1..20)
+              COMMAND $<TARGET_FILE:chepiao_agency_sim> --seeds 1..5)
+chepiao_suite(sim/agency-seeds-6 PROGRAMS chepiao_agency_sim SECONDS 70 COMMAND $<TARGET_FILE:chepiao_agency_sim> --seeds 6..20)
 chepiao_suite(sim/agency-mutants TIER quick INPUTS src COMMAND node tools/mutants.mjs --agency --check)
-chepiao_suite(crash TIER quick PROGRAMS chepiao_crash SECONDS 200 COMMAND $<TARGET_FILE:chepiao_crash> --every 13 --jobs 2)
+# Both steps are primes, so the two suites rarely try the same point.
+chepiao_suite(crash TIER quick PROGRAMS chepiao_crash SECONDS 70 COMMAND $<TARGET_FILE:chepiao_crash> --every 53 --jobs 2)
+chepiao_suite(crash/dense PROGRAMS chepiao_crash SECONDS 150 COMMAND $<TARGET_FILE:chepiao_crash> --every 17 --jobs 2)
 
 set(drill_programs chepiao chepiao_bench chepiao_crowd chepiao_forget chepiao_history chepiao_load chepiao_terminals)
 add_custom_target(drill_programs DEPENDS ${drill_programs})
@@ -28,6 +32,9 @@ foreach(drill IN LISTS drills)
   chepiao_suite(drill/${drill} PROGRAMS ${drill_programs} SECONDS 15 COMMAND node test/drill/run.mjs --short ${drill})
 endforeach()
 set_tests_properties(drill/agency-deaths drill/kafka drill/migrate PROPERTIES COST 90)
+set_tests_properties(drill/disk drill/history drill/overload drill/stores drill/watch-jobs drill/wire-forms PROPERTIES COST 50)
+# Alone, because its crowd comes in real time, and a server that shares its cores must turn people away.
+set_tests_properties(drill/sale-start PROPERTIES RUN_SERIAL TRUE COST 150)
 # Alone, because other suites would stall its leases and add faults of their own.
 chepiao_suite(drill/cluster PROGRAMS chepiao chepiao_providers SECONDS 150
               COMMAND node test/cluster/drill/run.mjs --short)
@@ -83,7 +90,7 @@ chepiao_suite(tools/tidy-cache INPUTS tools/lint/tidy-cache.mjs COMMAND node tes
 chepiao_suite(tools/lint COMMAND node test/dev/lint.mjs)
 chepiao_suite(tools/runner TIER quick COMMAND node test/dev/runner.mjs)
 chepiao_suite(tools/commands PROGRAMS ${drill_programs} chepiao_sim chepiao_agency_sim chepiao_money chepiao_crash
-              chepiao_providers platform_base_test SECONDS 180 COMMAND node test/dev/commands.mjs)
+              chepiao_providers ${program_of_platform/base} SECONDS 180 COMMAND node test/dev/commands.mjs)
 # Alone, because the loads of its benchmark last a second at most, in which a starved server answers nothing.
 set_tests_properties(tools/commands PROPERTIES RUN_SERIAL TRUE)
 chepiao_suite(tools/cluster-bench TIER full PROGRAMS ${drill_programs} SECONDS 90 COMMAND node test/dev/cluster-bench.mjs)

@@ -14,9 +14,7 @@ if (!/^[1-9]\d{0,3}$/.test(options.rounds)) {
   console.error('--rounds takes a number from 1 to 9999')
   process.exit(2)
 }
-// A program that is run in shards is repeated as a whole.
-const units = listSuites('dev').filter((suite) => suite.unit && suite.tier !== 'full').map((suite) => ({ ...suite, name: suite.name.replace(/\/1$/, '') }))
-  .filter((suite) => !/\/\d+$/.test(suite.name))
+const units = listSuites('dev').filter((suite) => suite.unit && suite.tier !== 'full' && !answersTo(suite, 'postgres'))
 requireKnown(words, units)
 const suites = units.filter((suite) => words.length === 0 || words.some((word) => answersTo(suite, word)))
 if (!build('dev', suites.flatMap((suite) => suite.programs))) process.exit(1)
@@ -26,9 +24,9 @@ const runs = Array.from({ length: Number(options.rounds) }, (_, at) => suites.ma
 
 async function work() {
   for (let run = runs.shift(); run; run = runs.shift()) {
-    const flags = ['--gtest_color=no', '--gtest_shuffle', `--gtest_random_seed=${run.seed}`]
+    const [program, ...flags] = [...run.suite.command, '--gtest_shuffle', `--gtest_random_seed=${run.seed}`]
     const { output, status } = await new Promise((resolve) => {
-      execFile(run.suite.programs[0], flags, { maxBuffer: 1 << 28 }, (error, out, err) =>
+      execFile(program, flags, { maxBuffer: 1 << 28 }, (error, out, err) =>
         resolve({ output: out + err, status: error ? 1 : 0 }))
     })
     tally.add(`${run.suite.name} seed ${run.seed}`, output, status)

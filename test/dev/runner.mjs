@@ -60,7 +60,8 @@ await runCases({
   'the tiers leave no suite out, and run none twice on one build'() {
     assert.deepEqual(planOf({}), ['dev drill/kill'])
     assert.deepEqual(planOf({ ci: true }), ['dev drill/disk'])
-    assert.deepEqual(planOf({ full: true }), ['dev drill/kill', 'dev drill/disk', 'asan drill/disk', 'tsan drill/disk', 'release drill/long'])
+    assert.deepEqual(planOf({ sanitizers: true }), ['asan drill/disk', 'tsan drill/disk'])
+    assert.deepEqual(planOf({ full: true }), ['dev drill/kill', 'dev drill/disk', 'asan drill/disk', 'asan drill/long', 'tsan drill/disk', 'tsan drill/long', 'release drill/long'])
   },
   'a name reaches past the quick tier, but only a whole name reaches a long suite'() {
     assert.deepEqual(planOf({}, 'drill'), ['dev drill/kill', 'dev drill/disk'])

@@ -7,7 +7,7 @@ export const root = fileURLToPath(new URL('../..', import.meta.url))
 export const buildFolder = (preset) => join(root, 'build', preset)
 
 /**
- * @typedef {{ name: string, programs: string[], inputs: string[], tier: string, unit: boolean }} Suite
+ * @typedef {{ name: string, command: string[], programs: string[], inputs: string[], tier: string, unit: boolean }} Suite
  */
 
 /** Builds programs, given by their paths. @returns {boolean} whether all were built */
@@ -25,6 +25,7 @@ export function listSuites(preset) {
     const labelled = (prefix) => property('LABELS').filter((label) => label.startsWith(prefix)).map((label) => label.slice(prefix.length))
     return {
       name,
+      command: command.slice(4), // without tools/run-suite.sh and its arguments
       programs: property('REQUIRED_FILES'),
       inputs: labelled('input:'),
       tier: labelled('tier:')[0],

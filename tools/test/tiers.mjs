@@ -6,9 +6,8 @@ import { answersTo } from './suites.mjs'
 
 /** @param {Options} options @param {string[]} words @returns {Record<string, string[]>} the tiers to run on each preset */
 export function tiersByPreset({ ci, sanitizers, full }, words) {
-  const sanitized = { asan: ['ci'], tsan: ['ci'] }
-  if (full) return { dev: ['quick', 'ci'], ...sanitized, release: ['full'] }
-  if (ci || sanitizers) return { ...(ci && { dev: ['ci'] }), ...(sanitizers && sanitized) }
+  if (full) return { dev: ['quick', 'ci'], asan: ['ci', 'full'], tsan: ['ci', 'full'], release: ['full'] }
+  if (ci || sanitizers) return { ...(ci && { dev: ['ci'] }), ...(sanitizers && { asan: ['ci'], tsan: ['ci'] }) }
   return { dev: words.length > 0 ? ['quick', 'ci'] : ['quick'] }
 }
 
