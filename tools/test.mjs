@@ -11,7 +11,7 @@ import { choose, tiersByPreset } from './test/tiers.mjs'
 
 const flag = { type: 'boolean', default: false }
 const { values: options, positionals: words } = parseArgs({
-  options: { changed: flag, ci: flag, sanitizers: flag, full: flag, list: flag },
+  options: { changed: flag, ci: flag, sanitizers: flag, full: flag, list: flag, build: flag },
   allowPositionals: true,
 })
 const tally = new Tally()
@@ -25,6 +25,7 @@ function runSuites(preset, chosen) {
     tally.add(`${preset} build`, 'the build failed; see above', 1)
     return
   }
+  if (options.build) return
   const record = new PassRecord(root, folder)
   const changed = chosen.filter((suite) => record.hasChanged(suite))
   const suites = options.changed ? changed : chosen
@@ -58,7 +59,9 @@ for (const [preset, chosen] of plan) {
     runSuites(preset, chosen)
   }
 }
-if (!options.list) {
+if (options.build) {
+  process.exitCode = tally.total.failed > 0 ? 1 : 0
+} else if (!options.list) {
   say('done; the output of each suite is in build/PRESET/log')
   tally.finish()
 }
