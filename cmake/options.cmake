@@ -41,24 +41,22 @@ if(MOLD)
   add_link_options(-fuse-ld=mold)
 endif()
 if(CHEPIAO_QUICK)
+  # The checks of every pointer that is followed take a third of the whole build and say little that
+  # AddressSanitizer does not; the fuzz targets have them.
+  add_compile_options(-fsanitize=undefined -fno-sanitize-recover=all
+                      -fno-sanitize=null,alignment,object-size,vptr,function,returns-nonnull-attribute,nonnull-attribute,pointer-overflow)
+  add_link_options(-fsanitize=undefined)
+  # TSan understands neither Asio's fences, whose mutexes order the same things, nor a shortcut of shared_ptr.
+  # All three presets go without them, so that they share the parsing.
+  add_compile_definitions(BOOST_ASIO_DISABLE_FENCED_BLOCK _GLIBCXX_TSAN=1)
   set(sanitizer none)
   if(CHEPIAO_TSAN)
     set(sanitizer thread)
-    # Headers add annotations for TSan, so it cannot share the parsing of the other builds.
-    add_compile_options(-fsanitize=thread)
-    # TSan does not understand fences; Asio's mutexes, which it does, order the same things.
-    add_compile_definitions(BOOST_ASIO_DISABLE_FENCED_BLOCK)
-    add_link_options(-fsanitize=thread)
-  else()
-    # The checks of every pointer that is followed take a third of the whole build and say little that
-    # AddressSanitizer does not; the fuzz targets have them.
-    add_compile_options(-fsanitize=undefined -fno-sanitize-recover=all
-                        -fno-sanitize=null,alignment,object-size,vptr,function,returns-nonnull-attribute,nonnull-attribute,pointer-overflow)
-    add_link_options(-fsanitize=undefined)
-  endif()
-  if(CHEPIAO_SANITIZE)
+  elseif(CHEPIAO_SANITIZE)
     set(sanitizer address)
-    add_link_options(-fsanitize=address)
+  endif()
+  if(NOT sanitizer STREQUAL none)
+    add_link_options(-fsanitize=${sanitizer})
   endif()
   add_compile_options(-fno-omit-frame-pointer)
   # With its hash in the command, Ninja compiles again when the script changes.
