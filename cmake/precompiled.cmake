@@ -11,9 +11,6 @@ set(empty_source "${PROJECT_BINARY_DIR}/generated/empty.cc")
 file(CONFIGURE OUTPUT "${empty_source}" CONTENT "")
 
 if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
-  # An upgraded package may give a header an older date than the precompiled one. Ninja sees no change, and
-  # clang would refuse to compile until the build folder is deleted.
-  add_compile_options("SHELL:-Xclang -fno-validate-pch")
   include_directories("${PROJECT_SOURCE_DIR}/cmake/pch")
   list(PREPEND standard_headers <templates.h>)
   add_library(shared_templates STATIC "${PROJECT_SOURCE_DIR}/cmake/pch/templates.cc")

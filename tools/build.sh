@@ -14,6 +14,14 @@ if [[ ! -e $folder/build.ninja ]] || ! cmp -s CMakePresets.json "$folder/presets
   cp CMakePresets.json "$folder/presets.json"
 fi
 
+# An upgraded package may give a header an older date than the precompiled one. Ninja would see no change, and
+# clang would refuse to compile.
+versions=$(dpkg-query -W 'lib*-dev' linux-libc-dev | awk NF==2)
+if [[ ! -e $folder/packages.txt ]] || grep -qvxF "$versions" "$folder/packages.txt"; then
+  find "$folder" -name '*.pch' -delete
+fi
+echo "$versions" >"$folder/packages.txt"
+
 build() { ninja -C "$folder" -j "$(nproc)" -k 0 "${@:-build.ninja}"; }
 if [[ -t 2 ]]; then
   build "$@" >&2
