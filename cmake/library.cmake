@@ -18,8 +18,9 @@ endfunction()
 # target DOMAIN_NAME, made of every source under src/DOMAIN/NAME.
 #
 # Its include root holds one link, to its own folder, so including a library that the graph does not
-# give it fails with "file not found". It can only name libraries declared before it, so there is no
-# cycle. The roots are shared by all presets, so that ccache sees the same paths.
+# give it fails with "file not found", unless its group has it (cmake/groups.cmake). It can only name
+# libraries declared before it, so there is no cycle. The roots are shared by all presets, so that ccache
+# sees the same paths.
 function(chepiao_library path)
   cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "PUBLIC;PRIVATE;EXTERNAL")
   string(REPLACE "/" "_" target "${path}")

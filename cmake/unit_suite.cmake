@@ -7,9 +7,12 @@ target_compile_definitions(test_main PRIVATE CHEPIAO_PROJECT_ROOT="${PROJECT_SOU
                            INTERFACE CHEPIAO_SOURCE_DIR=".")
 target_include_directories(test_main INTERFACE "${PROJECT_SOURCE_DIR}")
 
-# chepiao_shared_program(NAME suite...): these suites of one domain have one program, NAME_test, which
-# compiles faster than one for each (see cmake/groups.cmake). Each suite skips the folders of the others.
+# chepiao_shared_program(NAME suite...): in the presets for tests, these suites of one domain have one program,
+# NAME_test, which compiles faster than one for each. Each suite skips the folders of the others.
 function(chepiao_shared_program name)
+  if(NOT CHEPIAO_QUICK)
+    return()
+  endif()
   foreach(suite IN LISTS ARGN)
     set(others ${ARGN})
     list(REMOVE_ITEM others ${suite})

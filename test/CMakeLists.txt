@@ -43,7 +43,7 @@ chepiao_shared_program(agency agency/directory agency/host agency/nlu agency/rep
 chepiao_shared_program(server server/event_relay server/follower server/telemetry server/wiring)
 chepiao_shared_program(cli cli/agent cli/commands)
 
-set(threaded platform/http_server platform/runtime sales/pipeline) # these run with TSan too
+set(threaded platform/http_server platform/runtime sales/orders sales/pipeline) # these run with TSan too
 
 get_target_property(domains domain_cli VISIBLE_DOMAINS)
 list(REMOVE_DUPLICATES domains)
@@ -62,7 +62,8 @@ add_custom_target(provider_packages COMMAND bash tools/npm-install.sh test/provi
                   WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
 
 if(NOT CHEPIAO_TSAN)
-  add_dependencies(${program_of_identity/oidc} provider_packages)
+  chepiao_unit_command(identity/oidc)
+  add_dependencies(${target} provider_packages)
   file(GLOB sources CONFIGURE_DEPENDS load/*.cc)
   chepiao_unit_suite(tools/load SOURCES ${sources} LINKS load)
   chepiao_unit_suite(tools/history SOURCES history/history_test.cc LINKS history)

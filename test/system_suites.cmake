@@ -89,8 +89,9 @@ chepiao_suite(tools/postinst PROGRAMS chepiao INPUTS deploy COMMAND node test/de
 chepiao_suite(tools/tidy-cache INPUTS tools/lint/tidy-cache.mjs COMMAND node test/dev/tidy-cache.mjs)
 chepiao_suite(tools/lint COMMAND node test/dev/lint.mjs)
 chepiao_suite(tools/runner TIER quick COMMAND node test/dev/runner.mjs)
+chepiao_unit_command(platform/base)
 chepiao_suite(tools/commands PROGRAMS ${drill_programs} chepiao_sim chepiao_agency_sim chepiao_money chepiao_crash
-              chepiao_providers ${program_of_platform/base} SECONDS 180 COMMAND node test/dev/commands.mjs)
+              chepiao_providers ${target} SECONDS 180 COMMAND node test/dev/commands.mjs)
 # Alone, because the loads of its benchmark last a second at most, in which a starved server answers nothing.
 set_tests_properties(tools/commands PROPERTIES RUN_SERIAL TRUE)
 chepiao_suite(tools/cluster-bench TIER full PROGRAMS ${drill_programs} SECONDS 90 COMMAND node test/dev/cluster-bench.mjs)

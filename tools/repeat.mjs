@@ -14,7 +14,10 @@ if (!/^[1-9]\d{0,3}$/.test(options.rounds)) {
   console.error('--rounds takes a number from 1 to 9999')
   process.exit(2)
 }
+// A program that is run in shards is repeated as a whole, so that any of its tests can follow any other.
 const units = listSuites('dev').filter((suite) => suite.unit && suite.tier !== 'full' && !answersTo(suite, 'postgres'))
+  .map(({ name, programs, command }) => ({ name: name.replace(/\/1$/, ''), programs, command: command.slice(command.indexOf(programs[0])) }))
+  .filter((suite) => !/\/\d+$/.test(suite.name))
 requireKnown(words, units)
 const suites = units.filter((suite) => words.length === 0 || words.some((word) => answersTo(suite, word)))
 if (!build('dev', suites.flatMap((suite) => suite.programs))) process.exit(1)
