@@ -49,7 +49,7 @@ const commands = {
   cluster: () => tryCluster(['./dev', 'cluster'], { cwd: root, env }),
   test() {
     assert.match(dev('test', '--list', 'drill'), /^quick +dev +drill\/kill$/m)
-    assert.equal(spawnSync('./dev', ['test', '--ci', 'sales/booking'], { cwd: root }).status, 2, 'a run of no suite does not pass')
+    assert.equal(spawnSync('./dev', ['test', '--ci', 'quota'], { cwd: root }).status, 2, 'a run of no suite does not pass')
   },
   repeat: () => passes('repeat', '--rounds', '2', 'platform/base'),
   lint: () => assert.match(dev('lint', '--list'), /^tools\/lint\.mjs$/m),
