@@ -26,6 +26,21 @@ const stations = [
   ['BUS-WX', '无锡客运站', 'wuxikeyunzhan', '无锡'],
 ]
 
+// Latitude and longitude, to about a kilometre: enough for a map and for the published GTFS feed.
+const positions = {
+  VNP: [39.87, 116.38], BXP: [39.90, 116.32], IFP: [39.94, 116.50], BJP: [39.90, 116.42], TIP: [39.06, 117.06],
+  TJP: [39.13, 117.20], JGK: [36.67, 116.89], JNK: [36.67, 116.98], QAK: [35.56, 117.06], UUH: [34.27, 117.30],
+  XCH: [34.27, 117.20], BMH: [32.92, 117.43], NKH: [31.97, 118.79], NJH: [32.09, 118.79], ESH: [31.86, 119.95],
+  WGH: [31.60, 120.46], OHH: [31.42, 120.64], SZH: [31.33, 120.61], AOH: [31.20, 121.32], SHH: [31.25, 121.45],
+  SJP: [38.01, 114.48], ZAF: [34.76, 113.77], ZZF: [34.75, 113.65], WHN: [30.61, 114.42], WCN: [30.53, 114.31],
+  CWQ: [28.15, 113.06], CSQ: [28.20, 113.01], IZQ: [22.99, 113.26], GZQ: [23.15, 113.25], IOQ: [22.61, 114.02],
+  HGH: [30.29, 120.21], NGH: [29.86, 121.53], VRH: [27.97, 120.58], FYS: [25.99, 119.39], XKS: [24.64, 118.07],
+  NXG: [28.63, 115.79], KQW: [26.62, 106.67], KOM: [24.87, 102.86], EAY: [34.38, 108.93], XAY: [34.28, 108.96],
+  ICW: [30.63, 104.14], CUW: [29.61, 106.55], SYT: [41.79, 123.39], CCT: [43.91, 125.32], VAB: [45.70, 126.57],
+  HBB: [45.76, 126.63], QHK: [36.17, 120.37], ENH: [31.80, 117.28], 'BUS-HZ': [30.31, 120.28], 'BUS-SZ': [31.33, 120.62],
+  'BUS-WX': [31.59, 120.30],
+}
+
 // Places whose initials are not the first letters of their syllables' pinyin run together.
 const initialsOf = {
   北京: 'bj', 天津: 'tj', 济南: 'jn', 曲阜: 'qf', 徐州: 'xz', 蚌埠: 'bb', 南京: 'nj', 常州: 'cz', 无锡: 'wx', 苏州: 'sz', 上海: 'sh',
@@ -160,8 +175,8 @@ const pairs = [
 const fares = pairs.flatMap(([kind, from, to, cls, amount]) => [[kind, from, to, cls, amount], [kind, to, from, cls, amount]])
 
 const csv = (name, header, rows) => writeFileSync(here(name), [header.join(','), ...rows.map((r) => r.join(','))].join('\n') + '\n')
-csv('stations.csv', ['code', 'name', 'pinyin', 'initials', 'city', 'name_en'],
-  stations.map(([code, name, pinyin, city]) => [code, name, pinyin, initials(name), city, englishName(name, pinyin, city)]))
+csv('stations.csv', ['code', 'name', 'pinyin', 'initials', 'city', 'name_en', 'lat', 'lon'],
+  stations.map(([code, name, pinyin, city]) => [code, name, pinyin, initials(name), city, englishName(name, pinyin, city), ...positions[code]]))
 csv('services.csv', ['key', 'numbers', 'kind', 'formation', 'days'], services)
 csv('stops.csv', ['key', 'sequence', 'station', 'arrive', 'depart', 'km'], stops)
 csv('rates.csv', ['kind', 'class', 'minor_per_1000_km', 'minimum'], rates)
