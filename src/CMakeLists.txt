@@ -126,10 +126,10 @@ chepiao_library(retail/catalog_versions
   EXTERNAL Boost::json spdlog::spdlog tomlplusplus::tomlplusplus)
 chepiao_library(retail/realtime
   PUBLIC platform/http_client sales/pipeline
-  PRIVATE sales/availability
+  PRIVATE catalog/export retail/catalog_versions sales/availability
   EXTERNAL proto spdlog::spdlog)
 chepiao_library(retail/catalog_drafts
-  PUBLIC catalog/bundle_import retail/catalog_versions
+  PUBLIC catalog/bundle_import platform/http_client retail/catalog_versions
   PRIVATE catalog/export platform/crypto
   EXTERNAL Boost::json spdlog::spdlog tomlplusplus::tomlplusplus)
 chepiao_library(retail/settings
@@ -212,7 +212,9 @@ chepiao_library(server/reports
   EXTERNAL Boost::json)
 chepiao_library(server/dashboard
   PUBLIC server/middleware
-  PRIVATE notify/outbox retail/reports sales/dashboard sales/read_model server/departures)
+  PRIVATE notify/outbox retail/catalog_versions retail/reports sales/dashboard sales/read_model
+    server/departures
+  EXTERNAL Boost::json)
 chepiao_library(server/admin PUBLIC server/v1 EXTERNAL Boost::json)
 chepiao_library(server/customers
   PUBLIC server/v1

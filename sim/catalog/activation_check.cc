@@ -134,7 +134,7 @@ class activation_checker {
     for (auto const station : stations_shared(was.train, is.train)) {
       auto const old_stop = *was.train.stop_at(station);
       auto const stop = *is.train.stop_at(station);
-      demand(was.status.delay_at(old_stop) == is.status.delay_at(stop) &&
+      demand(is_delayed_by(is.status, stop, was.status.delay_at(old_stop)) &&
                  was.status.platform_at(old_stop) == is.status.platform_at(stop),
              "{} has another delay or platform at station {}", was.id, std::to_underlying(station));
       demand(was.is_cancelled() || is.is_cancelled() ||

@@ -99,8 +99,9 @@ void check_granted(model const& expected, command_body const& body) {
     auto const& from = delay->delays.front();
     auto is_delayed = false;
     for (auto i = std::size_t{0}; i < run.train.stops.size(); ++i) {
-      is_delayed = is_delayed || (run.train.stops[i].station == from.stop.station &&
-                                  run.status.delay_at(static_cast<stop_index>(i)) == from.delay);
+      is_delayed =
+          is_delayed || (run.train.stops[i].station == from.stop.station &&
+                         is_delayed_by(run.status, static_cast<stop_index>(i), from.delay));
     }
     demand(is_delayed, "{} is not delayed at the station that was named", run.id);
   }

@@ -276,7 +276,8 @@ void model::demand_free_after_delay(modelled_run const& run, instant at) const {
       auto const parts = std::ranges::count_if(order.tickets, [&](modelled_ticket const& other) {
         return other.run == t.run && other.held.document == t.held.document;
       });
-      auto const late = std::max(run.status.delay_at(t.held.from), run.status.delay_at(t.held.to));
+      auto const late =
+          std::max(run.status.delay_at(t.held.from), run.status.arrival_delay_at(t.held.to));
       demand(t.is_fee_free || parts > 1 || late < sale_limits{}.fee_free_delay,
              "{} is {} s late and not fee-free", id, late.count());
     }
@@ -289,7 +290,7 @@ void model::demand_offer_after_delay(modelled_run const& run, instant at) const 
       if (&now_.runs[feeder.run] != &run || !now_.has_place(feeder)) {
         continue;
       }
-      auto const arrives = feeder.latest.to.at + run.status.delay_at(feeder.held.to);
+      auto const arrives = feeder.latest.to.at + run.status.arrival_delay_at(feeder.held.to);
       for (auto const& onward : order.tickets) {
         auto const& next = now_.runs[onward.run];
         auto const is_missed =
@@ -394,7 +395,8 @@ void model::on(order_reserved const& e, instant at) {
                                         t.held.from, t.held.to);
     demand(is_same_journey(t.sold, offered), "{} is sold with other times than the timetable's",
            e.order);
-    demand(t.sold.from.at > at, "{} is sold after its departure", e.order);
+    demand(t.sold.from.at + now_.runs[t.run].status.delay_at(t.held.from) > at,
+           "{} is sold after its departure", e.order);
   }
   if (auto const expired = std::exchange(paid_late_, std::nullopt)) {
     demand(std::ranges::equal(now_.orders.at(*expired).tickets, now_.orders.at(e.order).tickets,

@@ -13,6 +13,14 @@
 
 namespace chepiao::sim::catalog {
 
+// Whether the stop has this delay, or as much more as the stop before it forces on the train.
+inline bool is_delayed_by(departure_status const& status, stop_index stop, seconds delay) {
+  auto const n = std::to_underlying(stop);
+  return status.delay_at(stop) == delay ||
+         (n > 0 && delay < status.delay_at(stop) &&
+          status.delay_at(stop) <= status.delay_at(static_cast<stop_index>(n - 1)));
+}
+
 // A departure that has been opened.
 struct modelled_run {
   departure_id id;

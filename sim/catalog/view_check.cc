@@ -18,7 +18,7 @@ namespace {
 leg_status status_of(modelled_run const& run, held_ticket const& t) {
   return {.cancelled = !run.carries(t.from, t.to),
           .departure_delay = run.status.delay_at(t.from),
-          .arrival_delay = run.status.delay_at(t.to),
+          .arrival_delay = run.status.arrival_delay_at(t.to),
           .departure_platform = run.status.platform_at(t.from),
           .arrival_platform = run.status.platform_at(t.to)};
 }

@@ -28,7 +28,7 @@ const smallFeed = {
 }
 
 // Rows of raw fields, the header first. No field of these feeds has a line end.
-const rowsOf = (text) => text.replace(/^\uFEFF/, '').trimEnd().split(/\r?\n/).map((line) => [...line.matchAll(/(?:^|,)("(?:[^"]|"")*"|[^,]*)/g)].map((found) => found[1]))
+const rowsOf = (text) => text.replace(/^\uFEFF/, '').trimEnd().split(/\r?\n/).map((line) => [...`,${line}`.matchAll(/,("(?:[^"]|"")*"|[^,]*)/g)].map((found) => found[1]))
 const columnOf = (text, name) => {
   const [head, ...rows] = rowsOf(text)
   return rows.map((row) => row[head.indexOf(name)])

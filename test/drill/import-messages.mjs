@@ -71,7 +71,7 @@ function checkFindings(check, load) {
   for (const [what, [files, services, message]] of Object.entries(reported)) {
     const { report, out, err } = load(files)
     const found = [...(report.findings ?? []), ...(report.notes ?? [])].find((f) => message.test(`${f.file}:${f.line}: ${f.reason}: ${f.detail}`))
-    check(`${what} is reported`, report.runs === services && Boolean(found?.remedy && found.remedy_zh), out + err)
+    check(`${what} is reported`, report.runs === services && Boolean(found?.remedy && found.remedy_zh && found.meaning && found.meaning_zh), out + err)
   }
   for (const [what, [files, code, detail]] of Object.entries(refused)) {
     const { report: { error }, code: exit, out, err } = load(files)

@@ -167,7 +167,7 @@ async function checkFeeds(r, { trips, alerts, broken }) {
   trips.timestamp = Math.floor(Date.now() / 1000)
   broken.timestamp = trips.timestamp - 3_600
   broken.entities = [tripUpdate({ id: 'a2', date, delay: 7_200 })]
-  await r.becomes('a reported cancellation closes sales', () => r.shown('G3'), 'scheduled 10:00-12:00 closed')
+  await r.becomes('a reported cancellation closes sales', () => r.shown('G3'), 'cancelled 10:00-12:00 closed')
   trips.entities[2] = tripUpdate({ id: 't3', date, delay: 600 })
   r.same('a merged trip is matched, by platform and time', await r.shown('G2', 'from=BBB&to=CCC'), 'delayed 10:15-11:05')
   r.same('an early train is on time', await r.shown('G1'), 'scheduled 08:00-10:00')
@@ -177,7 +177,7 @@ async function checkFeeds(r, { trips, alerts, broken }) {
   r.same('a search gets those that concern it', await headers(`?from=AAA&to=CCC&date=${date}`), ['Snow'])
   const reasons = async () => (await r.get('admin/service-failures')).failures.map(({ operation, reason }) => `${operation} ${reason}`).sort()
   await r.becomes('a stale feed and a refused key are reported', reasons, ['fetch credentials', 'read unavailable'])
-  r.same('a cancellation is not yet carried out', await r.shown('G4'), 'scheduled 11:00-13:00 closed')
+  r.same('a cancellation is shown, and not yet carried out', [await r.shown('G4'), (await r.get(`orders/${bought.order_id}`)).status], ['cancelled 11:00-13:00 closed', 'TICKETED'])
   trips.timestamp = undefined
   broken.failure = [200, '<html>']
   await r.becomes('it is once later feeds confirm it', async () => (await r.get(`orders/${bought.order_id}`)).status, 'REFUNDED')
@@ -193,8 +193,9 @@ async function checkPublished(r) {
     const stops = (update[2] ?? []).map(decode).map((stop) => `${stop[1]}:${stop[4]}+${decode(stop[3][0])[1]}`)
     return [trip[1], trip[3], trip[4], ...stops].join(' ').replace(date.replaceAll('-', ''), 'DATE')
   })
-  r.same('the published feed has the delays and cancellations', entities.sort(), [
-    'gtfs:rail:1:a2 DATE 0 1:AAA+0 2:BBB+900 3:CCC+300', 'gtfs:rail:1:t3 DATE 0 1:AAA+600 2:BBB+600 3:CCC+600', 'gtfs:rail:1:t4 DATE 3', 'gtfs:rail:1:t5 DATE 3',
+  r.same('the published feed has the delays, also the one that is over, and the cancellations', entities.sort(), [
+    'gtfs:rail:1:a2 DATE 0 1:AAA+0 2:BBB+900 3:CCC+300', 'gtfs:rail:1:t1 DATE 0 1:AAA+0 2:BBB+0 3:CCC+0',
+    'gtfs:rail:1:t3 DATE 0 1:AAA+600 2:BBB+600 3:CCC+600', 'gtfs:rail:1:t4 DATE 3', 'gtfs:rail:1:t5 DATE 3',
   ])
 }
 

@@ -16,6 +16,10 @@ export class Random {
     return values[this.between(0, values.length - 1)]
   }
 
+  shuffled(values) {
+    return values.map((value) => [this.between(0, 2 ** 31), value]).sort((a, b) => a[0] - b[0]).map(([, value]) => value)
+  }
+
   // `count` of the values, in a random order.
   sample(values, count) {
     const left = [...values]

@@ -35,15 +35,19 @@ export function decode(bytes) {
   return fields
 }
 
-const trip = ({ id, date, relationship }) => ({ 1: id, 3: date?.replaceAll('-', ''), 4: relationship })
+const trip = ({ id, start, date, relationship, route, direction }) => ({ 1: id, 2: start, 3: date?.replaceAll('-', ''), 4: relationship, 5: route, 6: direction })
 const translated = (texts) => texts && { 1: Object.entries(texts).map(([language, text]) => ({ 1: text, 2: language })) }
 
-export const tripUpdate = ({ stops = [], delay, ...which }) => ({
-  3: { 1: trip(which), 2: stops.map((stop) => ({ 1: stop.sequence, 3: { 1: stop.delay, 2: stop.time }, 4: stop.id })), 5: delay },
+// `delay` and `time` are those of the departure.
+const stopUpdate = ({ sequence, arrivalDelay, delay, time, id, relationship, platform }) => (
+  { 1: sequence, 2: arrivalDelay === undefined ? undefined : { 1: arrivalDelay }, 3: { 1: delay, 2: time }, 4: id, 5: relationship, 6: platform && { 1: platform } })
+
+export const tripUpdate = ({ stops = [], delay, copy, ...which }) => ({
+  3: { 1: trip(which), 2: stops.map(stopUpdate), 5: delay, 6: copy && { 1: copy.id, 2: copy.date.replaceAll('-', ''), 3: copy.start } },
 })
 
-export const alert = ({ header, description, url, severity, until, stop, route }) => ({
-  5: { 1: until && { 2: until }, 5: { 2: route, 5: stop }, 8: translated(url), 10: translated(header), 11: translated(description), 14: severity },
+export const alert = ({ header, description, url, severity, until, stop, route, agency, type, direction }) => ({
+  5: { 1: until && { 2: until }, 5: { 1: agency, 2: route, 3: type, 5: stop, 6: direction }, 8: translated(url), 10: translated(header), 11: translated(description), 14: severity },
 })
 
 export class RealtimeFeed {

@@ -34,6 +34,7 @@ import * as disk from './disk.mjs'
 import * as durableRequests from './durable-requests.mjs'
 import * as expiry from './expiry.mjs'
 import * as failureDrill from './failures.mjs'
+import * as editions from './editions.mjs'
 import * as feeds from './feeds.mjs'
 import * as fileForms from './file-forms.mjs'
 import * as grpc from './grpc.mjs'
@@ -50,6 +51,8 @@ import * as lowestFares from './lowest-fares.mjs'
 import * as memoryLimits from './memory-limits.mjs'
 import * as migrate from './migrate.mjs'
 import * as newcomer from './newcomer.mjs'
+import * as importGuard from './import-guard.mjs'
+import * as realtime from './realtime.mjs'
 import * as operations from './operations.mjs'
 import * as orderHistory from './order-history.mjs'
 import * as orderSearch from './order-search.mjs'
@@ -77,7 +80,7 @@ import * as wireForms from './wire-forms.mjs'
 import * as wire12306 from './wire12306.mjs'
 import * as wire12306Waiting from './wire12306-waiting.mjs'
 
-const drills = { newcomer, migrate, sandbox, services, counter, crowd, feeds, kafka, keeping, 'catalog-versions': catalogVersions, 'catalog-drafts': catalogDrafts, 'catalog-editors': catalogEditors, stores, kill, disk, 'durable-requests': durableRequests, emails, expiry, 'bad-input': badInput, 'bid-prices': bidPrices, 'long-run': longRun, 'lowest-fares': lowestFares, startup, telemetry, tickets, trips, currencies, customers, 'first-run': firstRun, invoices, canary, grpc, 'guest-checkout': guestCheckout, history, 'order-history': orderHistory, 'order-search': orderSearch, orders, operations, overload, activations, 'record-day': recordDay, reports, 'sale-start': saleStart, 'sign-ins': signIns, 'watch-jobs': watchJobs, wire12306, assistant, 'wire12306-waiting': wire12306Waiting, 'wire-forms': wireForms, channels, agency, 'agency-air': agencyAir, 'agency-billing': agencyBilling, 'agency-deaths': agencyDeaths, 'agency-fares': agencyFares, 'agency-integration': agencyIntegration, 'agency-polls': agencyPolls, 'agency-python': agencyPython, 'agency-refunds': agencyRefunds, 'agency-terminals': agencyTerminals, 'agency-tasks': agencyTasks, 'agency-users': agencyUsers, 'personal-fields': personalFields, pricing, printing, 'promo-codes': promoCodes, dashboard, departures, dialects, 'file-forms': fileForms, 'import-messages': importMessages, 'watch-matching': watchMatching, ownership, 'branch-guards': branchGuards, failures: failureDrill, 'memory-limits': memoryLimits }
+const drills = { newcomer, migrate, sandbox, services, counter, crowd, feeds, editions, 'import-guard': importGuard, realtime, kafka, keeping, 'catalog-versions': catalogVersions, 'catalog-drafts': catalogDrafts, 'catalog-editors': catalogEditors, stores, kill, disk, 'durable-requests': durableRequests, emails, expiry, 'bad-input': badInput, 'bid-prices': bidPrices, 'long-run': longRun, 'lowest-fares': lowestFares, startup, telemetry, tickets, trips, currencies, customers, 'first-run': firstRun, invoices, canary, grpc, 'guest-checkout': guestCheckout, history, 'order-history': orderHistory, 'order-search': orderSearch, orders, operations, overload, activations, 'record-day': recordDay, reports, 'sale-start': saleStart, 'sign-ins': signIns, 'watch-jobs': watchJobs, wire12306, assistant, 'wire12306-waiting': wire12306Waiting, 'wire-forms': wireForms, channels, agency, 'agency-air': agencyAir, 'agency-billing': agencyBilling, 'agency-deaths': agencyDeaths, 'agency-fares': agencyFares, 'agency-integration': agencyIntegration, 'agency-polls': agencyPolls, 'agency-python': agencyPython, 'agency-refunds': agencyRefunds, 'agency-terminals': agencyTerminals, 'agency-tasks': agencyTasks, 'agency-users': agencyUsers, 'personal-fields': personalFields, pricing, printing, 'promo-codes': promoCodes, dashboard, departures, dialects, 'file-forms': fileForms, 'import-messages': importMessages, 'watch-matching': watchMatching, ownership, 'branch-guards': branchGuards, failures: failureDrill, 'memory-limits': memoryLimits }
 const { values: options, positionals: names } = parseArgs({
   allowPositionals: true,
   options: {

@@ -38,7 +38,7 @@ const relations = (targets) => `<Relationships xmlns="${schemas}/package/2006/re
   `<Relationship Id="rId${i + 1}" Type="${schemas}/officeDocument/2006/relationships/${type}" Target="${target}"/>`).join('')}</Relationships>`
 
 // Excel's built-in number formats.
-const formats = { general: 0, cents: 2, date: 14, time: 21, duration: 46 }
+const formats = { general: 0, cents: 2, currency: 5, date: 14, time: 21, duration: 46 }
 
 // A cell is a text, or { number, format } with a key of `formats`.
 export function workbook(rows) {

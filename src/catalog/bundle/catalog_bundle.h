@@ -2,12 +2,15 @@
 
 #include <memory>
 #include <string>
+#include <string_view>
 
 #include "catalog/fare/rulebook.h"
 #include "catalog/fare/tariff.h"
 #include "catalog/timetable/timetable.h"
 
 namespace chepiao {
+
+inline constexpr auto kUnnamedNetwork = std::string_view{"chepiao"};  // of an empty server
 
 // The content of a catalog version, as it is stored, edited and exported. Copies are cheap, because
 // they share the three large parts, which are never null. An empty text means the default.

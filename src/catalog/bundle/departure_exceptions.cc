@@ -11,6 +11,7 @@
 
 #include <fmt/format.h>
 
+#include "catalog/bundle/carried_services.h"
 #include "catalog/bundle/service_days.h"
 #include "catalog/timetable/builder.h"
 #include "catalog/timetable/position.h"
@@ -57,9 +58,16 @@ exceptions_by_service exceptions_in(timetable const& schedule) {
 void restore_changed_day(timetable& next,
                          timetable const& previous,
                          service changed,
-                         service_id parent_id,
+                         service_heir heir,
                          service_day day) {
-  auto const& parent = next.services[position(parent_id)];
+  // Its times belong to a service day that its service no longer has.
+  if (heir.days_later != 0) {
+    changed.is_extra = true;
+    carry_service(next, previous, std::move(changed),
+                  {.from = {}, .until = {}, .added = {day}, .removed = {}});
+    return;
+  }
+  auto const& parent = next.services[position(heir.id)];
   auto const& coaches = previous.formation_of(changed);
   auto const known = next.formation_called(coaches.name);
   changed.formation = known.value_or(static_cast<std::uint32_t>(next.formations.size()));
@@ -102,32 +110,39 @@ std::optional<timetable> without_exceptions(timetable const& schedule) {
 
 void keep_exceptions(timetable& imported,
                      timetable const& previous,
+                     service_heirs const& heirs,
                      service_day today,
                      import_report& report) {
   auto const running = running_services{previous};
-  for (auto const& [id, days] : exceptions_in(previous)) {
+  auto const keep = [&](service const& old, std::set<service_day> const& days, service_heir heir) {
     auto kept = std::vector<service_day>{};
     for (auto const day : days) {
-      if (day - today < -kDaysUnderWay || !imported.runs({id, day})) {
+      if (day - today < -kDaysUnderWay || !imported.runs({heir.id, day + heir.days_later})) {
         continue;
       }
-      auto const* const changed =
-          running.find(day_service_key(previous.services[position(id)].key, day));
+      auto const* const changed = running.find(day_service_key(old.key, day));
       if (changed != nullptr && imported.find(changed->id) == nullptr) {
-        restore_changed_day(imported, previous, *changed, id, day);
+        restore_changed_day(imported, previous, *changed, heir, day);
       }
-      kept.push_back(day);
+      kept.push_back(day + heir.days_later);
       if (day >= today) {
         report.note({"", 0, "exception_kept",
                      fmt::format("{} on {} stays {}, as it was set in a draft",
-                                 imported.find(id)->numbers.front(), to_text(day),
+                                 imported.find(heir.id)->numbers.front(), to_text(day),
                                  changed != nullptr ? "changed" : "removed")});
       }
     }
     if (!kept.empty()) {
-      auto& run = imported.services[position(id)];
+      auto& run = imported.services[position(heir.id)];
       std::ranges::copy(exception_days(imported, run), std::back_inserter(kept));  // the feed's own
       set_service_days(imported, run, defined_days(imported, run), std::move(kept));
+    }
+  };
+  for (auto const& [id, days] : exceptions_in(previous)) {
+    auto const& old = previous.services[position(id)];
+    keep(old, days, {.id = id});
+    for (auto [heir, end] = heirs.equal_range(id); heir != end; ++heir) {
+      keep(old, days, heir->second);
     }
   }
   imported.build_index();

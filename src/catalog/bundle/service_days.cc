@@ -76,6 +76,8 @@ void copy_train_identity(service const& from, service& to) {
   to.kind = from.kind;
   to.route = from.route;
   to.zone = from.zone;
+  to.direction = from.direction;
+  to.headsign = from.headsign;
 }
 
 }  // namespace chepiao

@@ -7,9 +7,12 @@
 
 #include <fmt/format.h>
 
+#include "catalog/bundle/carried_services.h"
 #include "catalog/bundle/departure_exceptions.h"
 #include "catalog/bundle/side_files.h"
+#include "catalog/bundle_import/kept_fares.h"
 #include "catalog/bundle_import/side_text.h"
+#include "catalog/bundle_import/station_map_file.h"
 #include "catalog/bundle_import/unpacked_archive.h"
 #include "catalog/fare/assumed_tariff.h"
 #include "catalog/fare/builtin_rules.toml.h"
@@ -39,7 +42,8 @@ bool is_toml_name(std::string_view name) {
 
 bool is_side_file_name(std::string_view name) {
   auto const file = std::string{name};
-  return is_toml_name(name) || std::ranges::any_of(kSideFiles, [&](side_file const& side) {
+  return is_toml_name(name) || find_table(std::span{&file, 1}, kStationMapFile) ||
+         std::ranges::any_of(kSideFiles, [&](side_file const& side) {
            return !is_toml_name(side.name) && find_table(std::span{&file, 1}, side.name);
          });
 }
@@ -62,12 +66,59 @@ bool uses_undefined_formation(timetable const& schedule, formation_catalog const
   });
 }
 
+// The empty network of a new server has nothing to keep, and takes the name of its first feed.
+bool has_setup(catalog_bundle const* base) {
+  return base != nullptr &&
+         (!base->schedule->services.empty() || base->schedule->name != kUnnamedNetwork);
+}
+
+bool has_word(std::string_view text, std::string_view word) {
+  for (auto at = text.find(word); at != std::string_view::npos; at = text.find(word, at + 1)) {
+    auto const end = at + word.size();
+    if ((at == 0 || !is_alnum(text[at - 1])) && (end == text.size() || !is_alnum(text[end]))) {
+      return true;
+    }
+  }
+  return false;
+}
+
+// Whether the texts that stay still mean the same stations.
+void check_station_codes(catalog_bundle const& base, catalog_bundle const& next) {
+  auto kept = std::vector<std::pair<std::string_view, std::string_view>>{};
+  for (auto const& side : kSideFiles) {
+    if (side.text != &catalog_bundle::settings && side.text != &catalog_bundle::invoice_terms &&
+        base.*side.text == next.*side.text) {
+      kept.emplace_back(side.name, base.*side.text);
+    }
+  }
+  if (auto const& rules = base.rules->sources; rules == next.rules->sources) {
+    for (auto const& text : rules) {
+      if (text != kBuiltinRules) {
+        kept.emplace_back("rules.toml", text);
+      }
+    }
+  }
+  auto const& before = base.schedule->stations;
+  for (auto i = std::size_t{0}; i < before.size(); ++i) {
+    auto const& code = next.schedule->stations[i].code;
+    for (auto const& [name, text] :
+         code != before[i].code ? std::span{kept} : std::span{kept}.first(0)) {
+      if (has_word(text, before[i].code)) {
+        throw unusable_feed{"station_code_in_use",
+                            fmt::format("{} would get the code {}, but the {} in force calls it {}",
+                                        before[i].name, code, name, before[i].code)};
+      }
+    }
+  }
+}
+
 class bundle_importer {
  public:
   // `folder` has the source's files, of a GTFS archive only those beside the feed; empty: none.
   bundle_importer(import_request const& request, catalog_bundle const* base, fs::path folder)
       : request_{request},
         base_{base},
+        keeps_setup_{has_setup(base) && !request.replaces_all},
         today_{today_for(base, request.now)},
         folder_{std::move(folder)},
         feed_{request.format == feed_format::gtfs || folder_.empty() ? request.source : folder_} {
@@ -77,14 +128,24 @@ class bundle_importer {
   }
 
   imported_bundle run(import_progress const& progress) && {
-    auto const rules_file = request_.rules ? request_.rules : find_loosely("rules.toml");
+    auto const rules_file =
+        request_.rules || request_.keeps_terms ? request_.rules : find_loosely("rules.toml");
     auto rules = read_rules(rules_file);
     auto const mapping = request_.mapping                         ? request_.mapping
                          : request_.format == feed_format::native ? find_loosely("formations.toml")
                                                                   : find("formations.toml");
-    auto feed = read_feed(mapping, progress);
+    auto const plain = base_ != nullptr ? without_exceptions(*base_->schedule) : std::nullopt;
+    auto const* const previous = plain              ? &*plain
+                                 : base_ != nullptr ? base_->schedule.get()
+                                                    : nullptr;
+    auto const options = options_with(mapping);
+    auto feed = read_feed(options, previous, progress);
+    if (keeps_setup_) {
+      keep_days_before_start(feed.schedule, *previous, feed.heirs, request_.now, feed.report);
+      keep_extra_departures(feed.schedule, *previous, request_.now);
+    }
     if (base_ != nullptr) {
-      keep_exceptions(feed.schedule, *base_->schedule, today_, feed.report);
+      keep_exceptions(feed.schedule, *base_->schedule, feed.heirs, today_, feed.report);
     }
     auto prices = read_tariff(feed);
     feed.report.fares_assumed = prices.assumed;
@@ -93,16 +154,21 @@ class bundle_importer {
       report_unknown_codes(*rules_file, feed.schedule, feed.report);
     }
     rules.bind(feed.schedule);
-    auto bundle = catalog_bundle{
-        .schedule = std::make_shared<timetable const>(std::move(feed.schedule)),
-        .prices = std::make_shared<tariff const>(std::move(prices)),
-        .rules = std::make_shared<rulebook const>(std::move(rules)),
-        .formations = mapping ? toml_side_text(*mapping, "bad_formations") : kBuiltinFormations};
-    if (uses_undefined_formation(*bundle.schedule, formation_catalog::load(mapping))) {
+    auto bundle =
+        catalog_bundle{.schedule = std::make_shared<timetable const>(std::move(feed.schedule)),
+                       .prices = std::make_shared<tariff const>(std::move(prices)),
+                       .rules = std::make_shared<rulebook const>(std::move(rules)),
+                       .formations = mapping        ? toml_side_text(*mapping, "bad_formations")
+                                     : keeps_setup_ ? formations_in_force()
+                                                    : kBuiltinFormations};
+    if (uses_undefined_formation(*bundle.schedule, options.formations(mapping))) {
       bundle.formations = formations_text(*bundle.schedule);
     }
     for (auto const& side : kSideFiles) {
       bundle.*side.text = read_side_file(side, feed.report);
+    }
+    if (base_ != nullptr) {
+      check_station_codes(*base_, bundle);
     }
     drop_notes_about_used_files(feed.report);
     return {std::move(bundle), std::move(feed.report)};
@@ -162,17 +228,29 @@ class bundle_importer {
     return next;
   }
 
-  imported read_feed(std::optional<fs::path> const& mapping,
+  // Release 0.1.0 did not store the text.
+  std::string formations_in_force() const {
+    return base_->formations.empty() ? formations_text(*base_->schedule) : base_->formations;
+  }
+
+  import_options options_with(std::optional<fs::path> const& mapping) {
+    auto out = import_options{.mapping = mapping,
+                              .stations = request_.stations,
+                              .today = today_,
+                              .encoding = request_.encoding,
+                              .sold = request_.sold};
+    if (auto const file = request_.station_map ? request_.station_map : find(kStationMapFile)) {
+      out.station_decisions = read_station_map(*file, request_.encoding);
+    }
+    if (keeps_setup_) {
+      out.formations_in_force = formation_catalog::parse(formations_in_force(), "formations.toml");
+    }
+    return out;
+  }
+
+  imported read_feed(import_options const& options,
+                     timetable const* previous,
                      import_progress const& progress) const {
-    auto const options = import_options{.mapping = mapping,
-                                        .stations = request_.stations,
-                                        .today = today_,
-                                        .encoding = request_.encoding,
-                                        .sold = request_.sold};
-    auto const plain = base_ != nullptr ? without_exceptions(*base_->schedule) : std::nullopt;
-    auto const* const previous = plain              ? &*plain
-                                 : base_ != nullptr ? base_->schedule.get()
-                                                    : nullptr;
     switch (request_.format) {
       case feed_format::gtfs:
         return import_gtfs(feed_, previous, options, progress);
@@ -185,20 +263,26 @@ class bundle_importer {
   }
 
   tariff read_tariff(imported& feed) {
-    auto own = std::optional<tariff>{};
+    auto const keeps_fares = keeps_setup_ && can_keep_fares(*base_, feed.schedule);
+    auto own = supplied_fares{};
     if (request_.format == feed_format::native) {
-      own =
-          native_tariff(feed_, feed.schedule, feed.report, request_.encoding, feed.defined_classes);
+      own.tables = native_tariff(feed_, feed.schedule, feed.report, request_.encoding,
+                                 feed.defined_classes, keeps_fares);
+      own.has_rules = find_loosely("fares.toml").has_value();
     } else if (request_.format == feed_format::gtfs) {
       auto const file = request_.fare_map ? request_.fare_map : find("fare_map.toml");
       auto const map = file ? gtfs_fare_map::load(*file) : gtfs_fare_map::built_in();
-      own = gtfs_fares(feed_, feed.schedule, map, feed.report, request_.encoding);
+      own.tables = gtfs_fares(feed_, feed.schedule, map, feed.report, request_.encoding);
+      own.has_all_prices = true;
     }
-    return own ? *std::move(own) : assumed_tariff(feed.schedule);
+    if (keeps_fares) {
+      return with_kept_fares(std::move(own), *base_, feed);
+    }
+    return own.tables ? *std::move(own.tables) : assumed_tariff(feed.schedule);
   }
 
   std::string read_side_file(side_file const& side, import_report& report) {
-    auto const file = find(side.name);
+    auto const file = request_.keeps_terms ? std::nullopt : find(side.name);
     if (!file) {
       return base_ != nullptr ? base_->*side.text : std::string{};
     }
@@ -209,8 +293,8 @@ class bundle_importer {
 
   // The importers know only their own files.
   void drop_notes_about_used_files(import_report& report) {
-    for (auto const& named :
-         {request_.mapping, request_.stations, request_.fare_map, request_.rules}) {
+    for (auto const& named : {request_.mapping, request_.stations, request_.fare_map,
+                              request_.rules, request_.station_map}) {
       if (named) {
         used_.push_back(*named);
       }
@@ -225,6 +309,7 @@ class bundle_importer {
 
   import_request const& request_;
   catalog_bundle const* base_;
+  bool keeps_setup_;
   service_day today_;
   fs::path folder_;
   fs::path feed_;                   // what the importers read

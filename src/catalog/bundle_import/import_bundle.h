@@ -27,6 +27,11 @@ struct import_request {
   sold_departures sold{};  // on the base, for `gtfs`
   // Where an archive is unpacked while it is read; empty: the system's temporary folder.
   std::filesystem::path scratch{};
+  std::optional<std::filesystem::path> station_map{};  // decisions about doubtful stations
+  // The source stands alone: what it lacks is assumed or gone, and not taken from the base.
+  bool replaces_all = false;
+  // Rules and side files stay those of the base, whatever the source has.
+  bool keeps_terms = false;
 };
 
 struct imported_bundle {
@@ -39,9 +44,10 @@ struct imported_bundle {
 feed_format detect_format(std::filesystem::path const& source);
 
 // Reads a feed into a new bundle. `base` is the bundle in force, or null: its ids are kept, also
-// for a train that has a new key, and so are its rules and each text that the source has no file
-// for. Those texts are only decoded here; their readers validate them.
-// Throws unusable_feed, and whatever `progress` throws, which is how to cancel it.
+// for stations and trains that have new ones in the source, and so is every part that the source
+// does not supply (docs/operations/changing-the-catalog.md). Side files are only decoded here;
+// their readers validate them. Throws unusable_feed, and whatever `progress` throws, which is how
+// to cancel it.
 imported_bundle import_bundle(import_request const&,
                               catalog_bundle const* base,
                               import_progress const& progress = {});

@@ -43,19 +43,32 @@ std::string_view language_of(timetable const& schedule) {
 }
 
 void export_publisher(timetable const& schedule,
+                      exported_trips const& exported,
                       gtfs_export_options const& options,
                       export_files& files) {
-  auto const& own_url = schedule.operator_url;
-  auto const has_url = own_url.starts_with("https://") || own_url.starts_with("http://");
+  auto const url_or = [](std::string const& url, std::string const& otherwise) {
+    return url.starts_with("https://") || url.starts_with("http://") ? gtfs_name(url) : otherwise;
+  };
   // GTFS requires an address, also from a server that has been given none.
-  auto const agency_url = has_url                    ? gtfs_name(own_url)
-                          : options.site_url.empty() ? "http://localhost/"
-                                                     : options.site_url;
+  auto const agency_url = url_or(schedule.operator_url,
+                                 options.site_url.empty() ? "http://localhost/" : options.site_url);
   auto agency =
       csv_table{"agency.txt",
                 {"agency_id", "agency_name", "agency_url", "agency_timezone", "agency_fare_url"}};
-  agency.add({kGtfsAgencyId, gtfs_name(schedule.name), agency_url, schedule.operator_zone,
-              options.site_url});
+  auto written = std::set<std::string_view>{};
+  for (auto const& trip : exported.trips) {
+    auto const* const route = schedule.route_of(*trip.run);
+    auto const is_named = route != nullptr && !route->agency_name.empty();
+    if (auto const id = gtfs_agency_id(schedule, *trip.run); written.insert(id).second) {
+      agency.add({id, gtfs_name(is_named ? route->agency_name : schedule.name),
+                  is_named ? url_or(route->agency_url, agency_url) : agency_url,
+                  schedule.operator_zone, options.site_url});
+    }
+  }
+  if (written.empty()) {
+    agency.add(
+        {"1", gtfs_name(schedule.name), agency_url, schedule.operator_zone, options.site_url});
+  }
   agency.write_to(files);
   auto info = csv_table{"feed_info.txt",
                         {"feed_publisher_name", "feed_publisher_url", "feed_lang", "feed_version"}};
@@ -101,11 +114,15 @@ void export_gtfs_routes(timetable const& schedule,
     auto const& run = *trip.run;
     auto const id = gtfs_route_id(run);
     if (written.insert(id).second) {
-      auto const name = gtfs_name(run.kind.empty() ? id : run.kind);
-      auto const is_short = name.size() <= kRouteShortNameMax;
-      auto const is_bus = run.kind == "bus" || schedule.formation_of(run).name.starts_with("bus");
-      routes.add(
-          {id, kGtfsAgencyId, is_short ? name : "", is_short ? "" : name, is_bus ? "3" : "2"});
+      auto const* const known = schedule.route_of(run);
+      auto names = known != nullptr ? std::pair{known->short_name, known->long_name}
+                                    : std::pair{std::string{}, std::string{}};
+      if (names.first.empty() && names.second.empty()) {
+        auto const& name = run.kind.empty() ? id : run.kind;
+        (name.size() <= kRouteShortNameMax ? names.first : names.second) = name;
+      }
+      routes.add({id, gtfs_agency_id(schedule, run), gtfs_name(names.first),
+                  gtfs_name(names.second), std::to_string(gtfs_route_type(schedule, run))});
     }
   }
   routes.write_to(files);
@@ -114,8 +131,9 @@ void export_gtfs_routes(timetable const& schedule,
 void export_gtfs_trips(timetable const& schedule,
                        exported_trips const& exported,
                        export_files& files) {
-  auto trips = csv_table{
-      "trips.txt", {"route_id", "service_id", "trip_id", "trip_headsign"}, {"trip_short_name"}};
+  auto trips = csv_table{"trips.txt",
+                         {"route_id", "service_id", "trip_id", "trip_headsign"},
+                         {"trip_short_name", "direction_id"}};
   auto times = csv_table{"stop_times.txt",
                          {"trip_id", "arrival_time", "departure_time", "stop_id", "stop_sequence"},
                          {"pickup_type", "drop_off_type"}};
@@ -123,8 +141,12 @@ void export_gtfs_trips(timetable const& schedule,
     auto const& run = *trip.run;
     trips.add(
         {gtfs_route_id(run), gtfs_service_id(trip.days), trip.id,
-         gtfs_name(schedule.stations[position(run.calls.back().at)].name),
-         run.number_assumed ? "" : gtfs_name(fmt::format("{}", fmt::join(run.numbers, "/")))});
+         gtfs_name(run.headsign.empty() ? schedule.stations[position(run.calls.back().at)].name
+                                        : run.headsign),
+         run.number_assumed ? "" : gtfs_name(fmt::format("{}", fmt::join(run.numbers, "/"))),
+         !run.direction   ? ""
+         : *run.direction ? "1"
+                          : "0"});
     auto const time = [&](std::int32_t wanted, std::int32_t other) {
       return clock_cell((wanted != kNoTime ? wanted : other) + trip.shift_s);
     };
@@ -169,7 +191,7 @@ export_files export_gtfs(catalog_bundle const& bundle, gtfs_export_options const
   auto const& schedule = *bundle.schedule;
   auto const exported = gtfs_trips_of(schedule, options.today);
   auto files = export_files{};
-  export_publisher(schedule, options, files);
+  export_publisher(schedule, exported, options, files);
   auto const has_fares = export_gtfs_fares(bundle, exported, files);
   export_gtfs_stops(schedule, exported, has_fares, files);
   export_gtfs_routes(schedule, exported, files);

@@ -5,6 +5,8 @@
 #include <string>
 #include <tuple>
 
+#include <fmt/format.h>
+
 #include "catalog/export/csv_table.h"
 #include "catalog/export/gtfs_export_parts.h"
 #include "catalog/timetable/position.h"
@@ -84,8 +86,10 @@ bool export_gtfs_fares(catalog_bundle const& bundle,
     return false;
   }
   auto prices = route_prices{};
+  auto agencies = std::map<std::string, std::string_view>{};  // by route
   for (auto const& trip : exported.trips) {
     add_prices(bundle, *trip.run, prices);
+    agencies.emplace(gtfs_route_id(*trip.run), gtfs_agency_id(*bundle.schedule, *trip.run));
   }
   if (prices.size() > kGtfsFareRulesMax) {
     return false;
@@ -95,24 +99,26 @@ bool export_gtfs_fares(catalog_bundle const& bundle,
       csv_table{"fare_attributes.txt",
                 {"fare_id", "price", "currency_type", "payment_method", "transfers", "agency_id"}};
   auto rules = csv_table{"fare_rules.txt", {"fare_id", "route_id", "origin_id", "destination_id"}};
-  auto amounts = std::set<minor_units>{};
+  auto ids = std::set<std::string>{};
   for (auto const& [journey, price] : prices) {
     if (!price) {
       continue;
     }
     auto const& [route, from, to] = journey;
-    auto const id = "fare" + std::to_string(count(*price));
-    if (amounts.insert(*price).second) {
+    auto const agency = agencies.at(route);
+    auto const id =
+        fmt::format("fare{}{}", count(*price),
+                    agency == agencies.begin()->second ? "" : fmt::format(":{}", agency));
+    if (ids.insert(id).second) {
       // Paid before boarding, and without transfers.
-      fares.add({id, amount_text(*price, schedule.money), schedule.money.text(), "1", "0",
-                 kGtfsAgencyId});
+      fares.add({id, amount_text(*price, schedule.money), schedule.money.text(), "1", "0", agency});
     }
     rules.add(
         {id, route, schedule.stations[position(from)].code, schedule.stations[position(to)].code});
   }
   fares.write_if_filled(files);
   rules.write_if_filled(files);
-  return !amounts.empty();
+  return !ids.empty();
 }
 
 }  // namespace chepiao

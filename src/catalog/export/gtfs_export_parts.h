@@ -10,7 +10,11 @@
 
 namespace chepiao {
 
-constexpr auto kGtfsAgencyId = std::string_view{"1"};
+// That of its imported route, or else the operator's.
+inline std::string_view gtfs_agency_id(timetable const& schedule, service const& run) {
+  auto const* const route = schedule.route_of(run);
+  return route != nullptr && !route->agency_id.empty() ? std::string_view{route->agency_id} : "1";
+}
 
 // transfers.txt, from the feed's rules and the bundle's transfer times.
 void export_gtfs_transfers(catalog_bundle const&, exported_trips const&, export_files&);

@@ -15,6 +15,39 @@
 namespace chepiao {
 namespace {
 
+// The feed has no platforms. A rule for the only platform in use is one for its station. Of rules
+// for some platforms the longest time is published, unless the station has a rule of its own.
+std::vector<transfer_rule> rules_for_stations(timetable const& schedule,
+                                              transfer_table const& table) {
+  auto in_use = std::map<station_id, std::set<std::uint32_t>>{};
+  for (auto const& trip : table.trips) {
+    auto const& calls = schedule.services[position(trip.service)].calls;
+    for (auto i = std::size_t{0}; i < calls.size(); ++i) {
+      in_use[calls[i].at].insert(trip.platforms.empty() ? 0 : trip.platforms[i]);
+    }
+  }
+  auto const is_whole = [&](transfer_end const& end) {
+    return end.platform == 0 || in_use[end.station] == std::set{end.platform};
+  };
+  // By how well a rule stands for its stations, and then by its time.
+  auto best = std::map<std::pair<transfer_end, transfer_end>, std::pair<int, std::int32_t>>{};
+  for (auto rule : table.rules) {
+    auto const platforms = (rule.from.platform != 0 ? 1 : 0) + (rule.to.platform != 0 ? 1 : 0);
+    auto const rank = is_whole(rule.from) && is_whole(rule.to) ? platforms : -1;
+    if (rank >= 0 || rule.minimum_s != transfer_rule::kForbidden) {
+      rule.from.platform = rule.to.platform = 0;
+      auto const candidate = std::pair{rank, rule.minimum_s};
+      auto& known = best.try_emplace({rule.from, rule.to}, candidate).first->second;
+      known = std::max(known, candidate);
+    }
+  }
+  auto out = std::vector<transfer_rule>{};
+  for (auto const& [ends, choice] : best) {
+    out.push_back({ends.first, ends.second, choice.second});
+  }
+  return out;
+}
+
 class gtfs_transfer_writer {
  public:
   gtfs_transfer_writer(timetable const& schedule, exported_trips const& exported)
@@ -48,7 +81,7 @@ class gtfs_transfer_writer {
 
   void add_feed_rules(transfer_table const& table) {
     index_trips(table);
-    for (auto const& rule : table.rules) {
+    for (auto const& rule : rules_for_stations(schedule_, table)) {
       if (!replaced_.contains({rule.from.station, rule.to.station})) {
         add(rule);
       }
@@ -97,7 +130,7 @@ class gtfs_transfer_writer {
 
   // Nothing if the feed cannot name this side.
   std::optional<side_ids> ids_of(transfer_end const& end) const {
-    if (end.platform != 0 || !served_.contains(end.station)) {
+    if (!served_.contains(end.station)) {
       return std::nullopt;
     }
     if (end.trip != 0) {

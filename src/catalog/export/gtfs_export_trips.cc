@@ -11,6 +11,7 @@
 
 #include "catalog/import/native_days.h"
 #include "catalog/timetable/calendar_math.h"
+#include "catalog/timetable/call_times.h"
 #include "catalog/timetable/zone_time.h"
 
 namespace chepiao {
@@ -34,10 +35,11 @@ calendar with_both_ends(calendar days, service_day today) {
 class gtfs_trip_maker {
  public:
   gtfs_trip_maker(timetable const& schedule, service_day today)
-      : schedule_{schedule}, today_{today}, own_days_(schedule.calendars.size()) {
-    for (auto const& s : schedule.services) {
-      keys_.insert(s.key);
-    }
+      : schedule_{schedule}, today_{today}, own_days_(schedule.calendars.size()) {}
+
+  exported_departure name(service const& s, service_day day) {
+    auto const [published, shift_s] = in_operator_zone(s, day);
+    return {trip_id(s, shift_s), published};
   }
 
   exported_trips make() && {
@@ -86,35 +88,59 @@ class gtfs_trip_maker {
     return at->second;
   }
 
-  void add_shifted(service const& s) {
-    auto const& first = s.calls.front();
-    auto const first_s = first.arrives_s != kNoTime ? first.arrives_s : first.departs_s;
-    auto by_shift = std::map<std::int32_t, calendar>{};
-    auto usual = std::optional<std::int32_t>{};  // of the next day on which it runs
-    for (auto day = today_ + -kPublishedDaysBack; day <= today_ + kPublishedDaysAhead;
-         day = day + 1) {
-      if (!schedule_.calendars[s.days].runs_on(day)) {
-        continue;
-      }
-      auto const shift_on = [&](service_day published) {
-        auto const shift =
-            day_start(schedule_.zones[s.zone], day) - day_start(schedule_.operator_zone, published);
-        return static_cast<std::int32_t>(std::chrono::duration_cast<seconds>(shift).count());
-      };
-      // GTFS has no time before the start of a service day.
-      auto published = day;
-      while (first_s + shift_on(published) < 0) {
-        published = published + -1;
-      }
-      by_shift[shift_on(published)].added.push_back(published);
-      usual = !usual && day >= today_ ? shift_on(published) : usual;
+  struct shifted_day {
+    service_day published;
+    std::int32_t shift_s = 0;
+  };
+
+  shifted_day in_operator_zone(service const& s, service_day day) {
+    auto const shift_on = [&](service_day published) {
+      auto const shift =
+          day_start(schedule_.zones[s.zone], day) - day_start(schedule_.operator_zone, published);
+      return static_cast<std::int32_t>(std::chrono::duration_cast<seconds>(shift).count());
+    };
+    // GTFS has no time before the start of a service day.
+    auto published = day;
+    while (arrival_s(s.calls.front()) + shift_on(published) < 0) {
+      published = published + -1;
     }
-    for (auto& [shift_s, days] : by_shift) {
-      auto id = s.key;
-      while (shift_s != usual.value_or(by_shift.begin()->first) && keys_.contains(id)) {
+    return {published, shift_on(published)};
+  }
+
+  // The trip that runs next has the service's key.
+  std::string trip_id(service const& s, std::int32_t shift_s) {
+    auto const& days = schedule_.calendars[s.days];
+    auto next = next_running_day(days, today_);
+    next = next ? next : next_running_day(days, today_ + -kPublishedDaysBack);
+    auto id = s.key;
+    if (next && in_operator_zone(s, *next).shift_s != shift_s) {
+      while (keys().contains(id)) {
         id += fmt::format("~{}", shift_s / 60);
       }
-      made_.trips.push_back({&s, std::move(id), *index_of(std::move(days)), shift_s});
+    }
+    return id;
+  }
+
+  std::set<std::string_view> const& keys() {
+    if (keys_.empty()) {
+      for (auto const& s : schedule_.services) {
+        keys_.insert(s.key);
+      }
+    }
+    return keys_;
+  }
+
+  void add_shifted(service const& s) {
+    auto by_shift = std::map<std::int32_t, calendar>{};
+    for (auto day = today_ + -kPublishedDaysBack; day <= today_ + kPublishedDaysAhead;
+         day = day + 1) {
+      if (schedule_.calendars[s.days].runs_on(day)) {
+        auto const [published, shift_s] = in_operator_zone(s, day);
+        by_shift[shift_s].added.push_back(published);
+      }
+    }
+    for (auto& [shift_s, days] : by_shift) {
+      made_.trips.push_back({&s, trip_id(s, shift_s), *index_of(std::move(days)), shift_s});
     }
   }
 
@@ -133,8 +159,19 @@ exported_trips gtfs_trips_of(timetable const& schedule, service_day today) {
   return gtfs_trip_maker{schedule, today}.make();
 }
 
-std::string gtfs_route_id(service const& s) {
-  return !s.route.empty() ? s.route : !s.kind.empty() ? s.kind : "train";
+service_day gtfs_edition_day(service_day today) {
+  constexpr auto kEditionDays = std::int32_t{30};
+  return today + -(today.days % kEditionDays);
+}
+
+exported_departure gtfs_departure_of(timetable const& schedule,
+                                     departure_id id,
+                                     service_day edition_day) {
+  auto const& run = *schedule.find(id.service);
+  if (schedule.zones[run.zone] == schedule.operator_zone) {
+    return {run.key, id.day};
+  }
+  return gtfs_trip_maker{schedule, edition_day}.name(run, id.day);
 }
 
 }  // namespace chepiao

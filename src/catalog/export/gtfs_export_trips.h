@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "catalog/timetable/route_of_service.h"
 #include "catalog/timetable/timetable.h"
 
 namespace chepiao {
@@ -25,7 +26,16 @@ struct exported_trips {
 // the two clocks in the coming year.
 exported_trips gtfs_trips_of(timetable const&, service_day today);
 
-// The service's route id, or else its kind.
-std::string gtfs_route_id(service const&);
+// The `today` from which the public feed is built. It moves in steps of 30 days, so that a restart
+// gives the same feed, and calendars without an end are still extended in time.
+service_day gtfs_edition_day(service_day today);
+
+// A departure as that feed names it.
+struct exported_departure {
+  std::string trip_id;
+  service_day day;
+};
+
+exported_departure gtfs_departure_of(timetable const&, departure_id, service_day edition_day);
 
 }  // namespace chepiao

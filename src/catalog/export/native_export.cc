@@ -17,6 +17,7 @@
 #include "catalog/feed/cell_values.h"
 #include "catalog/feed/toml_text.h"
 #include "catalog/import/native_days.h"
+#include "catalog/import/native_feed_details.h"
 #include "catalog/timetable/builder.h"
 #include "catalog/timetable/formations_text.h"
 #include "catalog/timetable/position.h"
@@ -44,7 +45,7 @@ void export_stations(timetable const& schedule, export_files& files) {
   auto table = csv_table{"stations.csv",
                          {"code", "name"},
                          {"name_en", "pinyin", "initials", "city", "zone", "lat", "lon",
-                          "other_names", "stop_ids", "code_assumed"}};
+                          "other_names", "stop_ids", "code_assumed", "platform_codes"}};
   for (auto const& s : schedule.stations) {
     if (s.is_deleted) {
       continue;
@@ -55,7 +56,7 @@ void export_stations(timetable const& schedule, export_files& files) {
                guarded_cell(s.city), s.zone, s.location ? degrees_cell(s.location->latitude) : "",
                s.location ? degrees_cell(s.location->longitude) : "",
                guarded_cell(list_cell(s.other_names)), guarded_cell(list_cell(s.stop_ids)),
-               flag_cell(s.code_assumed)});
+               flag_cell(s.code_assumed), guarded_cell(named_items_cell(s.platform_codes))});
   }
   table.write_to(files);
 }
@@ -71,10 +72,11 @@ std::string_view km_usable_cell(service const& s) {
 
 void export_services(catalog_bundle const& bundle, export_files& files) {
   auto const& schedule = *bundle.schedule;
-  auto table = csv_table{"services.csv",
-                         {"key", "numbers", "kind", "formation", "days"},
-                         {"calendar", "time_zone", "route_id", "exact_numbers", "other_keys",
-                          "number_assumed", "formation_assumed", "km_usable"}};
+  auto table = csv_table{
+      "services.csv",
+      {"key", "numbers", "kind", "formation", "days"},
+      {"calendar", "time_zone", "route_id", "exact_numbers", "other_keys", "number_assumed",
+       "formation_assumed", "km_usable", "stop_numbers", "direction", "headsign", "extra"}};
   auto days = std::vector<std::string>{};
   auto calendars = csv_table{"calendars.csv", {"name", "days"}};
   auto names = std::set<std::string_view>{""};
@@ -102,9 +104,26 @@ void export_services(catalog_bundle const& bundle, export_files& files) {
          zone == schedule.operator_zone ? "" : zone,
          guarded_cell(s.route.empty() && kind_is_route ? s.kind : s.route),
          is_plain ? "" : guarded_cell(list_cell(s.numbers)), guarded_cell(list_cell(s.other_keys)),
-         flag_cell(s.number_assumed), flag_cell(coaches.assumed), km_usable_cell(s)});
+         flag_cell(s.number_assumed), flag_cell(coaches.assumed), km_usable_cell(s),
+         guarded_cell(stop_numbers_cell(s.stop_numbers)),
+         !s.direction   ? ""
+         : *s.direction ? "1"
+                        : "0",
+         guarded_cell(s.headsign), flag_cell(s.is_extra)});
   }
   table.write_to(files);
+}
+
+void export_routes(timetable const& schedule, export_files& files) {
+  auto table = csv_table{"routes.csv",
+                         {"route_id", "type"},
+                         {"short_name", "long_name", "agency_id", "agency_name", "agency_url"}};
+  for (auto const& [id, r] : schedule.routes) {
+    table.add({guarded_cell(id), std::to_string(r.type), guarded_cell(r.short_name),
+               guarded_cell(r.long_name), guarded_cell(r.agency_id), guarded_cell(r.agency_name),
+               guarded_cell(r.agency_url)});
+  }
+  table.write_if_filled(files);
 }
 
 std::string km_cell(std::int32_t metres) {
@@ -147,6 +166,7 @@ export_files export_native(catalog_bundle const& bundle) {
   auto files = export_files{{"network.toml", network_text(schedule)}};
   export_stations(schedule, files);
   export_services(bundle, files);
+  export_routes(schedule, files);
   export_stops(schedule, files);
   export_native_transfers(schedule, files);
   export_fare_tables(*bundle.prices, schedule, files);

@@ -112,7 +112,24 @@ std::int64_t fare_table_row::number(std::string_view column, std::string_view un
   return 0;
 }
 
+std::optional<minor_units> fare_table_row::shown_amount(std::string_view column) {
+  if (!table_.rows().shows_money(table_.rows().column(column))) {
+    return std::nullopt;
+  }
+  auto const minor = parse_scaled(table_[column], minor_digits(folder_.schedule.money));
+  if (!minor || *minor < 0 || *minor > kFareNumberMax) {
+    reject("bad_amount",
+           value_problem(column, table_[column],
+                         fmt::format("is not an amount of {}", folder_.schedule.money.text())));
+    return minor_units{};
+  }
+  return minor_units{*minor};
+}
+
 minor_units fare_table_row::amount(std::string_view column) {
+  if (auto const shown = shown_amount(column)) {
+    return *shown;
+  }
   // "553.00" is a whole number, but much more likely 553 yuan than 553 fen.
   auto const written = parse_decimal(table_[column]);
   auto const exponent = minor_digits(folder_.schedule.money);
@@ -155,6 +172,9 @@ minor_units fare_table_row::price() {
 }
 
 std::int32_t fare_table_row::signed_number(std::string_view column, std::int32_t otherwise) {
+  if (auto const shown = column == "amount" ? shown_amount(column) : std::nullopt) {
+    return static_cast<std::int32_t>(count(*shown));
+  }
   auto const value = table_[column].empty() ? otherwise : parse_whole(table_[column]);
   if (value && *value >= -kFareNumberMax && *value <= kFareNumberMax) {
     return static_cast<std::int32_t>(*value);

@@ -51,6 +51,9 @@ class fare_table_row {
   std::optional<import_report::finding> const& rejection() const { return rejection_; }
 
  private:
+  // Of a workbook's cell that shows a currency, and is therefore in the major unit.
+  std::optional<minor_units> shown_amount(std::string_view column);
+
   table_file const& table_;
   fare_table_folder const& folder_;
   bool dropped_ = false;

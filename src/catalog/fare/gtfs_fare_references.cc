@@ -2,6 +2,8 @@
 
 #include "catalog/fare/gtfs_fare_tables.h"
 #include "catalog/import/gtfs_value.h"
+#include "catalog/timetable/display_name.h"
+#include "catalog/timetable/stop_lookup.h"
 
 namespace chepiao {
 
@@ -11,8 +13,15 @@ gtfs_fare_references read_fare_references(gtfs_input& input, timetable const& sc
   read_gtfs_routes(input, made.feed);
   read_gtfs_services(input, made.feed);
   read_gtfs_stops(input, made.feed);
+  auto const station_of = stop_lookup{schedule};
   for (auto const& stop : made.feed.stops.all()) {
-    auto const station = schedule.station_by_code(made.feed.stops[stop.station].id);
+    auto station = station_of(stop.id);
+    // A stop without trains may have the id that a station with other ids has kept as its code.
+    if (auto const* const found = station ? schedule.find(*station) : nullptr;
+        found != nullptr && found->code == stop.id && !found->stop_ids.empty() &&
+        found->name != display_name(stop.name)) {
+      station.reset();
+    }
     made.stations.push_back(station);
     if (stop.fare_zone.empty()) {
       continue;

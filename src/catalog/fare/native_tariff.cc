@@ -212,7 +212,8 @@ std::optional<tariff> native_tariff(std::filesystem::path const& path,
                                     timetable const& schedule,
                                     import_report& report,
                                     std::string const& encoding,
-                                    std::span<std::string const> defined_classes) {
+                                    std::span<std::string const> defined_classes,
+                                    bool has_other_prices) {
   auto const folder = table_folder{path, report, encoding};
   auto t = tariff{};
   auto tables = fare_table_folder{folder, schedule, report, defined_classes};
@@ -230,6 +231,9 @@ std::optional<tariff> native_tariff(std::filesystem::path const& path,
   if (!is_stated && !has_prices(t)) {
     if (tables.unread) {
       throw unusable_feed{*tables.unread};
+    }
+    if (has_other_prices) {
+      return t;
     }
     if (!t.passengers.empty() || !t.rules.empty() || !t.multipliers.empty()) {
       report.note({t.passengers.empty() ? "fares.toml" : "passengers.csv", 0, "no_price",

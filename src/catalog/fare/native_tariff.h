@@ -18,11 +18,13 @@ bool has_prices(tariff const&);
 // bands.csv, areas.csv and area_fares.csv, passengers.csv, fares.toml. Rows that name an unknown
 // station, class, kind of passenger or amount are rejected in the report. Nothing when the folder
 // holds no prices, unless fares.toml has `assumed`. Throws unusable_feed when a table cannot be
-// read. `defined_classes` are those of `imported`.
+// read. `defined_classes` are those of `imported`. With `has_other_prices`, discounts and rules are
+// returned even if there is no price.
 std::optional<tariff> native_tariff(std::filesystem::path const& folder,
                                     timetable const&,
                                     import_report&,
                                     std::string const& encoding = {},
-                                    std::span<std::string const> defined_classes = {});
+                                    std::span<std::string const> defined_classes = {},
+                                    bool has_other_prices = false);
 
 }  // namespace chepiao

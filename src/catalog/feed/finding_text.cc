@@ -9,8 +9,9 @@ namespace chepiao {
 
 std::string finding_text(import_report::finding const& finding) {
   auto const line = finding.line == 0 ? std::string{} : fmt::format(":{}", finding.line);
-  return blank_controls(
-      fmt::format("{}{}: {}: {}", finding.file, line, finding.reason, finding.detail));
+  return blank_controls(fmt::format("{}{}{}{}: {}", finding.file, line,
+                                    finding.file.empty() ? "" : ": ", finding.reason,
+                                    finding.detail));
 }
 
 std::string remedy_lines(std::string_view code, std::string_view indent) {

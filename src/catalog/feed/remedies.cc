@@ -7,12 +7,16 @@
 namespace chepiao {
 namespace {
 
-struct remedy_entry {
-  std::string_view codes;  // separated by spaces
-  import_remedy remedy;
-};
-
-constexpr auto kImportRemedies = std::to_array<remedy_entry>({
+constexpr auto kImportRemedies = std::to_array<coded_words>({
+    {"station_doubtful",
+     {"If it is the same station, say so in a station map.",
+      "如果是同一车站，请在车站对应表中注明。"}},
+    {"bad_station_map",
+     {"Give each id once, with the code of a station of the catalog in force, or with none for a "
+      "new station.",
+      "每个编号只写一次，并填写现有车站的代码；新车站请留空。"}},
+    {"station_code_in_use",
+     {"Add that file to the import, with the new codes.", "请把该文件改用新代码后一并导入。"}},
     {"ambiguous_table", {"Keep only one of the two files.", "请只保留其中一个文件。"}},
     {"missing_column",
      {"Add the column to the header row, or correct its name.",
@@ -246,11 +250,15 @@ constexpr auto kImportRemedies = std::to_array<remedy_entry>({
 
 }  // namespace
 
-std::optional<import_remedy> remedy_for(std::string_view code) {
-  for (auto const& entry : kImportRemedies) {
+std::optional<import_words> remedy_for(std::string_view code) {
+  return words_for(kImportRemedies, code);
+}
+
+std::optional<import_words> words_for(std::span<coded_words const> table, std::string_view code) {
+  for (auto const& entry : table) {
     for (auto codes = entry.codes; !codes.empty();) {
       if (take_field(codes, ' ') == code) {
-        return entry.remedy;
+        return entry.words;
       }
     }
   }

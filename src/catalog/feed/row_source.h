@@ -24,6 +24,7 @@ struct source_row {
   std::string problem;                // not empty: the row is malformed
   bool has_stray_quote = false;       // the fields are a best reading
   std::size_t folded_separators = 0;  // within quoted fields that span lines
+  std::vector<std::size_t> money_columns{};  // of numbers that a workbook shows with a currency
 };
 
 // The rows of a file, blank ones included.

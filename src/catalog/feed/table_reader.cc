@@ -131,6 +131,7 @@ class table_reader::state {
     table_.fields_.swap(row_.fields);
     table_.line_ = row_.line;
     table_.problem_ = row_.problem;
+    table_.money_columns_ = row_.money_columns;
     if (table_.problem_.empty()) {
       check_row(written);
     }

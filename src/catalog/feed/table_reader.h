@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <memory>
@@ -80,6 +81,10 @@ class table_reader {
   }
   std::size_t field_count() const { return fields_.size(); }  // without empty ones at the end
 
+  // Whether the field is a number that a workbook shows with a currency sign.
+  bool shows_money(std::optional<std::size_t> column) const {
+    return column && std::ranges::find(money_columns_, *column) != money_columns_.end();
+  }
   // What a comma in a number means in this file; for parse_decimal and its relatives.
   comma_use commas() const;
 
@@ -94,6 +99,7 @@ class table_reader {
   std::string name_;
   std::vector<std::string> header_;
   std::vector<std::string_view> fields_;
+  std::vector<std::size_t> money_columns_;
   std::string problem_;
   std::uint64_t line_ = 0;
   std::uint64_t rows_ = 0;

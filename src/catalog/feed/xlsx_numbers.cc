@@ -1,6 +1,7 @@
 #include "catalog/feed/xlsx_numbers.h"
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 #include <chrono>
 #include <cmath>
@@ -8,6 +9,7 @@
 #include <fmt/format.h>
 
 #include "platform/text/ascii.h"
+#include "platform/text/scan.h"
 
 namespace chepiao {
 namespace {
@@ -35,6 +37,36 @@ std::string format_symbols(std::string_view code) {
     }
   }
   return out;
+}
+
+// Whether the first section of a format shows a currency beside the number as it is stored.
+bool shows_currency(std::string_view code) {
+  constexpr auto kSigns = std::to_array<std::string_view>(
+      {"$",  "¥",  "￥", "€",  "£",  "₩",  "₹",  "₽",  "₺",  "₫",   "฿",  "₱",  "₪", "元",
+       "圆", "圓", "円", "块", "kr", "Fr", "zł", "Kč", "Ft", "lei", "Rp", "RM", "Rs"});
+  auto shown = std::string{};
+  for (auto rest = code.substr(0, code.find(';')); !rest.empty();) {
+    shown += take_field(rest, '[');
+    // "[$€-407]" is a currency with its locale, and "[$-409]" only a locale.
+    auto const bracket = take_field(rest, ']');
+    if (bracket.starts_with('$') && bracket.size() > 1 && bracket[1] != '-') {
+      shown += '$';
+    }
+  }
+  // 0"."00 shows a number of minor units as major ones.
+  if (shown.contains("\".\"0") || shown.contains("\\.0")) {
+    return false;
+  }
+  std::erase(shown, '\\');
+  // A word of three capitals, as in ISO 4217; "GENERAL" is none.
+  auto word = std::string{};
+  auto has_code = false;
+  for (auto const c : shown + ' ') {
+    has_code |= !is_upper(c) && word.size() == 3 && word != "FEN";
+    word = is_upper(c) ? word + c : std::string{};
+  }
+  return has_code ||
+         std::ranges::any_of(kSigns, [&](std::string_view sign) { return shown.contains(sign); });
 }
 
 std::string serial_clock_text(std::int64_t seconds) {
@@ -66,7 +98,10 @@ number_format builtin_number_format(int id) {
       (id >= 50 && id <= 58)) {
     return {number_format::kind::date_or_time};
   }
-  if (id == 2 || id == 4 || id == 7 || id == 8 || id == 39 || id == 40 || id == 43 || id == 44) {
+  if ((id >= 5 && id <= 8) || id == 42 || id == 44) {
+    return {.cents = id == 7 || id == 8 || id == 44, .is_money = true};
+  }
+  if (id == 2 || id == 4 || id == 39 || id == 40 || id == 43) {
     return {.cents = true};
   }
   return {id == 9 || id == 10 ? number_format::kind::percent : number_format::kind::plain};
@@ -81,7 +116,8 @@ number_format custom_number_format(std::string_view code) {
     return {number_format::kind::percent};
   }
   return {.digits = trim(symbols, "0").empty() ? std::min<std::size_t>(symbols.size(), 32) : 0,
-          .cents = symbols.contains(".00") && !symbols.contains(".000")};
+          .cents = symbols.contains(".00") && !symbols.contains(".000"),
+          .is_money = shows_currency(code)};
 }
 
 std::string number_cell_text(std::string_view stored, number_format format, bool dates_from_1904) {

@@ -15,6 +15,7 @@ struct number_format {
   kind shows = kind::plain;
   std::size_t digits = 0;  // of a whole number padded with zeros, as by "000"
   bool cents = false;      // a whole number is shown with two decimals, as by "0.00"
+  bool is_money = false;   // it is shown with a currency, and so in the major unit
 };
 
 number_format builtin_number_format(int id);

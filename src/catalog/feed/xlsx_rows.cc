@@ -58,6 +58,7 @@ class sheet_reader final : xml_handler {
     row.fields.assign(current_.cells.begin(), current_.cells.end());
     row.line = current_.number;
     row.problem = current_.problem;
+    row.money_columns = current_.money_columns;
     return true;
   }
 
@@ -69,6 +70,7 @@ class sheet_reader final : xml_handler {
     std::uint64_t number = 0;
     std::vector<std::string> cells;
     std::string problem;
+    std::vector<std::size_t> money_columns{};
   };
 
   void open(std::string_view element, xml_attributes attributes) override {
@@ -131,6 +133,10 @@ class sheet_reader final : xml_handler {
       }
       return std::string{*shared};
     } else if (type_.empty() || type_ == "n") {
+      if (workbook_.shows_money(style_) &&
+          row_.money_columns.size() < table_.options.limits.fields) {
+        row_.money_columns.push_back(column_);
+      }
       return workbook_.number_text(stored, style_);
     }
     return stored;

@@ -26,6 +26,9 @@ class xlsx_workbook {
   std::vector<sheet> const& visible_sheets() const { return sheets_; }
   std::optional<std::string_view> shared_string(std::size_t index) const;
   std::string number_text(std::string_view stored, std::size_t style) const;
+  bool shows_money(std::size_t style) const {
+    return style < formats_.size() && formats_[style].is_money;
+  }
 
  private:
   class string_reader;

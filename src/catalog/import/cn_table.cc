@@ -11,6 +11,7 @@
 #include "catalog/import/native_values.h"
 #include "catalog/import/stray_stops.h"
 #include "catalog/timetable/known_names.h"
+#include "catalog/timetable/position.h"
 
 namespace chepiao {
 namespace {
@@ -51,9 +52,9 @@ class cn_table::reading {
  public:
   reading(table_reader& rows,
           cn_stations const& stations,
-          timetable_builder& builder,
+          std::vector<unmatched_station>& found,
           import_report& report)
-      : rows_{rows}, stations_{stations}, builder_{builder}, report_{report} {}
+      : rows_{rows}, stations_{stations}, found_{found}, report_{report} {}
 
   // Nothing when the row is rejected.
   std::optional<cn_row> row() {
@@ -114,14 +115,15 @@ class cn_table::reading {
       report_.repair({rows_.name(), rows_.line(), "station_without_code",
                       fmt::format("{} is called {}", name, made.code)});
     }
-    auto const id = builder_.add_station(std::move(made));
+    auto const id = station_id{static_cast<std::uint32_t>(found_.size())};
+    found_.push_back({.place = std::move(made)});
     ids_.emplace(name, id);
     return id;
   }
 
   table_reader& rows_;
   cn_stations const& stations_;
-  timetable_builder& builder_;
+  std::vector<unmatched_station>& found_;  // rows refer to their positions
   import_report& report_;
   std::map<std::string, station_id, std::less<>> ids_;
   std::optional<std::size_t> number_ = rows_.column("tid");
@@ -134,7 +136,7 @@ class cn_table::reading {
 };
 
 void cn_table::read(std::filesystem::path const& path,
-                    std::string const& encoding,
+                    import_options const& options,
                     cn_stations const& stations,
                     timetable_builder& builder,
                     import_report& report,
@@ -143,12 +145,13 @@ void cn_table::read(std::filesystem::path const& path,
   auto source = counted_source{path};
   auto const columns =
       table_columns{{"tid", "sno", "sname", "arrv_time", "depart_time", "day", "mileage"}};
-  auto rows = table_reader{source, file_, columns, report, {.encoding = encoding}};
+  auto rows = table_reader{source, file_, columns, report, {.encoding = options.encoding}};
   if (rows.empty()) {
     throw unusable_feed{"missing_column", fmt::format("{} is empty; it needs the columns {}", file_,
                                                       fmt::join(columns.required, ", "))};
   }
-  auto current = cn_table::reading{rows, stations, builder, report};
+  auto found = std::vector<unmatched_station>{};
+  auto current = cn_table::reading{rows, stations, found, report};
   auto positions = std::map<std::string, std::size_t, std::less<>>{};
   auto strays = stray_stops{};
   for (auto kind = rows.next(); kind != table_row::end; kind = rows.next()) {
@@ -174,6 +177,13 @@ void cn_table::read(std::filesystem::path const& path,
       train.rows.push_back(*row);
     } else if (train.lost_line == 0) {
       train.lost_line = rows.line();
+    }
+  }
+  auto const ids = builder.add_stations(std::move(found), station_codes::of_source,
+                                        options.station_decisions, report);
+  for (auto& train : numbers_) {
+    for (auto& row : train.rows) {
+      row.at = ids[position(row.at)];
     }
   }
   for (auto const& [train, line] : strays.losses()) {

@@ -8,13 +8,14 @@
 #include "catalog/feed/import_report.h"
 #include "catalog/import/cn_run.h"
 #include "catalog/import/cn_stations.h"
+#include "catalog/import/import.h"
 #include "catalog/timetable/builder.h"
 
 namespace chepiao {
 
-// info.csv by train number, in the order in which the numbers first come. Stations are added to the
-// builder as they are met; those whose code is made up are reported once. Rows that cannot be read
-// are rejected.
+// info.csv by train number, in the order in which the numbers first come. Its stations are added to
+// the builder; those whose code is made up are reported once. Rows that cannot be read are
+// rejected.
 class cn_table {
  public:
   struct numbered {
@@ -25,7 +26,7 @@ class cn_table {
 
   // Throws unusable_feed "missing_column".
   void read(std::filesystem::path const&,
-            std::string const& encoding,
+            import_options const&,
             cn_stations const&,
             timetable_builder&,
             import_report&,

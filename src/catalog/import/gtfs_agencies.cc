@@ -13,6 +13,14 @@ constexpr std::uint64_t kAgenciesMax = 10'000;
 constexpr std::uint64_t kRoutesMax = 100'000;
 constexpr auto kNotAZone = "is not an IANA time zone such as Europe/Berlin";
 
+// Rail for what is no route type.
+std::int32_t route_type_in(std::string_view field) {
+  auto const read = parse_whole(field).value_or(-1);
+  auto const is_known =
+      (read >= 0 && read <= 7) || read == 11 || read == 12 || (read >= 100 && read < 1800);
+  return is_known ? static_cast<std::int32_t>(read) : 2;
+}
+
 gtfs_traffic traffic_of(gtfs_table& table, gtfs_table::column route_type) {
   auto const read = parse_whole(table[route_type]);
   if (!read || *read < 0) {
@@ -107,7 +115,10 @@ void read_route_rows(gtfs_table& table, gtfs_feed& feed) {
                           .agency = agency_of_route(table, agency, feed),
                           .traffic = traffic_of(table, type),
                           .network = std::string{table[network]},
-                          .line = table.line()};
+                          .line = table.line(),
+                          .short_name = std::string{table[short_name]},
+                          .long_name = std::string{table[long_name]},
+                          .type = route_type_in(table[type])};
     table.add_row(feed.routes, id, std::move(row), "duplicate_route");
   }
 }

@@ -31,10 +31,14 @@ std::optional<currency> first_currency(gtfs_input& input,
 currency gtfs_currency(gtfs_input& input,
                        std::string_view zone,
                        timetable const* previous,
-                       sold_departures const& sold) {
+                       import_options const& options) {
+  auto const& sold = options.sold;
   auto named = first_currency(input, "fare_attributes.txt", "currency_type");
   if (!named) {
     named = first_currency(input, "fare_products.txt", "currency");
+  }
+  if (!named && options.keeps_setup()) {
+    return previous->money;
   }
   auto const money = named ? *named : currency_of_zone(zone);
   auto const note = [&](std::string reason, std::string detail) {

@@ -3,26 +3,18 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
-#include <numbers>
+
+#include "catalog/timetable/great_circle.h"
 
 namespace chepiao {
 namespace {
 
-constexpr double kEarthRadiusM = 6'371'009;
 constexpr double kLongestM = 100'000'000;
 constexpr auto kUnitsM = std::array{1.0, 1000.0, 1609.344, 0.3048};
 // Rails are longer than great circles.
 constexpr double kDetour = 1.1;
 // What most feeds use, when there is nothing to compare with.
 constexpr double kUsualUnitM = 1000.0;
-
-double great_circle_m(geo_point a, geo_point b) {
-  auto const radians = [](double degrees) { return degrees * std::numbers::pi / 180; };
-  auto const dy = std::sin(radians(b.latitude - a.latitude) / 2);
-  auto const dx = std::sin(radians(b.longitude - a.longitude) / 2);
-  auto const h = dy * dy + std::cos(radians(a.latitude)) * std::cos(radians(b.latitude)) * dx * dx;
-  return 2 * kEarthRadiusM * std::asin(std::sqrt(std::clamp(h, 0.0, 1.0)));
-}
 
 double find_unit(gtfs_feed const& feed) {
   auto feed_sum = 0.0;

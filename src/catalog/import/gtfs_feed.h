@@ -68,6 +68,9 @@ struct gtfs_route {
   gtfs_traffic traffic = gtfs_traffic::rail;
   std::string network;
   std::uint32_t line = 0;
+  std::string short_name{};
+  std::string long_name{};
+  std::int32_t type = 2;
 };
 
 struct gtfs_stop {
@@ -80,6 +83,7 @@ struct gtfs_stop {
   std::string name_en;  // this and the next: of stations only
   std::vector<std::string> other_names;
   std::uint32_t line = 0;
+  std::string platform_code;
 };
 
 struct gtfs_trip {
@@ -91,6 +95,8 @@ struct gtfs_trip {
   std::uint32_t service = 0;
   std::uint32_t line = 0;
   std::string lost_row;  // "file:line" of the first rejected row that the trip cannot do without
+  std::string headsign{};
+  std::optional<bool> direction{};
 };
 
 struct gtfs_call {

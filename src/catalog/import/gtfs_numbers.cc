@@ -27,8 +27,13 @@ bool trip_ids_are_numbers(gtfs_feed const& feed) {
 // counted again from 1. Keys with '@' are of frequency-based trips, whose numbers are always
 // assumed.
 bool had_internal_ids(gtfs_feed const& feed, timetable const& previous) {
+  auto names = std::set<std::string_view>{};
+  for (auto const& stop : feed.stops.all()) {
+    names.insert(stop.name);
+  }
   auto const is_in_feed = [&](call const& c) {
-    return feed.stops.find(previous.find(c.at)->code).has_value();
+    auto const& place = *previous.find(c.at);
+    return names.contains(place.name) || feed.stops.find(place.code);
   };
   return std::ranges::any_of(previous.services, [&](service const& s) {
     return !s.calls.empty() && s.number_assumed && !s.key.contains('@') &&

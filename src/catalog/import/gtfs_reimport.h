@@ -20,6 +20,7 @@ struct gtfs_draft {
   std::uint32_t trip = 0;
   std::string family;                // as gtfs_numbers::number::family
   std::vector<std::uint32_t> stops;  // by call: the stop of the feed
+  std::vector<std::uint32_t> stop_numbers{};  // by call: its stop_sequence
   bool from_frequency = false;
   bool sold_unchanged = false;  // it has open departures, and the same calls as when they were sold
   bool kept_merged = false;     // it stays part of another trip's service, for its open departures

@@ -1,14 +1,15 @@
 #include "catalog/import/gtfs_runs.h"
 
 #include <algorithm>
-#include <map>
 #include <numeric>
+#include <ranges>
 #include <utility>
 
 #include <fmt/format.h>
 
 #include "catalog/import/gtfs_input.h"
 #include "catalog/import/gtfs_times.h"
+#include "catalog/timetable/call_times.h"
 
 namespace chepiao {
 namespace {
@@ -25,11 +26,7 @@ std::int32_t departure_of(run_draft const& draft) {
 }
 
 run_draft moved(run_draft draft, std::int32_t departs_s) {
-  auto const shift = departs_s - departure_of(draft);
-  for (auto& c : draft.calls) {
-    c.arrives_s = c.arrives_s == kNoTime ? kNoTime : c.arrives_s + shift;
-    c.departs_s = c.departs_s == kNoTime ? kNoTime : c.departs_s + shift;
-  }
+  shift_times(draft.calls, departs_s - departure_of(draft));
   draft.key += fmt::format("@{}", departs_s);
   draft.number += ' ' + clock_text(departs_s);
   draft.number_assumed = true;
@@ -39,6 +36,7 @@ run_draft moved(run_draft draft, std::int32_t departs_s) {
 }  // namespace
 
 gtfs_runs::gtfs_runs(gtfs_feed& feed,
+                     std::vector<std::optional<station_id>> stations_by_stop,
                      timetable_builder& builder,
                      gtfs_input const& input,
                      import_options const& options,
@@ -54,56 +52,17 @@ gtfs_runs::gtfs_runs(gtfs_feed& feed,
       frequencies_file_{input.file_of("frequencies.txt")},
       distances_{feed},
       numbers_{feed, previous},
-      stations_(feed.stops.size()),
+      stations_{std::move(stations_by_stop)},
       first_calls_(feed.trips.size() + 1),
       frequencies_(feed.trips.size()),
-      reported_(feed.trips.size()) {
+      reported_(feed.trips.size()),
+      has_own_rules_{options.mapping || options.formations(std::nullopt).has_own_rules()} {
   for (auto const& call : feed_.calls) {
     ++first_calls_[call.trip + 1];
   }
   std::partial_sum(first_calls_.begin(), first_calls_.end(), first_calls_.begin());
   for (auto const& f : feed_.frequencies) {
     frequencies_[f.trip].push_back(f);
-  }
-}
-
-void gtfs_runs::add_stations() {
-  auto called = std::vector<bool>(feed_.stops.size());
-  for (auto const& call : feed_.calls) {
-    called[call.stop] = true;
-    called[feed_.stops[call.stop].station] = true;
-  }
-  auto platforms = std::multimap<std::uint32_t, std::uint32_t>{};  // by station
-  for (auto i = std::uint32_t{0}; i < feed_.stops.size(); ++i) {
-    if (called[i] && feed_.stops[i].station != i) {
-      platforms.emplace(feed_.stops[i].station, i);
-    }
-  }
-  auto const& operator_zone = feed_.agencies[0].zone;
-  auto const file = input_.file_of("stops.txt");
-  for (auto i = std::uint32_t{0}; i < feed_.stops.size(); ++i) {
-    auto const& stop = feed_.stops[i];
-    if (!called[i]) {
-      report_.ignore({file, stop.line, "stop_without_calls", stop.id});
-    } else if (stop.station == i) {
-      auto made = station{};
-      made.code = stop.id;
-      made.name = stop.name;
-      made.name_en = stop.name_en;
-      made.other_names = stop.other_names;
-      made.zone = stop.zone == operator_zone ? std::string{} : stop.zone;
-      made.location = stop.where;
-      for (auto [at, end] = platforms.equal_range(i); at != end; ++at) {
-        auto const& platform = feed_.stops[at->second];
-        made.stop_ids.push_back(platform.id);
-        made.location = made.location ? made.location : platform.where;
-      }
-      std::ranges::sort(made.stop_ids);
-      stations_[i] = builder_.add_station(std::move(made));
-    }
-  }
-  for (auto i = std::uint32_t{0}; i < feed_.stops.size(); ++i) {
-    stations_[i] = stations_[feed_.stops[i].station];
   }
 }
 
@@ -193,9 +152,12 @@ gtfs_draft gtfs_runs::draft_of(std::uint32_t trip,
   run.key = fmt::format("gtfs:{}:{}", agency.id.empty() ? agency.name : agency.id, about.id);
   run.kind = route.name;
   run.route = route.id;
+  run.kind_assumed = true;
+  run.direction = about.direction;
+  run.headsign = about.headsign;
   if (route.traffic == gtfs_traffic::bus) {
     run.rule_kind = "bus";
-  } else if (!options_.mapping) {
+  } else if (!has_own_rules_) {
     // The built-in rules know Chinese train classes; a line that is called "D" elsewhere is none.
     run.rule_kind = "rail";
   }
@@ -217,6 +179,8 @@ gtfs_draft gtfs_runs::draft_of(std::uint32_t trip,
   }
   auto const origin = distances_.measure(calls, run.calls);
   run.distance_usable = origin != gtfs_distances::origin::none;
+  run.distances_assumed = origin != gtfs_distances::origin::feed;
+  std::ranges::transform(calls, std::back_inserter(draft.stop_numbers), &gtfs_call::sequence);
   auto const has_own = std::ranges::any_of(calls, [](auto& c) { return c.shape_distance > 0; });
   if (has_own && origin != gtfs_distances::origin::feed) {
     report.repair({trips_file_, about.line, "distance_not_rising", about.id});
@@ -240,6 +204,10 @@ void gtfs_runs::add(gtfs_draft draft) {
                                            about.id, about.lost_row)});
   }
   auto key = draft.run.key;
+  if (!std::ranges::equal(draft.stop_numbers,
+                          std::views::iota(std::size_t{1}, draft.stop_numbers.size() + 1))) {
+    draft.run.stop_numbers.emplace(key, std::move(draft.stop_numbers));
+  }
   auto const defect = builder_.add_run(std::move(draft.run));
   if (!defect) {
     added_.push_back({draft.trip, std::move(key), std::move(draft.stops), draft.from_frequency});

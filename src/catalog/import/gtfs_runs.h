@@ -24,13 +24,12 @@ class gtfs_runs {
   // All must outlive this. `feed`'s calls are repaired in place. `previous` is the timetable in
   // use, or null.
   gtfs_runs(gtfs_feed&,
+            std::vector<std::optional<station_id>> stations_by_stop,
             timetable_builder&,
             gtfs_input const&,
             import_options const&,
             timetable const* previous);
 
-  // Stations that trains call at; platforms count as their station.
-  void add_stations();
   // Trips in the order of their ids, so that the order of the file changes nothing.
   void add_trips();
 
@@ -64,6 +63,7 @@ class gtfs_runs {
   std::vector<gtfs_added_run> added_;
   std::size_t departures_added_ = 0;
   std::size_t headsign_numbers_ = 0;
+  bool has_own_rules_;  // for formations
 };
 
 }  // namespace chepiao

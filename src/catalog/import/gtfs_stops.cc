@@ -25,7 +25,8 @@ struct stop_columns {
         longitude{table.optional("stop_lon")},
         zone{table.optional("stop_timezone")},
         parent{table.optional("parent_station")},
-        fare_zone{table.optional("zone_id")} {}
+        fare_zone{table.optional("zone_id")},
+        platform{table.optional("platform_code")} {}
 
   std::size_t id;
   std::optional<std::size_t> name;
@@ -34,6 +35,7 @@ struct stop_columns {
   std::optional<std::size_t> zone;
   std::optional<std::size_t> parent;
   std::optional<std::size_t> fare_zone;
+  std::optional<std::size_t> platform;
 };
 
 std::optional<geo_point> point_of(gtfs_table& table, stop_columns const& at) {
@@ -72,6 +74,7 @@ std::vector<std::string> read_stop_rows(gtfs_table& table, gtfs_feed& feed) {
     row.station = feed.stops.size();
     row.where = point_of(table, at);
     row.fare_zone = table[at.fare_zone];
+    row.platform_code = utf8_prefix(table[at.platform], kNameBytesMax);
     row.line = table.line();
     if (table.add_row(feed.stops, at.id, std::move(row), "duplicate_stop")) {
       parents.emplace_back(table[at.parent]);

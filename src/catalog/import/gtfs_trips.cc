@@ -7,6 +7,7 @@
 #include "catalog/import/gtfs_input.h"
 #include "catalog/import/gtfs_value.h"
 #include "platform/text/half_width.h"
+#include "platform/text/utf8.h"
 
 namespace chepiao {
 namespace {
@@ -14,6 +15,7 @@ namespace {
 constexpr std::uint64_t kTripsMax = 500'000;
 constexpr std::uint64_t kFrequenciesMax = 100'000;
 constexpr std::size_t kShortNameMax = 40;
+constexpr std::size_t kHeadsignBytesMax = 200;
 constexpr std::int64_t kHeadwayMinS = 60;
 constexpr std::int64_t kHeadwayMaxS = 86'400;
 
@@ -45,6 +47,7 @@ void read_trip_rows(gtfs_table& table, gtfs_feed& feed) {
   auto const short_name = table.optional("trip_short_name");
   auto const headsign = table.optional("trip_headsign");
   auto const block = table.optional("block_id");
+  auto const direction = table.optional("direction_id");
   while (table.next()) {
     if (!table.has_id(id)) {
       continue;
@@ -69,6 +72,10 @@ void read_trip_rows(gtfs_table& table, gtfs_feed& feed) {
                            .service = *days,
                            .line = table.line(),
                            .lost_row = lost == feed.lost_removals.end() ? "" : lost->second};
+      row.headsign = utf8_prefix(table[headsign], kHeadsignBytesMax);
+      if (auto const way = parse_whole(table[direction]).value_or(-1); way == 0 || way == 1) {
+        row.direction = way == 1;
+      }
       table.add_row(feed.trips, id, std::move(row), "duplicate_trip");
     }
   }

@@ -7,6 +7,7 @@
 
 #include "catalog/feed/import_report.h"
 #include "catalog/import/sold_departures.h"
+#include "catalog/timetable/builder.h"
 #include "catalog/timetable/timetable.h"
 #include "platform/base/service_day.h"
 
@@ -20,15 +21,25 @@ struct import_options {
   int presale_days = 15;
   std::string encoding{};  // of all tables, a result of encoding_named; empty: detect it
   sold_departures sold{};  // for `gtfs`
+  station_map station_decisions{};
+  // The formations in force. If they are given, the import keeps the operator's set-up wherever the
+  // source is silent; otherwise the source replaces everything.
+  std::optional<formation_catalog> formations_in_force{};
+
+  bool keeps_setup() const { return formations_in_force.has_value(); }
+  // Those of the file if there is one, else those in force, else the built-in ones.
+  formation_catalog formations(std::optional<std::filesystem::path> const& file) const {
+    return !file && formations_in_force ? *formations_in_force : formation_catalog::load(file);
+  }
 };
 
-// What a feed makes. `previous` is the timetable in use, whose ids are kept: a station, class or
-// service with the same key gets its old id, a service that is gone keeps its id with no calls.
+// What a feed makes. `previous` is the timetable in use, whose ids are kept: see timetable_builder.
 // Throws unusable_feed.
 struct imported {
   timetable schedule;
   import_report report;
   std::vector<std::string> defined_classes{};  // native: also those that no service has
+  service_heirs heirs{};
 };
 imported import_gtfs(std::filesystem::path const& zip_or_folder,
                      timetable const* previous,

@@ -101,15 +101,21 @@ imported import_cn(std::filesystem::path const& folder,
   auto const files = table_folder{folder, out.report, options.encoding};
   auto const info = files.require("info.csv");
   files.report_unknown(kNationalFiles);
-  auto builder = timetable_builder{previous, formation_catalog::load(options.mapping),
+  auto builder = timetable_builder{previous, options.formations(options.mapping),
                                    merge_rule::numbers_of_one_run};
   builder.set_name("China, national timetable (imported, not live)");
   builder.set_money(currency{{'C', 'N', 'Y'}});
+  if (options.keeps_setup()) {
+    builder.keep_setup();
+    builder.set_name(previous->name);
+    builder.set_url(previous->operator_url);
+    builder.set_money(previous->money);
+  }
   builder.set_operator_zone("Asia/Shanghai");
   auto const zone = builder.zone("Asia/Shanghai");
   auto const stations = stations_for(files, options, out.report);
   auto table = cn_table{};
-  table.read(info, options.encoding, stations, builder, out.report, progress);
+  table.read(info, options, stations, builder, out.report, progress);
   auto const days = calendar{kDaily, options.today + -kDaysBack, kLastCalendarDay, {}, {}};
   for (auto& number : table.numbers()) {
     add_number(std::move(number), table.file(), days, zone, builder, out.report);
@@ -118,6 +124,7 @@ imported import_cn(std::filesystem::path const& folder,
     progress(80, "runs");
   }
   out.schedule = builder.finish(out.report, options.today, options.presale_days);
+  out.heirs = builder.heirs();
   out.report.fares_assumed = true;
   if (progress) {
     progress(100, "done");

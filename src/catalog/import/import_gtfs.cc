@@ -6,6 +6,7 @@
 #include "catalog/import/gtfs_feed.h"
 #include "catalog/import/gtfs_input.h"
 #include "catalog/import/gtfs_runs.h"
+#include "catalog/import/gtfs_stations.h"
 #include "catalog/import/gtfs_transfers.h"
 #include "catalog/import/import.h"
 #include "catalog/timetable/builder.h"
@@ -17,6 +18,14 @@ namespace {
 // One operator goes by its name, many go by whoever put them together.
 bool goes_by_agency(gtfs_feed const& feed) {
   return feed.agencies.size() == 1 || feed.publisher.empty();
+}
+
+void add_gtfs_routes(gtfs_feed const& feed, timetable_builder& builder) {
+  for (auto const& route : feed.routes.all()) {
+    auto const& agency = feed.agencies[route.agency];
+    builder.add_route({route.id, route.short_name, route.long_name, route.type, agency.id,
+                       agency.name, agency.url});
+  }
 }
 
 // An outdated feed imports without a rejected row, and sells nothing.
@@ -45,15 +54,23 @@ imported import_gtfs(std::filesystem::path const& zip_or_folder,
   auto input = gtfs_input{open_feed(zip_or_folder), report, progress, options.encoding};
   auto feed = read_gtfs(input);
 
-  auto builder = timetable_builder{previous, formation_catalog::load(options.mapping),
-                                   merge_rule::days_of_one_run};
+  auto builder =
+      timetable_builder{previous, options.formations(options.mapping), merge_rule::days_of_one_run};
   auto const& zone = feed.agencies[0].zone;
   builder.set_name(goes_by_agency(feed) ? feed.agencies[0].name : feed.publisher);
   builder.set_url(goes_by_agency(feed) ? feed.agencies[0].url : feed.publisher_url);
+  if (options.keeps_setup()) {
+    builder.keep_setup();
+    builder.set_name(previous->name);
+    if (!previous->operator_url.empty()) {
+      builder.set_url(previous->operator_url);
+    }
+  }
+  add_gtfs_routes(feed, builder);
   builder.set_operator_zone(zone);
-  builder.set_money(gtfs_currency(input, zone, previous, options.sold));
-  auto runs = gtfs_runs{feed, builder, input, options, previous};
-  runs.add_stations();
+  builder.set_money(gtfs_currency(input, zone, previous, options));
+  auto stations = add_gtfs_stations(feed, builder, input, options, previous);
+  auto runs = gtfs_runs{feed, std::move(stations), builder, input, options, previous};
   runs.add_trips();
   auto schedule = builder.finish(report, options.today, options.presale_days);
   schedule.transfers = import_gtfs_transfers(input, feed, runs.added(), builder, schedule);
@@ -64,7 +81,7 @@ imported import_gtfs(std::filesystem::path const& zip_or_folder,
   if (progress) {
     progress(100, "done");
   }
-  return {std::move(schedule), std::move(report)};
+  return {.schedule = std::move(schedule), .report = std::move(report), .heirs = builder.heirs()};
 }
 
 }  // namespace chepiao

@@ -7,6 +7,7 @@
 #include "catalog/feed/catalog_toml.h"
 #include "catalog/feed/table_folder.h"
 #include "catalog/import/import.h"
+#include "catalog/import/native_feed_details.h"
 #include "catalog/import/native_stations.h"
 #include "catalog/import/native_tables.h"
 #include "catalog/import/native_transfers.h"
@@ -22,7 +23,8 @@ constexpr auto kNativeFiles = std::to_array<std::string_view>(
      "fares.csv",          "areas.csv",          "area_fares.csv",     "bands.csv",
      "rates.csv",          "passengers.csv",     "fares.toml",         "rules.toml",
      "formations.toml",    "fare_networks.csv",  "fare_times.csv",     "transfer_fares.csv",
-     "transfer_trips.csv", "transfer_rules.csv", "through_trains.csv", "calendars.csv"});
+     "transfer_trips.csv", "transfer_rules.csv", "through_trains.csv", "calendars.csv",
+     "routes.csv"});
 constexpr auto kPriceFiles = std::to_array<std::string_view>(
     {"fares.csv", "area_fares.csv", "bands.csv", "rates.csv", "fares.toml"});
 
@@ -80,17 +82,22 @@ imported import_native(std::filesystem::path const& folder,
   auto const about = read_network(files.require("network.toml"), out.report);
   files.report_unknown(kNativeFiles);
   auto const formations =
-      formation_catalog::load(options.mapping ? options.mapping : files.find("formations.toml"));
+      options.formations(options.mapping ? options.mapping : files.find("formations.toml"));
   for (auto const& defined : formations.classes()) {
     out.defined_classes.push_back(defined.code);
   }
   auto builder = timetable_builder{previous, formations, merge_rule::none};
   builder.set_name(about.name);
-  builder.set_url(about.url);
+  builder.set_url(about.url.empty() && options.keeps_setup() ? previous->operator_url : about.url);
+  if (options.keeps_setup()) {
+    builder.keep_setup();
+  }
   builder.set_money(about.money);
   builder.set_operator_zone(about.zone);
   tell(0, "stations");
-  auto const stations = native_stations{files, previous, builder};
+  auto const stations =
+      native_stations{files, previous, options.station_decisions, builder, out.report};
+  read_native_routes(files, builder);
   auto tables = native_tables{files, previous, formations, out.report};
   tell(10, "services");
   tables.read_calendars(builder);
@@ -100,6 +107,7 @@ imported import_native(std::filesystem::path const& folder,
   tell(60, "runs");
   tables.add_runs(builder, about.zone);
   out.schedule = builder.finish(out.report, options.today, options.presale_days);
+  out.heirs = builder.heirs();
   out.schedule.transfers = read_native_transfers(files, out.schedule);
   out.report.fares_assumed =
       std::ranges::none_of(kPriceFiles, [&](std::string_view name) { return files.has_any(name); });

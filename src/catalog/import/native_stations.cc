@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "catalog/feed/cell_text.h"
+#include "catalog/import/native_feed_details.h"
 #include "catalog/import/native_values.h"
 #include "catalog/timetable/known_names.h"
 
@@ -21,23 +22,28 @@ auto station_cells(station const& s) {
 
 native_stations::native_stations(table_folder const& folder,
                                  timetable const* previous,
-                                 timetable_builder& builder) {
+                                 station_map const& decisions,
+                                 timetable_builder& builder,
+                                 import_report& report) {
   auto const table = folder.open(
       "stations.csv", {.required = {"code", "name"},
                        .optional = {"name_en", "pinyin", "initials", "city", "zone", "lat", "lon",
-                                    "other_names", "stop_ids", "code_assumed"}});
+                                    "other_names", "stop_ids", "code_assumed", "platform_codes"}});
   for (auto row = table->next(); row != table_row::end; row = table->next()) {
     if (row == table_row::malformed) {
       table->reject("malformed_row", table->rows().problem());
     } else {
-      add(*table, previous, builder);
+      add(*table, previous);
     }
   }
+  auto unmatched = std::vector<unmatched_station>{};
+  for (auto const& each : stations_) {
+    unmatched.push_back({.place = each});
+  }
+  ids_ = builder.add_stations(std::move(unmatched), station_codes::of_source, decisions, report);
 }
 
-void native_stations::add(table_file const& row,
-                          timetable const* previous,
-                          timetable_builder& builder) {
+void native_stations::add(table_file const& row, timetable const* previous) {
   auto code = plain_code(row["code"]);
   auto made = station{};
   // Orders refer to the code, so one that is already in use keeps its spelling.
@@ -51,6 +57,7 @@ void native_stations::add(table_file const& row,
   made.zone = plain_code(row["zone"]);
   made.other_names = list_items(row["other_names"]);
   made.stop_ids = list_items(row["stop_ids"]);
+  made.platform_codes = named_items(row["platform_codes"]);
   auto const location = parse_location(row["lat"], row["lon"]);
   made.location = location.value_or(std::nullopt);
   auto const code_assumed = row["code_assumed"].empty() ? false : parse_flag(row["code_assumed"]);
@@ -75,15 +82,14 @@ void native_stations::add(table_file const& row,
     if (!location) {
       row.repair("bad_position", location.error());
     }
-    by_code_.emplace(std::move(code),
-                     entry{builder.add_station(made), stations_.size(), row.rows().line()});
+    by_code_.emplace(std::move(code), entry{stations_.size(), row.rows().line()});
     stations_.push_back(std::move(made));
   }
 }
 
 std::optional<station_id> native_stations::find(std::string_view code) const {
   auto const found = by_code_.find(plain_code(code));
-  return found == by_code_.end() ? std::nullopt : std::optional{found->second.id};
+  return found == by_code_.end() ? std::nullopt : std::optional{ids_[found->second.index]};
 }
 
 }  // namespace chepiao

@@ -9,6 +9,7 @@
 
 #include "catalog/feed/cell_text.h"
 #include "catalog/import/native_days.h"
+#include "catalog/import/native_feed_details.h"
 #include "catalog/import/native_values.h"
 #include "catalog/import/run_defect.h"
 #include "catalog/timetable/known_names.h"
@@ -72,6 +73,10 @@ std::optional<std::pair<std::string, std::string>> native_tables::read_options(
   made.km_usable = flag("km_usable");
   made.draft.route = row["route_id"];
   made.draft.other_keys = list_items(row["other_keys"]);
+  made.draft.stop_numbers = stop_numbers_in(row["stop_numbers"]);
+  made.draft.direction = flag("direction");
+  made.draft.headsign = row["headsign"];
+  made.draft.is_extra = flag("extra").value_or(false);
   made.zone = plain_code(row["time_zone"]);
   if (!made.zone.empty() && !timetable_builder::zone_known(made.zone)) {
     problem = {"unknown_zone", value_problem("time_zone", made.zone,
@@ -175,11 +180,12 @@ void native_tables::add_service(table_file const& row) {
 }
 
 void native_tables::read_services() {
-  auto const table = folder_.open(
-      "services.csv",
-      {.required = {"key", "numbers", "kind", "days"},
-       .optional = {"formation", "calendar", "time_zone", "route_id", "exact_numbers", "other_keys",
-                    "number_assumed", "formation_assumed", "km_usable"}});
+  auto const table =
+      folder_.open("services.csv",
+                   {.required = {"key", "numbers", "kind", "days"},
+                    .optional = {"formation", "calendar", "time_zone", "route_id", "exact_numbers",
+                                 "other_keys", "number_assumed", "formation_assumed", "km_usable",
+                                 "stop_numbers", "direction", "headsign", "extra"}});
   services_file_ = table->rows().name();
   for (auto row = table->next(); row != table_row::end; row = table->next()) {
     if (row == table_row::malformed) {

@@ -71,6 +71,17 @@ timetable_builder::timetable_builder(timetable const* previous,
   }
 }
 
+void timetable_builder::keep_setup() {
+  CHECK(previous_ != nullptr);
+  keeps_setup_ = true;
+  made_.routes = previous_->routes;
+}
+
+void timetable_builder::add_route(route_info route) {
+  auto& known = made_.routes[route.id];
+  known = std::move(route);
+}
+
 void timetable_builder::set_name(std::string name) {
   made_.name = std::move(name);
 }

@@ -4,13 +4,16 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "catalog/feed/import_report.h"
 #include "catalog/timetable/formations.h"
+#include "catalog/timetable/service_heirs.h"
 #include "catalog/timetable/service_matching.h"
+#include "catalog/timetable/station_matching.h"
 #include "catalog/timetable/timetable.h"
 #include "platform/base/ids.h"
 #include "platform/base/money.h"
@@ -45,11 +48,23 @@ struct run_draft {
   std::vector<std::string> other_keys{};  // as service::other_keys
   bool formation_assumed = false;         // although it is named
   bool number_from_id = false;            // as in unmatched_service
+  bool kind_assumed = false;              // it is the route's name, because the source has no kinds
+  bool distances_assumed = false;         // they were estimated from positions
+  std::map<std::string, std::vector<std::uint32_t>> stop_numbers{};  // these as in service
+  std::optional<bool> direction{};
+  std::string headsign{};
+  bool is_extra = false;
 };
 
-// Makes a timetable for all importers. Keeps the ids of the previous one: a station or class with
-// the same code and a service that match_services recognises get their old id; what is gone keeps
-// an entry; no id is used again.
+// Whose code a recognised station has.
+enum class station_codes : std::uint8_t {
+  of_source,   // the operator wrote the source, and means its codes
+  of_catalog,  // a feed's ids may change with each edition, so they are only stop_ids
+};
+
+// Makes a timetable for all importers. Keeps the ids of the previous one: a class with the same
+// code, and the stations and services that are recognised, get their old id; what is gone keeps an
+// entry; no id is used again.
 class timetable_builder {
  public:
   static constexpr std::int32_t kLatestTimeS = 14 * 86'400;
@@ -57,6 +72,10 @@ class timetable_builder {
 
   // `previous` may be null; it must outlive the builder.
   timetable_builder(timetable const* previous, formation_catalog, merge_rule);
+
+  // Where the source is silent or assumes something, what the previous timetable says stays: the
+  // details of stations, and the formations, kinds and distances of services. Call it first.
+  void keep_setup();
 
   void set_name(std::string);
   void set_url(std::string);
@@ -69,6 +88,12 @@ class timetable_builder {
   // Adds or, when the code was added before, replaces. Fields left empty are filled in: pinyin with
   // the lower-case name, initials with the first letters of its words.
   station_id add_station(station);
+  // Adds all stations of a source, and returns their ids. Throws what match_stations throws.
+  std::vector<station_id> add_stations(std::vector<unmatched_station>,
+                                       station_codes,
+                                       station_map const&,
+                                       import_report&);
+  void add_route(route_info);
   std::optional<station_id> find_station(std::string_view code) const;  // added in this import
   // Gives a class its names; classes of the catalog need no adding. Throws unusable_feed
   // "too_many_classes".
@@ -89,19 +114,36 @@ class timetable_builder {
   // The service that the draft with this key became part of; nothing when no such draft was taken.
   // Requires that finish() was called.
   std::optional<service_id> service_of(std::string_view draft_key) const;
+  // The services that got a new id because their days are counted anew. Likewise.
+  service_heirs const& heirs() const { return heirs_; }
 
  private:
   struct merged_run {
     std::vector<std::uint32_t> drafts;  // by key
     calendar days;
+    service const* old = nullptr;  // the running service that it was recognised as
+    std::string formation{};
+    bool formation_assumed = false;
   };
+
+  std::string unused_code(std::string const& wanted) const;
+  void set_code(station_id, std::string code);
+  void release_ids(std::span<unmatched_station const>,
+                   std::span<station_match const>,
+                   station_codes);
+
   std::vector<merged_run> merge() const;
   bool can_join(merged_run const&, run_draft const&) const;
-  void add_classes_in_use(std::vector<merged_run> const&);
-  std::string const& formation_name(run_draft const&) const;
-  unmatched_service service_from(merged_run const&);
-  void assign_ids(std::vector<unmatched_service>&, import_report&, service_day today);
-  void keep_distances(merged_run const&, service&) const;
+  unmatched_service service_from(merged_run const&, service_day today);
+  void assign_ids(std::span<merged_run>,
+                  std::span<unmatched_service>,
+                  import_report&,
+                  service_day today);
+  void choose_formations(std::span<merged_run>) const;
+  void add_classes_of(std::span<std::string const> formations);
+  void add_formations(std::span<merged_run const>, std::span<unmatched_service>);
+  void keep_kinds(std::span<merged_run const>, std::span<unmatched_service>) const;
+  void keep_distances(std::span<merged_run const>, std::span<unmatched_service>) const;
   void rename_withdrawn_keys();
   std::uint32_t formation_index(std::string const& name, bool assumed);
   std::uint32_t calendar_index(calendar const&);
@@ -109,6 +151,8 @@ class timetable_builder {
   timetable const* previous_;
   formation_catalog catalog_;
   merge_rule rule_;
+  bool keeps_setup_ = false;
+  service_heirs heirs_;
   timetable made_;
   std::vector<run_draft> drafts_;
   std::map<std::string, station_id, std::less<>>

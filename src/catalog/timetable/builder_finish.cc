@@ -2,15 +2,19 @@
 
 #include <algorithm>
 #include <numeric>
+#include <ranges>
 #include <set>
 #include <tuple>
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "catalog/timetable/calendar_math.h"
+#include "catalog/timetable/call_times.h"
 #include "catalog/timetable/nothing_usable.h"
 #include "catalog/timetable/position.h"
+#include "catalog/timetable/zone_time.h"
 
 namespace chepiao {
 namespace {
@@ -62,14 +66,33 @@ void prefer_key(service& run, std::string const& key) {
   }
 }
 
-// Whether a number that was made of an id gives way to the one that passengers have seen. An id
-// that looks like a train number is believed, unless nothing else about the train has changed.
-bool keeps_number(unmatched_service const& next, service const& old, calendar const& old_days) {
-  if (!next.number_from_id || next.run.kind != old.kind) {
+// A feed that is published every night moves its first and last day along.
+bool have_same_coming_days(calendar const& a, calendar const& b, service_day today) {
+  constexpr auto kDays = 60;
+  auto const days = std::views::iota(0, kDays);
+  return same_days(a, b) ||
+         (days_running(a, today, kDays) > 0 && std::ranges::all_of(days, [&](int i) {
+            return a.runs_on(today + i) == b.runs_on(today + i);
+          }));
+}
+
+// Whether the numbers that passengers have seen stay. A number that was made of an id gives way to
+// them. An id that looks like a train number is believed, unless nothing else has changed.
+bool keeps_number(unmatched_service const& next,
+                  service const& old,
+                  calendar const& old_days,
+                  service_day today) {
+  if (old.numbers.size() > 1 && next.run.numbers.size() == 1 &&
+      next.run.numbers.front() == fmt::format("{}", fmt::join(old.numbers, "/"))) {
+    return true;  // GTFS has one field for all of them
+  }
+  // An assumed number begins with the route's name.
+  if (!next.number_from_id || (old.number_assumed && next.run.kind != old.kind)) {
     return false;
   }
   if (!next.run.number_assumed) {
-    return same_calls(next.run.calls, old.calls) && same_days(next.days, old_days);
+    return have_same_times(next.run.calls, old.calls) &&
+           have_same_coming_days(next.days, old_days, today);
   }
   // The number of a frequency-based trip ends in its departure time.
   auto const departs_s = old.calls.front().departs_s;
@@ -136,43 +159,6 @@ std::vector<timetable_builder::merged_run> timetable_builder::merge() const {
   return runs;
 }
 
-std::string const& timetable_builder::formation_name(run_draft const& draft) const {
-  if (!draft.formation.empty()) {
-    return draft.formation;
-  }
-  return catalog_.choose(draft.rule_kind.empty() ? draft.kind : draft.rule_kind, draft.number);
-}
-
-void timetable_builder::add_classes_in_use(std::vector<merged_run> const& runs) {
-  auto formations = std::set<std::string_view>{};
-  for (auto const& run : runs) {
-    formations.insert(formation_name(drafts_[run.drafts.front()]));
-  }
-  auto codes = std::set<std::string>{};
-  for (auto const name : formations) {
-    for (auto& code : catalog_.classes_of(name)) {
-      codes.insert(std::move(code));
-    }
-  }
-  for (auto const& c : catalog_.classes()) {
-    if (codes.contains(c.code) && !classes_added_.contains(c.code)) {
-      add_class(c);
-    }
-  }
-}
-
-std::uint32_t timetable_builder::formation_index(std::string const& name, bool assumed) {
-  auto const next = static_cast<std::uint32_t>(made_.formations.size());
-  auto const [at, is_new] = formation_indices_.emplace(name + (assumed ? " assumed" : ""), next);
-  if (is_new) {
-    auto made = catalog_.build(
-        name, [this](std::string_view code) { return class_ids_.find(code)->second; });
-    made.assumed = assumed;
-    made_.formations.push_back(std::move(made));
-  }
-  return at->second;
-}
-
 std::uint32_t timetable_builder::calendar_index(calendar const& c) {
   auto const next = static_cast<std::uint32_t>(made_.calendars.size());
   auto const [at, is_new] = calendar_indices_.emplace(text_of(c), next);
@@ -182,13 +168,14 @@ std::uint32_t timetable_builder::calendar_index(calendar const& c) {
   return at->second;
 }
 
-unmatched_service timetable_builder::service_from(merged_run const& run) {
+unmatched_service timetable_builder::service_from(merged_run const& run, service_day today) {
   auto const& first = drafts_[run.drafts.front()];
   auto out = service{};
   out.kind = first.kind;
   out.route = first.route;
-  out.formation =
-      formation_index(formation_name(first), first.formation.empty() || first.formation_assumed);
+  out.direction = first.direction;
+  out.headsign = first.headsign;
+  out.is_extra = first.is_extra;
   out.days = calendar_index(run.days);
   out.zone = first.zone;
   out.calls = first.calls;
@@ -197,6 +184,7 @@ unmatched_service timetable_builder::service_from(merged_run const& run) {
   for (auto const i : run.drafts) {
     auto const& draft = drafts_[i];
     out.other_keys.push_back(draft.key);
+    out.stop_numbers.insert(draft.stop_numbers.begin(), draft.stop_numbers.end());
     if (!out.distance_usable && draft.distance_usable) {
       out.calls = draft.calls;
       out.distance_usable = true;
@@ -217,49 +205,56 @@ unmatched_service timetable_builder::service_from(merged_run const& run) {
   out.other_keys.erase(lowest);
   out.other_keys.insert(out.other_keys.end(), first.other_keys.begin(), first.other_keys.end());
   std::ranges::sort(out.other_keys);
-  return {.run = std::move(out), .days = run.days, .number_from_id = first.number_from_id};
+  return {.run = std::move(out),
+          .days = run.days,
+          .number_from_id = first.number_from_id,
+          .day_start = service_day_start(*find_zone(made_.zones[first.zone]), today)};
 }
 
-void timetable_builder::assign_ids(std::vector<unmatched_service>& services,
+void timetable_builder::assign_ids(std::span<merged_run> runs,
+                                   std::span<unmatched_service> services,
                                    import_report& report,
                                    service_day today) {
-  auto const matches = previous_ != nullptr
-                           ? match_services(services, *previous_, today)
-                           : std::vector<std::optional<service_id>>(services.size());
+  auto const new_id = [this] {
+    made_.services.emplace_back();
+    return service_id{static_cast<std::uint32_t>(made_.services.size() - 1)};
+  };
+  auto const matches = previous_ != nullptr ? match_services(services, *previous_, today)
+                                            : std::vector<service_match>(services.size());
   auto renamed = std::size_t{0};
   for (auto i = std::size_t{0}; i < services.size(); ++i) {
     auto& run = services[i].run;
-    if (!matches[i]) {
-      run.id = service_id{static_cast<std::uint32_t>(made_.services.size())};
-      made_.services.emplace_back();
+    auto const [same, split_from] = matches[i];
+    run.id = same ? *same : new_id();
+    if (!same && !split_from) {
       continue;
     }
-    auto const& old = previous_->services[position(*matches[i])];
-    run.id = old.id;
-    if (rule_ != merge_rule::none) {
+    auto const& old = previous_->services[position(same ? *same : *split_from)];
+    if (same && rule_ != merge_rule::none) {
       prefer_key(run, old.key);
     }
-    renamed += run.key != old.key ? 1 : 0;
-    if (!old.calls.empty() && keeps_number(services[i], old, previous_->calendars[old.days])) {
+    renamed += same && run.key != old.key ? 1 : 0;
+    if (old.calls.empty()) {
+      continue;
+    }
+    runs[i].old = &old;
+    auto const aligned = aligned_with(services[i], old, *previous_, today);
+    if (keeps_number(aligned ? aligned->next : services[i], old, previous_->calendars[old.days],
+                     today)) {
       run.numbers = old.numbers;
       run.number_assumed = old.number_assumed;
+    }
+    if (!same) {
+      heirs_.emplace(old.id, service_heir{run.id, aligned ? aligned->days_later : 0});
+    } else if (aligned && aligned->days_later != 0) {
+      run.id = new_id();
+      made_.services[position(old.id)].key = predecessor_key(run.key, old.id);
+      heirs_.emplace(old.id, service_heir{run.id, aligned->days_later});
     }
   }
   if (renamed > 0) {
     report.note({"", 0, "trains_recognised",
                  fmt::format("{} trains have a new key and keep their sold seats", renamed)});
-  }
-}
-
-// Merged trips may be measured apart. New trip ids must not choose another one, and so move prices.
-void timetable_builder::keep_distances(merged_run const& run, service& made) const {
-  auto const* const old = previous_ != nullptr ? previous_->find(made.id) : nullptr;
-  for (auto const i : run.drafts) {
-    auto const& draft = drafts_[i];
-    if (old != nullptr && draft.distance_usable &&
-        std::ranges::equal(draft.calls, old->calls, {}, &call::distance_m, &call::distance_m)) {
-      made.calls = draft.calls;
-    }
   }
 }
 
@@ -279,8 +274,7 @@ timetable timetable_builder::finish(import_report& report, service_day today, in
   if (drafts_.empty()) {
     throw nothing_usable(report);
   }
-  auto const runs = merge();
-  add_classes_in_use(runs);
+  auto runs = merge();
   report.services = 0;
   report.departures = 0;
   report.stop_times = 0;
@@ -289,12 +283,17 @@ timetable timetable_builder::finish(import_report& report, service_day today, in
   auto services = std::vector<unmatched_service>{};
   services.reserve(runs.size());
   for (auto const& run : runs) {
-    services.push_back(service_from(run));
+    services.push_back(service_from(run, today));
   }
-  assign_ids(services, report, today);
+  assign_ids(runs, services, report, today);
+  choose_formations(runs);
+  add_formations(runs, services);
+  keep_kinds(runs, services);
+  keep_distances(runs, services);
+  auto routes = std::exchange(made_.routes, {});
   for (auto i = std::size_t{0}; i < runs.size(); ++i) {
     auto& made = services[i].run;
-    keep_distances(runs[i], made);
+    made_.routes.insert(routes.extract(made.route));
     for (auto const draft : runs[i].drafts) {
       draft_services_[draft] = made.id;
     }

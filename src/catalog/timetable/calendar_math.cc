@@ -123,4 +123,35 @@ int days_running(calendar const& c, service_day from, int days) {
   return count;
 }
 
+calendar shifted(calendar c, std::int32_t days) {
+  auto const turn = (days % 7 + 7) % 7;
+  c.weekdays =
+      static_cast<std::uint8_t>(((c.weekdays << turn) | (c.weekdays >> (7 - turn))) & 0x7F);
+  c.from = c.from + days;
+  c.until = c.until + days;
+  for (auto* const list : {&c.added, &c.removed}) {
+    std::ranges::transform(*list, list->begin(), [&](service_day day) { return day + days; });
+  }
+  return normalized(std::move(c));
+}
+
+calendar restricted(calendar c, service_day from, service_day until) {
+  c.name.clear();
+  c.from = std::max(c.from, from);
+  c.until = std::min(c.until, until);
+  std::erase_if(c.added, [&](service_day day) { return day < from || until < day; });
+  return normalized(std::move(c));
+}
+
+std::optional<service_day> next_running_day(calendar const& c, service_day from) {
+  auto const added = std::ranges::lower_bound(c.added, from);
+  auto const until = added == c.added.end() ? c.until : std::min(c.until, *added);
+  for (auto day = std::max(from, c.from); has_pattern(c) && day <= until; day = day + 1) {
+    if (c.runs_on(day)) {
+      return day;
+    }
+  }
+  return added == c.added.end() ? std::nullopt : std::optional{*added};
+}
+
 }  // namespace chepiao

@@ -19,6 +19,15 @@ std::optional<calendar> union_of(calendar const&, calendar const&);
 // Sorted lists without doubles and without entries that change nothing.
 calendar normalized(calendar);
 
+// Runs so many days later.
+calendar shifted(calendar, std::int32_t days);
+
+// Without a name, and without the days outside of the range.
+calendar restricted(calendar, service_day from, service_day until);
+
+// The first day on or after `from` on which it runs.
+std::optional<service_day> next_running_day(calendar const&, service_day from);
+
 // Days in [from, from + days) on which it runs.
 int days_running(calendar const&, service_day from, int days);
 

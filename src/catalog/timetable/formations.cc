@@ -34,7 +34,8 @@ std::string whole_text(std::filesystem::path const& file) {
 }  // namespace
 
 formation_catalog formation_catalog::built_in() {
-  return formation_reader{"the built-in formations"}.read(kBuiltinFormations);
+  static auto const kBuiltIn = formation_reader{"the built-in formations"}.read(kBuiltinFormations);
+  return kBuiltIn;
 }
 
 formation_catalog formation_catalog::parse(std::string_view toml, std::string const& name) {
@@ -59,6 +60,25 @@ std::string const& formation_catalog::choose(std::string_view kind, std::string_
 
 bool formation_catalog::has(std::string_view name) const {
   return formations_.contains(name);
+}
+
+bool formation_catalog::has_own_rules() const {
+  auto const usual = built_in();
+  return rules_ != usual.rules_ || default_ != usual.default_;
+}
+
+std::vector<std::string> formation_catalog::spares(std::span<place_class const> in_use) const {
+  auto const usual = built_in();
+  auto const is_in_use = [&](std::string const& code) {
+    return std::ranges::find(in_use, code, &place_class::code) != in_use.end();
+  };
+  auto out = std::vector<std::string>{};
+  for (auto const& name : std::views::keys(formations_)) {
+    if (!usual.has(name) || std::ranges::all_of(classes_of(name), is_in_use)) {
+      out.push_back(name);
+    }
+  }
+  return out;
 }
 
 formation_catalog::coach_type const* formation_catalog::find_type(std::string_view name) const {

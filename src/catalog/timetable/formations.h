@@ -5,6 +5,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -36,6 +37,8 @@ class formation_catalog {
     std::string kind;    // '*' any text, '?' any character, '#' a digit; empty: any
     std::string number;  // likewise
     std::string formation;
+
+    friend bool operator==(rule const&, rule const&) = default;
   };
 
   static formation_catalog built_in();
@@ -48,6 +51,11 @@ class formation_catalog {
   // What the first matching rule says; never empty.
   std::string const& choose(std::string_view kind, std::string_view number) const;
   bool has(std::string_view name) const;
+  // Whether its rules or its default differ from the built-in ones.
+  bool has_own_rules() const;
+  // The formations that a timetable holds for swapping in even if no service has them: all of the
+  // operator's own, and those built-in ones that need no further class.
+  std::vector<std::string> spares(std::span<place_class const> in_use) const;
   std::vector<std::string_view> names() const;  // of the formations
 
   coach_type const* find_type(std::string_view name) const;  // null when there is none

@@ -46,7 +46,16 @@ std::vector<station_id> resolve_place(timetable const& t, std::string_view typed
     return {*by_code};
   }
   auto place = place_index_of(t).resolve(typed);
-  return place ? std::move(place->stations) : std::vector<station_id>{};
+  if (place) {
+    return std::move(place->stations);
+  }
+  auto const by_stop_id = std::ranges::find_if(t.stations, [&](station const& s) {
+    return std::ranges::find(s.stop_ids, typed) != s.stop_ids.end();
+  });
+  if (by_stop_id == t.stations.end()) {
+    return {};
+  }
+  return {station_id{static_cast<std::uint32_t>(by_stop_id - t.stations.begin())}};
 }
 
 }  // namespace chepiao

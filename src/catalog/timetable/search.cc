@@ -171,6 +171,24 @@ std::vector<direct_journey> direct_journeys(timetable const& t,
   return found;
 }
 
+std::vector<direct_journey> journeys_to_catch(timetable const& t,
+                                              std::vector<station_id> const& from,
+                                              std::vector<station_id> const& to,
+                                              service_day date,
+                                              instant now) {
+  constexpr auto kLateAtMost = std::chrono::hours{12};
+  auto out = direct_journeys(t, from, to, date);
+  if (!from.empty() && t.local_date(from.front(), now) == date &&
+      t.local_date(from.front(), now - kLateAtMost) < date) {
+    auto earlier_ways = direct_journeys(t, from, to, date + -1);
+    std::erase_if(earlier_ways, [&](direct_journey const& way) {
+      return way.departs > now || way.departs < now - kLateAtMost;
+    });
+    out.insert(out.begin(), earlier_ways.begin(), earlier_ways.end());
+  }
+  return out;
+}
+
 bool cut_direct_journeys(std::vector<direct_journey>& all, instant now) {
   if (all.size() <= kDirectJourneysShownMax) {
     return false;

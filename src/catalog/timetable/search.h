@@ -28,6 +28,14 @@ std::vector<direct_journey> direct_journeys(timetable const&,
                                             std::vector<station_id> const& to,
                                             service_day date);
 
+// The same, after the journeys of the evening before if `date` has just begun: a delay may have
+// carried them past midnight.
+std::vector<direct_journey> journeys_to_catch(timetable const&,
+                                              std::vector<station_id> const& from,
+                                              std::vector<station_id> const& to,
+                                              service_day date,
+                                              instant now);
+
 // The most direct journeys that one response shows: more than one a minute, all day.
 inline constexpr auto kDirectJourneysShownMax = std::size_t{1'500};
 

@@ -3,15 +3,21 @@
 #include <algorithm>
 #include <bit>
 #include <cstdlib>
+#include <functional>
 #include <string_view>
 #include <tuple>
 #include <unordered_map>
 #include <utility>
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <boost/container_hash/hash.hpp>
 
 #include "catalog/timetable/calendar_math.h"
+#include "catalog/timetable/call_times.h"
 #include "catalog/timetable/position.h"
+#include "catalog/timetable/timetable_index.h"
+#include "catalog/timetable/zone_time.h"
 
 namespace chepiao {
 namespace {
@@ -33,19 +39,42 @@ enum class likeness : std::uint8_t {
 };
 
 std::int32_t first_time_s(service const& s) {
-  auto const& c = s.calls.front();
-  return c.departs_s != kNoTime ? c.departs_s : c.arrives_s;
+  return departure_s(s.calls.front());
 }
 
 std::int32_t last_time_s(service const& s) {
-  auto const& c = s.calls.back();
-  return c.arrives_s != kNoTime ? c.arrives_s : c.departs_s;
+  return arrival_s(s.calls.back());
+}
+
+// When it leaves by the clock of UTC, which neither zones nor service days change.
+std::int32_t utc_departure_s(service const& s, instant day_start) {
+  auto const start = std::chrono::floor<seconds>(day_start.time_since_epoch()).count();
+  return static_cast<std::int32_t>((start + first_time_s(s)) % kDayLengthS);
+}
+
+instant start_of_day(timetable const& schedule, service const& s, service_day day) {
+  return service_day_start(*schedule.lookup->zones[s.zone], day);
+}
+
+// A GTFS feed has one field for all numbers of a run.
+std::string joined_numbers(service const& s) {
+  return fmt::format("{}", fmt::join(s.numbers, "/"));
 }
 
 std::size_t stations_hash(service const& s) {
   auto hash = std::size_t{0};
   for (auto const& c : s.calls) {
     boost::hash_combine(hash, std::to_underlying(c.at));
+  }
+  return hash;
+}
+
+// Of its stations and running times, which neither zones nor service days change.
+std::size_t pattern_hash(service const& s) {
+  auto hash = stations_hash(s);
+  for (auto const& c : std::span{s.calls}.subspan(1)) {
+    boost::hash_combine(hash, arrival_s(c) - first_time_s(s));
+    boost::hash_combine(hash, &c == &s.calls.back() ? 0 : departure_s(c) - arrival_s(c));
   }
   return hash;
 }
@@ -106,11 +135,10 @@ std::optional<likeness> likeness_of(unmatched_service const& next,
   auto const lacks_number = next.number_from_id || run.number_assumed || old.number_assumed;
   auto const same_number =
       !run.number_assumed && !old.number_assumed &&
-      std::ranges::find_first_of(run.numbers, old.numbers) != run.numbers.end();
+      (std::ranges::find_first_of(run.numbers, old.numbers) != run.numbers.end() ||
+       (run.numbers.size() != old.numbers.size() && joined_numbers(run) == joined_numbers(old)));
   auto const same_stations = std::ranges::equal(run.calls, old.calls, {}, &call::at, &call::at);
-  auto const times = [](call const& c) { return std::pair{c.arrives_s, c.departs_s}; };
-  auto const same_calls =
-      same_stations && std::ranges::equal(run.calls, old.calls, {}, times, times);
+  auto const same_calls = have_same_times(run.calls, old.calls);
   if (same_calls && (same_number || lacks_number)) {
     return likeness::calls;
   }
@@ -138,16 +166,23 @@ std::optional<likeness> likeness_of(unmatched_service const& next,
 template <typename Group>
 class candidate_index {
  public:
-  void add(Group group, service const& s) { entries_.emplace_back(group, first_time_s(s), s.id); }
+  void add(Group group, std::int32_t departs_s, service_id id) {
+    entries_.emplace_back(group, departs_s, id);
+    // Its neighbours may be on the other side of midnight.
+    if (departs_s < kUnnumberedShiftMaxS || departs_s >= kDayLengthS - kUnnumberedShiftMaxS) {
+      entries_.emplace_back(
+          group, departs_s + (departs_s < kDayLengthS / 2 ? kDayLengthS : -kDayLengthS), id);
+    }
+  }
   void sort() { std::ranges::sort(entries_); }
 
-  // Appends those of the group that leave nearest to the service. `skipped` moves the window on, so
+  // Appends those of the group that leave nearest to that time. `skipped` moves the window on, so
   // that many equal services do not all ask for the same few.
   void collect(Group group,
-               service const& s,
+               std::int32_t departs_s,
                std::vector<service_id>& out,
                std::ptrdiff_t skipped = 0) const {
-    auto const wanted = std::tuple{group, first_time_s(s), service_id{}};
+    auto const wanted = std::tuple{group, departs_s, service_id{}};
     auto const at = std::ranges::lower_bound(entries_, wanted) - entries_.begin() + skipped;
     auto const end = std::min(at + kMatchReach, std::ssize(entries_));
     for (auto i = std::max(at - kMatchReach, std::ptrdiff_t{0}); i < end; ++i) {
@@ -175,6 +210,7 @@ struct service_pairing {
   service_id old{};
   std::uint32_t next = 0;
 
+  bool is_exact() const { return evidence == likeness::calls && !has_no_common_day; }
   auto operator<=>(service_pairing const&) const = default;
 };
 
@@ -190,13 +226,16 @@ class service_matcher {
       if (s.calls.empty()) {
         continue;
       }
-      unchanged_.add(calls_and_days_hash(s, previous.calendars[s.days]), s);
-      by_stations_.add(stations_hash(s), s);
+      auto const departs_s = utc_departure_s(s, start_of_day(previous, s, today));
+      unchanged_.add(calls_and_days_hash(s, previous.calendars[s.days]), departs_s, s.id);
+      by_pattern_.add(pattern_hash(s), departs_s, s.id);
+      by_stations_.add(stations_hash(s), departs_s, s.id);
       for (auto const& number : s.numbers) {
-        by_number_.add(number, s);
+        by_number_.add(number, departs_s, s.id);
       }
     }
     unchanged_.sort();
+    by_pattern_.sort();
     by_stations_.sort();
     by_number_.sort();
   }
@@ -204,41 +243,67 @@ class service_matcher {
   void add_pairings(unmatched_service const& next,
                     std::uint32_t index,
                     std::vector<service_pairing>& out) {
-    auto const& run = next.run;
     auto const days = coming_days(next.days, today_);
+    auto const first = std::ssize(out);
     for (auto const id : candidates_of(next)) {
       auto const& old = previous_.services[position(id)];
-      auto const same_key =
-          old.key == run.key || std::ranges::find(run.other_keys, old.key) != run.other_keys.end();
+      auto pairing = std::optional<service_pairing>{};
       if (old.calls.empty()) {
-        out.push_back({.has_only_key = true,
-                       .has_changed = true,
-                       .misses_most_days = true,
-                       .evidence = likeness::withdrawn_key,
-                       .old = id,
-                       .next = index});
-      } else if (auto const evidence = likeness_of(next, old, same_key)) {
-        auto const& old_days = previous_.calendars[old.days];
-        auto const had = coming_days_[old.days];
-        auto const lost = std::popcount(had & ~days);
-        auto const is_apart = (had & days) == 0 && !have_common_day(next.days, old_days);
-        out.push_back(
-            {.has_only_key = *evidence == likeness::key_and_stops,
-             .has_changed = *evidence != likeness::calls || !same_days(next.days, old_days),
-             .misses_most_days = is_apart || 2 * lost > std::popcount(had),
-             .evidence = *evidence,
-             .has_no_common_day = is_apart,
-             .has_other_kind = run.kind != old.kind,
-             .lost_days = lost,
-             .has_other_key = !same_key,
-             .shift_s = std::abs(first_time_s(run) - first_time_s(old)),
-             .old = id,
-             .next = index});
+        pairing = {.has_only_key = true,
+                   .has_changed = true,
+                   .misses_most_days = true,
+                   .evidence = likeness::withdrawn_key};
+      } else if (auto const aligned = aligned_with(next, old, previous_, today_)) {
+        pairing = pairing_of(aligned->next, coming_days(aligned->next.days, today_), old);
+      } else {
+        pairing = pairing_of(next, days, old);
       }
+      if (pairing) {
+        pairing->old = id;
+        pairing->next = index;
+        out.push_back(*pairing);
+      }
+    }
+    // What ran exactly so on one of its days is not some similar train, even if its id is taken.
+    auto const own = std::ranges::subrange{out.begin() + first, out.end()};
+    if (std::ranges::any_of(own, &service_pairing::is_exact)) {
+      out.erase(std::ranges::remove_if(own, std::not_fn(&service_pairing::is_exact)).begin(),
+                out.end());
     }
   }
 
  private:
+  std::optional<service_pairing> pairing_of(unmatched_service const& next,
+                                            std::uint32_t days,
+                                            service const& old) const {
+    auto const& run = next.run;
+    auto const same_key =
+        old.key == run.key || std::ranges::find(run.other_keys, old.key) != run.other_keys.end();
+    auto const evidence = likeness_of(next, old, same_key);
+    if (!evidence) {
+      return std::nullopt;
+    }
+    auto const& old_days = previous_.calendars[old.days];
+    auto const had = coming_days_[old.days];
+    // An extra departure shares its number and stops with regular trains that it is not.
+    if (old.is_extra && !same_key && (had != days || days == 0) &&
+        ((had & days) == 0 || !have_same_times(run.calls, old.calls))) {
+      return std::nullopt;
+    }
+    auto const lost = std::popcount(had & ~days);
+    auto const is_apart = (had & days) == 0 && !have_common_day(next.days, old_days);
+    return service_pairing{
+        .has_only_key = *evidence == likeness::key_and_stops,
+        .has_changed = *evidence != likeness::calls || !same_days(next.days, old_days),
+        .misses_most_days = is_apart || 2 * lost > std::popcount(had),
+        .evidence = *evidence,
+        .has_no_common_day = is_apart,
+        .has_other_kind = run.kind != old.kind,
+        .lost_days = lost,
+        .has_other_key = !same_key,
+        .shift_s = std::abs(first_time_s(run) - first_time_s(old))};
+  }
+
   std::vector<service_id> candidates_of(unmatched_service const& next) {
     auto const& run = next.run;
     auto out = std::vector<service_id>{};
@@ -250,10 +315,12 @@ class service_matcher {
     add_key(run.key);
     std::ranges::for_each(run.other_keys, add_key);
     auto const hash = calls_and_days_hash(run, next.days);
-    unchanged_.collect(hash, run, out, equals_seen_[hash]++);
-    by_stations_.collect(stations_hash(run), run, out);
+    auto const departs_s = utc_departure_s(run, next.day_start);
+    unchanged_.collect(hash, departs_s, out, equals_seen_[hash]++);
+    by_pattern_.collect(pattern_hash(run), departs_s, out);
+    by_stations_.collect(stations_hash(run), departs_s, out);
     for (auto const& number : run.numbers) {
-      by_number_.collect(number, run, out);
+      by_number_.collect(number, departs_s, out);
     }
     std::ranges::sort(out);
     out.erase(std::ranges::unique(out).begin(), out.end());
@@ -265,6 +332,7 @@ class service_matcher {
   std::vector<std::uint32_t> coming_days_;  // by previous calendar
   std::unordered_map<std::string_view, service_id> by_key_;
   candidate_index<std::size_t> unchanged_;
+  candidate_index<std::size_t> by_pattern_;
   candidate_index<std::size_t> by_stations_;
   candidate_index<std::string_view> by_number_;
   std::unordered_map<std::size_t, std::ptrdiff_t> equals_seen_;  // by calls_and_days_hash
@@ -272,21 +340,40 @@ class service_matcher {
 
 }  // namespace
 
-std::vector<std::optional<service_id>> match_services(std::span<unmatched_service const> services,
-                                                      timetable const& previous,
-                                                      service_day today) {
+std::optional<aligned_service> aligned_with(unmatched_service const& next,
+                                            service const& old,
+                                            timetable const& previous,
+                                            service_day today) {
+  auto const clock_shift_s = static_cast<std::int32_t>(
+      std::chrono::floor<seconds>(next.day_start - start_of_day(previous, old, today)).count());
+  auto const days = day_shift(old.calls, next.run.calls, clock_shift_s);
+  if (days == 0 && clock_shift_s == 0) {
+    return std::nullopt;
+  }
+  auto out = aligned_service{.next = next, .days_later = days};
+  shift_times(out.next.run.calls, clock_shift_s + days * kDayLengthS);
+  out.next.days = shifted(next.days, -days);
+  return out;
+}
+
+std::vector<service_match> match_services(std::span<unmatched_service const> services,
+                                          timetable const& previous,
+                                          service_day today) {
   auto matcher = service_matcher{previous, today};
   auto pairings = std::vector<service_pairing>{};
   for (auto i = std::uint32_t{0}; i < services.size(); ++i) {
     matcher.add_pairings(services[i], i, pairings);
   }
   std::ranges::sort(pairings);
-  auto out = std::vector<std::optional<service_id>>(services.size());
+  auto out = std::vector<service_match>(services.size());
   auto taken = std::vector<bool>(previous.services.size());
   for (auto const& each : pairings) {
-    if (!out[each.next] && !taken[position(each.old)]) {
-      out[each.next] = each.old;
+    auto& match = out[each.next];
+    if (!match.same && !taken[position(each.old)]) {
+      match.same = each.old;
       taken[position(each.old)] = true;
+    } else if (!match.split_from && each.is_exact()) {
+      match.split_from = each.old;
     }
   }
   return out;

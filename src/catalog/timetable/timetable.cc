@@ -68,6 +68,11 @@ station const* timetable::find(station_id id) const {
   return position(id) < stations.size() ? &stations[position(id)] : nullptr;
 }
 
+route_info const* timetable::route_of(service const& s) const {
+  auto const found = routes.find(s.route);
+  return found == routes.end() ? nullptr : &found->second;
+}
+
 std::optional<station_id> timetable::station_by_code(std::string_view code) const {
   auto const code_of = [this](station_id id) -> std::string_view {
     return stations[position(id)].code;
@@ -91,6 +96,14 @@ std::optional<place_class_id> timetable::class_by_code(std::string_view code) co
 class_seats const* formation::find(place_class_id wanted) const {
   auto const at = std::ranges::find(classes, wanted, &class_seats::place_class);
   return at == classes.end() ? nullptr : &*at;
+}
+
+std::size_t formation::seat_count() const {
+  auto out = std::size_t{0};
+  for (auto const& each : classes) {
+    out += each.seats.size();
+  }
+  return out;
 }
 
 class_seats const* timetable::seats_of(service const& s, place_class_id wanted) const {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -36,8 +37,10 @@ struct station {
   std::string name_en{};                   // "Beijing South"; empty when the feed has none
   std::vector<std::string> other_names{};  // translations and aliases, for searching only
   std::optional<geo_point> location{};
-  std::vector<std::string> stop_ids{};  // of its platforms in a GTFS feed, for realtime feeds
-  bool is_deleted = false;              // by a draft; the entry stays because ids are never reused
+  // What a GTFS feed calls it and its platforms. These go before the codes of other stations.
+  std::vector<std::string> stop_ids{};
+  bool is_deleted = false;  // by a draft; the entry stays because ids are never reused
+  std::map<std::string, std::string> platform_codes{};  // by stop id: what the signs say
 };
 
 // A seat or berth within a coach type. Its place in the list is its seat_index within the class.
@@ -77,6 +80,7 @@ struct formation {
   bool assumed = false;              // the feed named no coaches: chosen by the mapping file
 
   class_seats const* find(place_class_id) const;  // null: no such class
+  std::size_t seat_count() const;
 };
 
 struct place_class {
@@ -125,8 +129,28 @@ struct service {
   // The route_id of a GTFS feed, which its fares refer to; empty in other formats and older data.
   std::string route{};
   std::vector<std::string> other_keys{};  // of the trips merged into it, for realtime feeds
+  // By trip key: the feed's stop_sequence of each call, unless it counts from 1.
+  std::map<std::string, std::vector<std::uint32_t>> stop_numbers{};
+  std::optional<bool> direction{};  // the direction_id of a GTFS feed
+  std::string headsign{};
+  bool is_extra = false;  // a single departure that no timetable file has; imports keep it
 
   std::uint16_t segments() const { return static_cast<std::uint16_t>(calls.size() - 1); }
+};
+
+// A route of a GTFS feed with its agency, kept for realtime feeds and the published feed.
+struct route_info {
+  std::string id;
+  std::string short_name{};
+  std::string long_name{};
+  std::int32_t type = 2;  // route_type
+  std::string agency_id{};
+  std::string agency_name{};
+  std::string agency_url{};
+
+  std::string const& name() const {
+    return !short_name.empty() ? short_name : !long_name.empty() ? long_name : id;
+  }
 };
 
 struct transfer_table;  // transfer_table.h
@@ -145,9 +169,11 @@ struct timetable {
   std::vector<service> services;
   std::shared_ptr<transfer_table const> transfers{};  // null when the feed has none
   std::string operator_url{};                         // the operator's website; may be empty
+  std::map<std::string, route_info, std::less<>> routes{};  // by id; a service's may be missing
 
   service const* find(service_id) const;  // null when there is none or it was withdrawn
   station const* find(station_id) const;
+  route_info const* route_of(service const&) const;  // null when nothing is known of its route
   std::optional<station_id> station_by_code(std::string_view) const;
   std::optional<place_class_id> class_by_code(std::string_view) const;
   formation const& formation_of(service const& s) const { return formations[s.formation]; }

@@ -79,6 +79,10 @@ calendar calendar_from(schedule::v1::Calendar const& from) {
 
 station station_from(schedule::v1::Station const& from) {
   auto const location = geo_point{from.location().latitude(), from.location().longitude()};
+  auto platform_codes = std::map<std::string, std::string>{};
+  for (auto const& each : from.platform_codes()) {
+    platform_codes.emplace(each.stop_id(), each.code());
+  }
   return {.code = from.code(),
           .name = from.name(),
           .pinyin = from.pinyin(),
@@ -90,7 +94,8 @@ station station_from(schedule::v1::Station const& from) {
           .other_names = {from.other_names().begin(), from.other_names().end()},
           .location = from.has_location() ? std::optional{location} : std::nullopt,
           .stop_ids = {from.stop_ids().begin(), from.stop_ids().end()},
-          .is_deleted = from.is_deleted()};
+          .is_deleted = from.is_deleted(),
+          .platform_codes = std::move(platform_codes)};
 }
 
 std::vector<call> calls_from(schedule::v1::Service const& from, std::size_t stations) {
@@ -124,6 +129,12 @@ service service_from(schedule::v1::Service const& from, timetable const& t) {
   out.number_assumed = from.number_assumed();
   out.distance_usable = from.distance_usable();
   out.calls = calls_from(from, t.stations.size());
+  out.direction = from.direction() == 0 ? std::nullopt : std::optional{from.direction() == 2};
+  out.headsign = from.headsign();
+  out.is_extra = from.is_extra();
+  for (auto const& each : from.stop_numbers()) {
+    out.stop_numbers[each.key()].assign(each.numbers().begin(), each.numbers().end());
+  }
   demand(out.calls.empty() ||
          (out.formation < t.formations.size() && out.days < t.calendars.size() &&
           out.zone < t.zones.size() && !out.numbers.empty()));
@@ -224,6 +235,10 @@ timetable decode_timetable(std::span<std::byte const> bytes) {
   out.services.reserve(static_cast<std::size_t>(message.services_size()));
   for (auto const& s : message.services()) {
     out.services.push_back(service_from(s, out));
+  }
+  for (auto const& r : message.routes()) {
+    out.routes[r.id()] = {r.id(),        r.short_name(),  r.long_name(), r.type(),
+                          r.agency_id(), r.agency_name(), r.agency_url()};
   }
   if (message.has_transfers()) {
     out.transfers =

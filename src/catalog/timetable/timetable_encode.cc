@@ -65,6 +65,21 @@ void put(station const& s, schedule::v1::Station& out) {
     out.add_stop_ids(id);
   }
   out.set_is_deleted(s.is_deleted);
+  for (auto const& [id, code] : s.platform_codes) {
+    auto& to = *out.add_platform_codes();
+    to.set_stop_id(id);
+    to.set_code(code);
+  }
+}
+
+void put(route_info const& r, schedule::v1::Route& out) {
+  out.set_id(r.id);
+  out.set_short_name(r.short_name);
+  out.set_long_name(r.long_name);
+  out.set_type(r.type);
+  out.set_agency_id(r.agency_id);
+  out.set_agency_name(r.agency_name);
+  out.set_agency_url(r.agency_url);
 }
 
 void put(service const& s, schedule::v1::Service& out) {
@@ -82,6 +97,14 @@ void put(service const& s, schedule::v1::Service& out) {
   out.set_zone(s.zone);
   out.set_number_assumed(s.number_assumed);
   out.set_distance_usable(s.distance_usable);
+  out.set_direction(!s.direction ? 0 : *s.direction ? 2 : 1);
+  out.set_headsign(s.headsign);
+  out.set_is_extra(s.is_extra);
+  for (auto const& [key, numbers] : s.stop_numbers) {
+    auto& to = *out.add_stop_numbers();
+    to.set_key(key);
+    to.mutable_numbers()->Add(numbers.begin(), numbers.end());
+  }
   for (auto const& c : s.calls) {
     out.add_at(std::to_underlying(c.at));
     out.add_arrives_s(c.arrives_s);
@@ -156,6 +179,9 @@ std::vector<std::byte> encode_timetable(timetable const& t, std::size_t in_front
   }
   for (auto const& s : t.services) {
     put(s, *message.add_services());
+  }
+  for (auto const& [id, route] : t.routes) {
+    put(route, *message.add_routes());
   }
   if (t.transfers) {
     put(*t.transfers, *message.mutable_transfers());

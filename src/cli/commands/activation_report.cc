@@ -86,6 +86,61 @@ std::string impact_text(boost::json::value const& impact) {
   return listed.size() > kDeparturesShown ? text + "  ... --json lists more\n" : text;
 }
 
+std::vector<std::string_view> risk_kinds(boost::json::object const& outcome, bool accepted) {
+  auto out = std::vector<std::string_view>{};
+  for (auto const& risk : outcome.at("risks").as_array()) {
+    if (risk.at("accepted") == accepted) {
+      out.push_back(member_text(risk, "kind"));
+    }
+  }
+  return out;
+}
+
+std::string risk_lines(boost::json::object const& outcome, bool accepted) {
+  auto text = std::string{};
+  for (auto const& risk : outcome.at("risks").as_array()) {
+    if (risk.at("accepted") != accepted) {
+      continue;
+    }
+    auto const& changes = risk.at("changes").as_array();
+    for (auto const& each : changes) {
+      text += fmt::format("  {}: {} ({})\n", member_text(risk, "kind"), member_text(each, "detail"),
+                          member_text(each, "detail_zh"));
+    }
+    if (auto const more = member_number(risk, "count") - std::ssize(changes); more > 0) {
+      text += fmt::format("  {}: ... and {} more\n", member_text(risk, "kind"), more);
+    }
+  }
+  return text;
+}
+
+std::string unsellable_text(boost::json::value const& unsellable) {
+  auto const& services = unsellable.at("services").as_array();
+  if (services.empty()) {
+    return {};
+  }
+  auto text =
+      fmt::format("Services that lack fares, and cannot be sold there (缺少票价，无法售票): {}\n",
+                  member_number(unsellable, "count"));
+  for (auto i = std::size_t{0}; i < services.size() && i < kDeparturesShown; ++i) {
+    auto gaps = std::vector<std::string>{};
+    for (auto const& [key, word] :
+         {std::pair{"no_fare_from", "from"}, std::pair{"no_fare_to", "to"}}) {
+      if (auto const stops = joined_texts(services[i].at(key)); !stops.empty()) {
+        gaps.push_back(fmt::format("{} {}", word, stops));
+      }
+    }
+    text += fmt::format("  {}: no fare {}\n", member_text(services[i], "service"),
+                        gaps.empty() ? "at all" : fmt::format("{}", fmt::join(gaps, "; ")));
+  }
+  return services.size() > kDeparturesShown ? text + "  ... --json lists more\n" : text;
+}
+
+bool has_refused_conflicts(boost::json::object const& outcome, activation_arguments const& asked) {
+  return member_number(outcome.at("impact"), "conflicts") > 0 &&
+         asked.on_conflict == name_of(conflict_policy::refuse);
+}
+
 void throw_if_problems(boost::json::array const& problems) {
   if (problems.empty()) {
     return;
@@ -103,26 +158,31 @@ void throw_if_problems(boost::json::array const& problems) {
 boost::json::object activate_as_asked(catalog_target& target,
                                       catalog_bundle content,
                                       version_origin origin,
-                                      activation_arguments const& asked) {
+                                      activation_arguments const& asked,
+                                      std::optional<import_guard> const& guard) {
   origin.comment = asked.comment;
   auto outcome = target.activate({.content = std::move(content),
                                   .parent = target.base().info.number,
                                   .origin = std::move(origin),
-                                  .on_conflict = conflict_policy_named(asked.on_conflict).value()},
+                                  .on_conflict = conflict_policy_named(asked.on_conflict).value(),
+                                  .guard = guard},
                                  asked.is_dry_run || !asked.at.empty());
   throw_if_problems(outcome.at("problems").as_array());
   outcome.erase("problems");
+  // A server of an earlier release knows neither.
+  outcome.emplace("risks", boost::json::array{});
+  outcome.emplace("unsellable", unsellable_json({}));
   return outcome;
 }
 
 bool is_refused(boost::json::object const& outcome, activation_arguments const& asked) {
-  return member_number(outcome.at("impact"), "conflicts") > 0 &&
-         asked.on_conflict == name_of(conflict_policy::refuse);
+  return has_refused_conflicts(outcome, asked) || !risk_kinds(outcome, false).empty();
 }
 
-int report_conflicts(boost::json::object const& outcome,
-                     import_arguments::output print,
-                     std::string_view consequence) {
+int report_refusal(boost::json::object const& outcome,
+                   activation_arguments const& asked,
+                   import_arguments::output print,
+                   std::string_view consequence) {
   auto const& impact = outcome.at("impact");
   auto list = boost::json::array{};
   auto lines = std::string{};
@@ -141,9 +201,18 @@ int report_conflicts(boost::json::object const& outcome,
                          stops.empty() ? "" : "; it no longer stops at ", stops);
   }
   if (print == import_arguments::output::json) {
-    fmt::print("{}\n", boost::json::serialize(
-                           boost::json::object{{"conflicts", list}, {"impact", impact}}));
-  } else {
+    fmt::print("{}\n",
+               boost::json::serialize(boost::json::object{
+                   {"conflicts", list}, {"impact", impact}, {"risks", outcome.at("risks")}}));
+    return kConflicts;
+  }
+  if (auto const kinds = risk_kinds(outcome, false); !kinds.empty()) {
+    fmt::print(stderr,
+               "Refused: this may harm sales. {}\n{}"
+               "If these changes are meant, add --accept {} (如确认接受这些变动，请加上该选项)\n",
+               consequence, risk_lines(outcome, false), fmt::join(kinds, ","));
+  }
+  if (has_refused_conflicts(outcome, asked)) {
     fmt::print(stderr,
                "Refused: {} departures with sold seats would change. {}\n{}"
                "To go ahead, add --on-conflict move or --on-conflict refund "
@@ -154,7 +223,9 @@ int report_conflicts(boost::json::object const& outcome,
 }
 
 std::string outcome_text(boost::json::object const& outcome) {
-  auto text = impact_text(outcome.at("impact"));
+  auto const accepted = risk_lines(outcome, true);
+  auto text = (accepted.empty() ? "" : "Accepted changes\n" + accepted) +
+              unsellable_text(outcome.at("unsellable")) + impact_text(outcome.at("impact"));
   if (auto const parts = joined_texts(outcome.at("overridden")); !parts.empty()) {
     text += fmt::format("The server's flags and files take precedence for: {}\n", parts);
   }

@@ -17,17 +17,20 @@ namespace chepiao::app {
 boost::json::object activate_as_asked(catalog_target&,
                                       catalog_bundle,
                                       version_origin,
-                                      activation_arguments const&);
+                                      activation_arguments const&,
+                                      std::optional<import_guard> const& = {});
 
-// Whether conflicts keep the version from being activated, or would.
+// Whether conflicts or the guard keep the version from being activated, or would.
 bool is_refused(boost::json::object const& outcome, activation_arguments const&);
 
-// Prints the conflicts, and returns the exit code. `consequence`: "Nothing was imported."
-int report_conflicts(boost::json::object const& outcome,
-                     import_arguments::output,
-                     std::string_view consequence);
+// Prints why, and returns the exit code. `consequence`: "Nothing was imported."
+int report_refusal(boost::json::object const& outcome,
+                   activation_arguments const&,
+                   import_arguments::output,
+                   std::string_view consequence);
 
-// The affected departures, what is overridden, and the new version if there is one.
+// The affected departures, accepted risks, what cannot be sold or is overridden, and the new
+// version if there is one.
 std::string outcome_text(boost::json::object const& outcome);
 
 }  // namespace chepiao::app

@@ -139,7 +139,7 @@ int roll_back_catalog(catalog_arguments const& a) {
       rolled_back(std::move(earlier.content), target->base().content, system_clock{}.now()),
       {.source = version_source::rollback, .restores = earlier.info.number}, a.activation);
   if (is_refused(outcome, a.activation)) {
-    return report_conflicts(outcome, a.print, "Nothing was changed.");
+    return report_refusal(outcome, a.activation, a.print, "Nothing was changed.");
   }
   if (a.print == import_arguments::output::json) {
     fmt::print("{}\n", boost::json::serialize(outcome));

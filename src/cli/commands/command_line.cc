@@ -79,6 +79,18 @@ void add_import(CLI::App& app, import_arguments& a, chosen& choice) {
     if (f.format == import_arguments::format::cn) {
       command.add_option("--stations", a.stations, "12306 station list with codes and pinyin");
     }
+    command.add_option("--station-map", a.station_map,
+                       "table that says which station an id of the source is; default: "
+                       "station_map.csv in the source");
+    command.add_flag(
+        "--replace-all", a.replaces_all,
+        "also replace the fares, formations, name and days that the source does not supply");
+    command
+        .add_option("--accept", a.accept,
+                    "changes to accept although they may be harmful, separated by commas")
+        ->delimiter(',')
+        ->allow_extra_args(false)
+        ->check(CLI::IsMember({"fares", "days", "capacity", "stations", "tickets", "all"}));
     add_encoding(command, a.encoding, "the tables");
     add_activation_options(command, a.activation);
     command.add_option("--at", a.activation.at,
@@ -288,7 +300,9 @@ int report(chosen const& choice, int code, std::string_view wire_code, std::stri
     }
     fmt::print("{}\n", boost::json::serialize(boost::json::object{{"error", error}}));
   }
-  fmt::print(stderr, "chepiao: {}{}\n", detail, remedy_lines(wire_code, ""));
+  auto const meaning = meaning_of(wire_code);
+  fmt::print(stderr, "chepiao: {}{}{}\n", detail, meaning ? fmt::format("\n{}", meaning->zh) : "",
+             remedy_lines(wire_code, ""));
   return code;
 }
 

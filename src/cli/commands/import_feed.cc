@@ -44,7 +44,9 @@ import_request request_of(import_arguments const& arguments, catalog_target cons
           .fare_map = arguments.fare_map,
           .encoding = arguments.encoding,
           .sold = target.sold(),
-          .scratch = arguments.data / kScratchFolder};
+          .scratch = arguments.data / kScratchFolder,
+          .station_map = arguments.station_map,
+          .replaces_all = arguments.replaces_all};
 }
 
 imported_bundle read_feed(import_request const& request, stored_version const& base) {
@@ -70,16 +72,24 @@ int import_feed(import_arguments const& arguments) {
         schedule.operator_zone);
     return kBadUsage;
   }
-  auto outcome = activate_as_asked(*target, feed.bundle, {.source = version_source::import}, asked);
+  auto const guard = guard_for(risks_named(arguments.accept).value(), arguments.replaces_all);
+  auto outcome =
+      activate_as_asked(*target, feed.bundle, {.source = version_source::import}, asked, guard);
   if (is_refused(outcome, asked)) {
-    return report_conflicts(outcome, arguments.print, "Nothing was imported.");
+    // What the source lacks or misnames is often the cause.
+    if (arguments.print == import_arguments::output::text) {
+      fmt::print("{}", summary_text(feed.report));
+      std::fflush(stdout);
+    }
+    return report_refusal(outcome, asked, arguments.print, "Nothing was imported.");
   }
   auto last_line = std::string{asked.is_dry_run ? "Dry run: nothing was imported.\n" : ""};
   if (at && !asked.is_dry_run) {
-    auto const draft = target->schedule(
-        request, {.at = *at,
-                  .comment = asked.comment,
-                  .on_conflict = conflict_policy_named(asked.on_conflict).value()});
+    auto const draft =
+        target->schedule(request, {.at = *at,
+                                   .comment = asked.comment,
+                                   .on_conflict = conflict_policy_named(asked.on_conflict).value(),
+                                   .accepted = guard.accepted});
     auto const when = to_rfc3339(*at, schedule.operator_offset(*at));
     outcome["scheduled"] = {{"draft", draft}, {"at", when}};
     last_line = fmt::format("Scheduled for {} as draft {}.\n", when, draft);

@@ -68,8 +68,9 @@ std::string remedy_section(import_report const& report) {
   }
   auto text = std::string{};
   for (auto const reason : reasons) {
-    if (auto const remedy = remedy_lines(reason, "    "); !remedy.empty()) {
-      text += fmt::format("  {}:{}\n", reason, remedy);
+    if (auto const meaning = meaning_of(reason)) {
+      text += fmt::format("  {}: {} {}{}\n", reason, meaning->en, meaning->zh,
+                          remedy_lines(reason, "    "));
     }
   }
   return text.empty() ? text : "What to do\n" + text;

@@ -168,6 +168,18 @@ void add_realtime(CLI::App& command, realtime_settings& a) {
                   "how long a feed must report a cancellation before it is applied")
       ->check(CLI::Range(0, 86'400))
       ->capture_default_str();
+  command.add_option("--timetable-url", a.timetable_url,
+                     "zip file with a timetable to fetch and import whenever it changes (see "
+                     "docs/operations/changing-the-catalog.md)");
+  command
+      .add_option("--timetable-seconds", a.timetable_seconds,
+                  "time between two fetches of the timetable")
+      ->check(CLI::Range(1, 604'800))
+      ->capture_default_str();
+  command
+      .add_option("--timetable-header-file", a.timetable_header_file,
+                  "file of 'Name: value' headers to send with the request for the timetable")
+      ->check(file_or_none());
 }
 
 void add_host_lines(CLI::App& command, serve_arguments& a) {

@@ -110,18 +110,17 @@ class stopped_catalog final : public catalog_target {
 
   boost::json::object activate(version_request request, bool is_dry_run) override {
     auto const now = system_clock{}.now();
-    auto out =
-        activation_outcome{.version = {},
-                           .problems = succession_problems(current_.content, request.content, now),
-                           .impact = {},
-                           .overridden = overridden_by_files(folder_.path())};
+    // The flags of the next start are unknown.
+    auto const days_on_sale = build_preview(current_.content, {})->limits.presale_days;
+    auto out = review_of(request, current_.content, now, days_on_sale);
+    out.overridden = overridden_by_files(folder_.path());
     if (out.problems.empty() && sales_) {
       add_impact(request.content, out);
     }
-    auto const is_refused =
-        !out.problems.empty() ||
-        (out.impact.conflicts > 0 && request.on_conflict == conflict_policy::refuse);
-    if (is_dry_run || is_refused) {
+    if (request.guard) {
+      request.guard->add_moved_tickets(out.impact, out.risks);
+    }
+    if (is_dry_run || !out.is_acceptable()) {
       return outcome_json(out);
     }
     auto const recorded = sales_ ? sales_->journal().version : catalog_version{};

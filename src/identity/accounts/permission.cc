@@ -140,6 +140,8 @@ constexpr auto kTable = std::to_array<permission_row>({
     {"shortenRun", "变更列车运行区间", "Shorten a departure", staff({dispatcher})},
     {"restockRun", "更换编组", "Change the formation of a departure", staff({dispatcher})},
     {"delayRun", "发布列车晚点", "Announce a delay", staff({dispatcher})},
+    {"copyRun", "加开班次", "Add an extra departure", staff({dispatcher})},
+    {"shiftRun", "调整单个班次的时刻", "Shift the times of a departure", staff({dispatcher})},
     {"setPlatform", "发布站台", "Announce a platform", staff({dispatcher})},
     {"blockSeats", "封锁席位", "Block seats", staff({dispatcher})},
     {"releaseSeats", "解除席位封锁", "Release blocked seats", staff({dispatcher})},

@@ -40,12 +40,15 @@ enum class letter_kind : std::uint8_t {
   report,             // report, period, schedule; has an attachment
   agency_notice,      // title, details, link; may have more: how many similar ones it stands for
   order_link,         // journey: a guest's lost link, sent again
+  not_running,        // like the changes above: a realtime feed has cancelled the train or a stop
+  running_again,      // departs, arrives
 };
-constexpr auto kLastLetterKind = letter_kind::order_link;
+constexpr auto kLastLetterKind = letter_kind::running_again;
 
 // Whether it tells of a change to a train on which the tickets stay.
 constexpr bool is_train_change(letter_kind kind) {
-  return kind >= letter_kind::schedule_changed && kind <= letter_kind::connection_missed;
+  return (kind >= letter_kind::schedule_changed && kind <= letter_kind::connection_missed) ||
+         kind == letter_kind::not_running || kind == letter_kind::running_again;
 }
 
 // The optional fact that marks a message about test tickets.

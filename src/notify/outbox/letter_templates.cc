@@ -52,6 +52,8 @@ letter_template in_chinese(letter_kind kind) {
 
 实付票款：{total}
 
+?列车目前晚点约 {delay} 分钟，预计 {departs} 发车，{arrives} 到达。
+
 ?车票见附件 {attachment_name}。
 
 车票和检票码可在订单详情中查看。购票时填写了身份证件的，请携带该证件原件乘车。
@@ -169,6 +171,28 @@ letter_template in_chinese(letter_kind kind) {
 ?到达站台：{arrival_platform}
 
 请以车站显示屏为准。)"};
+    case letter_kind::not_running:
+      return {"车次停运或不停靠：{journey}", R"(您好！
+
+很抱歉，订单 {#order} 中的这趟车已停运，或不再停靠您的上车站或下车站：
+
+*{journey}*
+
+?车票尚未退票。您可在线为订单 {#free_order} 免费改签到其他车次，或全额退票。
+
+如果恢复运行，订单仍然有效，我们会再通知您。)"};
+    case letter_kind::running_again:
+      return {"车次恢复运行：{journey}", R"(您好！
+
+订单 {#order} 中的这趟车已恢复运行，并停靠您的车站，车票仍然有效：
+
+*{journey}*
+
+?预计 {departs} 发车，{arrives} 到达。
+
+?站台：{platform}
+
+?如果您已另作安排，发车前仍可在线为订单 {#free_order} 免费办理退票或改签。)"};
     case letter_kind::connection_missed:
       return {"您可能赶不上换乘：{journey}", R"(您好！
 
@@ -255,6 +279,8 @@ Thank you for booking with {sender}. Booking {#order} is confirmed.
 *{journey}*
 
 Total paid: {total}
+
+?The service is running about {delay} minutes late. Expected departure: {departs}. Expected arrival: {arrives}.
 
 ?Your tickets are attached as {attachment_name}.
 
@@ -377,6 +403,28 @@ The platform has changed for a train in booking {#order}:
 ?Arrival platform: {arrival_platform}
 
 Please check the departure boards at the station.)"};
+    case letter_kind::not_running:
+      return {"Cancelled or not stopping: {journey}", R"(Hello,
+
+We are sorry, but this service in booking {#order} is cancelled, or no longer stops where you get on or off:
+
+*{journey}*
+
+?Your tickets have not been refunded. You can change booking {#free_order} to another departure, or refund it in full, online and without a fee.
+
+If the service runs after all, your booking stays valid and we will let you know.)"};
+    case letter_kind::running_again:
+      return {"Running again: {journey}", R"(Hello,
+
+This service in booking {#order} is running after all, and stops at your stations. Your tickets are valid:
+
+*{journey}*
+
+?Expected departure: {departs}. Expected arrival: {arrives}.
+
+?Platform: {platform}
+
+?If you have made other plans, you can still change or refund booking {#free_order} online without a fee until it leaves.)"};
     case letter_kind::connection_missed:
       return {"You are likely to miss your connection: {journey}", R"(Hello,
 

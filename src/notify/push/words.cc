@@ -107,6 +107,7 @@ constexpr auto kWordings = std::array<wording, 8>{{
      .en = {"Test message", "This channel works. You will get your notifications here."}},
     {.zh = {"行程有变动",
             "车次信息有调整：{retimed}|正晚点更新：{late}|站台变更：{new_platform}|"
+            "车次停运或不停靠：{not_running}|车次恢复运行：{running_again}|"
             "您将赶不上换乘：{missed}|原车次停运，已改签到：{moved}|车次停运，票款全额退回：{"
             "cancelled}\n"
             "购票时为：{was}\n"
@@ -121,6 +122,7 @@ constexpr auto kWordings = std::array<wording, 8>{{
             "详情：{host}"},
      .en = {"Your trip has changed",
             "Schedule change: {retimed}|Delay update: {late}|Platform change: {new_platform}|"
+            "Cancelled or not stopping: {not_running}|Running again: {running_again}|"
             "You are likely to miss: {missed}|"
             "Your train was cancelled. We have rebooked you on: {moved}|"
             "Cancelled and refunded in full: {cancelled}\n"

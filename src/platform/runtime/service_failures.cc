@@ -88,7 +88,7 @@ void service_failures::record(service_failure failure) {
   if (is_logged) {
     spdlog::warn("{}: {} failed ({}, {} since the start): \"{}\". {}", failure.service,
                  failure.operation, name_of(failure.reason), count, failure.message,
-                 advice_for(failure.reason));
+                 failure.advice.empty() ? advice_for(failure.reason) : failure.advice);
   }
 }
 

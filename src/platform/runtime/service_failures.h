@@ -35,6 +35,7 @@ struct service_failure {
   std::string_view operation;
   failure_reason reason{};
   std::string message;
+  std::string_view advice{};  // a constant too; empty: that for the reason
 };
 
 // A message of an outside service without the email addresses and API keys that it may quote.

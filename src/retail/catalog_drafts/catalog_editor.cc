@@ -6,6 +6,7 @@
 
 #include "catalog/bundle/service_days.h"
 #include "catalog/timetable/builder.h"
+#include "catalog/timetable/call_times.h"
 #include "catalog/timetable/position.h"
 #include "catalog/timetable/transfer_table.h"
 #include "retail/catalog_drafts/draft_error.h"
@@ -173,6 +174,8 @@ void catalog_editor::set_calls(service_id id, std::vector<call> calls) {
   auto& run = schedule().services[position(id)];
   if (!std::ranges::equal(run.calls, calls, {}, &call::at, &call::at)) {
     rerouted_.insert(id);
+    run.stop_numbers.clear();
+    run.headsign.clear();
   }
   if (!std::ranges::equal(run.calls, calls, {}, &call::distance_m, &call::distance_m)) {
     run.distance_usable = distances_usable(calls);
@@ -253,6 +256,28 @@ void catalog_editor::finish_formations() {
   for (auto& run : t.services) {
     run.formation = run.calls.empty() ? 0 : moved[run.formation];
   }
+  for (auto const& name : defined.spares(t.place_classes)) {
+    if (!t.formation_called(name)) {
+      index_of_formation(name);
+    }
+  }
+}
+
+// Tickets keep their times when a train that left at 23:55 leaves at 00:05 (call_times.h).
+void catalog_editor::renumber_shifted_services() {
+  auto& all = schedule_->services;
+  for (auto const& old : base_.schedule().services) {
+    auto& run = all[position(old.id)];
+    if (old.calls.empty() || run.calls.empty() || day_shift(old.calls, run.calls) == 0) {
+      continue;
+    }
+    auto moved = std::exchange(run, {});
+    run.id = old.id;
+    run.key = predecessor_key(moved.key, old.id);
+    rerouted_.insert(old.id);
+    moved.id = service_id{static_cast<std::uint32_t>(all.size())};
+    all.push_back(std::move(moved));
+  }
 }
 
 // Edits only append calendars, so those that they replaced are dropped here.
@@ -303,6 +328,7 @@ catalog_bundle catalog_editor::finish() {
     finish_formations();
   }
   if (schedule_) {
+    renumber_shifted_services();
     finish_calendars();
     finish_transfers();
     schedule_->build_index();

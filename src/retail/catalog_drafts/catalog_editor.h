@@ -56,6 +56,7 @@ class catalog_editor {
   formation_catalog const& parsed_formations();
   formation build_formation(std::string const& name);
   void finish_formations();
+  void renumber_shifted_services();
   void finish_calendars();
   void finish_transfers();
   void finish_prices();

@@ -12,6 +12,7 @@
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
 #include "retail/catalog_drafts/entity_key.h"
+#include "retail/catalog_versions/import_risks.h"
 #include "sales/event/catalog_version.h"
 
 namespace chepiao {
@@ -33,6 +34,8 @@ struct draft_feed {
   std::string encoding{};           // as in import_request
   catalog_version uploaded_onto{};  // the version in force at its first import
   boost::json::object report{};     // of its first import; empty before that
+  bool replaces_all = false;        // as in import_request, like the next
+  bool keeps_terms = false;
 };
 
 // When and how a draft is activated.
@@ -41,7 +44,16 @@ struct draft_schedule {
   std::string comment{};  // of the version; empty: that of the draft, or its name
   conflict_policy on_conflict{};
   std::optional<account_id> author{};  // none: the command line
+  accepted_risks accepted{};           // of a draft with a feed
 };
+
+// Whoever replaces everything has agreed to lose what the source lacks.
+inline import_guard guard_for(accepted_risks accepted, bool replaces_all) {
+  if (replaces_all) {
+    accepted.insert({risk_kind::fares, risk_kind::days, risk_kind::capacity});
+  }
+  return {std::move(accepted)};
+}
 
 // Changes to the catalog that are not in force yet. It holds no catalog of its own: the feed and
 // then the edits are applied to the version in force whenever it is read or activated.
@@ -62,8 +74,13 @@ struct draft {
   catalog_version activated_as{};  // an activated draft keeps no feed and no edits
   // Why the last upload or scheduled activation failed, as draft_error::json(); else empty.
   boost::json::object failure{};
+  std::string fetched_digest{};  // of a feed that the server fetched; empty for any other draft
 
   bool is_activated() const { return activated_as != catalog_version{}; }
+  // None for a draft of edits, which somebody made one by one.
+  std::optional<import_guard> guard(accepted_risks accepted) const {
+    return feed ? std::optional{guard_for(std::move(accepted), feed->replaces_all)} : std::nullopt;
+  }
 };
 
 }  // namespace chepiao

@@ -19,8 +19,9 @@ constexpr auto kKeptImportsMax = std::size_t{2};
 
 draft_error feed_error(std::string const& reason, std::string const& message) {
   auto const text = shortened(repaired_utf8(message), 4000);
-  auto error =
-      draft_error{refusal_code::feed_unusable, text, fmt::format("无法导入该文件（{}）", text)};
+  auto const meaning = meaning_of(reason);
+  auto error = draft_error{refusal_code::feed_unusable, text,
+                           fmt::format("{}（{}）", meaning ? meaning->zh : "无法导入该文件", text)};
   error.details["reason"] = reason;
   if (auto const remedy = remedy_for(reason)) {
     error.details["remedy"] = remedy->en;

@@ -31,11 +31,11 @@ boost::json::value stored_feed(std::optional<draft_feed> const& feed) {
   if (!feed) {
     return nullptr;
   }
-  return boost::json::object{{"folder", feed->folder},
-                             {"format", name_of(feed->format)},
-                             {"encoding", feed->encoding},
-                             {"uploaded_onto", std::to_underlying(feed->uploaded_onto)},
-                             {"report", feed->report}};
+  return boost::json::object{
+      {"folder", feed->folder},          {"format", name_of(feed->format)},
+      {"encoding", feed->encoding},      {"uploaded_onto", std::to_underlying(feed->uploaded_onto)},
+      {"report", feed->report},          {"replaces_all", feed->replaces_all},
+      {"keeps_terms", feed->keeps_terms}};
 }
 
 std::optional<draft_feed> feed_from(boost::json::value const& stored) {
@@ -48,7 +48,9 @@ std::optional<draft_feed> feed_from(boost::json::value const& stored) {
       .format = feed_format_named(text_in(in, "format")).value(),
       .encoding = text_in(in, "encoding"),
       .uploaded_onto = catalog_version{in.at("uploaded_onto").to_number<std::uint32_t>()},
-      .report = in.at("report").as_object()};
+      .report = in.at("report").as_object(),
+      .replaces_all = in.contains("replaces_all") && in.at("replaces_all").as_bool(),
+      .keeps_terms = in.contains("keeps_terms") && in.at("keeps_terms").as_bool()};
   // The folder is removed with the draft.
   if (out.folder.empty() || out.folder.find_first_not_of("0123456789abcdef") != std::string::npos) {
     throw std::runtime_error{"the folder of its feed has a wrong name"};
@@ -83,12 +85,14 @@ std::string encode_draft(draft const& d) {
                                  {"feed", stored_feed(d.feed)},
                                  {"upload", stored_feed(d.upload)},
                                  {"activated_as", std::to_underlying(d.activated_as)},
-                                 {"failure", d.failure}};
+                                 {"failure", d.failure},
+                                 {"fetched_digest", d.fetched_digest}};
   if (d.schedule) {
     out["schedule"] = boost::json::object{{"at", to_rfc3339_utc(d.schedule->at)},
                                           {"comment", d.schedule->comment},
                                           {"on_conflict", name_of(d.schedule->on_conflict)},
-                                          {"author", stored_author(d.schedule->author)}};
+                                          {"author", stored_author(d.schedule->author)},
+                                          {"accepted", texts_json(names_of(d.schedule->accepted))}};
   }
   auto& edits = out["edits"].emplace_array();
   for (auto const& [name, edit] : d.edits) {
@@ -117,13 +121,17 @@ draft decode_draft(std::string_view text) {
             .feed = feed_from(in.at("feed")),
             .upload = feed_from(in.at("upload")),
             .activated_as = catalog_version{in.at("activated_as").to_number<std::uint32_t>()},
-            .failure = in.at("failure").as_object()};
+            .failure = in.at("failure").as_object(),
+            .fetched_digest = in.contains("fetched_digest") ? text_in(in, "fetched_digest") : ""};
   if (auto const* const stored = in.if_contains("schedule")) {
     auto const& schedule = stored->as_object();
     out.schedule = {.at = instant_from(schedule.at("at")),
                     .comment = text_in(schedule, "comment"),
                     .on_conflict = conflict_policy_named(text_in(schedule, "on_conflict")).value(),
                     .author = account_from(schedule.at("author"))};
+    if (schedule.contains("accepted")) {
+      out.schedule->accepted = risks_named(texts_in(schedule, "accepted")).value();
+    }
   }
   for (auto const& stored : in.at("edits").as_array()) {
     auto const& edit = stored.as_object();

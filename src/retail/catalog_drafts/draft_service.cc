@@ -10,6 +10,7 @@
 #include "catalog/feed/cell_values.h"
 #include "platform/base/failure.h"
 #include "platform/text/utf8.h"
+#include "retail/catalog_drafts/draft_failure.h"
 #include "retail/catalog_drafts/refusals.h"
 #include "retail/catalog_versions/catalog_json.h"
 #include "retail/catalog_versions/import_report_json.h"
@@ -40,27 +41,14 @@ void check_parent(stored_version const& in_force, std::optional<catalog_version>
   }
 }
 
-// A feed replaces all services and fares, so it would silently undo the versions since its upload.
+// A feed replaces all services, so it would silently undo the versions since its upload.
 std::optional<catalog_version> parent_required(draft const& d, reviewed_draft const& seen) {
   return seen.parent || !d.feed ? seen.parent : d.feed->uploaded_onto;
-}
-
-draft_error error_of(activation_outcome const& refused) {
-  auto error = draft_error{refused.refusal()};
-  error.details["problems"] = problems_json(refused.problems);
-  return error;
 }
 
 draft_error unexpected_error(refusal_id code, std::exception const& cause) {
   auto const text = shortened(repaired_utf8(cause.what()), 1000);
   return {code, "The draft cannot be activated: " + text, fmt::format("草稿无法生效（{}）", text)};
-}
-
-boost::json::object failure_json(draft_error const& error, std::string_view during, instant at) {
-  auto out = error.json();
-  out["during"] = during;
-  out["at"] = to_rfc3339_utc(at);
-  return out;
 }
 
 }  // namespace
@@ -200,7 +188,8 @@ shared_draft draft_service::upload(std::string const& id,
                                    precondition const& expected,
                                    std::string_view archive,
                                    std::optional<feed_format> format,
-                                   std::string const& encoding) {
+                                   std::string const& encoding,
+                                   bool replaces_all) {
   auto const lock = std::lock_guard{edit_mutex_};
   auto changed = editable(id);
   if (changed.feed || expected.if_match) {
@@ -210,6 +199,7 @@ shared_draft draft_service::upload(std::string const& id,
   try {
     feed.format = format ? *format : detect_format(store_.request_for(feed).source);
     feed.encoding = encoding;
+    feed.replaces_all = replaces_all;
     changed.upload = feed;
     changed.failure = {};
     auto saved = store_.save(std::move(changed));
@@ -328,7 +318,8 @@ bool draft_service::close_if_activated(draft const& d) {
                  .created_at = d.created_at,
                  .updated_at = made->created_at,
                  .revision = d.revision,
-                 .activated_as = made->number});
+                 .activated_as = made->number,
+                 .fetched_digest = d.fetched_digest});
   } catch (std::system_error const& error) {
     spdlog::error("draft {} was activated, but cannot be marked so: {}", d.id, error.what());
   }
@@ -361,7 +352,8 @@ result<activation_outcome> draft_service::activate_locked(shared_draft const& so
                                        .author = how.author,
                                        .comment = how.comment.empty() ? fallback : how.comment,
                                        .draft = source->id},
-                            .on_conflict = how.on_conflict});
+                            .on_conflict = how.on_conflict,
+                            .guard = source->guard(how.accepted)});
   } catch (...) {
     finish();
     throw;

@@ -124,7 +124,8 @@ class draft_service {
                       precondition const&,
                       std::string_view archive,
                       std::optional<feed_format>,
-                      std::string const& encoding);
+                      std::string const& encoding,
+                      bool replaces_all = false);
   // The feed's report with all findings. A draft keeps only a sample, so it is imported again.
   boost::json::object feed_report(std::string const& id);
   void remove_feed(std::string const& id, precondition const&);
@@ -137,8 +138,17 @@ class draft_service {
   void cancel_schedule(std::string const& id);
   std::string schedule_import(import_request const&, draft_schedule const&);
 
+  // Slow. Imports a fetched archive and activates it under the guard, unless it changes nothing or
+  // has been activated before. If it is refused, it stays as a draft for staff to review, in place
+  // of an earlier one that nobody has touched, and the cause is thrown.
+  void import_fetched(std::string const& name, std::string_view archive);
+
  private:
   built_draft build(shared_draft);
+  // The draft of that content, unless another fetched one has been activated since; or null.
+  shared_draft fetched_before(std::string const& digest) const;
+  // The draft counts as activated, and has no feed, if the feed changes nothing.
+  shared_draft add_fetched(std::string const& name, draft_feed, std::string const& digest);
   // These require the edit mutex.
   draft editable(std::string const& id) const;
   draft reviewed(reviewed_draft const&) const;

@@ -34,6 +34,7 @@ constexpr auto kFeedOptionFiles = std::to_array<feed_option_file>({
     {"stations.txt", &import_request::stations},
     {"rules.toml", &import_request::rules},
     {"fare_map.toml", &import_request::fare_map},
+    {"station_map.csv", &import_request::station_map},
 });
 
 std::set<std::string> feed_folders_of(shared_draft const& d) {
@@ -194,8 +195,10 @@ void draft_store::copy_request(import_request const& request,
 }
 
 std::string draft_store::add_import(import_request const& request, draft_schedule const& schedule) {
-  auto const feed =
-      draft_feed{.folder = new_id(), .format = request.format, .encoding = request.encoding};
+  auto const feed = draft_feed{.folder = new_id(),
+                               .format = request.format,
+                               .encoding = request.encoding,
+                               .replaces_all = request.replaces_all};
   auto const source = std::filesystem::weakly_canonical(request.source).filename().string();
   try {
     copy_request(request, root_ / feed.folder);
@@ -244,8 +247,11 @@ void draft_store::drop_feed(draft_feed const& feed) const {
 
 import_request draft_store::request_for(draft_feed const& feed) const {
   auto const folder = root_ / feed.folder;
-  auto out = import_request{
-      .format = feed.format, .source = folder / kFeedSource, .encoding = feed.encoding};
+  auto out = import_request{.format = feed.format,
+                            .source = folder / kFeedSource,
+                            .encoding = feed.encoding,
+                            .replaces_all = feed.replaces_all,
+                            .keeps_terms = feed.keeps_terms};
   for (auto const& option : kFeedOptionFiles) {
     if (exists(folder / option.name)) {
       out.*option.path = folder / option.name;

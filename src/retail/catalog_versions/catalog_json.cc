@@ -108,6 +108,21 @@ json::array problems_json(std::span<catalog_problem const> problems) {
   return out;
 }
 
+json::array risks_json(std::span<import_risk const> risks) {
+  auto out = json::array{};
+  for (auto const& risk : risks) {
+    auto changes = json::array{};
+    for (auto const& each : risk.listed) {
+      changes.push_back(json::object{{"detail", each.en}, {"detail_zh", each.zh}});
+    }
+    out.push_back(json::object{{"kind", name_of(risk.kind)},
+                               {"accepted", risk.is_accepted},
+                               {"count", risk.count},
+                               {"changes", std::move(changes)}});
+  }
+  return out;
+}
+
 json::object version_json(version_info const& info, catalog_version in_force) {
   auto const& origin = info.origin;
   return {{"number", std::to_underlying(info.number)},
@@ -129,6 +144,8 @@ json::object outcome_json(activation_outcome const& outcome) {
       {"version", version ? json::value(version_json(*version, version->number)) : json::value{}},
       {"impact", impact_json(outcome.impact)},
       {"problems", problems_json(outcome.problems)},
+      {"risks", risks_json(outcome.risks)},
+      {"unsellable", unsellable_json(outcome.unsellable)},
       {"overridden", texts_json(outcome.overridden)}};
 }
 

@@ -60,8 +60,36 @@ result<activation_outcome> as_problem(activation_outcome out, refusal const& why
 
 }  // namespace
 
+bool activation_outcome::is_acceptable() const {
+  return problems.empty() && are_accepted(risks) &&
+         (impact.conflicts == 0 || on_conflict != conflict_policy::refuse);
+}
+
 refusal_id activation_outcome::refusal() const {
-  return problems.empty() ? refusal_code::catalog_conflict : refusal_code::catalog_invalid;
+  if (!problems.empty()) {
+    return refusal_code::catalog_invalid;
+  }
+  return are_accepted(risks) || (impact.conflicts > 0 && on_conflict == conflict_policy::refuse)
+             ? refusal_code::catalog_conflict
+             : refusal_code::import_unsafe;
+}
+
+activation_outcome review_of(version_request const& request,
+                             catalog_bundle const& in_force,
+                             instant now,
+                             int days_on_sale) {
+  auto out = activation_outcome{.version = {},
+                                .problems = succession_problems(in_force, request.content, now),
+                                .impact = {},
+                                .overridden = {},
+                                .on_conflict = request.on_conflict};
+  if (out.problems.empty()) {
+    out.unsellable = unsellable_in(request.content, now);
+    if (request.guard) {
+      out.risks = request.guard->compare(in_force, request.content, now, days_on_sale);
+    }
+  }
+  return out;
 }
 
 struct catalog_service::impl : catalog_service::parts {
@@ -93,8 +121,18 @@ struct catalog_service::impl : catalog_service::parts {
     return build_snapshot(version.content, version.info.number, version.info.digest, overrides);
   }
 
-  result<activation_result> put_in_force(stored_version const&, shared_catalog const&);
-  result<activation_result> store_and_activate(stored_version&);
+  activation_outcome review(version_request const& request) const {
+    auto out =
+        review_of(request, current().content, time.now(), live.current()->limits.presale_days);
+    out.overridden = overrides.names();
+    return out;
+  }
+
+  result<activation_outcome> with_impact(version_request const&, activation_outcome) const;
+  result<activation_result> put_in_force(stored_version const&,
+                                         shared_catalog const&,
+                                         seconds ticket_shift_max = seconds::max());
+  result<activation_result> store_and_activate(stored_version&, seconds ticket_shift_max);
   void discard_after(catalog_version);
   void tidy_store();
   result<void> describe_old_departures();
@@ -118,13 +156,17 @@ struct catalog_service::impl : catalog_service::parts {
 };
 
 result<activation_result> catalog_service::impl::put_in_force(stored_version const& version,
-                                                              shared_catalog const& snapshot) {
+                                                              shared_catalog const& snapshot,
+                                                              seconds ticket_shift_max) {
   // Shared, so that the replaced version is freed here and not on the deciding thread.
   auto const switch_over = std::make_shared<live_catalog::switch_over>(
       snapshot == live.current() ? live_catalog::switch_over{[] {}} : live.prepare(snapshot));
   auto answer = pending_result<activation_result>{};
   sales.activate(
-      {.next = snapshot, .parent = journal_version, .on_conflict = version.info.on_conflict},
+      {.next = snapshot,
+       .parent = journal_version,
+       .on_conflict = version.info.on_conflict,
+       .ticket_shift_max = ticket_shift_max},
       [switch_over] { (*switch_over)(); }, answer.callback());
   auto outcome = TRY(wait_for(answer));
   *switch_over = nullptr;
@@ -160,12 +202,13 @@ void catalog_service::impl::tidy_store() {
   }
 }
 
-result<activation_result> catalog_service::impl::store_and_activate(stored_version& version) {
+result<activation_result> catalog_service::impl::store_and_activate(stored_version& version,
+                                                                    seconds ticket_shift_max) {
   auto const before = store.current();
   auto outcome = result<activation_result>{};
   try {
     version.info = store.add(version.content, version.info);
-    outcome = put_in_force(version, snapshot_of(version));
+    outcome = put_in_force(version, snapshot_of(version), ticket_shift_max);
   } catch (...) {  // only before the command is submitted
     discard_after(before);
     throw;
@@ -333,20 +376,29 @@ std::vector<catalog_problem> catalog_service::check(catalog_bundle const& conten
   return succession_problems(in_force().content, content, impl_->time.now());
 }
 
-result<activation_outcome> catalog_service::preview(catalog_bundle const& content) const {
-  auto out = activation_outcome{
-      .version = {}, .problems = check(content), .impact = {}, .overridden = overridden()};
-  if (out.problems.empty()) {
-    auto const snapshot = build_preview(content, impl_->overrides);
-    auto answer = pending_result<catalog_impact>{};
-    impl_->sales.preview(snapshot, answer.callback());
-    auto impact = impl_->wait_for(answer);
-    if (!impact) {
-      return as_problem(std::move(out), impact.error());
-    }
-    out.impact = *std::move(impact);
+result<activation_outcome> catalog_service::impl::with_impact(version_request const& request,
+                                                              activation_outcome out) const {
+  if (!out.problems.empty()) {
+    return out;
+  }
+  auto const snapshot = build_preview(request.content, overrides);
+  auto answer = pending_result<catalog_impact>{};
+  sales.preview(snapshot, answer.callback());
+  auto impact = wait_for(answer);
+  if (!impact) {
+    return as_problem(std::move(out), impact.error());
+  }
+  out.impact = *std::move(impact);
+  if (request.guard) {
+    request.guard->add_moved_tickets(out.impact, out.risks);
   }
   return out;
+}
+
+result<activation_outcome> catalog_service::preview(
+    catalog_bundle const& content, std::optional<import_guard> const& guard) const {
+  auto const request = version_request{.content = content, .guard = guard};
+  return impl_->with_impact(request, impl_->review(request));
 }
 
 result<activation_outcome> catalog_service::activate(version_request request) {
@@ -364,11 +416,11 @@ result<activation_outcome> catalog_service::activate(version_request request) {
   if (request.parent != in_force().info.number) {
     return refuse(refusal_code::catalog_outdated);
   }
-  auto out = activation_outcome{
-      .version = {}, .problems = check(request.content), .impact = {}, .overridden = overridden()};
-  if (!out.problems.empty()) {
-    return out;
+  auto out = impl_->review(request);
+  if (!out.is_acceptable()) {
+    return impl_->with_impact(request, std::move(out));
   }
+  auto const shift_max = request.guard ? request.guard->ticket_shift_max() : seconds::max();
   auto next = stored_version{.info = {.parent = request.parent,
                                       .created_at = impl_->time.now(),
                                       .on_conflict = request.on_conflict,
@@ -376,7 +428,7 @@ result<activation_outcome> catalog_service::activate(version_request request) {
                              .content = std::move(request.content)};
   auto outcome = result<activation_result>{};
   try {
-    impl_->around_change([&] { outcome = impl_->store_and_activate(next); });
+    impl_->around_change([&] { outcome = impl_->store_and_activate(next, shift_max); });
   } catch (std::system_error const& e) {
     if (cause_of(e) != failure_cause::storage_full) {
       throw;
@@ -387,6 +439,9 @@ result<activation_outcome> catalog_service::activate(version_request request) {
     return as_problem(std::move(out), outcome.error());
   }
   out.impact = std::move(outcome->impact);
+  if (request.guard) {
+    request.guard->add_moved_tickets(out.impact, out.risks);
+  }
   if (outcome->is_active) {
     out.version = std::move(next.info);
   }

@@ -10,6 +10,8 @@
 #include "catalog/import/sold_departures.h"
 #include "platform/base/result.h"
 #include "retail/catalog_versions/catalog_problem.h"
+#include "retail/catalog_versions/import_risks.h"
+#include "retail/catalog_versions/unsellable.h"
 #include "retail/catalog_versions/version_info.h"
 #include "sales/command/catalog_impact.h"
 
@@ -27,6 +29,7 @@ struct version_request {
   catalog_version parent{};  // the version that `content` was made from
   version_origin origin{};
   conflict_policy on_conflict{};
+  std::optional<import_guard> guard{};  // of an import
 };
 
 // The result of an activation or its dry run.
@@ -36,9 +39,21 @@ struct activation_outcome {
   catalog_impact impact;
   std::vector<std::string> overridden;  // as catalog_service::overridden()
 
-  // Why an activation has no `version`: catalog_invalid or catalog_conflict.
+  std::vector<import_risk> risks{};
+  unsellable_list unsellable{};
+  conflict_policy on_conflict{};
+
+  // Whether nothing speaks against the activation.
+  bool is_acceptable() const;
+  // Why an activation has no `version`: catalog_invalid, catalog_conflict or import_unsafe.
   refusal_id refusal() const;
 };
+
+// What can be said of a request before sales are looked at: all but the impact and its risk.
+activation_outcome review_of(version_request const&,
+                             catalog_bundle const& in_force,
+                             instant now,
+                             int days_on_sale);
 
 // Stores, checks and activates the catalog versions of a running server. Thread-safe. Methods
 // marked "slow" block for up to seconds: call them inside run(), or on another thread that may
@@ -88,7 +103,8 @@ class catalog_service {
 
   // Slow. check(), and then the impact of activating it now. Changes nothing. Refusals: those of
   // pipeline::preview.
-  result<activation_outcome> preview(catalog_bundle const&) const;
+  result<activation_outcome> preview(catalog_bundle const&,
+                                     std::optional<import_guard> const& = {}) const;
 
   // Slow; one at a time. When the outcome has a version, that is durable and readers use it.
   // Otherwise nothing has changed. Refusals: catalog_outdated when `parent` is not in force,

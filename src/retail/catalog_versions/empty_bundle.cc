@@ -9,7 +9,7 @@ namespace chepiao {
 
 catalog_bundle empty_bundle() {
   auto schedule = timetable{};
-  schedule.name = "chepiao";
+  schedule.name = kUnnamedNetwork;
   schedule.build_index();
   auto prices = assumed_tariff(schedule);
   auto rules = rulebook::built_in();

@@ -31,6 +31,10 @@ boost::json::array findings_json(finding_list const& findings, std::size_t first
                                     {"line", finding->line},
                                     {"reason", finding->reason},
                                     {"detail", finding->detail}};
+    if (auto const meaning = meaning_of(finding->reason)) {
+      item["meaning"] = meaning->en;
+      item["meaning_zh"] = meaning->zh;
+    }
     if (auto const remedy = remedy_for(finding->reason)) {
       item["remedy"] = remedy->en;
       item["remedy_zh"] = remedy->zh;

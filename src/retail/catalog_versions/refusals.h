@@ -13,10 +13,18 @@ inline constexpr auto kCatalogVersions = std::to_array<refusal_row>({
      "The catalog has errors and cannot be activated"},
     {"version_damaged", 409, "该版本的文件已损坏，请从备份恢复",
      "The files of this catalog version are corrupt. Restore them from a backup"},
+    {"import_unsafe", 409,
+     "该导入会使票价、售票日期或座位减少，或使车站、车票变动过大；请核对后确认接受",
+     "The import would lose fares, days on sale or seats, or move a station or a ticket too far. "
+     "Check the changes, and accept them if they are meant"},
+    {"departure_exists", 409, "已有同一车次在该时刻发车，请换一个车次或时刻",
+     "A departure with this number leaves at that time already. Choose another number or time"},
 });
 
 inline constexpr auto unknown_version = refusal_id{kCatalogVersions, "unknown_version"};
 inline constexpr auto catalog_invalid = refusal_id{kCatalogVersions, "catalog_invalid"};
 inline constexpr auto version_damaged = refusal_id{kCatalogVersions, "version_damaged"};
+inline constexpr auto import_unsafe = refusal_id{kCatalogVersions, "import_unsafe"};
+inline constexpr auto departure_exists = refusal_id{kCatalogVersions, "departure_exists"};
 
 }  // namespace chepiao::refusal_code

@@ -9,7 +9,7 @@ namespace chepiao {
 namespace {
 
 constexpr auto kSourceNames = std::to_array<std::string_view>(
-    {"upgrade", "import", "draft", "rollback", "forecast", "settings"});
+    {"upgrade", "import", "draft", "rollback", "forecast", "settings", "departure", "realtime"});
 constexpr auto kPolicyNames = std::to_array<std::string_view>({"refuse", "move", "refund"});
 
 template <typename Enum>

@@ -18,9 +18,16 @@ enum class version_source : std::uint8_t {
   import,
   draft,
   rollback,
-  forecast,  // the daily job that updates the demand forecasts
-  settings,  // saved without a draft
+  forecast,   // the daily job that updates the demand forecasts
+  settings,   // saved without a draft
+  departure,  // staff added or shifted one departure
+  realtime,   // a realtime feed added trips
 };
+
+// Whether the server makes such versions by itself, and keeps only the newest few.
+constexpr bool is_automatic(version_source source) {
+  return source == version_source::forecast || source == version_source::realtime;
+}
 
 // Who made a catalog version, how and why.
 struct version_origin {

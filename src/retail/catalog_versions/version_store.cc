@@ -214,16 +214,16 @@ void version_store::remove(catalog_version number) {
 
 void version_store::prune(catalog_version keep) {
   auto kept = numbers();
-  auto forecasts = std::vector<catalog_version>{};
+  auto automatic = std::vector<catalog_version>{};
   for (auto const& each : list()) {
-    if (each.origin.source == version_source::forecast) {
-      forecasts.push_back(each.number);
+    if (is_automatic(each.origin.source)) {
+      automatic.push_back(each.number);
       std::erase(kept, each.number);
     }
   }
   kept.resize(std::min(kept.size(), kKeptMax));
-  forecasts.resize(std::min(forecasts.size(), kForecastsKeptMax));
-  kept.insert(kept.end(), forecasts.begin(), forecasts.end());
+  automatic.resize(std::min(automatic.size(), kAutomaticKeptMax));
+  kept.insert(kept.end(), automatic.begin(), automatic.end());
   kept.push_back(keep);
   for (auto const each : folders()) {
     if (std::ranges::find(kept, each) == kept.end()) {

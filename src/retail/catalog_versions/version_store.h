@@ -23,7 +23,7 @@ class version_store {
   static constexpr auto kFolder = "catalogue";
   static constexpr auto kKeptMax = std::size_t{50};
   // Counted apart, so that the daily forecasts do not displace the operator's versions.
-  static constexpr auto kForecastsKeptMax = std::size_t{3};
+  static constexpr auto kAutomaticKeptMax = std::size_t{3};
 
   version_store(io&, std::filesystem::path const& data_folder);
 

@@ -48,7 +48,7 @@ void add_schedule(fact_lists& facts,
                   held_ticket const& ticket,
                   ticket_route const& route,
                   outbound::language language) {
-  add_times(facts, route);
+  facts.add("arrives", clock_of(route.current().to.at, route.current().to.utc_offset));
   if (route.changed) {
     facts.add("was", journey_of(route.sold, language));
     facts.add("was_arriving", clock_of(route.sold.to.at, route.sold.to.utc_offset));
@@ -67,6 +67,16 @@ void add_delay(fact_lists& facts, ticket_route const& route) {
 }
 
 }  // namespace
+
+std::map<std::string, std::string> delay_facts(stored_order const& order) {
+  auto facts = fact_lists{};
+  for (auto const& route : order.routes) {
+    if (route.status.departure_delay > seconds{0}) {
+      add_delay(facts, route);
+    }
+  }
+  return facts.joined();
+}
 
 std::map<std::string, std::string> change_facts(letter_kind kind,
                                                 stored_order const& order,
@@ -95,7 +105,7 @@ std::map<std::string, std::string> change_facts(letter_kind kind,
     facts.add("journey", journey_of(route.current(), language));
     if (kind == letter_kind::schedule_changed) {
       add_schedule(facts, order.tickets[i], route, language);
-    } else if (kind == letter_kind::train_delayed) {
+    } else if (kind == letter_kind::train_delayed || kind == letter_kind::running_again) {
       add_delay(facts, route);
     } else if (kind == letter_kind::connection_missed && route.alternative) {
       facts.add("offer", journey_of(*route.alternative, language));
@@ -106,7 +116,8 @@ std::map<std::string, std::string> change_facts(letter_kind kind,
     if (kind == letter_kind::platform_changed && !route.status.arrival_platform.empty()) {
       facts.add("arrival_platform", route.status.arrival_platform);
     }
-    if (route.fee_free) {
+    if (route.fee_free &&
+        (kind != letter_kind::not_running || order.status == order_status::ticketed)) {
       facts.add("free_order", to_text(order.order));
     }
   }

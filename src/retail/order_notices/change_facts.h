@@ -16,4 +16,7 @@ std::map<std::string, std::string> change_facts(outbound::letter_kind,
                                                 std::uint64_t tickets,
                                                 outbound::language);
 
+// The facts `delay`, `departs` and `arrives` of the order's trains that leave late; else none.
+std::map<std::string, std::string> delay_facts(stored_order const&);
+
 }  // namespace chepiao

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "platform/base/order_reference.h"
+#include "retail/order_notices/change_facts.h"
 #include "retail/order_notices/order_words.h"
 
 namespace chepiao {
@@ -20,6 +21,7 @@ outbound::letter confirmation_email(stored_order const& order,
                                         {"reference", reference},
                                         {outbound::kAttachmentTypeFact, "application/pdf"},
                                         {outbound::kAttachmentNameFact, reference + ".pdf"}}};
+  out.facts.merge(delay_facts(order));
   out.facts[outbound::kAttachmentFact] = std::move(pdf);
   if (order.is_test) {
     out.facts[outbound::kTestFact] = "true";

@@ -51,7 +51,9 @@ std::optional<letter> letter_about(timetable const& schedule,
                               {"amount", words_of(amount, order.money)},
                               {"fee", words_of(news.fee, order.money)}},
                     .deadline = order.expires_at};
-  if (outbound::is_train_change(news.kind)) {
+  if (news.kind == outbound::letter_kind::order_ticketed) {
+    out.facts.merge(delay_facts(order));
+  } else if (outbound::is_train_change(news.kind)) {
     auto facts = change_facts(news.kind, order, news.tickets, to.speaks);
     if (facts.empty()) {
       return std::nullopt;

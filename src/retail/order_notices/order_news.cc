@@ -29,6 +29,10 @@ letter_kind letter_of(order_change change) {
       return letter_kind::platform_changed;
     case order_change::connection_missed:
       return letter_kind::connection_missed;
+    case order_change::not_running:
+      return letter_kind::not_running;
+    case order_change::running_again:
+      return letter_kind::running_again;
   }
   std::unreachable();
 }

@@ -36,6 +36,10 @@ char const* headline_of(letter_kind about) {
       return "new_platform";
     case letter_kind::connection_missed:
       return "missed";
+    case letter_kind::not_running:
+      return "not_running";
+    case letter_kind::running_again:
+      return "running_again";
     case letter_kind::order_moved:
       return "moved";
     case letter_kind::train_cancelled:

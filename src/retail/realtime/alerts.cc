@@ -1,10 +1,12 @@
 #include "retail/realtime/alerts.h"
 
 #include <algorithm>
+#include <array>
 #include <limits>
 #include <string_view>
 #include <utility>
 
+#include "catalog/timetable/route_of_service.h"
 #include "platform/text/utf8.h"
 #include "proto/gtfs_realtime.pb.h"
 
@@ -52,35 +54,52 @@ std::optional<instant> period_bound(std::uint64_t posix_time) {
   return instant{seconds{static_cast<std::int64_t>(std::min(posix_time, latest))}};
 }
 
-bool is_rail(int route_type) {
-  return route_type == 2 || (route_type >= 100 && route_type < 200);
+// A basic route type includes the extended ones of its kind.
+bool is_of_type(std::int32_t type, std::int32_t wanted) {
+  // By hundreds: rail, coach, suburban, urban, metro, underground, bus, trolleybus, tram, water,
+  // air, ferry, aerial lift, funicular.
+  constexpr auto kBasic = std::to_array<std::int32_t>({2, 3, 2, 1, 1, 1, 3, 11, 0, 4, -1, 4, 6, 7});
+  auto const group = static_cast<std::size_t>(type / 100);
+  return type == wanted || (group >= 1 && group <= kBasic.size() &&
+                            (kBasic[group - 1] == wanted || type - type % 100 == wanted));
 }
 
-std::optional<alert_subject> subject_of(Alert::EntitySelector const& given, feed_ids const& ids) {
-  auto out = alert_subject{};
-  if (!given.trip().trip_id().empty()) {
-    auto const* const run = ids.trip(given.trip());
-    if (run == nullptr) {
-      return std::nullopt;
-    }
-    out.day = parse_compact_service_day(given.trip().start_date());
-    auto const* const on_day = out.day ? ids.on_day(*run, *out.day) : nullptr;
-    out.run = on_day != nullptr ? on_day->id : run->id;
-  } else {
-    out.route =
-        bounded(given.route_id().empty() ? given.trip().route_id() : given.route_id(), kIdBytesMax);
-    out.agency = out.route.empty() ? bounded(given.agency_id(), kIdBytesMax) : "";
+// One for each service that the selector's trip may be. None if it selects nothing.
+std::vector<alert_subject> subjects_of(Alert::EntitySelector const& given, feed_ids const& ids) {
+  auto const& trip = given.trip();
+  auto const& schedule = ids.schedule();
+  auto base = alert_subject{
+      .agency = bounded(given.agency_id(), kIdBytesMax),
+      .route = bounded(given.route_id().empty() ? trip.route_id() : given.route_id(), kIdBytesMax),
+      .day = parse_compact_service_day(trip.start_date()),
+      .station = given.stop_id().empty() ? std::nullopt : ids.stop(given.stop_id()),
+      .route_type = given.has_route_type() ? std::optional{given.route_type()} : std::nullopt};
+  if (given.has_direction_id() || trip.has_direction_id()) {
+    base.direction = (given.has_direction_id() ? given.direction_id() : trip.direction_id()) != 0;
   }
-  if (!given.stop_id().empty()) {
-    out.station = ids.stop(given.stop_id());
-    if (!out.station) {
-      return std::nullopt;
+  if ((!given.stop_id().empty() && !base.station) ||
+      (!base.station && !base.names_trains() && trip.trip_id().empty())) {
+    return {};
+  }
+  if (trip.trip_id().empty() && trip.start_time().empty()) {
+    auto const has_line = [&](auto const& route) {
+      return base.covers_line(schedule, *route.second.front());
+    };
+    auto const named = ids.routes().find(base.route);
+    auto const exists = base.route.empty() ? std::ranges::any_of(ids.routes(), has_line)
+                                           : named != ids.routes().end() && has_line(*named);
+    return exists ? std::vector{base} : std::vector<alert_subject>{};
+  }
+  auto trips = ids.trips(trip);
+  std::ranges::copy(ids.added_trips(trip.trip_id()), std::back_inserter(trips));
+  auto out = std::vector<alert_subject>{};
+  for (auto const& each : trips) {
+    auto const dated = base.day ? ids.on_day({&each, 1}, *base.day) : std::nullopt;
+    if (base.covers_line(schedule, *each.run)) {
+      out.emplace_back(base).run = dated ? dated->run->id : each.run->id;
     }
   }
-  // The timetable keeps no route types: a selector for all buses is dropped.
-  auto const is_specific = out.run || !out.route.empty() || out.station;
-  auto const applies = given.has_route_type() ? is_rail(given.route_type()) : !out.agency.empty();
-  return is_specific || applies ? std::optional{std::move(out)} : std::nullopt;
+  return out;
 }
 
 alert_severity severity_of(int level) {
@@ -108,10 +127,11 @@ std::optional<alert> alert_of(FeedEntity const& entity, feed_ids const& ids, ins
     }
   }
   for (auto const& each : given.informed_entity()) {
-    if (auto subject = subject_of(each, ids); subject && out.subjects.size() < kSubjectsMax) {
-      out.subjects.push_back(*std::move(subject));
+    if (out.subjects.size() < kSubjectsMax) {
+      std::ranges::move(subjects_of(each, ids), std::back_inserter(out.subjects));
     }
   }
+  out.subjects.resize(std::min(out.subjects.size(), kSubjectsMax));
   auto const has_ended = out.periods.empty() && given.active_period_size() > 0;
   if (has_ended || out.subjects.empty() || (out.header.empty() && out.description.empty())) {
     return std::nullopt;
@@ -121,12 +141,21 @@ std::optional<alert> alert_of(FeedEntity const& entity, feed_ids const& ids, ins
 
 }  // namespace
 
-bool alert_subject::covers(service const& train, service_day on) const {
-  // Only an imported GTFS feed has agencies; any other timetable is of a single one.
-  auto const is_of_agency = agency.empty() || !train.key.starts_with("gtfs:") ||
-                            train.key.starts_with("gtfs:" + agency + ':');
-  return is_of_agency && (route.empty() || route == train.route) && (!run || *run == train.id) &&
-         (!day || *day == on);
+bool alert_subject::covers_line(timetable const& schedule, service const& train) const {
+  // Only an imported GTFS feed has agencies; any other timetable is of a single one. Earlier
+  // releases kept the agency in the key alone.
+  auto const* const known = schedule.route_of(train);
+  auto const is_of_agency =
+      agency.empty() || (known != nullptr ? known->agency_id.empty() || known->agency_id == agency
+                                          : !train.key.starts_with("gtfs:") ||
+                                                train.key.starts_with("gtfs:" + agency + ':'));
+  return is_of_agency && (route.empty() || route == gtfs_route_id(train)) &&
+         (!route_type || is_of_type(gtfs_route_type(schedule, train), *route_type));
+}
+
+bool alert_subject::covers(timetable const& schedule, service const& train, service_day on) const {
+  return covers_line(schedule, train) && (!run || *run == train.id) && (!day || *day == on) &&
+         (!direction || !train.direction || *direction == *train.direction);
 }
 
 bool alert::is_active_within(instant from, instant until) const {

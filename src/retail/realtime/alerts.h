@@ -27,9 +27,14 @@ struct alert_subject {
   std::optional<service_id> run{};
   std::optional<service_day> day{};
   std::optional<station_id> station{};
+  std::optional<std::int32_t> route_type{};
+  std::optional<bool> direction{};
 
-  bool names_trains() const { return !agency.empty() || !route.empty() || run; }
-  bool covers(service const&, service_day) const;
+  bool names_trains() const {
+    return !agency.empty() || !route.empty() || run || route_type || direction;
+  }
+  bool covers(timetable const&, service const&, service_day) const;
+  bool covers_line(timetable const&, service const&) const;  // its agency, route and route type
 };
 
 struct alert_period {

@@ -11,9 +11,12 @@
 #include <fmt/format.h>
 #include <spdlog/spdlog.h>
 
+#include "catalog/timetable/calendar_math.h"
 #include "platform/http_client/destination.h"
+#include "platform/http_client/no_answer_text.h"
 #include "platform/runtime/bell_thread.h"
 #include "proto/gtfs_realtime.pb.h"
+#include "retail/catalog_versions/catalog_service.h"
 
 namespace chepiao::gtfs_rt {
 namespace {
@@ -23,23 +26,7 @@ constexpr auto kFetchTimeout = seconds{30};
 constexpr auto kFeedAgeMax = std::chrono::minutes{10};
 constexpr auto kCommandsAtOnce = std::size_t{32};  // leaves the queue to buyers
 constexpr auto kStopCheck = milliseconds{100};
-
-std::string_view cause_of(outbound::no_answer why) {
-  switch (why) {
-    case outbound::no_answer::timed_out:
-      return "no answer in time";
-    case outbound::no_answer::too_long:
-      return "the feed is larger than 32 MiB";
-    case outbound::no_answer::not_allowed:
-      return "the URL or a header is malformed";
-    case outbound::no_answer::too_many:
-      return "too many outgoing calls are waiting";
-    case outbound::no_answer::unreachable:
-    case outbound::no_answer::stopping:
-      break;
-  }
-  return "the server cannot be reached";
-}
+constexpr auto kExtraDeparturesMax = std::size_t{1000};
 
 std::optional<instant> timestamp_of(FeedHeader const& header) {
   if (header.timestamp() == 0) {
@@ -66,7 +53,7 @@ struct feed_poller::mailbox {
 feed_poller::feed_poller(poller_options options, dependencies with)
     : options_{std::move(options)}, with_{with}, mailbox_{std::make_shared<mailbox>()} {
   for (auto const& url : options_.urls) {
-    sources_.push_back({.url = url, .follower = feed_follower{options_.cancel_after}});
+    sources_.push_back({.url = url});
   }
 }
 
@@ -125,7 +112,7 @@ void feed_poller::fetch(std::size_t feed) {
 
 void feed_poller::take(std::size_t feed, fetched const& answer) {
   if (!answer) {
-    return fail(feed, "fetch", failure_reason::unavailable, cause_of(answer.error()));
+    return fail(feed, "fetch", failure_reason::unavailable, outbound::cause_of(answer.error()));
   }
   if (answer->status != 200) {
     auto const is_denied = answer->status == 401 || answer->status == 403;
@@ -142,14 +129,15 @@ void feed_poller::take(std::size_t feed, fetched const& answer) {
     return fail(feed, "read", failure_reason::configuration,
                 "differential feeds are not supported");
   }
-  auto const read = feed_follower::reading{with_.time.now(), timestamp_of(message.header())};
+  auto const read = feed_follower::reading{with_.time.now(), timestamp_of(message.header()), feed};
   if (read.made_at && std::chrono::abs(read.at - *read.made_at) > kFeedAgeMax) {
     return fail(feed, "read", failure_reason::unavailable,
                 "the feed's timestamp is more than 10 minutes from this machine's clock");
   }
   // One of the provider's servers may lag behind the others.
   if (auto& latest = sources_[feed].latest; !read.made_at || read.made_at >= latest) {
-    latest = read.made_at;
+    // A timestamp from the future would make the correct ones after it look old.
+    latest = read.made_at > read.at ? latest : read.made_at;
     apply(feed, message, read);
   }
 }
@@ -164,12 +152,53 @@ void feed_poller::apply(std::size_t feed, FeedMessage const& message, feed_follo
   auto reports = read_trip_updates(message, ids, with_.sales.seats(), read.at);
   spdlog::debug("gtfs_realtime: feed {}: {} trip updates match the timetable, {} do not", feed + 1,
                 reports.by_departure.size(), reports.unmatched);
-  if (reports.by_departure.empty() && reports.unmatched > 0) {
+  if (!reports.defect.empty()) {
+    fail(feed, "match", failure_reason::configuration, reports.defect);
+  } else if (reports.by_departure.empty() && reports.added.empty() && reports.unmatched > 0) {
     fail(feed, "match", failure_reason::configuration,
          "no trip update matches the timetable; import the GTFS feed that it belongs to");
   }
-  submit(feed, sources_[feed].follower.commands_for(std::move(reports), ids.schedule(),
-                                                    with_.sales.seats(), read));
+  auto added = std::move(reports.added);
+  submit(feed,
+         follower_.commands_for(std::move(reports), ids.schedule(), with_.sales.seats(), read));
+  if (!added.empty()) {
+    add_trips(feed, std::move(added));
+  }
+}
+
+// An added trip is for sale like any other, so it takes a catalog version.
+void feed_poller::add_trips(std::size_t feed, std::vector<extra_departure> trips) {
+  auto next = with_.versions.in_force();
+  if (next.info.number != indexed_->version) {
+    return;  // the next fetch reads them against the new version
+  }
+  auto schedule = *next.content.schedule;
+  auto const today = schedule.today(with_.time.now());
+  auto const coming =
+      static_cast<std::size_t>(std::ranges::count_if(schedule.services, [&](service const& run) {
+        return run.is_extra && next_running_day(schedule.calendars[run.days], today + -1);
+      }));
+  if (coming + trips.size() > kExtraDeparturesMax) {
+    return fail(feed, "apply", failure_reason::configuration,
+                fmt::format("its added trips would make more than {} extra departures",
+                            kExtraDeparturesMax));
+  }
+  auto const comment = fmt::format("{} trips added by realtime feed {}", trips.size(), feed + 1);
+  for (auto& each : trips) {
+    add_extra_departure(schedule, std::move(each), today);
+  }
+  schedule.build_index();
+  next.content.schedule = std::make_shared<timetable const>(std::move(schedule));
+  auto const done =
+      with_.versions.activate({.content = std::move(next.content),
+                               .parent = next.info.number,
+                               .origin = {.source = version_source::realtime, .comment = comment}});
+  auto const code = !done            ? std::optional{done.error().code}
+                    : !done->version ? std::optional{done->refusal()}
+                                     : std::nullopt;
+  if (code && !is_routine(*code) && *code != refusal_code::catalog_outdated) {
+    fail(feed, "apply", failure_reason::unavailable, row_of(*code).wire_code);
+  }
 }
 
 void feed_poller::submit(std::size_t feed, std::vector<command_body> const& commands) {
@@ -191,7 +220,7 @@ void feed_poller::submit(std::size_t feed, std::vector<command_body> const& comm
       }
     }
     if (auto const done = answers[next].get()) {
-      sources_[feed].follower.note_done(commands[next]);
+      follower_.note_done(commands[next]);
     } else if (!is_routine(done.error().code)) {
       fail(feed, "apply", failure_reason::unavailable, row_of(done.error().code).wire_code);
     }
@@ -208,7 +237,9 @@ void feed_poller::fail(std::size_t feed,
       {.service = "gtfs_realtime",
        .operation = operation,
        .reason = reason,
-       .message = fmt::format("feed {} at {}: {}", feed + 1, to ? to->host : "?", what)});
+       .message = fmt::format("feed {} at {}: {}", feed + 1, to ? to->host : "?", what),
+       .advice =
+           "Check the feed's address and headers, and that it belongs to the timetable in force."});
 }
 
 }  // namespace chepiao::gtfs_rt

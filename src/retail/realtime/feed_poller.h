@@ -17,6 +17,10 @@
 #include "sales/live_catalog/live_catalog.h"
 #include "sales/pipeline/pipeline.h"
 
+namespace chepiao {
+class catalog_service;
+}
+
 namespace chepiao::gtfs_rt {
 
 struct poller_options {
@@ -32,6 +36,7 @@ class feed_poller {
  public:
   struct dependencies {
     live_catalog const& catalog;
+    catalog_service& versions;
     pipeline& sales;
     outbound::caller& calls;
     alert_board& alerts;
@@ -47,10 +52,9 @@ class feed_poller {
  private:
   struct source {
     std::string url;
-    feed_follower follower;
     instant due{};
     bool is_fetching = false;
-    std::optional<instant> latest{};  // the newest timestamp seen
+    std::optional<instant> latest{};  // the newest timestamp seen that was not in the future
   };
   struct mailbox;  // shared with callbacks, which may run after this is gone
   using fetched = std::expected<outbound::answer, outbound::no_answer>;
@@ -59,12 +63,14 @@ class feed_poller {
   void fetch(std::size_t feed);
   void take(std::size_t feed, fetched const&);
   void apply(std::size_t feed, FeedMessage const&, feed_follower::reading);
+  void add_trips(std::size_t feed, std::vector<extra_departure>);
   void submit(std::size_t feed, std::vector<command_body> const&);
   void fail(std::size_t feed, std::string_view operation, failure_reason, std::string_view what);
 
   poller_options options_;
   dependencies with_;
   std::vector<source> sources_;
+  feed_follower follower_{options_.cancel_after, options_.urls.size()};
   shared_catalog indexed_;  // what `ids_` refers to
   std::optional<feed_ids> ids_;
   std::atomic<bool> is_stopping_ = false;

@@ -3,8 +3,10 @@
 #include <chrono>
 #include <cstdint>
 
+#include "catalog/export/gtfs_export_trips.h"
 #include "proto/gtfs_realtime.pb.h"
 #include "retail/realtime/feed_ids.h"
+#include "retail/realtime/stop_updates.h"
 #include "sales/availability/live_status.h"
 
 namespace chepiao::gtfs_rt {
@@ -35,12 +37,13 @@ void add_stop_updates(TripUpdate& out, timetable const& schedule, published_run 
     auto& update = *out.add_stop_time_update();
     update.set_stop_sequence(i + 1);
     update.set_stop_id(schedule.find(of.run.calls[i].at)->code);
-    auto const is_served = of.runs.from <= stop && stop <= of.runs.to;
+    auto const is_served = of.runs.from <= stop && stop <= of.runs.to && !of.status.skips(stop);
     update.set_schedule_relationship(is_served ? kScheduled : kStopSkipped);
     if (is_served) {
-      auto const late = of.status.delay_at(stop);
-      set_event(*update.mutable_arrival(), schedule.arrives_at(of.run, of.day, stop), late);
-      set_event(*update.mutable_departure(), schedule.departs_at(of.run, of.day, stop), late);
+      set_event(*update.mutable_arrival(), schedule.arrives_at(of.run, of.day, stop),
+                of.status.arrival_delay_at(stop));
+      set_event(*update.mutable_departure(), schedule.departs_at(of.run, of.day, stop),
+                of.status.delay_at(stop));
     }
   }
 }
@@ -52,22 +55,27 @@ void add_departure(FeedMessage& feed,
                    instant now) {
   auto const& run = *schedule.find(id.service);
   auto const last = stop_index{run.segments()};
-  auto const status = counts.segments() == run.segments() ? counts.status() : nullptr;
-  auto const of =
-      published_run{run, id.day, running_part(&counts, run), status ? *status : departure_status{}};
-  auto const is_as_scheduled =
-      of.runs.from == stop_index{} && of.runs.to == last && of.status.delays_s.empty();
-  if (is_as_scheduled ||
-      schedule.arrives_at(run, id.day, last) + of.status.delay_at(last) + kPublishedAfterArrival <
-          now) {
+  auto const status = announced_status(&counts, run);
+  auto const runs = running_part(&counts, run);
+  // To a reader, a trip that leaves the feed has no data, and is not on time again.
+  auto const has_news = status && (status->deviates() || status->is_back_to_normal);
+  if (runs.from == stop_index{} && runs.to == last && !has_news) {
+    return;
+  }
+  // Earlier releases stored delays that contradict each other.
+  auto const of = published_run{run, id.day, runs,
+                                status ? settled(*status, *status, run) : departure_status{}};
+  if (schedule.arrives_at(run, id.day, last) + of.status.delay_at(last) + kPublishedAfterArrival <
+      now) {
     return;
   }
   auto& entity = *feed.add_entity();
   entity.set_id(to_text(id));
   auto& update = *entity.mutable_trip_update();
-  auto const is_cancelled = of.runs.from == of.runs.to;
-  update.mutable_trip()->set_trip_id(run.key);
-  update.mutable_trip()->set_start_date(to_compact_text(id.day));
+  auto const is_cancelled = runs.from == runs.to || of.status.skips_all(run.calls.size());
+  auto const named = gtfs_departure_of(schedule, id, gtfs_edition_day(schedule.today(now)));
+  update.mutable_trip()->set_trip_id(named.trip_id);
+  update.mutable_trip()->set_start_date(to_compact_text(named.day));
   update.mutable_trip()->set_schedule_relationship(is_cancelled ? kTripCanceled : kScheduled);
   if (!is_cancelled) {
     add_stop_updates(update, schedule, of);

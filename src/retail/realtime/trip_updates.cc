@@ -1,190 +1,204 @@
 #include "retail/realtime/trip_updates.h"
 
 #include <algorithm>
-#include <chrono>
-#include <cstdint>
-#include <limits>
-#include <optional>
+#include <set>
+
+#include <fmt/format.h>
 #include <utility>
 
+#include "catalog/timetable/call_times.h"
+#include "catalog/timetable/route_of_service.h"
+#include "platform/text/ascii.h"
+#include "platform/text/utf8.h"
 #include "proto/gtfs_realtime.pb.h"
+#include "retail/realtime/added_trips.h"
+#include "sales/availability/live_status.h"
 
 namespace chepiao::gtfs_rt {
 namespace {
 
 constexpr auto kUndatedDaysBack = 3;
-constexpr auto kUndatedDistanceMax = std::chrono::hours{12};
+// Around midnight, an entry may be about the run of the day before or after.
+constexpr auto kOtherDayReach = std::chrono::hours{3};
+constexpr auto kEntryAgeMax = std::chrono::hours{48};
+constexpr auto kEntryLeadMax = std::chrono::minutes{10};
+constexpr auto kAddedDaysAheadMax = 60;
+constexpr auto kQuotedBytesMax = std::size_t{80};
 
-stop_index stop_at(std::size_t n) {
-  return stop_index{static_cast<std::uint16_t>(n)};
-}
-
-// The day of the run that is under way, or else nearest to it.
-std::optional<service_day> nearest_day(feed_ids const& ids, service const& trip, instant now) {
-  auto const& schedule = ids.schedule();
-  auto best = std::optional<service_day>{};
-  auto least = milliseconds{kUndatedDistanceMax};
-  for (auto ahead = -kUndatedDaysBack; ahead <= 1; ++ahead) {
-    auto const day = schedule.today(now) + ahead;
-    auto const* const run = ids.on_day(trip, day);
-    if (run == nullptr) {
-      continue;
-    }
-    auto const distance =
-        std::max({milliseconds{0}, schedule.departs_at(*run, day, {}) - now,
-                  now - schedule.arrives_at(*run, day, stop_at(run->segments()))});
-    if (distance == least && least == milliseconds{0}) {
-      return std::nullopt;  // two runs of a long journey are under way
-    }
-    if (distance < least) {
-      least = distance;
-      best = day;
-    }
-  }
-  return best;
-}
-
-// A train that is early is on time for its passengers. Nothing for a delay beyond belief.
-std::optional<seconds> usable_delay(seconds late) {
-  if (std::chrono::abs(late) > departure_status::kDelayMax) {
-    return std::nullopt;
-  }
-  return std::chrono::floor<std::chrono::minutes>(std::max(late, seconds{0}));
-}
-
-std::optional<seconds> event_delay(StopTimeEvent const& event, instant scheduled) {
-  if (event.time() > 0 && event.time() < std::numeric_limits<std::uint32_t>::max()) {
-    return usable_delay(seconds{event.time()} -
-                        std::chrono::floor<seconds>(scheduled.time_since_epoch()));
-  }
-  return event.has_delay() ? usable_delay(seconds{event.delay()}) : std::nullopt;
-}
-
-class delay_reader {
+class trip_update_reader {
  public:
-  delay_reader(feed_ids const& ids, service const& run, service_day day, departure_status announced)
-      : ids_{ids}, run_{run}, day_{day}, announced_{std::move(announced)} {}
+  trip_update_reader(FeedMessage const& feed,
+                     feed_ids const& ids,
+                     availability const& seats,
+                     instant now)
+      : ids_{ids},
+        schedule_{ids.schedule()},
+        seats_{seats},
+        now_{now},
+        made_at_{believable(feed.header().timestamp()).value_or(now)} {}
 
-  std::vector<delay_departure::from_stop> read(TripUpdate const& update, instant now) const {
-    auto out = stop_delays(update);
-    if (auto const late =
-            update.has_delay() ? usable_delay(seconds{update.delay()}) : std::nullopt) {
-      auto const next = next_stop(*late, now);
-      if (next < run_.calls.size() && (out.empty() || stop_at(next) < out.front().stop.index)) {
-        out.insert(out.begin(), from(next, *late));
-      }
+  void read(TripUpdate const& update) {
+    auto const relationship = update.trip().schedule_relationship();
+    if (relationship == kTripAdded || relationship == kTripNew || relationship == kTripDuplicated) {
+      return read_added(update);
     }
-    if (is_announced(out)) {
-      out.clear();
+    auto const is_cancelled = relationship == kTripCanceled || relationship == kTripDeleted;
+    if (!is_cancelled && relationship != kScheduled && relationship != kTripUnscheduled) {
+      return reject(update, "a trip has a schedule_relationship that is not supported");
     }
-    return out;
+    auto const& date = update.trip().start_date();
+    if (!date.empty() && !parse_compact_service_day(date)) {
+      return reject(update, "a trip has a start_date that is not written like 20270105");
+    }
+    auto trip = find(ids_.trips(update.trip()), date, update);
+    trip = trip ? trip : find(ids_.added_trips(update.trip().trip_id()), date, update);
+    if (trip) {
+      report(*trip, update, is_cancelled);
+    } else {
+      ++out_.unmatched;
+      out_.unmatched_ids.insert(update.trip().trip_id());
+    }
   }
+
+  trip_reports take() { return std::move(out_); }
 
  private:
-  delay_departure::from_stop from(std::size_t stop, seconds late) const {
-    return {.stop = {.station = run_.calls[stop].at, .index = stop_at(stop)}, .delay = late};
+  std::optional<instant> believable(std::uint64_t timestamp) const {
+    auto const at = instant_of(static_cast<std::int64_t>(timestamp));
+    return at && now_ - kEntryAgeMax <= *at && *at <= now_ + kEntryLeadMax ? at : std::nullopt;
   }
 
-  std::vector<delay_departure::from_stop> stop_delays(TripUpdate const& update) const {
-    auto const& all = update.stop_time_update();
-    auto const counts_from_zero =
-        !all.empty() && all[0].has_stop_sequence() && all[0].stop_sequence() == 0;
-    auto out = std::vector<delay_departure::from_stop>{};
-    auto first = std::size_t{0};
-    for (auto const& each : all) {
-      auto const stop = stop_of(each, first, counts_from_zero ? 0 : 1);
-      if (!stop) {
-        continue;
-      }
-      first = *stop + 1;
-      if (auto const late = delay_at(each, *stop)) {
-        out.push_back(from(*stop, *late));
-      }
+  void reject(TripUpdate const& update, std::string_view cause) {
+    ++out_.unmatched;
+    if (out_.defect.empty()) {
+      out_.defect = fmt::format(
+          "{} (trip_id {})", cause,
+          blank_controls(utf8_prefix(repaired_utf8(added_trip_id(update)), kQuotedBytesMax)));
     }
-    return out;
   }
 
-  // The timetable does not keep stop_sequence, so stop_id counts where there is one.
-  std::optional<std::size_t> stop_of(StopTimeUpdate const& update,
-                                     std::size_t first,
-                                     std::size_t first_sequence) const {
-    auto const& calls = run_.calls;
-    auto const position = update.stop_sequence() - first_sequence;
-    auto const is_numbered =
-        update.has_stop_sequence() && first <= position && position < calls.size();
-    if (update.stop_id().empty()) {
-      return is_numbered ? std::optional{position} : std::nullopt;
-    }
-    auto const station = ids_.stop(update.stop_id());
-    if (is_numbered && calls[position].at == station) {
-      return position;
-    }
-    for (auto i = first; i < calls.size(); ++i) {
-      if (calls[i].at == station) {
-        return i;
-      }
-    }
-    return std::nullopt;
+  departure_status announced(dated_trip const& trip) const {
+    auto const status = announced_status(seats_.find(trip.id()), *trip.run);
+    return status ? *status : departure_status{};
   }
 
-  // A stop has one delay. That of the departure counts, because people must not come too late.
-  std::optional<seconds> delay_at(StopTimeUpdate const& update, std::size_t stop) const {
-    if (update.schedule_relationship() != kScheduled) {
-      return update.schedule_relationship() == kStopWithoutData ? std::optional{seconds{0}}
-                                                                : std::nullopt;
-    }
-    auto const& schedule = ids_.schedule();
-    auto const leaving =
-        event_delay(update.departure(), schedule.departs_at(run_, day_, stop_at(stop)));
-    auto const arriving =
-        event_delay(update.arrival(), schedule.arrives_at(run_, day_, stop_at(stop)));
-    auto const is_last = stop == run_.segments();
-    return !leaving || (is_last && arriving) ? arriving : leaving;
-  }
-
-  // The first stop that the train has not left, by the old delay or by the new one.
-  std::size_t next_stop(seconds late, instant now) const {
-    auto stop = std::size_t{0};
-    while (stop < run_.calls.size() && ids_.schedule().departs_at(run_, day_, stop_at(stop)) +
-                                               std::max(late, announced_.delay_at(stop_at(stop))) <=
-                                           now) {
-      ++stop;
-    }
-    return stop;
-  }
-
-  bool is_announced(std::vector<delay_departure::from_stop> const& delays) const {
-    for (auto i = std::size_t{0}; i < delays.size(); ++i) {
-      auto const end = i + 1 < delays.size()
-                           ? std::size_t{std::to_underlying(delays[i + 1].stop.index)}
-                           : run_.calls.size();
-      for (auto stop = std::size_t{std::to_underlying(delays[i].stop.index)}; stop < end; ++stop) {
-        if (announced_.delay_at(stop_at(stop)) != delays[i].delay) {
-          return false;
+  // The moment that an entry without a date is about.
+  instant moment_of(TripUpdate const& update) const {
+    for (auto const& each : update.stop_time_update()) {
+      for (auto const time : {each.departure().time(), each.arrival().time()}) {
+        if (auto const at = instant_of(time)) {
+          return *at;
         }
       }
     }
-    return true;
+    return believable(update.timestamp()).value_or(made_at_);
+  }
+
+  // The run that is under way or very near, or else that of the moment's day.
+  std::optional<dated_trip> undated(std::span<known_trip const> trips, instant at) const {
+    auto const today = schedule_.today(at);
+    auto best = std::optional<dated_trip>{};
+    auto least = milliseconds::max();
+    for (auto day = today + -kUndatedDaysBack; day <= today + 1; day = day + 1) {
+      auto const trip = ids_.on_day(trips, day);
+      if (!trip) {
+        continue;
+      }
+      auto const last = stop_index{trip->run->segments()};
+      auto const distance = std::max(
+          {milliseconds{0}, schedule_.departs_at(*trip->run, day, {}) - at,
+           at - schedule_.arrives_at(*trip->run, day, last) - announced(*trip).delay_at(last)});
+      if (distance == milliseconds{0} && least == milliseconds{0}) {
+        return std::nullopt;  // two runs of a long journey are under way
+      }
+      if (distance < least && (day == today || distance <= kOtherDayReach)) {
+        least = distance;
+        best = trip;
+      }
+    }
+    return best;
+  }
+
+  std::optional<dated_trip> find(std::span<known_trip const> trips,
+                                 std::string const& date,
+                                 TripUpdate const& update) const {
+    if (date.empty()) {
+      return undated(trips, moment_of(update));
+    }
+    auto const day = parse_compact_service_day(date);
+    return day ? ids_.on_day(trips, *day) : std::nullopt;
+  }
+
+  // One vehicle must not be sold twice because the timetable has caught up with the feed, or the
+  // feed has given the trip another id.
+  std::optional<dated_trip> already_planned(extra_departure const& extra,
+                                            TripDescriptor const& trip) const {
+    if (auto const named = ids_.on_day(ids_.trips(trip), extra.day)) {
+      return named;
+    }
+    auto const route = ids_.routes().find(gtfs_route_id(*schedule_.find(extra.like)));
+    for (auto const* const run : route->second) {
+      if (schedule_.runs({run->id, extra.day}) && have_same_times(run->calls, extra.calls)) {
+        return dated_trip{{run, run->key}, run, extra.day};
+      }
+    }
+    return std::nullopt;
+  }
+
+  void read_added(TripUpdate const& update) {
+    auto const id = added_trip_id(update);
+    auto const known = ids_.added_trips(id);
+    auto const is_copy = update.trip().schedule_relationship() == kTripDuplicated;
+    if (auto const trip = find(
+            known, is_copy ? update.trip_properties().start_date() : update.trip().start_date(),
+            update)) {
+      return report(*trip, update, false);
+    }
+    auto extra = read_added_trip(update, ids_);
+    if (!extra) {
+      return reject(update, extra.error());
+    }
+    if (auto const trip = is_copy ? std::nullopt : already_planned(*extra, update.trip())) {
+      return report(*trip, update, false);
+    }
+    auto const today = schedule_.today(now_);
+    auto const is_known = std::ranges::any_of(
+        known, [&](known_trip const& each) { return schedule_.runs({each.run->id, extra->day}); });
+    if (is_known || extra->day < today + -1 || extra->day - today >= kAddedDaysAheadMax) {
+      ++out_.unmatched;
+    } else if (added_.emplace(id, extra->day).second) {
+      out_.added.push_back(*std::move(extra));
+    }
+  }
+
+  void report(dated_trip const& trip, TripUpdate const& update, bool is_cancelled) {
+    auto const before = announced(trip);
+    auto wanted = is_cancelled ? before : read_stop_updates(update, ids_, trip, before, now_);
+    if (is_cancelled) {
+      wanted.skipped.clear();
+      for (auto stop = std::uint16_t{0}; stop <= trip.run->segments(); ++stop) {
+        wanted.skipped.push_back(stop_index{stop});
+      }
+    }
+    // A feed that says both is not believed about the cancellation.
+    auto const [known, is_new] = out_.by_departure.try_emplace(trip.id());
+    if (is_new || !is_cancelled) {
+      known->second = {.is_cancelled = is_cancelled,
+                       .is_dated = !update.trip().start_date().empty(),
+                       .skips_stops = !wanted.skipped.empty(),
+                       .trip_id = update.trip().trip_id(),
+                       .stops = reports_for(*trip.run, before, wanted)};
+    }
   }
 
   feed_ids const& ids_;
-  service const& run_;
-  service_day day_;
-  departure_status announced_;
+  timetable const& schedule_;
+  availability const& seats_;
+  instant now_;
+  instant made_at_;
+  std::set<std::pair<std::string_view, service_day>> added_;
+  trip_reports out_;
 };
-
-std::optional<departure_id> departure_meant(TripDescriptor const& trip,
-                                            feed_ids const& ids,
-                                            instant now) {
-  auto const* const run = ids.trip(trip);
-  if (run == nullptr) {
-    return std::nullopt;
-  }
-  auto const day = trip.start_date().empty() ? nearest_day(ids, *run, now)
-                                             : parse_compact_service_day(trip.start_date());
-  auto const* const runs = day ? ids.on_day(*run, *day) : nullptr;
-  return runs != nullptr ? std::optional{departure_id{runs->id, *day}} : std::nullopt;
-}
 
 }  // namespace
 
@@ -192,36 +206,13 @@ trip_reports read_trip_updates(FeedMessage const& feed,
                                feed_ids const& ids,
                                availability const& seats,
                                instant now) {
-  auto out = trip_reports{};
+  auto reader = trip_update_reader{feed, ids, seats, now};
   for (auto const& entity : feed.entity()) {
-    if (!entity.has_trip_update() || entity.is_deleted()) {
-      continue;
-    }
-    auto const& trip = entity.trip_update().trip();
-    auto const relationship = trip.schedule_relationship();
-    auto const is_cancelled = relationship == kTripCanceled || relationship == kTripDeleted;
-    // Added, duplicated and replacement trips are not the timetable's, whatever their id.
-    auto const id =
-        is_cancelled || relationship == kScheduled ? departure_meant(trip, ids, now) : std::nullopt;
-    if (!id) {
-      ++out.unmatched;
-      continue;
-    }
-    auto report = trip_report{.is_cancelled = is_cancelled, .is_dated = !trip.start_date().empty()};
-    if (!is_cancelled) {
-      auto const* const counts = seats.find(*id);
-      auto const status = counts != nullptr ? counts->status() : nullptr;
-      report.delays = delay_reader{ids, *ids.schedule().find(id->service), id->day,
-                                   status ? *status : departure_status{}}
-                          .read(entity.trip_update(), now);
-    }
-    // A feed that says both is not believed about the cancellation.
-    auto const [known, is_new] = out.by_departure.try_emplace(*id);
-    if (is_new || !is_cancelled) {
-      known->second = std::move(report);
+    if (entity.has_trip_update() && !entity.is_deleted()) {
+      reader.read(entity.trip_update());
     }
   }
-  return out;
+  return reader.take();
 }
 
 }  // namespace chepiao::gtfs_rt

@@ -54,15 +54,15 @@ void store_seen(sql::connection& db, seen_settings const& seen) {
 void update_settings_history(catalog_service const& versions, back_office_db& records) {
   auto seen = records.read(load_seen);
   auto const kept = versions.list();
-  // Once a version has been read, only those of the forecast job are missing after it, and they
+  // Once a version has been read, only automatic ones are missing after it, and they
   // change no setting.
   auto has_predecessor = false;
   for (auto const& info : kept | std::views::reverse) {
     if (info.number <= seen.version) {
-      has_predecessor = has_predecessor || info.origin.source != version_source::forecast;
+      has_predecessor = has_predecessor || !is_automatic(info.origin.source);
       continue;
     }
-    if (info.origin.source == version_source::forecast) {
+    if (is_automatic(info.origin.source)) {
       continue;
     }
     auto const version = versions.load(info.number);

@@ -1,5 +1,7 @@
 #pragma once
 
+#include <memory>
+
 #include "catalog/timetable/timetable.h"
 #include "platform/base/ids.h"
 #include "sales/command/reply.h"
@@ -22,7 +24,10 @@ live_status status_of(free_counts const* counts, service const&, stop_index from
 // The part of the service that runs, likewise; empty if the departure is cancelled.
 stretch running_part(free_counts const* counts, service const&);
 
-// Whether the stretch is cancelled; cheaper than status_of().
+// What was announced for these stops; null if nothing.
+std::shared_ptr<departure_status const> announced_status(free_counts const* counts, service const&);
+
+// Whether the stretch is cancelled, or one of its ends is skipped; cheaper than status_of().
 bool is_cancelled(free_counts const* counts, service const&, stop_index from, stop_index to);
 
 }  // namespace chepiao

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "catalog/timetable/call_times.h"
 #include "sales/booking/check_operation.h"
 
 namespace chepiao {
@@ -26,10 +27,12 @@ result<announced_departure> check_announcement(book const& b,
   if (row != nullptr && row->route.run) {
     for (auto const& each : row->route.run->stops) {
       out.stations.push_back(each.station.id);
+      out.times.push_back({each.arrives_s, each.departs_s});
     }
   } else if (auto const* const train = schedule.find(id.service)) {
     for (auto const& each : train->calls) {
       out.stations.push_back(each.at);
+      out.times.push_back({arrival_s(each), departure_s(each)});
     }
   }
   if (row != nullptr && row->stops != out.stations.size()) {  // release 0.1.0 sold other stops

@@ -18,6 +18,7 @@ struct announced_departure {
   departure_row const* row = nullptr;  // null: `opening` opens it
   // By stop. A train that is under way may keep other stops than the timetable has by now.
   std::vector<station_id> stations;
+  std::vector<scheduled_stop> times{};  // likewise
 
   departure_status status() const { return row && row->status ? *row->status : departure_status{}; }
   // The stop that was meant, at or after `first`. Refusal: not_served, naming `field`.

@@ -14,6 +14,7 @@ std::shared_ptr<departure_status const> status_or_null(departure_status const& s
                                                        std::size_t stops) {
   CHECK(status.delays_s.empty() || status.delays_s.size() == stops);
   CHECK(status.platforms.empty() || status.platforms.size() == stops);
+  CHECK(status.arrival_delays_s.empty() || status.arrival_delays_s.size() == stops);
   return status == departure_status{} ? nullptr : std::make_shared<departure_status const>(status);
 }
 
@@ -46,7 +47,13 @@ void book::apply(departure_described const& e, instant) {
 
 void book::rename_departure(std::uint32_t slot, departure_id to) {
   auto& row = departures_[slot];
-  CHECK(slot_of(to) == kNone && to.day == row.id.day);
+  CHECK(slot_of(to) == kNone);
+  for (auto const each : to.day != row.id.day ? live_tickets_on(row) : std::vector<ticket_ref>{}) {
+    if (auto const t = ticket(orders_[each.order], each.index); t.type == passenger_type::student) {
+      conduct_.remove_student_day(t.document, row.id.day + t.boards_after);
+      conduct_.add_student_day(t.document, to.day + t.boards_after);
+    }
+  }
   if (auto const pending = disruptions_.departures();
       std::ranges::find(pending, row.id) != pending.end()) {
     disruptions_.begin(to, disruptions_.replacements(row.id));
@@ -127,7 +134,8 @@ void book::apply(departure_revised const& e, instant) {
 
 void book::apply(departure_status_set const& e, instant) {
   auto& row = open_row(e.departure);
-  if (row.status && row.status->sales_closed && !e.status.sales_closed) {
+  if (row.status && ((row.status->sales_closed && !e.status.sales_closed) ||
+                     row.status->skipped != e.status.skipped)) {
     waiting_.seat_came_back(row.id);
   }
   row.status = status_or_null(e.status, row.stops);

@@ -27,7 +27,7 @@ std::vector<boarding_view> book::boarding(departure_id id) const {
     for (auto i = std::uint8_t{0}; i < o.tickets; ++i) {
       auto const& t = ticket(o, i);
       auto const boards = (without >> i & 1U) == 0 && t.departure == departure &&
-                          t.place != ticket_place::none && there.carries(t.from, t.to);
+                          t.place != ticket_place::none && there.serves(t.from, t.to);
       if (boards) {
         auto const& names = printed_[t.printed()];
         out.push_back({.ticket = {.order = o.id, .index = i},

@@ -66,6 +66,10 @@ struct departure_row {
 
   bool is_cancelled() const { return runs_from == runs_to; }
   bool carries(stop_index from, stop_index to) const { return runs_from <= from && to <= runs_to; }
+  // Also by what a realtime feed says now, which it may take back.
+  bool serves(stop_index from, stop_index to) const {
+    return carries(from, to) && !(status && status->skips_either(from, to));
+  }
 };
 
 // How many orders count against an account's limits.

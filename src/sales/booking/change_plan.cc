@@ -9,6 +9,7 @@
 #include "sales/booking/check_passengers.h"
 #include "sales/booking/leg_tickets.h"
 #include "sales/booking/own_order.h"
+#include "sales/booking/recorded_route.h"
 #include "sales/booking/ticket_terms.h"
 #include "sales/booking/wanted_tickets.h"
 
@@ -122,8 +123,10 @@ std::vector<passenger_ref> party_of(std::vector<replaced> const& old) {
 }
 
 ticket_terms fresh_terms(sale const& s, leg_place const& place, minor_units price, instant now) {
-  return terms_of(s.rules.schedule, place.id, place.stops,
-                  terms_of(s.rules, place, now).boards_after, price, 0);
+  auto out = terms_of(s.rules.schedule, place.id, place.stops,
+                      terms_of(s.rules, place, now).boards_after, price, 0);
+  out.departs += announced_delay(place.opened, place.stops.from);
+  return out;
 }
 
 // The new order is paid while both journeys are still ahead, or the day of the old one is not over.

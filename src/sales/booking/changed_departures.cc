@@ -122,7 +122,7 @@ std::vector<changed_departure> changed_departures(
     if (!runs) {
       not_running.push_back(&row);
     } else if (row.withdrawn || !comparer.is_unchanged(*schedule.find(row.id.service), row)) {
-      out.push_back({.id = row.id, .run_by = row.id.service});
+      out.push_back({.id = row.id, .run_by = row.id});
     }
   });
   std::ranges::sort(not_running, {}, &departure_row::id);

@@ -19,7 +19,7 @@ struct changed_departure {
     std::uint16_t index = 0;
   };
   departure_id id;
-  std::optional<service_id> run_by;  // its own service or a successor; none: it does not run
+  std::optional<departure_id> run_by;         // itself or a successor; none: it does not run
   std::vector<waitlist_option_ref> wishes{};  // of the waitlist, for this departure
 };
 

@@ -65,8 +65,11 @@ result<leg_place> check_leg(book const& b,
   }
   if (!carries(*train, stops)) return refuse(refusal_code::not_served, field("from"));
   auto const days_ahead = boarding_day(*train, id, stops.from) - schedule.today(now);
+  auto const* opened = b.find(id);
+  auto const leaves =
+      schedule.departs_at(*train, id.day, stops.from) + announced_delay(opened, stops.from);
   // A service timed in a zone west of the operator's may still be to come on an earlier date.
-  if (days_ahead < 0 && now >= schedule.departs_at(*train, id.day, stops.from)) {
+  if (days_ahead < 0 && now >= leaves) {
     return refuse(refusal_code::past_date, field("departure_id"));
   }
   if (days_ahead >= s.rules.limits.presale_days) {
@@ -78,10 +81,9 @@ result<leg_place> check_leg(book const& b,
       return refuse(refusal_code::not_on_sale_yet, field("departure_id"));
     }
   }
-  if (schedule.departs_at(*train, id.day, stops.from) <= now) {
+  if (leaves <= now) {
     return refuse(refusal_code::departed, field("departure_id"));
   }
-  auto const* opened = b.find(id);
   auto const is_stale =
       opened != nullptr && opened->stock && !is_as_opened(schedule, *train, *opened);
   auto const coaches = is_stale ? train->formation : *formation_run(schedule, *train, opened);
@@ -98,8 +100,12 @@ result<leg_place> check_leg(book const& b,
     return refuse(has_finished(*opened, now) ? refusal_code::departed : refusal_code::not_on_sale,
                   field("departure_id"));
   }
-  if (opened != nullptr && opened->status && opened->status->sales_closed) {
+  auto const* const status = opened != nullptr ? opened->status.get() : nullptr;
+  if (status != nullptr && (status->sales_closed || status->skips_all(opened->stops))) {
     return refuse(refusal_code::sales_closed, field("departure_id"));
+  }
+  if (status != nullptr && status->skips_either(stops.from, stops.to)) {
+    return refuse(refusal_code::not_served, field(status->skips(stops.from) ? "from" : "to"));
   }
   if (is_stale) {
     // A seat's number may mean another printed seat by now, even where the counts are the same.

@@ -93,6 +93,7 @@ result<outcome> decide(book const&, sale const&, delay_departure const&, instant
 result<outcome> decide(book const&, sale const&, set_platform const&, instant now);
 result<outcome> decide(book const&, sale const&, block_seats const&, instant now);
 result<outcome> decide(book const&, sale const&, set_sales_closed const&, instant now);
+result<outcome> decide(book const&, sale const&, report_running const&, instant now);
 
 // No events for departures that have a route, or that the timetable does not know. Refusal:
 // invalid_field (too many).

@@ -16,7 +16,7 @@ constexpr auto kLate = std::chrono::hours{6};
 
 // Does the run still have a place for it?
 bool is_carried(departure_row const& d, ticket_row const& t) {
-  return d.carries(t.from, t.to) && t.place != ticket_place::none;
+  return d.serves(t.from, t.to) && t.place != ticket_place::none;
 }
 
 // Can it have been this departure that somebody went to? Yes if its route is unknown.

@@ -34,6 +34,7 @@ result<outcome> decide(book const& b, sale const&, pay_order const& asked, insta
     return refuse(refusal_code::not_payable);
   }
   if (now >= o.expires_at()) return refuse(refusal_code::hold_expired);
+  if (holds_cancelled_ride(b, slot)) return refuse(refusal_code::departure_cancelled);
   auto const is_possible = at_counter ? asked.method == payment_method::counter
                                       : asked.method == payment_method::sandbox ||
                                             asked.method == payment_method::balance;

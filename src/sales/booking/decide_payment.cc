@@ -36,6 +36,7 @@ result<outcome> decide(book const& b, sale const&, begin_payment const& asked, i
   if (o.status == order_status::expired) return refuse(refusal_code::hold_expired);
   if (!is_unpaid(o.status)) return refuse(refusal_code::not_payable);
   if (now >= o.expires_at()) return refuse(refusal_code::hold_expired);
+  if (holds_cancelled_ride(b, slot)) return refuse(refusal_code::departure_cancelled);
   if (!is_provider(asked.method) || b.due(slot) <= minor_units{}) {
     return refuse(refusal_code::unsupported_payment_method, "method");
   }

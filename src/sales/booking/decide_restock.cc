@@ -33,7 +33,7 @@ result<outcome> decide(book const& b, sale const& s, restock_departure const& as
   auto const leaves = row != nullptr && recorded_route(*row) != nullptr
                           ? recorded_departure(*row, there.runs_from)
                           : schedule.departs_at(*train, asked.departure.day, there.runs_from);
-  if (leaves <= now) {
+  if (leaves + announced_delay(row, there.runs_from) <= now) {
     return refuse(refusal_code::departed, "departure_id");
   }
   auto const coaches = schedule.formation_called(asked.formation);

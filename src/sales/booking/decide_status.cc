@@ -11,22 +11,13 @@
 namespace chepiao {
 namespace {
 
-// Equal statuses must compare equal, so a list that says nothing is empty.
-template <typename Value>
-void clear_if_blank(std::vector<Value>& by_stop) {
-  if (std::ranges::all_of(by_stop, [](Value const& each) { return each == Value{}; })) {
-    by_stop.clear();
-  }
-}
-
 outcome status_outcome(book const& b,
                        sale const& s,
                        departure_id id,
                        announced_departure there,
                        departure_status next,
                        instant now) {
-  clear_if_blank(next.delays_s);
-  clear_if_blank(next.platforms);
+  next = settled(std::move(next), there.status(), there.times);
   if (next == there.status()) {
     return {};
   }
@@ -36,6 +27,18 @@ outcome status_outcome(book const& b,
   out.events.emplace_back(departure_status_set{.departure = id, .status = std::move(next)});
   std::ranges::move(notices, std::back_inserter(out.events));
   return out;
+}
+
+// Gives both lists an entry for each stop.
+void spell_out_delays(departure_status& status, std::size_t stops) {
+  status.delays_s.resize(stops);
+  if (status.arrival_delays_s.empty()) {
+    status.arrival_delays_s = status.delays_s;
+  }
+}
+
+bool is_possible_delay(seconds delay) {
+  return seconds{0} <= delay && delay <= departure_status::kDelayMax;
 }
 
 bool is_platform_name(std::string const& text) {
@@ -48,16 +51,50 @@ bool is_platform_name(std::string const& text) {
 result<outcome> decide(book const& b, sale const& s, delay_departure const& asked, instant now) {
   auto there = TRY(check_announcement(b, s, asked.departure, now));
   auto next = there.status();
-  next.delays_s.resize(there.stations.size());
+  spell_out_delays(next, there.stations.size());
   auto first = std::size_t{0};
   for (auto const& each : asked.delays) {
-    if (each.delay < seconds{0} || each.delay > departure_status::kDelayMax) {
+    if (!is_possible_delay(each.delay)) {
       return refuse(refusal_code::invalid_field, "minutes");
     }
     auto const stop = TRY(there.find(each.stop, first, "from"));
-    std::fill(next.delays_s.begin() + static_cast<std::ptrdiff_t>(stop), next.delays_s.end(),
-              static_cast<std::int32_t>(each.delay.count()));
+    for (auto* const delays : {&next.delays_s, &next.arrival_delays_s}) {
+      std::ranges::fill(std::span{*delays}.subspan(stop),
+                        static_cast<std::int32_t>(each.delay.count()));
+    }
     first = stop + 1;
+  }
+  return status_outcome(b, s, asked.departure, std::move(there), std::move(next), now);
+}
+
+result<outcome> decide(book const& b, sale const& s, report_running const& asked, instant now) {
+  auto there = TRY(check_announcement(b, s, asked.departure, now));
+  auto next = there.status();
+  spell_out_delays(next, there.stations.size());
+  next.platforms.resize(there.stations.size());
+  auto first = std::size_t{0};
+  for (auto const& each : asked.stops) {
+    if (!is_possible_delay(each.arrival_delay) || !is_possible_delay(each.departure_delay)) {
+      return refuse(refusal_code::invalid_field, "minutes");
+    }
+    if (!is_platform_name(each.platform)) {
+      return refuse(refusal_code::invalid_field, "platform");
+    }
+    auto const found = there.find(each.stop, first, "stop");
+    if (!found) {
+      continue;
+    }
+    first = *found + 1;
+    next.arrival_delays_s[*found] = static_cast<std::int32_t>(each.arrival_delay.count());
+    next.delays_s[*found] = static_cast<std::int32_t>(each.departure_delay.count());
+    if (!each.platform.empty()) {
+      next.platforms[*found] = each.platform;
+    }
+    auto const stop = stop_index{static_cast<std::uint16_t>(*found)};
+    std::erase(next.skipped, stop);
+    if (each.is_skipped) {
+      next.skipped.insert(std::ranges::lower_bound(next.skipped, stop), stop);
+    }
   }
   return status_outcome(b, s, asked.departure, std::move(there), std::move(next), now);
 }
@@ -76,6 +113,9 @@ result<outcome> decide(book const& b, sale const& s, set_sales_closed const& ask
   auto there = TRY(check_announcement(b, s, asked.departure, now));
   auto next = there.status();
   next.sales_closed = asked.closed;
+  if (!asked.closed) {
+    next.skipped.clear();
+  }
   return status_outcome(b, s, asked.departure, std::move(there), std::move(next), now);
 }
 

@@ -4,11 +4,11 @@
 #include <utility>
 #include <vector>
 
+#include "catalog/timetable/call_times.h"
 #include "catalog/timetable/search.h"
 #include "sales/booking/check_leg.h"
 #include "sales/booking/check_wish.h"
 #include "sales/booking/decide.h"
-#include "sales/booking/successors.h"
 #include "sales/live_catalog/itinerary_of.h"
 
 namespace chepiao {

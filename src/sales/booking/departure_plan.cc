@@ -27,9 +27,9 @@ departure_planner::departure_planner(book const& b,
     : book_{b}, sale_{s}, changed_{changed}, now_{now} {}
 
 std::optional<new_course> departure_planner::course_of(changed_departure const& changed) const {
-  return changed.run_by ? course_under(book_, sale_.rules, *book_.find(changed.id),
-                                       *sale_.rules.schedule.find(*changed.run_by), now_)
-                        : std::nullopt;
+  return changed.run_by
+             ? course_under(book_, sale_.rules, *book_.find(changed.id), *changed.run_by, now_)
+             : std::nullopt;
 }
 
 // Another leg's departure may not have followed yet. Its recorded times would then show a broken
@@ -147,8 +147,12 @@ void departure_planner::assess_order(departure_row const& row,
       continue;
     }
     auto leg = out.course->leg({updates[i].from, updates[i].to});
-    auto const is_retimed =
-        !is_same_journey(leg, leg_of(row.id, *row.route.run, row.route.day_start, t.from, t.to));
+    auto const was = leg_of(row.id, *row.route.run, row.route.day_start, t.from, t.to);
+    auto const is_retimed = !is_same_journey(leg, was);
+    for (auto const shift : {leg.from.at - was.from.at, leg.to.at - was.to.at}) {
+      out.ticket_shift =
+          std::max(out.ticket_shift, std::chrono::ceil<seconds>(std::chrono::abs(shift)));
+    }
     auto const& seat = book_.printed(t);
     auto const is_reseated = seat.coach != updates[i].coach || seat.label != updates[i].label;
     out.counts.retimed += is_retimed ? 1 : 0;

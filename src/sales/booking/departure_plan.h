@@ -27,6 +27,7 @@ struct departure_plan {
   std::vector<order_affected> notices;
   waitlist_change waitlist;
   impact_counts counts;
+  seconds ticket_shift{};  // as in departure_impact
 };
 
 // Plans departures against the catalog of `sale`. The book must not change while it is in use.

@@ -17,23 +17,34 @@ departure_status followed_status(departure_row const& row, new_course const& cou
     return {};
   }
   auto const stops = course.route.run.stops.size();
+  auto const& was = *row.status;
   auto out = departure_status{.delays_s = std::vector<std::int32_t>(stops),
                               .platforms = std::vector<std::string>(stops),
-                              .sales_closed = row.status->sales_closed};
+                              .sales_closed = was.sales_closed,
+                              .arrival_delays_s = std::vector<std::int32_t>(stops)};
   for (auto i = std::uint16_t{0}; i < row.stops; ++i) {
-    if (auto const stop = course.stops[stop_index{i}]) {
-      std::ranges::fill(std::span{out.delays_s}.subspan(position(*stop)),
-                        static_cast<std::int32_t>(row.status->delay_at(stop_index{i}).count()));
-      out.platforms[position(*stop)] = row.status->platform_at(stop_index{i});
+    auto const old = stop_index{i};
+    if (auto const stop = course.stops[old]) {
+      for (auto* const delays : {&out.delays_s, &out.arrival_delays_s}) {
+        std::ranges::fill(std::span{*delays}.subspan(position(*stop)),
+                          static_cast<std::int32_t>(was.delay_at(old).count()));
+      }
+      out.arrival_delays_s[position(*stop)] =
+          static_cast<std::int32_t>(was.arrival_delay_at(old).count());
+      out.platforms[position(*stop)] = was.platform_at(old);
     }
   }
-  if (std::ranges::all_of(out.delays_s, [](std::int32_t delay) { return delay == 0; })) {
-    out.delays_s.clear();
+  auto times = std::vector<scheduled_stop>{};
+  for (auto const& each : course.route.run.stops) {
+    auto const stop = stop_index{static_cast<std::uint16_t>(times.size())};
+    times.push_back({each.arrives_s, each.departs_s});
+    if (was.skips_all(row.stops) || std::ranges::any_of(was.skipped, [&](stop_index old) {
+          return course.stops[old] == stop;
+        })) {
+      out.skipped.push_back(stop);
+    }
   }
-  if (std::ranges::all_of(out.platforms, &std::string::empty)) {
-    out.platforms.clear();
-  }
-  return out;
+  return settled(std::move(out), was, times);
 }
 
 // Trains that staff named for passengers who are still to be moved come first.

@@ -51,6 +51,7 @@ departure_impact impact_on(timetable const& schedule,
   out.departure = out.successor = row.id;
   out.train = train_title(row.route.run->numbers);
   out.counts = planned.counts;
+  out.ticket_shift = planned.ticket_shift;
   if (!planned.course) {
     out.becomes = schedule.find(row.id.service) == nullptr ? departure_impact::fate::service_removed
                                                            : departure_impact::fate::day_removed;
@@ -101,6 +102,7 @@ catalog_impact impact_of(book const& b,
       ++out.departures;
       out.conflicts += one.is_conflict() ? 1U : 0U;
       add_counts(out.totals, one.counts);
+      out.ticket_shift = std::max(out.ticket_shift, one.ticket_shift);
       out.listed.push_back(std::move(one));
     }
   }

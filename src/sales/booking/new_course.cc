@@ -4,6 +4,7 @@
 #include <chrono>
 #include <utility>
 
+#include "catalog/timetable/call_times.h"
 #include "catalog/timetable/position.h"
 #include "sales/booking/check_leg.h"
 #include "sales/booking/linked_tickets.h"
@@ -51,23 +52,22 @@ stretch part_run(departure_row const& row, stop_map const& stops) {
   return row.is_cancelled() ? stretch{} : stops.narrowed({row.runs_from, row.runs_to});
 }
 
-new_course timetable_course(selling_rules const& rules,
-                            departure_row const& row,
-                            service const& train) {
+new_course timetable_course(selling_rules const& rules, departure_row const& row, departure_id id) {
   auto const& schedule = rules.schedule;
+  auto const& train = *schedule.find(id.service);
   auto const named = formation_run(schedule, train, &row);
   auto const coaches = named.value_or(train.formation);
   auto const old_coaches = formation_with_same_seats(schedule, row, coaches);
   auto const has_other_coaches = old_coaches != coaches;
-  auto stops = stop_map{*row.route.run, train};
+  auto stops = stop_map{*row.route.run, train, day_start_shift_s(schedule, train, id.day, row)};
   auto const runs = part_run(row, stops);
-  return {.id = {train.id, row.id.day},
-          .route = itinerary_of(schedule, train, row.id.day),
+  return {.id = id,
+          .route = itinerary_of(schedule, train, id.day),
           .stops = std::move(stops),
           .layout = schedule.layout_hash(train, coaches),
           .classes = has_other_coaches ? stock_of(rules, schedule.formations[coaches])
                                        : classes_in(*row.stock),
-          .closes_at = schedule.arrives_at(train, row.id.day, stop_index{train.segments()}) +
+          .closes_at = schedule.arrives_at(train, id.day, stop_index{train.segments()}) +
                        rules.limits.close_after,
           .formation = named ? row.stock->formation() : std::string{},
           .runs = runs,
@@ -76,15 +76,16 @@ new_course timetable_course(selling_rules const& rules,
           .old_coaches = old_coaches};
 }
 
-new_course recorded_course(departure_row const& row, service_id successor) {
-  return {.id = {successor, row.id.day},
+new_course recorded_course(departure_row const& row, departure_id successor) {
+  return {.id = successor,
           .route = {.day_start = row.route.day_start, .run = *row.route.run},
           .stops = stop_map{row.stops},
           .layout = row.layout,
           .classes = classes_in(*row.stock),
           .closes_at = row.closes_at,
           .formation = row.stock->formation(),
-          .runs = {row.runs_from, row.runs_to}};
+          .runs = {row.runs_from, row.runs_to},
+          .days_after_route = successor.day - row.id.day};
 }
 
 // The departures and arrivals that were scheduled up to now.
@@ -153,28 +154,29 @@ std::optional<stretch> new_course::follow(itinerary const& recorded, stretch rid
 }
 
 std::uint8_t new_course::boards_after(stop_index from) const {
-  return static_cast<std::uint8_t>(seconds{route.run.stops[position(from)].departs_s} /
-                                   std::chrono::days{1});
+  auto const days = route.run.stops[position(from)].departs_s / kDayLengthS;
+  return static_cast<std::uint8_t>(std::max(days - days_after_route, 0));
 }
 
 std::optional<new_course> course_under(book const& b,
                                        selling_rules const& rules,
                                        departure_row const& row,
-                                       service const& train,
+                                       departure_id run_by,
                                        instant now) {
+  auto const& train = *rules.schedule.find(run_by.service);
   if (has_finished(row, now)) {
     // A cancelled day stays cancelled, also when the train is moved to a later hour.
-    auto const arrives = rules.schedule.arrives_at(train, row.id.day, stop_index{train.segments()});
+    auto const arrives = rules.schedule.arrives_at(train, run_by.day, stop_index{train.segments()});
     if (!row.is_cancelled() || arrives <= now) {
       return std::nullopt;
     }
   }
-  auto course = timetable_course(rules, row, train);
+  auto course = timetable_course(rules, row, run_by);
   if (row.is_cancelled() || row.live_tickets == 0 || !rewrites_the_past(b, row, course, now)) {
     return course;
   }
   // It takes the successor's id all the same, or that would sell its seats a second time.
-  return course.id == row.id ? std::nullopt : std::optional{recorded_course(row, train.id)};
+  return course.id == row.id ? std::nullopt : std::optional{recorded_course(row, run_by)};
 }
 
 bool may_be_withdrawn(departure_row const& row, instant now) {

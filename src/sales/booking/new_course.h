@@ -26,6 +26,7 @@ struct new_course {
   std::optional<std::uint32_t> coaches{};
   bool has_other_coaches = false;
   std::optional<std::uint32_t> old_coaches{};  // if the new timetable has them
+  std::int32_t days_after_route = 0;  // the id's day, if a recorded run takes that of a successor
 
   // Where a ride on the recorded route is now; nothing if it lost a stop, or the right to use one.
   std::optional<stretch> follow(itinerary const& recorded, stretch) const;
@@ -35,11 +36,11 @@ struct new_course {
   }
 };
 
-// The course under the service that runs the departure now. A version does not rewrite the past:
-// there is none for a train that has finished, and one with passengers keeps its recorded run if
-// the change would alter what has happened by `now`. Requires a recorded route.
+// The course under the departure that the timetable has for it now. A version does not rewrite the
+// past: there is none for a train that has finished, and one with passengers keeps its recorded run
+// if the change would alter what has happened by `now`. Requires a recorded route.
 std::optional<new_course> course_under(
-    book const&, selling_rules const&, departure_row const&, service const&, instant now);
+    book const&, selling_rules const&, departure_row const&, departure_id run_by, instant now);
 
 // Whether a departure that has left the timetable is taken off. One that has finished, or is under
 // way with passengers, is not. Requires a recorded route.

@@ -26,4 +26,15 @@ order_status status_once_paid(book const& b, std::uint32_t slot) {
   return b.order(slot).status == order_status::init ? order_status::paid : order_status::ticketed;
 }
 
+bool holds_cancelled_ride(book const& b, std::uint32_t slot) {
+  auto const& o = b.order(slot);
+  for (auto i = std::size_t{0}; o.status == order_status::reserved && i < o.tickets; ++i) {
+    auto const& t = b.ticket(o, i);
+    if (auto const& status = b.departure(t).status; status && status->skips_either(t.from, t.to)) {
+      return true;
+    }
+  }
+  return false;
+}
+
 }  // namespace chepiao

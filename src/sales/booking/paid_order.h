@@ -14,4 +14,7 @@ void add_paid(
     book const&, std::uint32_t slot, payment_method, std::vector<event>&, bool is_test = false);
 order_status status_once_paid(book const&, std::uint32_t slot);
 
+// Whether it holds seats for a ride that a realtime feed has cancelled.
+bool holds_cancelled_ride(book const&, std::uint32_t slot);
+
 }  // namespace chepiao

@@ -2,16 +2,14 @@
 
 #include <algorithm>
 
+#include "catalog/timetable/call_times.h"
 #include "catalog/timetable/position.h"
 
 namespace chepiao {
-namespace {
 
-seconds announced_delay(departure_row const& row, stop_index stop) {
-  return row.status ? row.status->delay_at(stop) : seconds{};
+seconds announced_delay(departure_row const* row, stop_index stop) {
+  return row != nullptr && row->status ? row->status->delay_at(stop) : seconds{};
 }
-
-}  // namespace
 
 itinerary const* recorded_route(departure_row const& row) {
   auto const* const run = row.route.run.get();
@@ -27,18 +25,30 @@ instant recorded_arrival(departure_row const& row, stop_index stop) {
 }
 
 bool has_set_out(departure_row const& row, instant now) {
-  return recorded_departure(row, row.runs_from) + announced_delay(row, row.runs_from) <= now;
+  return recorded_departure(row, row.runs_from) + announced_delay(&row, row.runs_from) <= now;
 }
 
 bool has_finished(departure_row const& row, instant now) {
   auto const last =
       row.is_cancelled() ? stop_index{static_cast<std::uint16_t>(row.stops - 1)} : row.runs_to;
-  return recorded_arrival(row, last) + announced_delay(row, last) <= now;
+  return recorded_arrival(row, last) +
+             (row.status ? row.status->arrival_delay_at(last) : seconds{}) <=
+         now;
 }
 
 bool has_recorded_times(timetable const& schedule, service const& train, departure_row const& row) {
   return std::ranges::equal(row.route.run->stops, train.calls, has_times_of) &&
          recorded_departure(row, {}) == schedule.departs_at(train, row.id.day, {});
+}
+
+std::int32_t day_start_shift_s(timetable const& schedule,
+                               service const& train,
+                               service_day day,
+                               departure_row const& row) {
+  auto const begins =
+      schedule.departs_at(train, day, {}) - seconds{departure_s(train.calls.front())};
+  return static_cast<std::int32_t>(
+      std::chrono::floor<seconds>(begins - row.route.day_start).count());
 }
 
 std::optional<journey_times> times_of(timetable const& schedule,

@@ -20,6 +20,9 @@ itinerary const* recorded_route(departure_row const&);
 instant recorded_departure(departure_row const&, stop_index);
 instant recorded_arrival(departure_row const&, stop_index);
 
+// Of leaving the stop. `row` may be null.
+seconds announced_delay(departure_row const* row, stop_index);
+
 // With the announced delay, and for the part that is run. They require a recorded route.
 bool has_set_out(departure_row const&, instant now);
 bool has_finished(departure_row const&, instant now);
@@ -33,6 +36,9 @@ inline bool has_times_of(itinerary_stop const& stop, call const& at) {
 
 // Whether the service has the recorded stations and times. Requires a recorded route.
 bool has_recorded_times(timetable const&, service const&, departure_row const&);
+
+// How much later than the recorded day the service's day begins. Requires a recorded route.
+std::int32_t day_start_shift_s(timetable const&, service const&, service_day, departure_row const&);
 
 struct journey_times {
   instant departs{};

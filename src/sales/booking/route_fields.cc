@@ -119,16 +119,37 @@ leg_facts get_leg(byte_reader& in) {
           .to = get_leg_end(in)};
 }
 
+// The flags of a status. Earlier releases wrote only the first.
+constexpr auto kSalesClosedFlag = 1U;
+constexpr auto kBackToNormalFlag = 2U;
+constexpr auto kMoreListsFlag = 4U;
+
 void put(byte_writer& out, departure_status const& status) {
-  put_list(out, status.delays_s, [&](std::int32_t delay) { out.put(delay); });
+  auto const put_delay = [&](std::int32_t delay) { out.put(delay); };
+  put_list(out, status.delays_s, put_delay);
   put_strings(out, status.platforms);
-  put_flag(out, status.sales_closed);
+  auto const has_more = !status.arrival_delays_s.empty() || !status.skipped.empty();
+  out.put(static_cast<std::uint8_t>((status.sales_closed ? kSalesClosedFlag : 0) |
+                                    (status.is_back_to_normal ? kBackToNormalFlag : 0) |
+                                    (has_more ? kMoreListsFlag : 0)));
+  if (has_more) {
+    put_list(out, status.arrival_delays_s, put_delay);
+    put_list(out, status.skipped, [&](stop_index stop) { out.put(stop); });
+  }
 }
 
 departure_status get_status(byte_reader& in) {
-  return {.delays_s = get_list(in, [&] { return in.get<std::int32_t>(); }),
-          .platforms = get_strings(in),
-          .sales_closed = get_flag(in)};
+  auto const get_delay = [&] { return in.get<std::int32_t>(); };
+  auto out = departure_status{.delays_s = get_list(in, get_delay), .platforms = get_strings(in)};
+  auto const flags = unsigned{in.get<std::uint8_t>()};
+  require_intact(flags < 2 * kMoreListsFlag, "routes: a status with unknown flags");
+  out.sales_closed = (flags & kSalesClosedFlag) != 0;
+  out.is_back_to_normal = (flags & kBackToNormalFlag) != 0;
+  if ((flags & kMoreListsFlag) != 0) {
+    out.arrival_delays_s = get_list(in, get_delay);
+    out.skipped = get_list(in, [&] { return in.get<stop_index>(); });
+  }
+  return out;
 }
 
 void put(byte_writer& out, std::vector<seat_block> const& blocks) {

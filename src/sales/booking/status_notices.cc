@@ -26,6 +26,7 @@ struct booked_leg {
   std::vector<std::uint8_t> tickets{};
   seconds departure_delay{};
   seconds arrival_delay{};
+  bool is_skipped = false;
 
   itinerary_stop const& stop(stop_index at) const {
     return row->route.run->stops.at(std::to_underlying(at));
@@ -51,7 +52,9 @@ class status_change {
         before_{row.status ? *row.status : departure_status{}},
         next_{next},
         now_{now},
-        has_new_delays_{before_.delays_s != next.delays_s} {}
+        has_new_delays_{before_.delays_s != next.delays_s ||
+                        before_.arrival_delays_s != next.arrival_delays_s ||
+                        before_.skipped != next.skipped} {}
 
   bool concerns_passengers() const {
     return has_new_delays_ || before_.platforms != next_.platforms;
@@ -69,13 +72,18 @@ class status_change {
         out.push_back(*std::move(effect));
       }
     };
+    for (auto const& leg : legs) {
+      if (leg.row == &row_) {
+        add(skipping(order, leg));
+      }
+    }
     for (auto i = std::size_t{1}; has_new_delays_ && i < legs.size(); ++i) {
       if (legs[i - 1].row == &row_ || legs[i].row == &row_) {
         add(missed_connection(order, legs[i - 1], legs[i]));
       }
     }
     for (auto const& leg : legs) {
-      if (leg.row == &row_ && now_ < leg.expected_arrival()) {
+      if (leg.row == &row_ && !leg.is_skipped && now_ < leg.expected_arrival()) {
         add(has_new_delays_ ? delay(order, leg) : std::nullopt);
         add(platform_change(leg));
       }
@@ -106,7 +114,8 @@ class status_change {
     for (auto& [number, leg] : by_number) {
       if (auto const* const status = leg.row == &row_ ? &next_ : leg.row->status.get()) {
         leg.departure_delay = status->delay_at(leg.from);
-        leg.arrival_delay = status->delay_at(leg.to);
+        leg.arrival_delay = status->arrival_delay_at(leg.to);
+        leg.is_skipped = status->skips_either(leg.from, leg.to);
       }
       out.push_back(std::move(leg));
     }
@@ -118,6 +127,21 @@ class status_change {
     auto out = leg.tickets;
     std::erase_if(out, [&](std::uint8_t i) { return book_.is_fee_free(order, i); });
     return out;
+  }
+
+  std::optional<order_affected> skipping(order_row const& order, booked_leg const& leg) const {
+    // A train that is cancelled on its way has carried those who have arrived, whereas a skipped
+    // stop may be reported after the train has passed it.
+    auto const is_over =
+        now_ >= leg.expected_arrival() && (!leg.is_skipped || next_.skips_all(row_.stops));
+    if (is_over || leg.is_skipped == before_.skips_either(leg.from, leg.to)) {
+      return std::nullopt;
+    }
+    return order_affected{
+        .order = {},
+        .change = leg.is_skipped ? order_change::not_running : order_change::running_again,
+        .tickets = leg.tickets,
+        .fee_free = not_yet_fee_free(order, leg)};
   }
 
   bool is_news(seconds late, seconds notified, booked_leg const& leg) const {
@@ -170,7 +194,7 @@ class status_change {
                                                   booked_leg const& feeder,
                                                   booked_leg const& onward) const {
     auto const is_over = now_ >= std::max(feeder.expected_arrival(), onward.expected_arrival());
-    if (is_over || !is_missed(feeder, onward) ||
+    if (is_over || feeder.is_skipped || onward.is_skipped || !is_missed(feeder, onward) ||
         book_.notified_missed(order, onward.tickets.front())) {
       return std::nullopt;
     }

@@ -17,9 +17,10 @@ stop_index nth_stop(std::size_t n) {
 }
 
 // 0: they are at different stations.
-std::int64_t pairing_score(itinerary_stop const& stop, call const& at) {
+std::int64_t pairing_score(itinerary_stop const& stop, call const& at, std::int32_t shift_s) {
   auto const departs = at.departs_s != kNoTime ? at.departs_s : at.arrives_s;
-  return stop.station.id == at.at ? kKeptStopScore - std::abs(stop.departs_s - departs) : 0;
+  return stop.station.id == at.at ? kKeptStopScore - std::abs(stop.departs_s - departs - shift_s)
+                                  : 0;
 }
 
 }  // namespace
@@ -30,7 +31,8 @@ stop_map::stop_map(std::size_t stops) : by_old_(stops), new_last_{nth_stop(stops
   }
 }
 
-stop_map::stop_map(itinerary const& from, service const& to) : stop_map{from.stops.size()} {
+stop_map::stop_map(itinerary const& from, service const& to, std::int32_t shift_s)
+    : stop_map{from.stops.size()} {
   auto const station_of = [](itinerary_stop const& stop) { return stop.station.id; };
   if (std::ranges::equal(from.stops, to.calls, {}, station_of, &call::at)) {
     return;
@@ -44,14 +46,15 @@ stop_map::stop_map(itinerary const& from, service const& to) : stop_map{from.sto
   };
   for (auto i = rows; i-- > 0;) {
     for (auto j = columns; j-- > 0;) {
-      best(i, j) = std::max({best(i + 1, j), best(i, j + 1),
-                             best(i + 1, j + 1) + pairing_score(from.stops[i], to.calls[j])});
+      best(i, j) =
+          std::max({best(i + 1, j), best(i, j + 1),
+                    best(i + 1, j + 1) + pairing_score(from.stops[i], to.calls[j], shift_s)});
     }
   }
   new_last_ = nth_stop(columns - 1);
   std::ranges::fill(by_old_, std::nullopt);
   for (auto i = std::size_t{0}, j = std::size_t{0}; i < rows && j < columns;) {
-    auto const score = pairing_score(from.stops[i], to.calls[j]);
+    auto const score = pairing_score(from.stops[i], to.calls[j], shift_s);
     if (score > 0 && best(i, j) == best(i + 1, j + 1) + score) {
       by_old_[i++] = nth_stop(j++);
     } else if (best(i, j) == best(i + 1, j)) {

@@ -18,7 +18,8 @@ class stop_map {
   // Each stop stays where it is.
   explicit stop_map(std::size_t stops);
   // Keeps as many stops as possible. Of two calls at one station, the nearer in time is taken.
-  stop_map(itinerary const& from, service const& to);
+  // `shift_s` is how much later the day of `to` begins.
+  stop_map(itinerary const& from, service const& to, std::int32_t shift_s = 0);
 
   std::optional<stop_index> operator[](stop_index old) const;  // nothing: it is gone
   std::size_t kept() const;

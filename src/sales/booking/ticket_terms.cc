@@ -68,7 +68,7 @@ ticket_terms terms_of(timetable const& schedule,
       !leg.numbers.empty() && schedule.find(leg.from.station.id) != nullptr) {
     out.from = leg.from.station.id;
     out.to = leg.to.station.id;
-    out.departs = leg.from.at;
+    out.departs = leg.from.at + route.status.departure_delay;
     out.travel_day_ends = end_of_day(schedule, out.from, out.travel_day);
   }
   return out;
@@ -87,7 +87,7 @@ instant fee_free_until(book const& b, order_row const& o, std::size_t index) {
   if (!b.is_fee_free(o, index)) {
     return {};
   }
-  if (b.notified_missed(o, index)) {
+  if (b.notified_missed(o, index) || (row.status && row.status->skips_either(t.from, t.to))) {
     return instant::max();
   }
   auto const route = b.route_of(o, index);

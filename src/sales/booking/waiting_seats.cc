@@ -124,7 +124,7 @@ std::optional<next_in_line> find_next_in_line(book const& b, awaited_departure c
   waiting.visit_kinds(
       at.id,
       [&](wished_stretch const& where) {
-        if (!at.carries(where.from, where.to)) {
+        if (!at.serves(where.from, where.to)) {
           there = {};
           return std::uint16_t{0};
         }
@@ -153,7 +153,7 @@ std::optional<next_in_line> find_next_in_line(book const& b, awaited_departure c
   auto const& row = *waiting.find(best.order);
   auto next = next_in_line{.order = best.order};
   auto const liked = std::ranges::find_if(row.wishes, [&](waiting_wish const& wish) {
-    if (wish.departure != at.id || d.now >= wish.closes_at || !at.carries(wish.from, wish.to)) {
+    if (wish.departure != at.id || d.now >= wish.closes_at || !at.serves(wish.from, wish.to)) {
       return false;
     }
     auto const place = place_for(d, wish, row.passengers.size());

@@ -34,6 +34,7 @@ struct departure_impact {
   std::vector<std::string> stops_added;  // station names
   std::vector<std::string> stops_removed;
   seconds largest_shift{};  // at a stop that stays; negative: earlier
+  seconds ticket_shift{};   // the most that a ticket's departure or arrival moves, either way
   bool coaches_changed = false;
   impact_counts counts;
 
@@ -48,11 +49,12 @@ struct catalog_impact {
   std::uint32_t departures = 0;          // including those beyond kListedMax, like the rest
   std::uint32_t conflicts = 0;
   impact_counts totals;
+  seconds ticket_shift{};  // the largest of all departures
 };
 
 // The answer to activate_catalog.
 struct activation_result {
-  bool is_active = false;  // false: refused, because of conflicts and conflict_policy::refuse
+  bool is_active = false;  // false: refused, for conflicts or for moving a ticket too far
   catalog_impact impact;
   // Keeps the replaced catalog alive. Freeing one is slow: do not let the result die on a thread of
   // the pipeline.

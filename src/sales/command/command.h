@@ -264,6 +264,19 @@ struct delay_departure {
   departure_id departure;
   std::vector<from_stop> delays;  // in order of travel
 };
+// What a realtime feed says. Stops that are not listed, or that the departure lacks, stay as they
+// are.
+struct report_running {
+  struct stop_report {
+    stop_ref stop;
+    seconds arrival_delay{};
+    seconds departure_delay{};
+    bool is_skipped = false;
+    std::string platform{};  // empty: as it is
+  };
+  departure_id departure;
+  std::vector<stop_report> stops;  // in order of travel
+};
 struct set_platform {
   departure_id departure;
   stop_ref stop;
@@ -276,6 +289,7 @@ struct block_seats {
   std::optional<stop_ref> to{};    // none: the last
   bool blocked = true;             // false: release them
 };
+// Opening also ends what a realtime feed has cancelled or skipped.
 struct set_sales_closed {
   departure_id departure;
   bool closed = true;
@@ -287,6 +301,7 @@ struct activate_catalog {
   std::shared_ptr<catalog_snapshot const> next;
   catalog_version parent{};
   conflict_policy on_conflict{};
+  seconds ticket_shift_max = seconds::max();  // a version that moves a ticket further is refused
 };
 
 // Records the routes of departures that release 0.1.0 sold, from the timetable in force.
@@ -379,6 +394,7 @@ using command_body = std::variant<hold_seats,
                                   set_platform,
                                   block_seats,
                                   set_sales_closed,
+                                  report_running,
                                   activate_catalog,
                                   describe_departures,
                                   create_promo_code,

@@ -58,7 +58,7 @@ departure_phase phase_of(departure_record const& d, instant now) {
   auto const first = d.is_cancelled() ? stop_index{} : d.runs_from;
   auto const last =
       d.is_cancelled() ? stop_index{static_cast<std::uint16_t>(d.stops - 1)} : d.runs_to;
-  if (d.is_closed || d.arrives_at(last) + d.status.delay_at(last) <= now) {
+  if (d.is_closed || d.arrives_at(last) + d.status.arrival_delay_at(last) <= now) {
     return departure_phase::finished;
   }
   return !d.is_cancelled() && d.departs_at(first) + d.status.delay_at(first) <= now

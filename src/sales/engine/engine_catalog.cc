@@ -65,7 +65,8 @@ result<engine::activation> engine::decide_activation(activate_catalog const& ask
                         .next = asked.next,
                         .changed = state_->changed_by(next.schedule())};
   out.impact = impact_of(b, sale_of(next), out.changed, now);
-  if (out.impact.conflicts == 0 || asked.on_conflict != conflict_policy::refuse) {
+  if ((out.impact.conflicts == 0 || asked.on_conflict != conflict_policy::refuse) &&
+      out.impact.ticket_shift <= asked.ticket_shift_max) {
     out.happened =
         record{.at = now,
                .identity = {},

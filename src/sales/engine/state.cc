@@ -193,7 +193,7 @@ void engine::state::apply(catalog_followed const& e, instant at) {
   out_of_step.reset();
   if (auto const done = std::exchange(agenda, std::nullopt)) {
     for (auto const& each : done->changed) {
-      ids.push_back({each.run_by.value_or(each.id.service), each.id.day});
+      ids.push_back(each.run_by.value_or(each.id));
     }
     std::ranges::sort(ids);
     out_of_step = ids;

@@ -1,7 +1,9 @@
 #pragma once
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
@@ -16,13 +18,29 @@ struct departure_status {
   static constexpr auto kDelayMax = seconds{48 * 3600};
   static constexpr auto kPlatformBytesMax = std::size_t{32};
 
-  std::vector<std::int32_t> delays_s;  // by stop, 0 to kDelayMax; empty: on time everywhere
+  // Of the departures, by stop, 0 to kDelayMax; empty: on time everywhere.
+  std::vector<std::int32_t> delays_s;
   std::vector<std::string> platforms;  // by stop; empty: none is known
   bool sales_closed = false;
+  std::vector<std::int32_t> arrival_delays_s{};  // like delays_s; empty: they are the same
+  // Where a realtime feed says that the train does not stop, rising; all stops if it is cancelled.
+  // Unlike a cancellation by staff, this refunds nobody and can be taken back.
+  std::vector<stop_index> skipped{};
+  bool is_back_to_normal = false;  // delays or skipped stops were announced, and none is left
 
   seconds delay_at(stop_index stop) const {
     auto const n = std::size_t{std::to_underlying(stop)};
     return seconds{n < delays_s.size() ? delays_s[n] : 0};
+  }
+  seconds arrival_delay_at(stop_index stop) const {
+    auto const n = std::size_t{std::to_underlying(stop)};
+    return n < arrival_delays_s.size() ? seconds{arrival_delays_s[n]} : delay_at(stop);
+  }
+  bool skips(stop_index stop) const { return std::ranges::binary_search(skipped, stop); }
+  bool skips_either(stop_index from, stop_index to) const { return skips(from) || skips(to); }
+  bool skips_all(std::size_t stops) const { return skipped.size() >= stops; }
+  bool deviates() const {
+    return !delays_s.empty() || !arrival_delays_s.empty() || !skipped.empty();
   }
   std::string platform_at(stop_index stop) const {
     auto const n = std::size_t{std::to_underlying(stop)};
@@ -30,6 +48,19 @@ struct departure_status {
   }
   friend bool operator==(departure_status const&, departure_status const&) = default;
 };
+
+// A stop's scheduled times, in seconds of any one day.
+struct scheduled_stop {
+  std::int32_t arrives_s = 0;
+  std::int32_t departs_s = 0;
+};
+
+// `next` as it is stored when it follows `before`. Delays are raised where the train would
+// otherwise arrive before it has left, and lists that say nothing are empty, so equal statuses
+// compare equal.
+departure_status settled(departure_status next,
+                         departure_status const& before,
+                         std::span<scheduled_stop const>);
 
 // A seat that is withheld from sale between two stops.
 struct seat_block {

@@ -81,6 +81,16 @@ void put(wire_writer& out, int field, departure_status const& in) {
     }
     put_texts(out, w::kPlatformsFieldNumber, in.platforms);
     out.uint32(w::kSalesClosedFieldNumber, in.sales_closed ? 1 : 0);
+    for (auto const delay : in.arrival_delays_s) {
+      out.message(w::kArrivalDelaysFieldNumber,
+                  [&] { out.sint32(wire::Delay::kSecondsFieldNumber, delay); });
+    }
+    for (auto const stop : in.skipped) {
+      out.message(w::kSkippedFieldNumber, [&] {
+        out.uint32(wire::SkippedStop::kStopFieldNumber, std::to_underlying(stop));
+      });
+    }
+    out.uint32(w::kBackToNormalFieldNumber, in.is_back_to_normal ? 1 : 0);
   });
 }
 

@@ -521,6 +521,8 @@ enum class order_change : std::uint8_t {
   delayed,
   platform_changed,
   connection_missed,  // `tickets` are those of the leg that can no longer be reached
+  not_running,        // a realtime feed has cancelled the train, or one of the leg's two stops
+  running_again,      // it has taken that back
 };
 
 // A change of a departure affects tickets of an order. It follows the event of that change in the

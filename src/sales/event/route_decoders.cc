@@ -49,6 +49,12 @@ leg_end decode_leg_end(std::string_view bytes) {
   return out;
 }
 
+stop_index decode_skipped_stop(std::string_view bytes) {
+  auto out = stop_index{};
+  read_message(bytes, varint<wire::SkippedStop::kStopFieldNumber>(out));
+  return out;
+}
+
 std::int32_t decode_delay(std::string_view bytes) {
   auto out = std::int32_t{0};
   read_message(bytes, sint32<wire::Delay::kSecondsFieldNumber>(out));
@@ -95,7 +101,10 @@ departure_status decode_status(std::string_view bytes) {
   auto out = departure_status{};
   read_message(bytes, repeated<w::kDelaysFieldNumber, decode_delay>(out.delays_s),
                repeated<w::kPlatformsFieldNumber, decode_text>(out.platforms),
-               varint<w::kSalesClosedFieldNumber>(out.sales_closed));
+               varint<w::kSalesClosedFieldNumber>(out.sales_closed),
+               repeated<w::kArrivalDelaysFieldNumber, decode_delay>(out.arrival_delays_s),
+               repeated<w::kSkippedFieldNumber, decode_skipped_stop>(out.skipped),
+               varint<w::kBackToNormalFieldNumber>(out.is_back_to_normal));
   return out;
 }
 
@@ -114,7 +123,7 @@ order_affected decode_order_affected(std::string_view bytes) {
   auto out = order_affected{};
   read_message(
       bytes, order<w::kOrderFieldNumber>(out.order),
-      enum_or_first<w::kChangeFieldNumber>(out.change, order_change::connection_missed),
+      enum_or_first<w::kChangeFieldNumber>(out.change, order_change::running_again),
       text<w::kTicketsFieldNumber>(out.tickets), text<w::kFeeFreeFieldNumber>(out.fee_free),
       varint<w::kNotifiesFieldNumber>(out.notifies), varint<w::kDelaySFieldNumber>(out.delay),
       single<w::kAlternativeFieldNumber, decode_leg>(out.alternative));

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "catalog/timetable/call_times.h"
 #include "catalog/timetable/position.h"
 
 namespace chepiao {
@@ -55,16 +56,27 @@ std::optional<direct_journey> on_same_service(timetable const& schedule,
   return std::nullopt;
 }
 
+bool is_counted_anew(timetable const& schedule, service_id id) {
+  return position(id) < schedule.services.size() &&
+         schedule.services[position(id)].key.ends_with(predecessor_key("", id));
+}
+
 // Where several trains share the number, as in feeds that name lines, only the time tells them
 // apart.
 std::optional<direct_journey> on_successor(timetable const& schedule, ride const& wanted) {
   auto const day = wanted.way.departure.day;
   auto found = std::vector<direct_journey>{};
-  for (auto later = 0; later <= kDaysEnRouteMax; ++later) {
+  for (auto later = -1; later <= kDaysEnRouteMax; ++later) {
     for (auto const& way :
          direct_journeys(schedule, {wanted.stations.from}, {wanted.stations.to}, day + later)) {
       auto const& numbers = schedule.find(way.departure.service)->numbers;
-      if (way.departure.day == day && std::ranges::count(numbers, wanted.number) > 0) {
+      // Another service day with about the same time is the same run, counted anew.
+      auto const shift = std::chrono::abs(way.departs - wanted.way.departs);
+      auto const is_same_run =
+          wanted.way.departs == instant{}
+              ? way.departure.day == day && !is_counted_anew(schedule, wanted.way.departure.service)
+              : shift <= std::chrono::hours{way.departure.day == day ? 17 : 6};
+      if (is_same_run && std::ranges::count(numbers, wanted.number) > 0) {
         found.push_back(way);
       }
     }

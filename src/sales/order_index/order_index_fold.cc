@@ -34,6 +34,10 @@ timeline_kind timeline_kind_of(order_change change) {
       return timeline_kind::platform_changed;
     case order_change::connection_missed:
       return timeline_kind::connection_missed;
+    case order_change::not_running:
+      return timeline_kind::not_running;
+    case order_change::running_again:
+      return timeline_kind::running_again;
   }
   std::unreachable();
 }

@@ -34,8 +34,10 @@ std::string_view name_of(timeline_kind kind) {
                                                            "dispute_opened",
                                                            "dispute_lost",
                                                            "reversal_cancelled",
-                                                           "confirmation_resent"});
-  static_assert(kNames.size() == std::to_underlying(timeline_kind::confirmation_resent) + 1U);
+                                                           "confirmation_resent",
+                                                           "not_running",
+                                                           "running_again"});
+  static_assert(kNames.size() == std::to_underlying(timeline_kind::running_again) + 1U);
   return kNames.at(std::to_underlying(kind));
 }
 

@@ -38,6 +38,8 @@ enum class timeline_kind : std::uint8_t {
   dispute_lost,
   reversal_cancelled,   // a dispute was won, or an external refund failed
   confirmation_resent,  // not from the journal: see retail/order_notes
+  not_running,
+  running_again,
 };
 
 // One thing that happened to an order. Members that do not apply have their default.

@@ -22,6 +22,8 @@ enum class notice_kind : std::uint8_t {
   delayed,
   platform_changed,
   connection_missed,  // a delay or a new time leaves too little time to change trains
+  not_running,        // a realtime feed has cancelled its train or one of its stops
+  running_again,
 };
 
 // Told once for each, however often the journal is folded.

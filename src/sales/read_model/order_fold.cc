@@ -64,6 +64,10 @@ notice_kind notice_of(order_change change) {
       return notice_kind::platform_changed;
     case order_change::connection_missed:
       return notice_kind::connection_missed;
+    case order_change::not_running:
+      return notice_kind::not_running;
+    case order_change::running_again:
+      return notice_kind::running_again;
   }
   std::unreachable();
 }

@@ -127,7 +127,9 @@ void seat_check::revise(departure_revised const& e, findings& out) {
   out.demand(old->uses.empty() && old->seatless.empty(), "ticket_not_revised", name);
   out.demand(old->runs_from != old->runs_to || old->withdrawn || e.runs_from == e.runs_to,
              "departure_runs_further_again", name);
-  out.demand(e.successor.day == e.departure.day, "successor_on_another_day", name);
+  // A train keeps its times when its days are counted anew, and so gets another service id.
+  out.demand(e.successor.day == e.departure.day || e.successor.service != e.departure.service,
+             "successor_on_another_day", name);
   auto const stays_withdrawn = old->withdrawn && e.runs_from == e.runs_to;
   departures_.erase(e.departure);
   open({.departure = e.successor,
@@ -160,10 +162,15 @@ void seat_check::set_status(opened& there,
   auto const is_delay = [](std::int32_t s) {
     return s >= 0 && seconds{s} <= departure_status::kDelayMax;
   };
-  out.demand(status.delays_s.size() <= there.stops && status.platforms.size() <= there.stops &&
-                 std::ranges::all_of(status.delays_s, is_delay),
-             "status_malformed", "departure " + to_text(id));
-  there.sales_closed = status.sales_closed;
+  out.demand(
+      status.delays_s.size() <= there.stops && status.platforms.size() <= there.stops &&
+          std::ranges::all_of(status.delays_s, is_delay) &&
+          status.arrival_delays_s.size() <= there.stops &&
+          std::ranges::all_of(status.arrival_delays_s, is_delay) &&
+          std::ranges::is_sorted(status.skipped) &&
+          (status.skipped.empty() || std::to_underlying(status.skipped.back()) < there.stops),
+      "status_malformed", "departure " + to_text(id));
+  there.sales_closed = status.sales_closed || status.skips_all(there.stops);
 }
 
 void seat_check::block(seats_blocked const& e, findings& out) {
@@ -285,6 +292,7 @@ void seat_check::take(held_ticket const& t, ticket_id id, findings& out) {
     auto const name = [&] { return to_text(id); };
     out.demand(there->classes.contains(t.place_class), "seat_out_of_bounds", name);
     out.demand(!there->sales_closed, "sold_while_sales_closed", name);
+
     put(*there, t, id, out);
   }
 }

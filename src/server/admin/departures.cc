@@ -41,7 +41,7 @@ void append_announcements(std::string& out,
                           itinerary const& route,
                           departure_status const& status) {
   out += ",\"sales_closed\":";
-  out += json_bool(status.sales_closed);
+  out += json_bool(status.sales_closed || status.skips_all(route.stops.size()));
   out += ",\"stops\":[";
   for (auto i = std::size_t{0}; i < route.stops.size(); ++i) {
     auto const at = stop_index{static_cast<std::uint16_t>(i)};
@@ -49,6 +49,7 @@ void append_announcements(std::string& out,
     append_stop(out, route, at);
     out += ",\"delay_minutes\":";
     append_number(out, status.delay_at(at).count() / 60);
+    out += status.skips(at) ? ",\"skipped\":true" : "";
     if (auto const platform = status.platform_at(at); !platform.empty()) {
       out += ",\"platform\":";
       append_quoted(out, platform);
@@ -210,14 +211,14 @@ void operate_run::operator()(http::request const& request, reply_to reply) const
 void get_formations::operator()(http::request const&, reply_to reply) const {
   auto out = std::string{"{\"formations\":["};
   for (auto const& each : schedule.formations) {
-    auto seats = std::size_t{0};
-    for (auto const& of : each.classes) {
-      seats += of.seats.size();
+    // A formation is there twice if some services have it only by assumption.
+    if (&schedule.formations[*schedule.formation_called(each.name)] != &each) {
+      continue;
     }
     out += out.back() == '[' ? "{\"name\":" : ",{\"name\":";
     append_quoted(out, each.name);
     out += ",\"seats\":";
-    append_number(out, seats);
+    append_number(out, each.seat_count());
     out += '}';
   }
   out += "]}";

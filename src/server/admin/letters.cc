@@ -73,6 +73,10 @@ std::string_view word_for(letter_kind kind) {
       return "agency_notice";
     case letter_kind::order_link:
       return "order_link";
+    case letter_kind::not_running:
+      return "not_running";
+    case letter_kind::running_again:
+      return "running_again";
   }
   std::unreachable();
 }

@@ -47,6 +47,7 @@ http::response activation_answer(result<activation_outcome> const& outcome,
     auto problem = boost::json::parse(answer.body).as_object();
     problem["impact"] = std::move(body.at("impact"));
     problem["problems"] = std::move(body.at("problems"));
+    problem["risks"] = std::move(body.at("risks"));
     answer.body = boost::json::serialize(problem);
     return answer;
   }

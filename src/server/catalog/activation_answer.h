@@ -24,7 +24,7 @@ boost::json::object version_with_author(version_info const&,
                                         identity const&);
 
 // 200 with a CatalogActivation for a dry run or a new version. Otherwise the problem
-// catalog_conflict or catalog_invalid, with the members "impact" and "problems". Reads the
+// of its refusal(), with the members "impact", "problems" and "risks". Reads the
 // database.
 http::response activation_answer(result<activation_outcome> const&,
                                  bool is_dry_run,

@@ -49,7 +49,8 @@ struct draft_api {
       out[name] = nullptr;
     }
     if (d.feed) {
-      out["feed"].emplace_object()["format"] = name_of(d.feed->format);
+      out["feed"] = boost::json::object{{"format", name_of(d.feed->format)},
+                                        {"replaces_all", d.feed->replaces_all}};
     }
     if (d.upload) {
       out["progress"] =
@@ -133,8 +134,12 @@ struct draft_api {
       reject_field("encoding", "encoding must be a name such as UTF-8 or GB18030",
                    "encoding 应为编码名称，如 UTF-8 或 GB18030");
     }
+    auto const replaces = request.query_value("replace");
+    if (replaces && *replaces != "all") {
+      reject_field("replace", "replace must be all, or be left out", "replace 应为 all，或不填写");
+    }
     return draft_answer(202, *drafts.upload(request.captures[0], precondition_of(request),
-                                            request.body, format, *encoding));
+                                            request.body, format, *encoding, replaces.has_value()));
   }
 
   http::response feed_report(http::request const& request) const {
@@ -175,7 +180,8 @@ struct draft_api {
 
   http::response impact(http::request const& request) const {
     auto const built = drafts.build(request.captures[0]);
-    auto body = outcome_json(or_draft_error(drafts.versions().preview(built.content)));
+    auto body = outcome_json(
+        or_draft_error(drafts.versions().preview(built.content, built.source->guard({}))));
     body.erase("version");
     return review_answer(built, std::move(body));
   }
@@ -183,7 +189,7 @@ struct draft_api {
   http::response activate(http::request const& request) const {
     auto const body = draft_body(request);
     auto const in = field_reader{body};
-    in.only({"revision", "parent", "at", "comment", "on_conflict"});
+    in.only({"revision", "parent", "at", "comment", "on_conflict", "accept"});
     auto seen = reviewed_draft{
         .id = request.captures[0],
         .revision = in.number("revision", 1, std::numeric_limits<std::int32_t>::max())};
@@ -199,6 +205,12 @@ struct draft_api {
     auto how = draft_schedule{.comment = in.text("comment", version_origin::kCommentBytesMax),
                               .on_conflict = *policy,
                               .author = or_draft_error(account_of(accounts, request))};
+    auto accepted = risks_named(in.texts("accept", 0, kRiskNames.size() + 1));
+    if (!accepted) {
+      in.fail("accept", "may list fares, days, capacity, stations, tickets or all",
+              "只能包含 fares、days、capacity、stations、tickets 或 all");
+    }
+    how.accepted = *std::move(accepted);
     if (!in.has("at")) {
       return activation_answer(drafts.activate(seen, how), false, accounts);
     }

@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 
 #include "catalog/export/gtfs_export.h"
+#include "catalog/export/gtfs_export_trips.h"
 #include "catalog/export/native_export.h"
 #include "platform/base/failure.h"
 #include "platform/crypto/hash.h"
@@ -64,8 +65,6 @@ class published_gtfs : public std::enable_shared_from_this<published_gtfs> {
 
  private:
   static constexpr auto kWaitingMax = std::size_t{256};
-  // Calendars without an end are published for a year, so an old version is built again in time.
-  static constexpr auto kEditionDays = std::int32_t{30};
 
   using edition_key = std::pair<catalog_version, service_day>;
   struct built_feed {
@@ -74,10 +73,8 @@ class published_gtfs : public std::enable_shared_from_this<published_gtfs> {
     std::shared_ptr<std::string const> bytes{};
   };
 
-  // The day is rounded so that a restart gives the same bytes.
   edition_key edition_of(catalog_snapshot const& catalog) const {
-    auto const today = catalog.schedule().today(time_.now());
-    return {catalog.version, today + -(today.days % kEditionDays)};
+    return {catalog.version, gtfs_edition_day(catalog.schedule().today(time_.now()))};
   }
 
   static http::response answer_with(built_feed const& feed, http::request const& request) {

@@ -22,8 +22,8 @@ struct dated_answer {
   instant now{};
 
   // The answer without its body. Calls say(way, run, counts, opens) for each journey that has not
-  // begun; `counts` are null where nobody ever held from the departure, `opens` is when it goes on
-  // sale, nothing where it is.
+  // begun, counting its delay; `counts` are null where nobody ever held from the departure, `opens`
+  // is when it goes on sale, nothing where it is.
   template <typename Say>
   search_answer over(std::vector<direct_journey> const& ways, Say say) const {
     auto const today = schedule.today(now);
@@ -34,13 +34,20 @@ struct dated_answer {
                                 .counts = {}};
     answer.counts.reserve(ways.size());
     for (auto const& way : ways) {
-      if (way.departs <= now) {
-        answer.from = std::max(answer.from, way.departs);
-        continue;
-      }
       auto const& run = *schedule.find(way.departure.service);
+      auto leaves = way.departs;
+      if (way.departs <= now) {
+        auto const delay = announced_delay(seats, way);
+        answer.overdue.push_back({way, delay});
+        leaves += delay;
+        if (leaves <= now) {
+          answer.from = std::max(answer.from, leaves);
+          continue;
+        }
+        answer.from = std::max(answer.from, way.departs);
+      }
       auto const opens = start(run, way.departure, way.from);
-      answer.until = std::min(answer.until, std::min(way.departs, opens.value_or(way.departs)));
+      answer.until = std::min(answer.until, std::min(leaves, opens.value_or(leaves)));
       if (quotas != nullptr && quotas->policy_for(way.departure) != nullptr) {
         answer.until = std::min(answer.until, now + kReleasesSeenAfter);
       }

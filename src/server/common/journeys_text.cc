@@ -182,7 +182,11 @@ search_answer journeys_text::patched(search_answer answer, instant now) const {
   auto text = std::string{};
   text.reserve(kBytesPerJourney * ways.size());
   auto const changed = append_journeys(text, *this, ways, ways.front().departure.day, now);
-  CHECK(changed.journeys.size() == ways.size());  // none has left within the answer's time span
+  // None has left within the answer's time span, unless a delay was taken back just now. Then
+  // has_current_delays() makes the next request start again.
+  if (changed.journeys.size() != ways.size()) {
+    return answer;
+  }
   answer.from = std::max(answer.from, changed.from);
   answer.until = std::min(answer.until, changed.until);
   auto patches = std::vector<journey_patch>{};

@@ -5,6 +5,8 @@
 
 #include <fmt/format.h>
 
+#include "sales/event/departure_status.h"
+
 namespace chepiao::api {
 namespace {
 
@@ -12,16 +14,30 @@ namespace {
 constexpr auto kOverhead = std::size_t{384};
 
 std::size_t bytes_of(std::string_view question, search_answer const& answer) {
-  return kOverhead + question.size() + answer.body->capacity() +
+  return answer.overdue.capacity() * sizeof(search_answer::overdue_journey) + kOverhead +
+         question.size() + answer.body->capacity() +
          answer.counts.capacity() * sizeof answer.counts.front() +
          answer.journeys.capacity() * sizeof answer.journeys.front();
 }
 
 }  // namespace
 
+seconds announced_delay(availability const& seats, direct_journey const& way) {
+  auto const* const counts = seats.find(way.departure);
+  auto const status = counts != nullptr ? counts->status() : nullptr;
+  return status ? status->delay_at(way.from) : seconds{0};
+}
+
+bool search_answer::has_current_delays(availability const& seats) const {
+  return std::ranges::all_of(overdue, [&](overdue_journey const& each) {
+    return announced_delay(seats, each.way) == each.delay;
+  });
+}
+
 bool search_answer::has_current_counts(availability const& seats) const {
-  return std::ranges::all_of(
-      counts, [&](auto const& seen) { return seats.version(seen.first) == seen.second; });
+  return has_current_delays(seats) && std::ranges::all_of(counts, [&](auto const& seen) {
+           return seats.version(seen.first) == seen.second;
+         });
 }
 
 // The nonce: versions and serial numbers begin anew with each process.

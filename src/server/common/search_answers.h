@@ -45,8 +45,19 @@ struct search_answer {
   // If the body is compressed with gzip, the size of its text, which `journeys` refers to.
   std::optional<std::size_t> plain_size = {};
 
+  // The departures whose scheduled time has passed, with their announced delay there. Another delay
+  // may add one to the answer or take it out, which no patch can do.
+  struct overdue_journey {
+    direct_journey way;
+    seconds delay{};
+  };
+  std::vector<overdue_journey> overdue = {};
+
+  bool has_current_delays(availability const& seats) const;
   bool has_current_counts(availability const& seats) const;
 };
+
+seconds announced_delay(availability const&, direct_journey const&);  // where it begins
 
 // Answers to searches, kept until they are no longer true or others need the room: the one asked
 // for least recently goes first. For one timetable, tariff and availability. Any thread.

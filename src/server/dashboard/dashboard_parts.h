@@ -13,6 +13,7 @@ namespace chepiao::api::admin {
 void append_sales_part(std::string&, dashboard_dependencies const&, instant now);
 void append_departures_part(std::string&, dashboard_dependencies const&, instant now);
 void append_waitlist_part(std::string&, dashboard_dependencies const&, instant now);
+void append_unsellable_part(std::string&, dashboard_dependencies const&, instant now);
 void append_payments_part(std::string&, dashboard_dependencies const&, instant now);
 void append_refunds_part(std::string&, dashboard_dependencies const&, instant now);
 void append_emails_part(std::string&, dashboard_dependencies const&, instant now);

@@ -34,6 +34,7 @@ constexpr auto kDashboardParts = std::to_array<dashboard_part>({
     {"sales", "getSalesReport", append_sales_part},
     {"departures", "listDepartures", append_departures_part},
     {"waitlist", "listDepartures", append_waitlist_part},
+    {"unsellable", "listDrafts", append_unsellable_part},
     {"payments", "listFailedPayments", append_payments_part},
     {"refunds", "listPayouts", append_refunds_part},
     {"emails", "listLetters", append_emails_part},

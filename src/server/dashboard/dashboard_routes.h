@@ -1,6 +1,9 @@
 #pragma once
 
 #include <filesystem>
+#include <memory>
+#include <mutex>
+#include <string>
 
 #include "server/middleware/route.h"
 
@@ -25,6 +28,13 @@ class payment_counter;
 
 namespace chepiao::api::admin {
 
+// The JSON of what cannot be sold, which changes only with the catalog and the day.
+struct unsellable_cache {
+  std::mutex mutex;
+  service_day day{};
+  std::string text;
+};
+
 struct dashboard_dependencies {
   catalog_snapshot const& catalog;
   identity const& accounts;
@@ -39,6 +49,7 @@ struct dashboard_dependencies {
   std::filesystem::path const& data_folder;
   worker_pool& pool;  // its threads wait for `sales`, so it must stop first
   clock const& time;
+  std::shared_ptr<unsellable_cache> unsellable = std::make_shared<unsellable_cache>();
 };
 
 // The staff routes of the dashboard and of its list of failed payments.

@@ -3,8 +3,10 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <boost/json/serialize.hpp>
 
 #include "catalog/timetable/timetable.h"
+#include "retail/catalog_versions/unsellable.h"
 #include "sales/dashboard/waitlist_demand.h"
 #include "sales/departure_board/board.h"
 #include "sales/live_catalog/catalog_snapshot.h"
@@ -49,6 +51,17 @@ void append_waitlist_part(std::string& out, dashboard_dependencies const& deps, 
     }
     out += "]}";
   });
+}
+
+void append_unsellable_part(std::string& out, dashboard_dependencies const& deps, instant now) {
+  auto& cache = *deps.unsellable;
+  auto const today = deps.catalog.schedule().today(now);
+  auto const lock = std::scoped_lock{cache.mutex};
+  if (cache.text.empty() || cache.day != today) {
+    cache.text = boost::json::serialize(unsellable_json(unsellable_in(deps.catalog.content, now)));
+    cache.day = today;
+  }
+  out += cache.text;
 }
 
 }  // namespace chepiao::api::admin

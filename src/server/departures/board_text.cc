@@ -46,6 +46,12 @@ void append_board_stop(std::string& out, departure_record const& d, stop_index a
     out += ",\"departs_at\":";
     append_time(out, d.departs_at(at), seconds{stop.departure_offset_s});
   }
+  if (d.status.skips(at)) {
+    out += ",\"skipped\":true";
+  }
+  if (auto const late = d.status.arrival_delay_at(at); late != d.status.delay_at(at)) {
+    fmt::format_to(std::back_inserter(out), R"(,"arrival_delay_minutes":{})", late.count() / 60);
+  }
   if (auto const platform = d.status.platform_at(at); !platform.empty()) {
     out += ",\"platform\":";
     append_quoted(out, platform);
@@ -69,13 +75,18 @@ void append_board_entry(std::string& out, board_entry const& entry, instant now)
   append_board_stop(out, d, d.is_cancelled() ? last : d.runs_to);
   out += ",\"stop\":";
   append_board_stop(out, d, entry.stop);
+  auto const is_reported_cancelled = !d.is_cancelled() && d.status.skips_all(d.stops);
+  fmt::format_to(std::back_inserter(out), R"(,"reported_cancelled":{},"skipped_stops":{})",
+                 is_reported_cancelled,
+                 is_reported_cancelled || d.is_cancelled() ? 0 : d.status.skipped.size());
   fmt::format_to(std::back_inserter(out),
                  R"(,"status":"{}","phase":"{}","delay_minutes":{},"sales_closed":{},"seats":{},)"
                  R"("sold":{},"held":{},"peak":{},"peak_permille":{},"load_permille":{},)"
                  R"("waiting_orders":{},"waiting_passengers":{}}})",
                  board_status_name(d), phase_name(phase_of(d, now)), longest_delay(d).count() / 60,
-                 d.status.sales_closed, sums.seats, d.sold, d.held, sums.peak, sums.peak_permille(),
-                 sums.load_permille(), d.waiting_orders, d.waiting_passengers);
+                 d.status.sales_closed || is_reported_cancelled, sums.seats, d.sold, d.held,
+                 sums.peak, sums.peak_permille(), sums.load_permille(), d.waiting_orders,
+                 d.waiting_passengers);
 }
 
 }  // namespace chepiao::api

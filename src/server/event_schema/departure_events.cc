@@ -43,9 +43,17 @@ boost::json::array blocks_json(std::vector<seat_block> const& blocks, timetable 
 }
 
 boost::json::object status_json(departure_status const& status) {
-  return {{"delays_seconds", array_of(status.delays_s, std::identity{})},
-          {"platforms", array_of(status.platforms, std::identity{})},
-          {"sales_closed", status.sales_closed}};
+  auto out = boost::json::object{{"delays_seconds", array_of(status.delays_s, std::identity{})},
+                                 {"platforms", array_of(status.platforms, std::identity{})},
+                                 {"sales_closed", status.sales_closed}};
+  if (!status.arrival_delays_s.empty()) {
+    out["arrival_delays_seconds"] = array_of(status.arrival_delays_s, std::identity{});
+  }
+  if (!status.skipped.empty()) {
+    out["skipped_stops"] =
+        array_of(status.skipped, [](stop_index stop) { return std::to_underlying(stop); });
+  }
+  return out;
 }
 
 boost::json::array departures_json(std::vector<departure_id> const& departures) {

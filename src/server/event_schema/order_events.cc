@@ -15,8 +15,9 @@ namespace {
 
 constexpr auto kChannelNames = std::to_array<std::string_view>({"web", "counter", "agency"});
 constexpr auto kCauseNames = std::to_array<std::string_view>({"requested", "waived", "disruption"});
-constexpr auto kChangeNames = std::to_array<std::string_view>(
-    {"schedule_changed", "delayed", "platform_changed", "connection_missed"});
+constexpr auto kChangeNames =
+    std::to_array<std::string_view>({"schedule_changed", "delayed", "platform_changed",
+                                     "connection_missed", "not_running", "running_again"});
 
 std::int64_t total_price(std::vector<held_ticket> const& tickets) {
   return count(std::transform_reduce(tickets.begin(), tickets.end(), minor_units{}, std::plus{},

@@ -151,7 +151,8 @@ void add_shed(metric_list& list, pipeline const& sales, load_shedder const& entr
 
 // Every series starts at zero, so that an alert on an increase sees the first failure.
 void add_service_failures(metric_list& list, service_failures const& failures) {
-  auto services = std::vector{oidc::kServiceName, std::string_view{"gtfs_realtime"}};
+  auto services = std::vector{oidc::kServiceName, std::string_view{"gtfs_realtime"},
+                              std::string_view{"timetable_feed"}};
   for (auto i = std::size_t{0}; i < payment::kBrands; ++i) {
     services.push_back(name_of(static_cast<payment::brand>(i)));
   }

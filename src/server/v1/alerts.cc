@@ -45,7 +45,7 @@ class alert_filter {
       return false;
     }
     return !subject.names_trains() || std::ranges::any_of(ways_, [&](direct_journey const& way) {
-      return subject.covers(*schedule_.find(way.departure.service), way.departure.day);
+      return subject.covers(schedule_, *schedule_.find(way.departure.service), way.departure.day);
     });
   }
 

@@ -19,13 +19,22 @@ struct departure_state {
   stretch runs;
 
   bool serves(stop_index stop) const {
-    return runs.from < runs.to && runs.from <= stop && stop <= runs.to;
+    return runs.from < runs.to && runs.from <= stop && stop <= runs.to && !announced.skips(stop);
+  }
+  bool is_late() const {
+    for (auto i = std::to_underlying(runs.from); i <= std::to_underlying(runs.to); ++i) {
+      auto const stop = stop_index{i};
+      if (serves(stop) &&
+          std::max(announced.delay_at(stop), announced.arrival_delay_at(stop)) > seconds{0}) {
+        return true;
+      }
+    }
+    return false;
   }
 };
 
 departure_state state_of(free_counts const* counts, service const& run) {
-  auto const is_current = counts != nullptr && counts->segments() == run.segments();
-  auto const status = is_current ? counts->status() : nullptr;
+  auto const status = announced_status(counts, run);
   return {.announced = status ? *status : departure_status{}, .runs = running_part(counts, run)};
 }
 
@@ -64,9 +73,11 @@ void append_stops(std::string& out,
     out += ",\"departs_at\":";
     append_when(departs_s, departs);
     auto const delay = state.serves(stop) ? state.announced.delay_at(stop) : seconds{0};
-    append_status(out, state.serves(stop), delay > seconds{0});
+    auto const arrival_delay =
+        state.serves(stop) ? state.announced.arrival_delay_at(stop) : seconds{0};
+    append_status(out, state.serves(stop), std::max(delay, arrival_delay) > seconds{0});
     out += ",\"expected_arrives_at\":";
-    append_when(arrives_s, arrives + delay);
+    append_when(arrives_s, arrives + arrival_delay);
     out += ",\"expected_departs_at\":";
     append_when(departs_s, departs + delay);
     if (auto const platform = state.announced.platform_at(stop); !platform.empty()) {
@@ -130,13 +141,16 @@ outcome get_departure::operator()(http::request const& request) const {
   auto const* const counts = sales.seats().find(departure.id);
   auto const& coaches = coaches_run(schedule, *departure.run, counts);
   auto const state = state_of(counts, *departure.run);
-  auto const runs = state.runs.from < state.runs.to;
+  auto const is_reported_cancelled = state.announced.skips_all(departure.run->calls.size());
+  auto const runs = state.runs.from < state.runs.to && !is_reported_cancelled;
   auto const now = time.now();
   auto const start = sale_start{schedule, limits, now};
   auto const on_sale = runs && !state.announced.sales_closed &&
                        departure.id.day <= start.last_day() &&
                        !start(*departure.run, departure.id, stop_index{0}) &&
-                       schedule.departs_at(*departure.run, departure.id.day, stop_index{0}) > now;
+                       schedule.departs_at(*departure.run, departure.id.day, stop_index{0}) +
+                               state.announced.delay_at({}) >
+                           now;
   auto out = std::string{"{\"departure_id\":\""};
   out += to_text(departure.id);
   out += "\",\"date\":\"";
@@ -145,10 +159,9 @@ outcome get_departure::operator()(http::request const& request) const {
   out += names.service(departure.run->id);
   out += ",\"formation\":";
   append_quoted(out, coaches.name);
-  append_status(out, runs,
-                std::ranges::any_of(state.announced.delays_s, [](auto s) { return s > 0; }));
+  append_status(out, runs, state.is_late());
   out += ",\"sales_closed\":";
-  out += json_bool(state.announced.sales_closed);
+  out += json_bool(state.announced.sales_closed || is_reported_cancelled);
   out += ",\"stops\":[";
   append_stops(out, schedule, departure, state);
   out += "],\"classes\":[";

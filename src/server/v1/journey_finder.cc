@@ -8,6 +8,7 @@
 #include "catalog/timetable/local_dates.h"
 #include "sales/availability/live_status.h"
 #include "server/common/bookable_legs.h"
+#include "server/common/search_answers.h"
 
 namespace chepiao::api::v1 {
 namespace {
@@ -59,7 +60,8 @@ std::vector<planned_journey> journey_finder::direct(service_day day) {
 }
 
 // Changes are planned around cancelled trains, which would hide slower ways that work. Cancelled
-// direct trains are still listed, so that nobody wonders where theirs is.
+// direct trains are still listed, so that nobody wonders where theirs is, and so are late ones
+// that the planner takes for gone.
 std::vector<planned_journey> journey_finder::best(service_day day) {
   auto out = gather(day, planned_, &journey_finder::planned_leaving_on);
   if (criteria_.arrive_by) {
@@ -67,7 +69,7 @@ std::vector<planned_journey> journey_finder::best(service_day day) {
   }
   for (auto& each : direct(day)) {
     auto const& leg = each.legs.front();
-    if (is_leg_cancelled(leg.departure, leg.from, leg.to)) {
+    if (leg.departs < not_before_ || is_leg_cancelled(leg.departure, leg.from, leg.to)) {
       out.push_back(std::move(each));
     }
   }
@@ -102,8 +104,12 @@ std::vector<planned_journey> journey_finder::gather(service_day day,
 std::vector<planned_journey> journey_finder::direct_leaving_on(service_day day) const {
   auto const& places = criteria_.places;
   auto out = std::vector<planned_journey>{};
-  for (auto const& leg : direct_journeys(deps_.schedule, places.from, places.to, day)) {
-    if (leg.departs >= not_before_ && filter_(leg.departure, leg.from, leg.to)) {
+  for (auto const& leg :
+       journeys_to_catch(deps_.schedule, places.from, places.to, day, places_.now)) {
+    auto const leaves = leg.departs > places_.now
+                            ? leg.departs
+                            : leg.departs + announced_delay(deps_.sales.seats(), leg);
+    if (leaves >= not_before_ && filter_(leg.departure, leg.from, leg.to)) {
       out.push_back({.legs = {leg}});
     }
   }

@@ -64,10 +64,10 @@ outcome find_journeys::operator()(http::request const& request) const {
   auto question = question_of(request, accepts_gzip);
   auto const text = journeys_text{schedule, prices, limits, names, sales.seats(), quotas};
   auto found = answers.find_unchecked(question, now);
-  if (!found) {
+  if (!found || !found->has_current_delays(sales.seats())) {
     auto const places = TRY(read_places(schedule, limits, request, now));
     auto made =
-        text(direct_journeys(schedule, places.from, places.to, places.day), places.day, now);
+        text(journeys_to_catch(schedule, places.from, places.to, places.day, now), places.day, now);
     found = answers.keep(std::move(question),
                          accepts_gzip ? with_compressed_body(std::move(made)) : std::move(made));
   } else if (!found->has_current_counts(sales.seats())) {

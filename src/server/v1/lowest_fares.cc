@@ -104,6 +104,8 @@ class fare_search {
         any_{deps, any_criteria_, now},
         bookable_{deps, bookable_criteria_, now} {}
 
+  journey_places const& places() const { return any_criteria_.places; }
+
   std::vector<planned_journey> direct_trains(service_day day) {
     return is_in_presale(day) ? any_.direct(day) : std::vector<planned_journey>{};
   }
@@ -193,6 +195,12 @@ search_answer fares_cache_entry(
   }
   auto entry = dated_answer{deps.schedule, deps.limits, deps.sales.seats(), deps.quotas, now}.over(
       trains, [](auto const&...) {});
+  auto const& places = search.places();
+  for (auto const& way : journeys_to_catch(deps.schedule, places.from, places.to, first, now)) {
+    if (way.departs <= now) {
+      entry.overdue.push_back({way, announced_delay(deps.sales.seats(), way)});
+    }
+  }
   entry.from = now;  // the search has left out the trains that are gone
   return entry;
 }

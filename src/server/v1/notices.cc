@@ -54,6 +54,10 @@ std::string_view word_for(notice_kind kind) {
       return "platform_changed";
     case notice_kind::connection_missed:
       return "connection_missed";
+    case notice_kind::not_running:
+      return "not_running";
+    case notice_kind::running_again:
+      return "running_again";
   }
   std::unreachable();
 }

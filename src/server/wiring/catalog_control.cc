@@ -8,6 +8,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <spdlog/spdlog.h>
 #include <unistd.h>
 #include <boost/json.hpp>
@@ -129,8 +130,11 @@ void audit_result(server& s, std::string const& what, int status, std::string ou
 
 // As for other requests: once before it is done, and once with its result.
 result<activation_outcome> audited_activation(server& s, version_request request) {
-  auto const what = fmt::format("catalog {} --on-conflict {}", name_of(request.origin.source),
-                                name_of(request.on_conflict));
+  auto what = fmt::format("catalog {} --on-conflict {}", name_of(request.origin.source),
+                          name_of(request.on_conflict));
+  if (request.guard && !request.guard->accepted.empty()) {
+    what += fmt::format(" --accept {}", fmt::join(names_of(request.guard->accepted), ","));
+  }
   auto const in_force = [](catalog_version number) {
     return fmt::format("version {} is in force", std::to_underlying(number));
   };
@@ -177,8 +181,13 @@ json::object activation_json(server& s, json::object const& asked) {
                                  .comment = text_at(asked, "comment"),
                                  .restores = version_at(asked, "restores")},
                       .on_conflict = conflict_policy_named(text_at(asked, "on_conflict")).value()};
-  auto const outcome = asked.at("dry_run").as_bool() ? s.catalogs.service.preview(request.content)
-                                                     : audited_activation(s, std::move(request));
+  if (auto const* const accepted = asked.if_contains("accepted");
+      accepted != nullptr && accepted->is_array()) {
+    request.guard = {risks_named(json::value_to<std::vector<std::string>>(*accepted)).value()};
+  }
+  auto const outcome = asked.at("dry_run").as_bool()
+                           ? s.catalogs.service.preview(request.content, request.guard)
+                           : audited_activation(s, std::move(request));
   return outcome ? outcome_json(*outcome) : refusal_json(outcome.error());
 }
 
@@ -209,14 +218,17 @@ json::object ask_activation(std::filesystem::path const& data_folder,
   auto files = system_io{};
   auto const folder = removed_folder{handover_folder(data_folder, ::getpid())};
   save_bundle(files, folder.path, request.content);
-  return ask_running(data_folder, {{"do", "activate"},
-                                   {"process", ::getpid()},
-                                   {"parent", std::to_underlying(request.parent)},
-                                   {"source", name_of(request.origin.source)},
-                                   {"comment", request.origin.comment},
-                                   {"restores", std::to_underlying(request.origin.restores)},
-                                   {"on_conflict", name_of(request.on_conflict)},
-                                   {"dry_run", is_dry_run}});
+  return ask_running(
+      data_folder, {{"do", "activate"},
+                    {"process", ::getpid()},
+                    {"parent", std::to_underlying(request.parent)},
+                    {"source", name_of(request.origin.source)},
+                    {"comment", request.origin.comment},
+                    {"restores", std::to_underlying(request.origin.restores)},
+                    {"on_conflict", name_of(request.on_conflict)},
+                    {"accepted", request.guard ? json::value_from(names_of(request.guard->accepted))
+                                               : json::value{}},
+                    {"dry_run", is_dry_run}});
 }
 
 // The server may be unable to read the source, so it gets a copy in a draft store of its own.

@@ -35,6 +35,9 @@ struct import_arguments {
   std::optional<std::filesystem::path> stations;
   std::optional<std::filesystem::path> rules;
   std::optional<std::filesystem::path> fare_map;
+  std::optional<std::filesystem::path> station_map;
+  bool replaces_all = false;
+  std::vector<std::string> accept;  // of kRiskNames, or "all"
   std::string encoding;  // of the tables; empty: detect it
   activation_arguments activation;
   enum class output : std::uint8_t { text, json };

@@ -39,6 +39,27 @@ std::vector<std::pair<std::string, std::string>> headers_in(std::filesystem::pat
   return out;
 }
 
+void check_feed_url(std::string const& url,
+                    std::string_view option,
+                    std::string_view header_option) {
+  auto const to = outbound::destination_in(url);
+  if (!to || (to->scheme != "https" && to->scheme != "http")) {
+    throw std::invalid_argument{
+        fmt::format("{} must be an http or https URL without a user name; put credentials in {} "
+                    "(须为不含用户名的 http 或 https 地址)",
+                    option, header_option)};
+  }
+}
+
+timetable_fetcher::options fetcher_options_of(realtime_settings const& settings) {
+  if (!settings.timetable_url.empty()) {
+    check_feed_url(settings.timetable_url, "--timetable-url", "--timetable-header-file");
+  }
+  return {.url = settings.timetable_url,
+          .headers = headers_in(settings.timetable_header_file),
+          .interval = seconds{settings.timetable_seconds}};
+}
+
 gtfs_rt::poller_options poller_options_of(realtime_settings const& settings) {
   auto out = gtfs_rt::poller_options{.urls = settings.urls,
                                      .headers = headers_in(settings.header_file),
@@ -46,14 +67,8 @@ gtfs_rt::poller_options poller_options_of(realtime_settings const& settings) {
                                      .cancel_after = {}};
   std::erase(out.urls, "");  // how a settings file says "none"
   for (auto i = std::size_t{0}; i < out.urls.size(); ++i) {
-    auto const to = outbound::destination_in(out.urls[i]);
-    if (!to || (to->scheme != "https" && to->scheme != "http")) {
-      throw std::invalid_argument{
-          fmt::format("--gtfs-rt-url number {} must be an http or https URL without a user name; "
-                      "put credentials "
-                      "in --gtfs-rt-header-file (须为不含用户名的 http 或 https 地址)",
-                      i + 1)};
-    }
+    check_feed_url(out.urls[i], fmt::format("--gtfs-rt-url number {}", i + 1),
+                   "--gtfs-rt-header-file");
   }
   if (settings.cancellations == "cancel") {
     out.cancel_after = seconds{settings.cancel_after_seconds};
@@ -65,9 +80,13 @@ gtfs_rt::poller_options poller_options_of(realtime_settings const& settings) {
 
 realtime_module::realtime_module(module_environment const& env,
                                  pipeline& sales,
+                                 draft_service& drafts,
                                  outbound::caller& calls,
+                                 outbound::caller& public_calls,
                                  service_failures& failures)
     : poller_{poller_options_of(env.config.realtime),
-              {env.catalog, sales, calls, alerts, failures, env.time}} {}
+              {env.catalog, drafts.versions(), sales, calls, alerts, failures, env.time}},
+      fetcher_{fetcher_options_of(env.config.realtime),
+               {drafts, calls, public_calls, failures, env.time}} {}
 
 }  // namespace chepiao::app

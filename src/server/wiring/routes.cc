@@ -22,6 +22,7 @@
 #include "server/agency/top_up_routes.h"
 #include "server/catalog/draft_routes.h"
 #include "server/catalog/export_routes.h"
+#include "server/catalog/single_departure_routes.h"
 #include "server/catalog/version_routes.h"
 #include "server/counter/counter_routes.h"
 #include "server/customers/customer_routes.h"
@@ -339,6 +340,7 @@ route_table lasting_rows(server& s) {
                     {s.accounts.service, s.accounts.audit_log, shared.audit_writer, s.env.time}));
   append(table, admin::cluster_routes(shared.cluster_status));
   append(table, admin::draft_routes(s.drafts.service, s.accounts.service));
+  append(table, admin::single_departure_routes(s.catalogs.service, s.accounts.service, s.env.time));
   append(table, admin::pricing_routes(s.drafts.service, s.env.time));
   append(table, admin::settings_routes({s.drafts.service, s.catalog, s.back_office.records,
                                         s.accounts.service, s.env.time}));

@@ -93,7 +93,8 @@ server::server(server_config settings, server_overrides overrides)
                read_model,    accounts,
                notify.mail(), override_or(overrides_.external_calls, external_client.dialer)},
       waiting_rooms{env, sales.writer, accounts.service},
-      realtime{env, sales.writer, trusted_client.dialer, failures},
+      realtime{env,     sales.writer, drafts.service, trusted_client.dialer, external_client.dialer,
+               failures},
       jobs{env, [this] { return list_daily_jobs(); }},
       handlers{env, sales.writer, read_model.feed, accounts.service} {
   try {

@@ -90,6 +90,15 @@ TEST(xlsx, tells_dates_from_numbers_by_their_format) {
   EXPECT_EQ(shown("0.75", "0%"), "75%");
 }
 
+TEST(xlsx, knows_a_currency_format_from_a_locale_or_a_unit) {
+  for (auto const* const code : {"\"¥\"#,##0", "#,##0\\ [$€-407]", "[$USD]#,##0.00"}) {
+    EXPECT_TRUE(custom_number_format(code).is_money) << code;
+  }
+  for (auto const* const code : {"[$-409]0", "GENERAL", "0\".\"00", "0\" km\""}) {
+    EXPECT_FALSE(custom_number_format(code).is_money) << code;
+  }
+}
+
 TEST(xlsx, errors_and_uncalculated_formulas_make_a_row_malformed) {
   EXPECT_EQ(read_sheets({{kHeader + R"(<row><c t="e"><v>#N/A</v></c></row>
                                        <row><c><v>1</v></c><c><f>A3*2</f><v/></c></row>)"}})

@@ -105,14 +105,14 @@ TEST_F(stored_versions, are_bounded) {
   for (auto i = std::size_t{0}; i < version_store::kKeptMax + 2; ++i) {
     add(content);
   }
-  for (auto i = std::size_t{0}; i <= version_store::kForecastsKeptMax; ++i) {
+  for (auto i = std::size_t{0}; i <= version_store::kAutomaticKeptMax; ++i) {
     store_.add(content,
                {.parent = store_.current(), .origin = {.source = version_source::forecast}});
   }
   store_.prune(catalog_version{1});
   auto const kept = store_.list();
-  EXPECT_EQ(kept.size(), version_store::kKeptMax + version_store::kForecastsKeptMax + 1);
-  EXPECT_EQ(kept_ancestor(kept.at(version_store::kForecastsKeptMax - 1), kept),
+  EXPECT_EQ(kept.size(), version_store::kKeptMax + version_store::kAutomaticKeptMax + 1);
+  EXPECT_EQ(kept_ancestor(kept.at(version_store::kAutomaticKeptMax - 1), kept),
             catalog_version{version_store::kKeptMax + 2});
   EXPECT_TRUE(store_.info(catalog_version{1}));
   EXPECT_FALSE(store_.info(catalog_version{2}));

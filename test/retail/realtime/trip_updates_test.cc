@@ -1,4 +1,5 @@
 #include "retail/realtime/trip_updates.h"
+#include "retail/realtime/stop_updates.h"
 
 #include <chrono>
 #include <memory>
@@ -44,11 +45,15 @@ class trip_updates : public testing::Test {
   trip_reports read(minutes time_of_day) const {
     return read_trip_updates(feed, ids, seats, midnight + time_of_day);
   }
+  // The stops at which the delay changes.
   stop_delays delays(minutes time_of_day) const {
     auto const reports = read(time_of_day);
     auto out = stop_delays{};
-    for (auto const& each : reports.by_departure.at(kLoop).delays) {
-      out.emplace_back(std::to_underlying(each.stop.index), each.delay / minutes{1});
+    for (auto const& each : reports.by_departure.at(kLoop).stops) {
+      auto const late = static_cast<int>(each.departure_delay / minutes{1});
+      if (late != (out.empty() ? 0 : out.back().second)) {
+        out.emplace_back(std::to_underlying(each.stop.index), late);
+      }
     }
     return out;
   }
@@ -58,11 +63,28 @@ class trip_updates : public testing::Test {
     auto out = std::string{};
     for (auto const& each :
          follower.commands_for(read(time_of_day), world.schedule, seats, {now, now})) {
-      auto const* const sales = std::get_if<set_sales_closed>(&each);
-      out += sales == nullptr ? "cancel" : sales->closed ? "close" : "open";
+      auto const* const running = std::get_if<report_running>(&each);
+      out += running == nullptr ? "cancel" : running->stops.front().is_skipped ? "close" : "open";
+      if (running != nullptr) {
+        announce(*running);
+      }
       follower.note_done(each);
     }
     return out;
+  }
+  void announce(report_running const& running) {
+    auto status = departure_status{};
+    for (auto const& each : running.stops) {
+      status.delays_s.push_back(static_cast<std::int32_t>(each.departure_delay.count()));
+      if (each.is_skipped) {
+        status.skipped.push_back(each.stop.index);
+      }
+    }
+    auto counts =
+        std::make_shared<free_counts>(test::kToday, 3, std::vector<free_counts::class_shape>{});
+    counts->set_status(std::make_shared<departure_status const>(
+        settled(std::move(status), {}, *world.schedule.find(kLoop.service))));
+    seats.publish(kLoop, std::move(counts));
   }
   void report_cancelled(std::string const& date) {
     auto& trip = *update("loop").mutable_trip();
@@ -73,15 +95,23 @@ class trip_updates : public testing::Test {
   test::small_world const world = imported_world();
   instant const midnight = world.schedule.day_start(test::kToday);
   feed_ids const ids{world.schedule};
-  availability const seats{world.schedule.services.size()};
+  availability seats{world.schedule.services.size()};
   feed_follower follower{minutes{5}};
   FeedMessage feed;
 };
 
-TEST_F(trip_updates, without_a_date_mean_the_nearest_run) {
-  update("loop");
+TEST_F(trip_updates, without_a_date_mean_the_day_of_their_timestamp) {
+  auto& entry = update("loop");
   EXPECT_TRUE(read(hours{12}).by_departure.contains(kLoop));
-  EXPECT_TRUE(read(hours{23}).by_departure.contains({kLoop.service, test::kToday + 1}));
+  EXPECT_TRUE(read(hours{23}).by_departure.contains(kLoop));
+  EXPECT_TRUE(read(hours{30}).by_departure.contains({kLoop.service, test::kToday + 1}));
+  auto const posix = [&](hours at) {
+    return static_cast<std::uint64_t>((midnight + at).time_since_epoch() / seconds{1});
+  };
+  entry.set_timestamp(posix(hours{9}));
+  EXPECT_TRUE(read(hours{30}).by_departure.contains(kLoop));
+  entry.set_timestamp(1000 * posix(hours{9}));  // in milliseconds
+  EXPECT_TRUE(read(hours{30}).by_departure.contains({kLoop.service, test::kToday + 1}));
 }
 
 TEST_F(trip_updates, reach_a_day_that_has_a_service_of_its_own) {
@@ -98,7 +128,7 @@ TEST_F(trip_updates, reach_a_day_that_has_a_service_of_its_own) {
 TEST_F(trip_updates, match_only_an_unambiguous_trip_of_the_timetable) {
   update("same");
   EXPECT_EQ(read(hours{7}).unmatched, 1U);
-  update("loop").mutable_trip()->set_schedule_relationship(6);  // a duplicate of it
+  update("loop").mutable_trip()->set_schedule_relationship(kTripDuplicated);  // without its own id
   EXPECT_EQ(read(hours{7}).unmatched, 1U);
   update("shuttle").mutable_trip()->set_start_time("08:00:00");
   EXPECT_TRUE(read(hours{7}).by_departure.contains({service_id{1}, test::kToday}));
@@ -118,7 +148,26 @@ TEST_F(trip_updates, find_the_second_call_at_a_station_and_skip_nonsense) {
     each.mutable_arrival()->set_delay(late);
   }
   stops[3].set_schedule_relationship(kStopWithoutData);
-  EXPECT_EQ(delays(hours{7}), (stop_delays{{2, 5}, {3, 0}}));
+  EXPECT_EQ(delays(hours{7}), (stop_delays{{2, 5}}));
+}
+
+TEST_F(trip_updates, lower_old_estimates_for_the_stops_behind_the_train) {
+  update("loop").set_delay(3600);
+  follow(hours{7});
+  auto& last = *update("loop").add_stop_time_update();
+  last.set_stop_id("C");
+  last.mutable_arrival()->set_delay(0);
+  EXPECT_EQ(delays(hours{9}), (stop_delays{{0, 60}, {2, 30}, {3, 0}}));
+}
+
+TEST_F(trip_updates, keep_a_skipped_stop_only_once_the_train_has_passed_it) {
+  auto& skip = *update("loop").add_stop_time_update();
+  skip.set_stop_id("B");
+  skip.set_schedule_relationship(kStopSkipped);
+  follow(hours{7});
+  update("loop");
+  EXPECT_FALSE(read(hours{8}).by_departure.at(kLoop).skips_stops);
+  EXPECT_TRUE(read(hours{9}).by_departure.at(kLoop).skips_stops);
 }
 
 TEST_F(trip_updates, cancel_only_what_is_dated_and_reported_without_a_break) {

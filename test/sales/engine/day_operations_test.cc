@@ -158,6 +158,47 @@ TEST_F(day_operations, notify_a_changed_platform_to_those_who_board_there) {
   EXPECT_EQ(route(1).status.arrival_platform, "3");
 }
 
+TEST_F(day_operations, notify_a_skipped_stop_to_its_passengers_alone_until_it_is_served_again) {
+  sell(1, {leg_of(kFeeder.service, 0, 1)});
+  sell(2, {leg_of(kFeeder.service, 0, 2)});
+  auto const skipped =
+      effects_of(report_running{kFeeder, {{.stop = stop(kFeeder, 1), .is_skipped = true}}});
+  ASSERT_EQ(skipped.size(), 1U);
+  EXPECT_EQ(skipped[0].change, order_change::not_running);
+  EXPECT_FALSE(skipped[0].fee_free.empty());
+  auto const from_there = hold_of(3, {leg_of(kFeeder.service, 1, 2)}, 1, account_id{3});
+  EXPECT_EQ(d.ask(from_there).error().code, refusal_code::not_served);
+
+  auto const served = effects_of(report_running{kFeeder, {{.stop = stop(kFeeder, 1)}}});
+  ASSERT_EQ(served.size(), 1U);
+  EXPECT_EQ(served[0].change, order_change::running_again);
+  EXPECT_TRUE(d.ask(from_there).has_value());
+}
+
+TEST_F(day_operations, refund_nobody_who_had_arrived_when_the_train_was_cancelled) {
+  sell(1, {leg_of(kFeeder.service, 0, 1)});
+  sell(2, {leg_of(kFeeder.service, 0, 2)});
+  d.clock.advance(minutes{134});  // 08:40
+  auto cancelled = report_running{kFeeder, {}};
+  for (auto n = std::uint16_t{0}; n < 3; ++n) {
+    cancelled.stops.push_back({.stop = stop(kFeeder, n), .is_skipped = true});
+  }
+  auto const stranded = effects_of(cancelled);
+  ASSERT_EQ(stranded.size(), 1U);
+  EXPECT_EQ(stranded[0].order, (order_id{0, 2}));
+}
+
+TEST_F(day_operations, neither_take_money_nor_check_in_for_a_stop_that_is_skipped) {
+  sell(1, {leg_of(kFeeder.service, 0, 1)});
+  ASSERT_TRUE(d.ask(hold_of(2, {leg_of(kFeeder.service, 0, 1)}, 1, account_id{2})).has_value());
+  auto const pay = pay_order{{0, 2}, account_id{2}, payment_method::sandbox};
+  effects_of(report_running{kFeeder, {{.stop = stop(kFeeder, 1), .is_skipped = true}}});
+  EXPECT_EQ(d.ask(pay).error().code, refusal_code::departure_cancelled);
+  EXPECT_EQ(d.ask(check_in{.order = {0, 1}}).error().code, refusal_code::departure_cancelled);
+  effects_of(set_sales_closed{kFeeder, false});
+  EXPECT_TRUE(d.ask(pay).has_value());
+}
+
 TEST_F(day_operations, block_only_what_is_free) {
   auto leg = leg_of(kFeeder.service, 0, 1);
   leg.seats = {{"01", "01A"}};

@@ -168,6 +168,13 @@ departure_status take(bool present, wire::DepartureStatus const& in) {
   for (auto const& delay : in.delays()) {
     out.delays_s.push_back(known(delay).seconds());
   }
+  for (auto const& delay : in.arrival_delays()) {
+    out.arrival_delays_s.push_back(known(delay).seconds());
+  }
+  for (auto const& each : in.skipped()) {
+    out.skipped.push_back(stop_index{narrow<std::uint16_t>(known(each).stop())});
+  }
+  out.is_back_to_normal = narrow<bool>(in.back_to_normal());
   return out;
 }
 
@@ -437,7 +444,7 @@ event take(wire::CatalogChanged const& in) {
 
 order_affected take(wire::OrderAffected const& in) {
   return {.order = take(known(in).has_order(), in.order()),
-          .change = from_wire_or_first(in.change(), order_change::connection_missed),
+          .change = from_wire_or_first(in.change(), order_change::running_again),
           .tickets = {in.tickets().begin(), in.tickets().end()},
           .fee_free = {in.fee_free().begin(), in.fee_free().end()},
           .notifies = narrow<bool>(in.notifies()),

@@ -114,6 +114,13 @@ void put(wire::DepartureStatus* out, departure_status const& in) {
     out->add_platforms()->set_text(platform);
   }
   out->set_sales_closed(in.sales_closed ? 1 : 0);
+  for (auto const delay : in.arrival_delays_s) {
+    out->add_arrival_delays()->set_seconds(delay);
+  }
+  for (auto const stop : in.skipped) {
+    out->add_skipped()->set_stop(std::to_underlying(stop));
+  }
+  out->set_back_to_normal(in.is_back_to_normal ? 1 : 0);
 }
 
 template <typename Wire>

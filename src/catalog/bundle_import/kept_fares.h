@@ -1,0 +1,25 @@
+#pragma once
+
+#include <optional>
+
+#include "catalog/bundle/catalog_bundle.h"
+#include "catalog/import/import.h"
+
+namespace chepiao {
+
+// The fares that a source has.
+struct supplied_fares {
+  std::optional<tariff> tables{};
+  bool has_rules = false;       // multipliers, passenger rules and rounding, even if there are none
+  bool has_all_prices = false;  // its prices stand for all price tables, and not only their own
+};
+
+// Whether the tariff in force has prices that a timetable can go on using.
+bool can_keep_fares(catalog_bundle const& in_force, timetable const& next);
+
+// The tariff after an import: what the source supplies, and the rest of the tariff in force.
+// Assumed prices never replace real ones. Notes in the feed's report what was kept.
+// Requires can_keep_fares().
+tariff with_kept_fares(supplied_fares, catalog_bundle const& in_force, imported& feed);
+
+}  // namespace chepiao
