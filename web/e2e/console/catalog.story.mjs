@@ -8,6 +8,12 @@ import { signInToApi } from './harness.mjs'
 const drafts = '/admin/catalog/drafts'
 const copied = '站名\t到达\t出发\t里程\r\n上海虹桥\t\t２２：３０\t0\r\n"<b>Lake</b> Side"\t23:50:00\t0:05\t80.5\r\n海角\t1.30\t\t150\r\n'
 
+function demoWith(text, replacement) {
+  const demo = new URL('../../../demo/', import.meta.url)
+  return readdirSync(demo).filter((name) => !name.endsWith('.mjs'))
+    .map((name) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(readFileSync(new URL(name, demo), 'utf8').replace(text, replacement)) }))
+}
+
 export default async function ({ open, step, t, server }) {
   const staff = await open({ username: 'staff' })
   const { page, button, field, api } = staff
@@ -143,18 +149,26 @@ export default async function ({ open, step, t, server }) {
   })
 
   await step('loose tables are uploaded, and their report names the line and the remedy', async () => {
-    const demo = new URL('../../../demo/', import.meta.url)
-    const files = readdirSync(demo).filter((name) => !name.endsWith('.mjs'))
-      .map((name) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(readFileSync(new URL(name, demo), 'utf8').replace('G1,2,JGK,08:23:00', 'G1,2,JGK,=1+1')) }))
     await staff.goto('/catalog/upload')
     const input = page.locator('[type=file]:enabled')
     await input.setInputFiles({ name: 'notes.zip', mimeType: 'application/zip', buffer: Buffer.from('no archive') })
     await page.getByRole('alert').getByText(c('draft.failed.upload')).waitFor()
-    await input.setInputFiles(files)
+    await input.setInputFiles(demoWith('G1,2,JGK,08:23:00', 'G1,2,JGK,=1+1'))
     await page.getByText(c('feed.place', { file: 'stops.csv', line: 3 })).waitFor()
     await staff.inspect('report')
     const [report] = await Promise.all([page.waitForEvent('download'), button(c('feed.download')).click()])
     assert.match(readFileSync(await report.path(), 'utf8'), /,stops\.csv,3,bad_time,(?!"?=)/)
+  })
+
+  await step('an upload that cuts a fare to a hundredth is activated only with consent', async () => {
+    await page.locator('[type=file]:enabled').setInputFiles(demoWith('G,VNP,AOH,second,55300', 'G,VNP,AOH,second,553'))
+    await page.getByText(c('feed.place', { file: 'stops.csv', line: 3 })).waitFor({ state: 'detached' })
+    await reviewWorkingDraft(staff)
+    await page.getByText(c('risks.acceptFirst')).waitFor()
+    assert(await button(c('activation.now')).isDisabled())
+    await staff.inspect('risks')
+    await page.getByRole('group', { name: c('risks.kinds.fares') }).getByRole('checkbox').check()
+    assert.equal(await activateReviewedDraft(staff), 5)
   })
 
   await step('an auditor can look, but not edit', async () => {

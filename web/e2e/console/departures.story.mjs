@@ -130,4 +130,17 @@ export default async function ({ open, step, t }) {
     await visible(page.getByRole('main').getByText(d('board.states.cancelled'), { exact: true }))
     await seeNotice('moved')
   })
+
+  await step('adds an extra departure, and shifts it', async () => {
+    const leaves = async () => (await buyer.api('GET', `/journeys?from=北京南&to=上海虹桥&date=${date}`)).journeys.find(({ legs }) => legs[0].service === `${train}A`).legs[0].departs_at
+    const minutesLater = async () => (Date.parse(await leaves()) - Date.parse(journeys[0].legs[0].departs_at)) / 60_000
+    for (const [what, minutes, total] of [['copy', '40', 40], ['shift', '-15', 25]]) {
+      await manage(d(`reschedule.${what}.title`))
+      await dialog.getByRole('textbox').first().fill(minutes)
+      await staff.inspect(what)
+      await confirm(d(`reschedule.${what}.confirm`))
+      await visible(page.getByRole('heading', { level: 1, name: `${train}A ·` }))
+      assert.equal(await minutesLater(), total)
+    }
+  })
 }

@@ -2347,6 +2347,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/admin/departures/{id}/copy": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Add an extra departure
+         * @description A copy of this departure at another time, on sale at once. Imports keep it. A second one with the same number and times is refused as `departure_exists`.
+         */
+        post: operations["copyRun"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/admin/departures/{id}/delay": {
         parameters: {
             query?: never;
@@ -2501,6 +2521,26 @@ export interface paths {
          * @description Passengers keep their seat if it exists in the new formation. Others get another seat in the same class, with each party together. Anyone left without a seat is moved or refunded in full.
          */
         post: operations["restockRun"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/admin/departures/{id}/shift": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Shift the times of a departure
+         * @description By up to six hours, before it leaves. Passengers keep their seats and are notified. The departure may get another id. Imports keep the change.
+         */
+        post: operations["shiftRun"];
         delete?: never;
         options?: never;
         head?: never;
@@ -7752,11 +7792,15 @@ export interface components {
              * @enum {string}
              */
             phase: "scheduled" | "under_way" | "finished";
+            /** @description A realtime feed has cancelled it. Its passengers are notified, and not yet refunded. */
+            reported_cancelled?: boolean;
             sales_closed: boolean;
             /** @description Seats and berths of all classes; 0 if it is cancelled. */
             seats: number;
             /** @description Train number as shown. */
             service: string;
+            /** @description How many stops a realtime feed skips. */
+            skipped_stops?: number;
             /** @description Tickets that are paid and not given back. */
             sold: number;
             /** @enum {string} */
@@ -7821,6 +7865,8 @@ export interface components {
             to?: components["schemas"]["StationRef"];
         };
         BoardStop: {
+            /** @description Present if it differs from `delay_minutes`, which is that of the departure. */
+            arrival_delay_minutes?: number;
             /**
              * Format: date-time
              * @description As scheduled. Absent at the first stop of the route.
@@ -7836,6 +7882,8 @@ export interface components {
             platform?: string;
             /** @description False if the departure is cancelled, or shortened so that it does not call here. */
             served: boolean;
+            /** @description Present if a realtime feed says that the train does not stop here. */
+            skipped?: boolean;
             station: components["schemas"]["StationRef"];
         };
         BookPnrRequest: {
@@ -8049,6 +8097,9 @@ export interface components {
             overridden: string[];
             /** @description Only a dry run answers 200 with problems. Its impact is then empty. */
             problems: components["schemas"]["CatalogProblem"][];
+            /** @description Of an import, or a draft with a feed. */
+            risks: components["schemas"]["ImportRisk"][];
+            unsellable: components["schemas"]["Unsellable"];
             /** @description The new version; null for a dry run. */
             version: components["schemas"]["CatalogVersion"] | null;
         };
@@ -8204,10 +8255,10 @@ export interface components {
             /** @description The version that a rollback returned to. */
             restores: number | null;
             /**
-             * @description `upgrade` is the catalog that release 0.1.0 left.
+             * @description `upgrade` is the catalog that release 0.1.0 left. `departure`: staff added or shifted one. `realtime`: a realtime feed added trips.
              * @enum {string}
              */
-            source: "upgrade" | "import" | "draft" | "rollback" | "forecast" | "settings";
+            source: "upgrade" | "import" | "draft" | "rollback" | "forecast" | "settings" | "departure" | "realtime";
         };
         Challenge: {
             /** Format: date-time */
@@ -8535,6 +8586,8 @@ export interface components {
                 last_week: components["schemas"]["DashboardSales"];
                 today: components["schemas"]["DashboardSales"];
             };
+            /** @description Needs `listDrafts`. */
+            unsellable?: components["schemas"]["Unsellable"];
             /** @description False: reporting.db is behind the journal, and the sums lack the latest sales. */
             up_to_date: boolean;
             /** @description Needs `listDepartures`. */
@@ -8812,6 +8865,8 @@ export interface components {
                 delay_minutes: number;
                 /** @description Only where it is known. */
                 platform?: string;
+                /** @description Present if a realtime feed says that the train does not stop here. */
+                skipped?: boolean;
                 station: components["schemas"]["StationRef"];
             }[];
             /** @description Held or sold, and not given back. */
@@ -8870,9 +8925,12 @@ export interface components {
                 reason?: string;
                 remedy?: string;
                 remedy_zh?: string;
+                /** @description Of an import, or a draft with a feed. */
+                risks?: components["schemas"]["ImportRisk"][];
             } | null;
             feed: {
                 format: string;
+                replaces_all?: boolean;
                 report?: components["schemas"]["ImportReport"];
             } | null;
             id: string;
@@ -9625,6 +9683,9 @@ export interface components {
             file: string;
             /** @description From 1; 0 is the whole file. */
             line: number;
+            /** @description What `reason` means, in words. */
+            meaning?: string;
+            meaning_zh?: string;
             reason: string;
             remedy?: string;
             remedy_zh?: string;
@@ -9656,6 +9717,18 @@ export interface components {
             services: number;
             stop_times: number;
             stops: number;
+        };
+        /** @description Changes of one kind that an import makes only if they are accepted. See docs/operations/changing-the-catalog.md. */
+        ImportRisk: {
+            accepted: boolean;
+            /** @description The first 20. */
+            changes: {
+                detail: string;
+                detail_zh: string;
+            }[];
+            count: number;
+            /** @enum {string} */
+            kind: "fares" | "days" | "capacity" | "stations" | "tickets";
         };
         InvoiceBuyer: {
             address?: string;
@@ -9851,7 +9924,7 @@ export interface components {
              */
             ended_at?: string;
             /** @enum {string} */
-            kind: "confirm_email" | "recover_password" | "password_changed" | "new_sign_in" | "order_ticketed" | "order_refunded" | "order_moved" | "seats_found" | "train_cancelled" | "money_returned" | "waitlist_ended" | "seats_held" | "seats_seen" | "waitlist_joined" | "watch_stopped" | "schedule_changed" | "train_delayed" | "platform_changed" | "connection_missed" | "report" | "agency_notice" | "order_link";
+            kind: "confirm_email" | "recover_password" | "password_changed" | "new_sign_in" | "order_ticketed" | "order_refunded" | "order_moved" | "seats_found" | "train_cancelled" | "money_returned" | "waitlist_ended" | "seats_held" | "seats_seen" | "waitlist_joined" | "watch_stopped" | "schedule_changed" | "train_delayed" | "platform_changed" | "connection_missed" | "report" | "agency_notice" | "order_link" | "not_running" | "running_again";
             letter_id: string;
             /**
              * Format: date-time
@@ -10418,10 +10491,10 @@ export interface components {
              */
             fee_free?: true;
             /**
-             * @description moved: tickets of a departure that does not run were changed for those of new_order_id. refunded: they were refunded in full. hold_ended: an unpaid order on it was cancelled. waitlist_granted: a waiting order has its seats. waitlist_ended: it waited in vain, its deposit went back. reseated: other coaches are run, some seats of the order have other numbers. waived: staff gave money back without a fee. schedule_changed: a catalog version changed its times, train number or seats. delayed: a train is late, or less late than was said. platform_changed: a train has a new platform. connection_missed: one of its trains can no longer be reached.
+             * @description moved: tickets of a departure that does not run were changed for those of new_order_id. refunded: they were refunded in full. hold_ended: an unpaid order on it was cancelled. waitlist_granted: a waiting order has its seats. waitlist_ended: it waited in vain, its deposit went back. reseated: other coaches are run, some seats of the order have other numbers. waived: staff gave money back without a fee. schedule_changed: a catalog version changed its times, train number or seats. delayed: a train is late, or less late than was said. platform_changed: a train has a new platform. connection_missed: one of its trains can no longer be reached. not_running: a realtime feed has cancelled one of its trains, or a stop at which it gets on or off; the tickets can be changed or refunded without a fee. running_again: the feed has taken that back.
              * @enum {string}
              */
-            kind: "moved" | "refunded" | "hold_ended" | "waitlist_granted" | "waitlist_ended" | "reseated" | "waived" | "schedule_changed" | "delayed" | "platform_changed" | "connection_missed";
+            kind: "moved" | "refunded" | "hold_ended" | "waitlist_granted" | "waitlist_ended" | "reseated" | "waived" | "schedule_changed" | "delayed" | "platform_changed" | "connection_missed" | "not_running" | "running_again";
             new_order_id: string | null;
             /** @description Rises. */
             number: number;
@@ -10697,7 +10770,7 @@ export interface components {
              * @description Later releases may add kinds.
              * @enum {string}
              */
-            kind: "held" | "waitlisted" | "payment_started" | "payment_abandoned" | "late_payment" | "paid" | "granted" | "cancelled" | "expired" | "refunded" | "changed" | "change_completed" | "checked_in" | "delayed" | "schedule_changed" | "platform_changed" | "connection_missed" | "reseated" | "payout" | "payout_failed" | "external_refund" | "dispute_opened" | "dispute_lost" | "reversal_cancelled" | "confirmation_resent";
+            kind: "held" | "waitlisted" | "payment_started" | "payment_abandoned" | "late_payment" | "paid" | "granted" | "cancelled" | "expired" | "refunded" | "changed" | "change_completed" | "checked_in" | "delayed" | "schedule_changed" | "platform_changed" | "connection_missed" | "reseated" | "payout" | "payout_failed" | "external_refund" | "dispute_opened" | "dispute_lost" | "reversal_cancelled" | "confirmation_resent" | "not_running" | "running_again";
             /** @enum {string} */
             method?: "sandbox" | "alipay" | "wechat_pay" | "stripe" | "counter" | "balance";
             /** @description The other order of a change, or the one that a late payment bought instead. */
@@ -10946,7 +11019,7 @@ export interface components {
              * @description Stable code to program against.
              * @enum {string}
              */
-            code: "malformed_json" | "invalid_field" | "missing_idempotency_key" | "invalid_idempotency_key" | "idempotency_key_reused" | "unsupported_media_type" | "body_too_large" | "headers_too_large" | "bad_framing" | "request_timeout" | "method_not_allowed" | "not_found" | "unauthenticated" | "wrong_credentials" | "username_taken" | "unknown_account" | "weak_password" | "too_many_attempts" | "rate_limited" | "challenge_required" | "challenge_failed" | "automated_request" | "waiting_room" | "admission_invalid" | "unknown_sale" | "not_allowed" | "own_order" | "second_factor_required" | "code_invalid" | "session_reused" | "unknown_session" | "unknown_sign_in" | "email_not_verified" | "identity_provider_failed" | "unknown_role" | "unknown_client" | "journeys_ahead" | "unknown_station" | "ambiguous_station" | "unknown_departure" | "unknown_class" | "unknown_seat" | "not_served" | "past_date" | "departed" | "departure_cancelled" | "not_on_sale" | "not_on_sale_yet" | "no_fare" | "sold_out" | "seat_taken" | "seats_available" | "waitlist_closed" | "too_many_wishes" | "duplicate_wish" | "too_many_waiting" | "wish_not_met" | "not_admitted" | "overlapping_legs" | "too_many_passengers" | "duplicate_passenger" | "unpaid_order_exists" | "too_many_orders" | "too_many_cancellations" | "ticket_exists" | "journey_conflict" | "child_alone" | "age_does_not_fit" | "student_trips_used_up" | "unknown_order" | "unknown_ticket" | "hold_expired" | "not_payable" | "not_cancellable" | "already_cancelled" | "unknown_formation" | "same_formation" | "not_refundable" | "already_refunded" | "not_changeable" | "already_changed" | "change_too_late" | "destination_change_too_late" | "station_change_not_allowed" | "too_many_lap_children" | "change_pending" | "quote_outdated" | "quote_expired" | "quote_invalid" | "unsupported_payment_method" | "unknown_payment" | "payment_pending" | "payment_mismatch" | "notice_invalid" | "payment_provider_failed" | "insufficient_balance" | "unknown_payout" | "ticket_invalid" | "already_checked_in" | "other_departure" | "conflicting_headers" | "check_in_closed" | "watched_station_unknown" | "watched_trains_removed" | "unknown_job" | "job_running" | "unknown_message" | "address_not_allowed" | "overloaded" | "stopping" | "storage_full" | "too_many_streams" | "internal" | "unknown_version" | "catalog_invalid" | "version_damaged" | "unknown_draft" | "unknown_entity" | "precondition_required" | "precondition_failed" | "entity_in_use" | "draft_conflict" | "draft_locked" | "draft_empty" | "draft_too_large" | "too_many_drafts" | "feed_unusable" | "catalog_conflict" | "catalog_outdated" | "sales_closed" | "account_disabled" | "own_account" | "last_administrator" | "more_privileged_account" | "account_has_role" | "setup_link_invalid" | "setup_complete" | "unknown_shift" | "shift_already_open" | "shift_closed" | "cash_not_up_to_date" | "not_counter_order" | "unknown_note" | "too_many_notes" | "no_valid_tickets" | "no_email_address" | "email_not_configured" | "too_many_resends" | "report_range_invalid" | "report_not_ready" | "unknown_report_schedule" | "too_many_report_schedules" | "report_schedule_stopped" | "report_mail_unavailable" | "member_has_funds" | "member_has_tasks" | "account_not_managed" | "task_ended" | "task_not_retryable" | "task_outcome_unknown" | "terminal_has_tasks" | "invalid_top_up_amount" | "too_many_top_ups" | "no_leader" | "outcome_unknown" | "not_leader" | "catching_up" | "guest_checkout_off" | "account_required" | "guest_link_invalid" | "guest_link_expired" | "document_required" | "unknown_promo_code" | "promo_code_not_valid_now" | "promo_code_used_up" | "promo_code_already_used" | "promo_code_not_applicable" | "promo_code_below_minimum" | "promo_code_needs_account" | "promo_code_exists" | "too_many_promo_codes" | "storage_failed" | "limit_reached" | "branch_funds_short" | "credit_needs_operator" | "pnr_not_yours" | "refund_under_way" | "refund_outcome_unknown" | "shift_required" | "fare_in_review" | "deduction_too_large";
+            code: "malformed_json" | "invalid_field" | "missing_idempotency_key" | "invalid_idempotency_key" | "idempotency_key_reused" | "unsupported_media_type" | "body_too_large" | "headers_too_large" | "bad_framing" | "request_timeout" | "method_not_allowed" | "not_found" | "unauthenticated" | "wrong_credentials" | "username_taken" | "unknown_account" | "weak_password" | "too_many_attempts" | "rate_limited" | "challenge_required" | "challenge_failed" | "automated_request" | "waiting_room" | "admission_invalid" | "unknown_sale" | "not_allowed" | "own_order" | "second_factor_required" | "code_invalid" | "session_reused" | "unknown_session" | "unknown_sign_in" | "email_not_verified" | "identity_provider_failed" | "unknown_role" | "unknown_client" | "journeys_ahead" | "unknown_station" | "ambiguous_station" | "unknown_departure" | "unknown_class" | "unknown_seat" | "not_served" | "past_date" | "departed" | "departure_cancelled" | "not_on_sale" | "not_on_sale_yet" | "no_fare" | "sold_out" | "seat_taken" | "seats_available" | "waitlist_closed" | "too_many_wishes" | "duplicate_wish" | "too_many_waiting" | "wish_not_met" | "not_admitted" | "overlapping_legs" | "too_many_passengers" | "duplicate_passenger" | "unpaid_order_exists" | "too_many_orders" | "too_many_cancellations" | "ticket_exists" | "journey_conflict" | "child_alone" | "age_does_not_fit" | "student_trips_used_up" | "unknown_order" | "unknown_ticket" | "hold_expired" | "not_payable" | "not_cancellable" | "already_cancelled" | "unknown_formation" | "same_formation" | "not_refundable" | "already_refunded" | "not_changeable" | "already_changed" | "change_too_late" | "destination_change_too_late" | "station_change_not_allowed" | "too_many_lap_children" | "change_pending" | "quote_outdated" | "quote_expired" | "quote_invalid" | "unsupported_payment_method" | "unknown_payment" | "payment_pending" | "payment_mismatch" | "notice_invalid" | "payment_provider_failed" | "insufficient_balance" | "unknown_payout" | "ticket_invalid" | "already_checked_in" | "other_departure" | "conflicting_headers" | "check_in_closed" | "watched_station_unknown" | "watched_trains_removed" | "unknown_job" | "job_running" | "unknown_message" | "address_not_allowed" | "overloaded" | "stopping" | "storage_full" | "too_many_streams" | "internal" | "unknown_version" | "catalog_invalid" | "version_damaged" | "import_unsafe" | "departure_exists" | "unknown_draft" | "unknown_entity" | "precondition_required" | "precondition_failed" | "entity_in_use" | "draft_conflict" | "draft_locked" | "draft_empty" | "draft_too_large" | "too_many_drafts" | "feed_unusable" | "catalog_conflict" | "catalog_outdated" | "sales_closed" | "account_disabled" | "own_account" | "last_administrator" | "more_privileged_account" | "account_has_role" | "setup_link_invalid" | "setup_complete" | "unknown_shift" | "shift_already_open" | "shift_closed" | "cash_not_up_to_date" | "not_counter_order" | "unknown_note" | "too_many_notes" | "no_valid_tickets" | "no_email_address" | "email_not_configured" | "too_many_resends" | "report_range_invalid" | "report_not_ready" | "unknown_report_schedule" | "too_many_report_schedules" | "report_schedule_stopped" | "report_mail_unavailable" | "member_has_funds" | "member_has_tasks" | "account_not_managed" | "task_ended" | "task_not_retryable" | "task_outcome_unknown" | "terminal_has_tasks" | "invalid_top_up_amount" | "too_many_top_ups" | "no_leader" | "outcome_unknown" | "not_leader" | "catching_up" | "guest_checkout_off" | "account_required" | "guest_link_invalid" | "guest_link_expired" | "document_required" | "unknown_promo_code" | "promo_code_not_valid_now" | "promo_code_used_up" | "promo_code_already_used" | "promo_code_not_applicable" | "promo_code_below_minimum" | "promo_code_needs_account" | "promo_code_exists" | "too_many_promo_codes" | "storage_failed" | "limit_reached" | "branch_funds_short" | "credit_needs_operator" | "pnr_not_yours" | "refund_under_way" | "refund_outcome_unknown" | "shift_required" | "fare_in_review" | "deduction_too_large";
             /** @description With `draft_conflict`. */
             conflicts?: components["schemas"]["DraftEntityName"][];
             /** @description Text for people, in English. */
@@ -10964,6 +11037,8 @@ export interface components {
             /** @description With `feed_unusable`: what to do. */
             remedy?: string;
             remedy_zh?: string;
+            /** @description Of an import, or a draft with a feed. */
+            risks?: components["schemas"]["ImportRisk"][];
             /** @description HTTP status. */
             status: number;
             /** @description With `unknown_station` and `ambiguous_station` from a journey search or a new watch job: what may have been meant, the likeliest first. */
@@ -11532,7 +11607,7 @@ export interface components {
             /** @enum {string} */
             reason: "unavailable" | "credentials" | "not_permitted" | "configuration" | "untrusted_response" | "invalid_notice" | "amount_too_small" | "amount_too_large" | "insufficient_funds" | "refused";
             /** @enum {string} */
-            service: "alipay" | "wechat_pay" | "stripe" | "sign_on" | "gtfs_realtime" | "mail";
+            service: "alipay" | "wechat_pay" | "stripe" | "sign_on" | "gtfs_realtime" | "mail" | "timetable_feed";
         };
         Session: {
             /**
@@ -11845,6 +11920,13 @@ export interface components {
             /** @description What was signed, without the secret. */
             text?: string;
         };
+        SingleDeparture: {
+            /** @description Of the new or shifted departure. */
+            departure_id: string;
+            impact: components["schemas"]["CatalogImpact"];
+            /** @description The catalog version that has it. */
+            version: number;
+        };
         StaffMember: {
             account_id: string;
             /** @description Empty if the account was erased. */
@@ -12104,6 +12186,22 @@ export interface components {
         };
         Travellers: {
             travellers: components["schemas"]["KnownTraveller"][];
+        };
+        /** @description The services on which some stops, or all, cannot be booked for lack of a fare. */
+        Unsellable: {
+            count: number;
+            /** @description The first 1,000. */
+            services: {
+                key: string;
+                /** @description It has no fare at all; then the two lists are empty. */
+                no_fare: boolean;
+                /** @description The stops from which no ride has a fare. */
+                no_fare_from: string[];
+                /** @description The stops to which none has. */
+                no_fare_to: string[];
+                /** @description Its train numbers. */
+                service: string;
+            }[];
         };
         /** @description What an order waits for, or waited for. */
         Waiting: {
@@ -15828,6 +15926,8 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": {
+                    /** @description The kinds of `risks` to accept. A draft with a feed and any other risk is refused as `import_unsafe`. */
+                    accept?: ("fares" | "days" | "capacity" | "stations" | "tickets" | "all")[];
                     /**
                      * Format: date-time
                      * @description Default: now.
@@ -16134,6 +16234,8 @@ export interface operations {
                 encoding?: string;
                 /** @description Default: detected from the file names. */
                 format?: "gtfs" | "native" | "cn";
+                /** @description `all` also replaces the fares, formations, name and days that the feed does not supply. */
+                replace?: "all";
             };
             header?: {
                 /** @description The ETag that was read. Required to change or delete what exists. */
@@ -16229,6 +16331,9 @@ export interface operations {
                         parent: number;
                         problems: components["schemas"]["CatalogProblem"][];
                         revision: number;
+                        /** @description Of an import, or a draft with a feed. */
+                        risks: components["schemas"]["ImportRisk"][];
+                        unsellable: components["schemas"]["Unsellable"];
                     };
                 };
             };
@@ -17902,6 +18007,52 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    copyRun: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description A departure_id. */
+                id: components["parameters"]["DepartureId"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    /**
+                     * Format: date-time
+                     * @description When it leaves its first stop. All other times move as far.
+                     */
+                    departs_at: string;
+                    /** @description Default: the one that is planned for this departure. */
+                    formation?: string;
+                    /** @description Default: that of this departure. */
+                    number?: string;
+                };
+            };
+        };
+        responses: {
+            /** @description It is in force. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SingleDeparture"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     delayRun: {
         parameters: {
             query?: never;
@@ -18169,6 +18320,48 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["DepartureRun"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["BodyTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["Unprocessable"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    shiftRun: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description A departure_id. */
+                id: components["parameters"]["DepartureId"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    /**
+                     * Format: date-time
+                     * @description When it leaves its first stop. All other times move as far.
+                     */
+                    departs_at: string;
+                };
+            };
+        };
+        responses: {
+            /** @description It is in force. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SingleDeparture"];
                 };
             };
             400: components["responses"]["BadRequest"];

@@ -26,7 +26,7 @@ export const en: typeof zh = {
     missed: 'Connection missed',
   },
   cancelled: 'This train is cancelled between these stations.',
-  changed: 'This train now runs at {now}, instead of {sold}.',
+  changed: 'This train now runs as {now}, instead of {sold}.',
   delayed: 'About {delay} late. Expected {times}.',
   feeFree: 'You can refund or change these tickets without a fee.',
   missed: 'You are likely to miss this connection.',

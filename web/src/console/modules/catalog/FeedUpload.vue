@@ -6,9 +6,11 @@ import { useDropZone, useIntervalFn } from '@vueuse/core'
 import { Upload } from 'lucide-vue-next'
 import { asProblem, type Problem } from '@/api/problem'
 import { useAccessStore } from '@/stores/access'
+import { useSettingsStore } from '@/stores/settings'
 import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'
 import UiSelect from '@/ui/UiSelect.vue'
+import CheckField from '../../ui/CheckField.vue'
 import { draftsApi } from './api'
 import { archiveOf, archiveBytesMax } from './feed/archive'
 import FeedFailure from './feed/FeedFailure.vue'
@@ -20,8 +22,10 @@ const emit = defineEmits<{ imported: [draft: Draft] }>()
 
 const { t } = useI18n()
 const access = useAccessStore()
+const store = useSettingsStore()
 const draft = useWorkingDraft()
 const encoding = ref('')
+const replacesAll = ref(false)
 // The share of the file that has been sent.
 const sent = ref<number>()
 const problem = shallowRef<Problem>()
@@ -48,7 +52,7 @@ async function upload(files: File[] | null) {
     if (isTooLarge.value) return
     const into = await draft.ensure()
     signal.throwIfAborted()
-    draft.choose(await draftsApi.upload(into, archive, { encoding: encoding.value }, (share) => (sent.value = share), signal))
+    draft.choose(await draftsApi.upload(into, archive, { encoding: encoding.value, replace: replacesAll.value ? 'all' : undefined }, (share) => (sent.value = share), signal))
   } catch (error) {
     if (!signal.aborted) problem.value = asProblem(error)
   } finally {
@@ -92,6 +96,13 @@ watch(isImporting, () => {
           <input type="file" multiple accept=".zip,.csv,.tsv,.txt,.xlsx,.toml" :disabled="!mayUpload" class="sr-only" @change="choose" />
         </label>
         <UiSelect v-model="encoding" :label="$t('c.catalog.feed.encoding')" :options="encodings" class="mx-auto max-w-56 text-start" />
+        <CheckField
+          v-if="store.settings?.has_trains"
+          v-model="replacesAll"
+          :label="$t('c.catalog.feed.replaceAll')"
+          :hint="$t('c.catalog.feed.replaceAllHint')"
+          class="mx-auto max-w-md text-start"
+        />
       </template>
     </div>
     <template v-if="!isBusy">

@@ -44,7 +44,7 @@ export const draftsApi = {
   discard: (draft: Draft, { collection, key }: Pick<DraftChange, 'collection' | 'key'>) =>
     changeIfMatch<void>('DELETE', `${drafts}/${draft.id}/changes`, tagOf(draft), { query: { collection, key } }),
 
-  upload: (draft: Draft, file: Blob, query: { encoding?: string }, onProgress: (fraction: number) => void, signal?: AbortSignal) =>
+  upload: (draft: Draft, file: Blob, query: { encoding?: string; replace?: 'all' }, onProgress: (fraction: number) => void, signal?: AbortSignal) =>
     putFile<Draft>(`${drafts}/${draft.id}/feed`, file, { query, ifMatch: tagOf(draft), onProgress, signal }),
   feedReport: (id: string) => get<ImportReport>(`${drafts}/${id}/feed`),
   removeFeed: (draft: Draft) => changeIfMatch<void>('DELETE', `${drafts}/${draft.id}/feed`, tagOf(draft)),

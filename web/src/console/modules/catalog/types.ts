@@ -12,6 +12,8 @@ export type Difference = Schemas['CatalogDifference']
 export type Impact = Schemas['CatalogImpact']
 export type CatalogProblem = Schemas['CatalogProblem']
 export type ConflictPolicy = Schemas['ConflictPolicy']
+export type ImportRisk = Schemas['ImportRisk']
+export type Unsellable = Schemas['Unsellable']
 export type ImportReport = Schemas['ImportReport']
 export type Diagram = Schemas['CatalogDiagram']
 export type StationMatch = Schemas['StationMatch']
@@ -82,5 +84,6 @@ export interface Reviewed {
 
 export interface ActivationOptions {
   on_conflict?: ConflictPolicy
+  accept?: ImportRisk['kind'][]
   comment?: string
 }

@@ -3,6 +3,7 @@
 // train number jumps to it.
 import { nextTick, useId, useTemplateRef } from 'vue'
 import { useClassName } from '@/composables/useClassName'
+import LegState from '@/features/journey/LegState.vue'
 import { clockTime, dayShift, money } from '@/i18n/format'
 import { placeName } from '@/i18n/placeName'
 import { cheapestOf, hasRoom, type Offer, type TrainOffers } from './offer'
@@ -62,6 +63,7 @@ defineExpose({ focus })
           </span>
         </p>
         <p class="truncate text-sm text-muted">{{ placeName(leg.from) }} → {{ placeName(leg.to) }}</p>
+        <LegState :leg="leg" />
       </div>
       <div class="flex flex-1 basis-72 flex-wrap gap-1.5">
         <label

@@ -6,6 +6,7 @@ import { useFormat } from '../../composables/useFormat'
 import { useResource } from '../../composables/useResource'
 import AsyncContent from '../../ui/AsyncContent.vue'
 import ConsolePage from '../../ui/ConsolePage.vue'
+import UnsellableNotice from '../catalog/UnsellableNotice.vue'
 import { dashboardApi } from './api'
 import AttentionList from './AttentionList.vue'
 import HealthList from './HealthList.vue'
@@ -30,6 +31,7 @@ const hasSide = computed(() => hasFailures.value || Boolean(dashboard.data?.heal
     </template>
     <AsyncContent v-slot="{ data }" :of="dashboard" :empty="!hasMain && !hasSide" :empty-heading="t('c.dashboard.empty')">
       <UiNotice v-if="!data.up_to_date" tone="warn">{{ t('c.ui.notUpToDate') }}</UiNotice>
+      <UnsellableNotice v-if="data.unsellable" :unsellable="data.unsellable" />
       <SalesTiles v-if="data.sales" :sales="data.sales" />
       <div class="grid items-start gap-4" :class="{ 'xl:grid-cols-[minmax(0,3fr)_minmax(0,2fr)]': hasMain }">
         <div v-if="hasMain" class="min-w-0 space-y-4">

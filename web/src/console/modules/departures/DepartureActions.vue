@@ -12,6 +12,7 @@ import type { Announcement } from './AnnounceDialog.vue'
 import { type ChangeKind, type Chart, departuresApi } from './api'
 import ChangeDialog from './ChangeDialog.vue'
 import ManifestDialog from './ManifestDialog.vue'
+import RescheduleDialog, { type Reschedule } from './RescheduleDialog.vue'
 
 const { chart } = defineProps<{ chart: Chart }>()
 const emit = defineEmits<{ announce: [what: Announcement]; changed: [] }>()
@@ -20,6 +21,7 @@ const { t } = useI18n()
 const access = useAccessStore()
 const changing = ref<ChangeKind>()
 const isPrinting = ref(false)
+const rescheduling = ref<Reschedule>()
 const may = (operation: string) => chart.operable && access.may(operation)
 
 async function switchSales(how: 'close' | 'open') {
@@ -32,10 +34,14 @@ async function switchSales(how: 'close' | 'open') {
 
 const actions = computed(() => {
   const sales = chart.departure.sales_closed ? 'open' : 'close'
+  const reschedule = (what: Reschedule) => ({ text: t(`c.departures.reschedule.${what}.title`), run: () => (rescheduling.value = what) })
   const change = (kind: ChangeKind) => may(`${kind}Run`) && { text: t(`c.departures.change.${kind}.title`), danger: kind === 'cancel', run: () => (changing.value = kind) }
   return [
     may('setPlatform') && { text: t('c.departures.announce.platform'), run: () => emit('announce', { what: 'platform' }) },
     may(`${sales}RunSales`) && { text: t(`c.departures.sales.${sales}`), run: () => switchSales(sales) },
+    sales === 'close' && Boolean(chart.departure.skipped_stops) && may('openRunSales') && { text: t('c.departures.sales.serveAll'), run: () => switchSales('open') },
+    access.may('copyRun') && reschedule('copy'),
+    chart.departure.phase === 'scheduled' && may('shiftRun') && reschedule('shift'),
     chart.departure.phase === 'scheduled' && change('restock'),
     chart.stops.filter(({ served }) => served).length > 2 && change('shorten'),
     change('cancel'),
@@ -49,5 +55,6 @@ const actions = computed(() => {
   <ActionMenu :label="$t('c.departures.more')" :actions="actions" />
   <UiButton v-if="may('delayRun')" variant="primary" @click="$emit('announce', { what: 'delay' })">{{ $t('c.departures.announce.delay') }}</UiButton>
   <ChangeDialog v-if="changing" :kind="changing" :chart="chart" @changed="$emit('changed')" @close="changing = undefined" />
+  <RescheduleDialog v-if="rescheduling" :what="rescheduling" :chart="chart" @changed="$emit('changed')" @close="rescheduling = undefined" />
   <ManifestDialog v-if="isPrinting" :departure="chart.departure" @close="isPrinting = false" />
 </template>

@@ -58,6 +58,7 @@ const summary = computed(() => {
     <AsyncContent v-slot="{ data }" :of="chart">
       <UiNotice v-if="!data.up_to_date" tone="warn">{{ $t('c.ui.notUpToDate') }}</UiNotice>
       <UiNotice v-if="!data.settled" tone="warn">{{ $t('c.departures.settling') }}</UiNotice>
+      <UiNotice v-if="data.departure.reported_cancelled" tone="danger">{{ $t('c.departures.reportedCancelledText') }}</UiNotice>
       <DepartureFigures :chart="data" />
       <TabView v-model="view.tab" :label="$t('c.departures.sections')" :tabs="tabs">
         <template #seats>

@@ -57,7 +57,7 @@ const columns = computed((): Column<(typeof rows.value)[number]>[] => [
       <span v-if="!row.departs_at" class="sm:hidden">{{ $t('c.departures.stops.arrives') }} {{ timeText(row.arrives_at) }}</span>
     </template>
     <template #delay="{ row }">
-      <StatusTag v-if="!row.served" tone="danger">{{ $t('c.departures.notServed') }}</StatusTag>
+      <StatusTag v-if="!row.served || row.skipped" tone="danger">{{ $t('c.departures.notServed') }}</StatusTag>
       <StatusTag v-else-if="row.delay_minutes" tone="warn">+{{ duration(row.delay_minutes) }}</StatusTag>
       <span v-else class="text-muted">{{ $t('c.departures.onTime') }}</span>
     </template>

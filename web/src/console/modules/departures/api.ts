@@ -34,6 +34,8 @@ export const departuresApi = {
   delay: (id: string, from: string, minutes: number) => operate(id, 'delay', { from, minutes }),
   setPlatform: (id: string, station: string, platform: string) => operate(id, 'platform', { station, platform }),
   switchSales: (id: string, how: 'close' | 'open') => operate(id, how, {}),
+  copy: (id: string, body: { departs_at: string; number: string; formation?: string }) => post<Schemas['SingleDeparture']>(`${departurePath(id)}/copy`, body),
+  shift: (id: string, departs_at: string) => post<Schemas['SingleDeparture']>(`${departurePath(id)}/shift`, { departs_at }),
   change: (id: string, kind: ChangeKind, change: Change, moveTo: string[]) => operate(id, kind, { ...change, move_to: moveTo }),
   async setBlocked(id: string, how: 'block' | 'release', { seats, ...stops }: SeatSelection) {
     for (let first = 0; first < seats.length; first += seatsPerRequest) {

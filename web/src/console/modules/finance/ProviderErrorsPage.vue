@@ -24,6 +24,11 @@ const columns = computed<Column<ServiceFailure>[]>(() => [
   { id: 'count', header: t('c.finance.providers.count'), numeric: true },
   { id: 'last', header: t('c.finance.providers.last'), text: ({ last_at }) => format.dateTime(last_at), secondary: true },
 ])
+
+function adviceFor({ service, operation, reason }: { service: string; operation: string; reason: string }): string {
+  if (service === 'timetable_feed' || service === 'gtfs_realtime') return operation === 'fetch' ? 'feedAddress' : service
+  return service === 'mail' && reason === 'not_permitted' ? 'sender' : reason
+}
 </script>
 
 <template>
@@ -32,7 +37,7 @@ const columns = computed<Column<ServiceFailure>[]>(() => [
     <DataTable :label="t('c.finance.providers.title')" :columns="columns" :list="list" :empty-heading="t('c.finance.providers.empty')">
       <template #error="{ row }">
         <p class="font-mono text-sm wrap-anywhere text-danger">{{ row.operation }}: {{ row.message }}</p>
-        <p>{{ t(`c.finance.providers.advice.${row.service === 'mail' && row.reason === 'not_permitted' ? 'sender' : row.reason}`) }}</p>
+        <p>{{ t(`c.finance.providers.advice.${adviceFor(row)}`) }}</p>
       </template>
     </DataTable>
   </ConsolePage>

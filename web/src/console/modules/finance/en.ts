@@ -79,7 +79,7 @@ export default {
     empty: 'No errors since the server started',
     notice: 'One kind of provider error has occurred since the server started. | {count} kinds of provider errors have occurred since the server started.',
     show: 'Show errors',
-    services: { mail: 'Mail server', sign_on: 'Single sign-on', gtfs_realtime: 'GTFS Realtime' },
+    services: { mail: 'Mail server', sign_on: 'Single sign-on', gtfs_realtime: 'GTFS Realtime', timetable_feed: 'Timetable feed' },
     advice: {
       unavailable: 'The provider did not answer. If this continues, check the network and its status page.',
       credentials: 'Check the ids, keys and secrets in the settings, and their expiry.',
@@ -91,6 +91,9 @@ export default {
       amount_too_large: 'Ask the provider to raise the limit, or offer another payment method.',
       insufficient_funds: 'Add funds to the merchant account.',
       sender: 'Check that the mail account may send from the address in mail-from. Emails wait meanwhile.',
+      feedAddress: 'The feed could not be fetched. Check its address and its key.',
+      gtfs_realtime: 'Check that the feed belongs to the timetable in force, or tell its publisher.',
+      timetable_feed: 'Nothing has changed. A file that could be read waits under Drafts for your review.',
       refused: 'Look up the error code in the provider’s documentation.',
     },
   },

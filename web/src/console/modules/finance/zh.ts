@@ -77,7 +77,7 @@ export default {
     empty: '本次启动以来没有错误',
     notice: '本次启动以来有 {count} 类服务商错误。',
     show: '查看错误',
-    services: { mail: '邮件服务器', sign_on: '单点登录', gtfs_realtime: 'GTFS 实时数据' },
+    services: { mail: '邮件服务器', sign_on: '单点登录', gtfs_realtime: 'GTFS 实时数据', timetable_feed: '时刻表数据源' },
     advice: {
       unavailable: '服务商没有响应。如持续出现，请检查网络和服务商的运行状态。',
       credentials: '请检查配置中的商户号、密钥及其有效期。',
@@ -89,6 +89,9 @@ export default {
       amount_too_large: '请向服务商申请提高限额，或提供其他支付方式。',
       insufficient_funds: '请向商户账户充值。',
       sender: '请确认邮箱账号可以用设置的发件人地址发信。在此期间邮件会排队等待。',
+      feedAddress: '无法获取数据，请检查其地址和密钥。',
+      gtfs_realtime: '请确认实时数据与现行时刻表配套，或联系数据发布方。',
+      timetable_feed: '现行时刻表未改变。能够读取的文件已存为草稿，请前往审核。',
       refused: '请在服务商文档中查询该错误码。',
     },
   },

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 // What a draft would change in the catalog and do to sold tickets, and the form that activates it.
-import { computed } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useAccessStore } from '@/stores/access'
 import { useSettingsStore } from '@/stores/settings'
@@ -15,11 +15,12 @@ import FormField from '../../../ui/FormField.vue'
 import PageSection from '../../../ui/PageSection.vue'
 import { draftsApi } from '../api'
 import { asOutdatedReview } from '../refusals'
-import type { ConflictPolicy, Draft } from '../types'
+import type { ConflictPolicy, Draft, ImportRisk } from '../types'
 import { useWorkingDraft } from '../workingDraft'
 import DifferenceView from './DifferenceView.vue'
 import ImpactView from './ImpactView.vue'
 import PolicyChoice from './PolicyChoice.vue'
+import RiskList from './RiskList.vue'
 import { instantIn } from './zonedTime'
 
 const { draft } = defineProps<{ draft: Draft }>()
@@ -40,6 +41,11 @@ const review = useResource(
   { watch: () => draft.revision },
 )
 
+// Consent is for the changes that were shown.
+const accepted = ref<ImportRisk['kind'][]>([])
+watch(() => JSON.stringify(review.data?.risks), () => (accepted.value = []))
+const lacksConsent = computed(() => review.data?.risks.some((risk) => !risk.accepted && !accepted.value.includes(risk.kind)))
+
 const form = useForm(
   { on_conflict: 'refuse' as ConflictPolicy, isLater: false, at: '', comment: '' },
   {
@@ -47,8 +53,9 @@ const form = useForm(
       on_conflict: !isLater && on_conflict === 'refuse' && Boolean(review.data?.impact.conflicts) && t('c.catalog.activation.choosePolicy'),
       at: isLater && !instantIn(at, zone.value) && t(at ? 'c.catalog.activation.noSuchTime' : 'c.ui.required'),
     }),
-    async submit({ isLater, at, ...options }) {
+    async submit({ isLater, at, ...chosen }) {
       if (!review.data) return
+      const options = { ...chosen, accept: accepted.value }
       const instant = isLater ? instantIn(at, zone.value) : undefined
       try {
         if (instant) await draftsApi.schedule(draft.id, review.data, instant, options)
@@ -74,6 +81,9 @@ const form = useForm(
         <DifferenceView :difference="data.difference" />
       </PageSection>
       <PageSection :heading="$t('c.catalog.impact.title')"><ImpactView :outcome="data" /></PageSection>
+      <PageSection v-if="data.risks.length" :heading="$t('c.catalog.risks.title')" :description="$t('c.catalog.risks.text')">
+        <RiskList v-model="accepted" :risks="data.risks" :may-accept="draft.state === 'open' && access.may('activateDraft')" />
+      </PageSection>
       <PageSection v-if="draft.state === 'open'" :heading="$t('c.catalog.activation.title')">
         <form v-if="access.may('activateDraft')" class="max-w-2xl space-y-3" novalidate @submit.prevent="form.submit">
           <CheckField v-model="form.values.isLater" :label="$t('c.catalog.activation.later')" />
@@ -81,7 +91,8 @@ const form = useForm(
           <PolicyChoice v-if="data.impact.conflicts || form.values.isLater" v-model="form.values.on_conflict" :error="form.errors.on_conflict" />
           <FormField v-model="form.values.comment" :label="$t('c.catalog.comment')" :placeholder="draft.comment || draft.name" :error="form.errors.comment" />
           <UiProblem :problem="form.problem" />
-          <UiButton type="submit" variant="primary" :pending="form.pending" :disabled="review.pending || data.problems.length > 0">
+          <p v-if="lacksConsent" class="text-danger">{{ $t('c.catalog.risks.acceptFirst') }}</p>
+          <UiButton type="submit" variant="primary" :pending="form.pending" :disabled="review.pending || data.problems.length > 0 || lacksConsent">
             {{ $t(form.values.isLater ? 'c.catalog.activation.schedule' : 'c.catalog.activation.now') }}
           </UiButton>
         </form>

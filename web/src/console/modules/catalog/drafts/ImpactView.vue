@@ -9,6 +9,7 @@ import DataTable from '../../../ui/DataTable.vue'
 import StatTile from '../../../ui/StatTile.vue'
 import StatusTag from '../../../ui/StatusTag.vue'
 import type { Activation, Impact } from '../types'
+import UnsellableNotice from '../UnsellableNotice.vue'
 
 type Departure = Impact['listed'][number]
 
@@ -39,6 +40,7 @@ const columns = computed((): Column<Departure>[] => [
 
 <template>
   <div class="space-y-3">
+    <UnsellableNotice :unsellable="outcome.unsellable" />
     <UiNotice v-if="outcome.problems.length" tone="danger">
       <p class="font-semibold">{{ $t('c.catalog.impact.problems') }}</p>
       <p v-for="problem in outcome.problems" :key="problem.message" class="wrap-anywhere">{{ problem.message }}</p>

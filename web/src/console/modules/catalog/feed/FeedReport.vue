@@ -32,13 +32,14 @@ function kindText(kind: FindingGroup['kind']): string {
   return t(kind !== 'findings' || (rejected && repaired) ? `c.catalog.feed.kinds.${kind}` : rejected ? 'c.catalog.feed.rejected' : 'c.catalog.feed.repaired')
 }
 
+const meaningOf = (finding?: { meaning?: string; meaning_zh?: string }) => (locale.value === 'zh' ? finding?.meaning_zh : finding?.meaning) ?? ''
 const remedyOf = (finding?: { remedy?: string; remedy_zh?: string }) => (locale.value === 'zh' ? finding?.remedy_zh : finding?.remedy) ?? ''
 
 const { run: loadFull, pending, problem } = useAsyncAction(async () => (full.value ??= await draftsApi.feedReport(props.draftId)))
 
 async function save() {
   if (!(await loadFull())) return
-  const data = groups.value.flatMap(({ kind, listed }) => listed.map((each) => [kindText(kind), each.file, each.line || '', each.reason, each.detail, remedyOf(each)]))
+  const data = groups.value.flatMap(({ kind, listed }) => listed.map((each) => [kindText(kind), each.file, each.line || '', each.reason, each.detail, `${meaningOf(each)} ${remedyOf(each)}`.trim()]))
   const fields = ['kind', 'file', 'line', 'reason', 'detail', 'remedy'].map((name) => t(`c.catalog.feed.columns.${name}`))
   // Excel needs the byte order mark to read UTF-8.
   saveFile(new Blob(['\ufeff', Papa.unparse({ fields, data }, { escapeFormulae: /^[=+\-@\t\r]/ })], { type: 'text/csv' }), 'import-report.csv')
@@ -65,8 +66,9 @@ async function save() {
       <details v-for="(group, index) in groups" :key="group.kind + group.reason" :open="index < 5 && group.kind === 'findings'" class="rounded-lg border border-line">
         <summary class="px-3 py-2">
           <StatusTag :tone="group.kind === 'findings' ? 'warn' : 'neutral'">{{ kindText(group.kind) }} · {{ number(group.count) }}</StatusTag>
-          <code class="mx-2 text-sm text-muted wrap-anywhere">{{ group.reason }}</code>
+          <span class="ms-2 font-medium">{{ meaningOf(group.listed[0]) }}</span>
           {{ remedyOf(group.listed[0]) }}
+          <code class="ms-2 text-sm text-muted wrap-anywhere">{{ group.reason }}</code>
         </summary>
         <ul class="divide-y divide-line border-t border-line text-sm">
           <li v-for="(finding, at) in group.listed.slice(0, shownMax)" :key="at" class="grid gap-x-4 px-3 py-1.5 wrap-anywhere sm:grid-cols-[16rem_minmax(0,1fr)]">
