@@ -307,7 +307,7 @@ async function uploads(check, office) {
 
   await keptExceptions(check, office, feed)
 
-  writeFileSync(join(feed, 'fares.csv'), 'kind,from,to,class,amount\n,S0,S1,second,100\n')
+  writeFileSync(join(feed, 'fares.csv'), 'kind,from,to,class,amount\n,S0,S1,second,1000\n')
   const later = run('import', 'native', feed, '--data', office.server.data, '--at', `${day(30)}T03:00:00+08:00`)
   const copy = join(office.folder, 'backup')
   run('backup', copy, '--data', office.server.data)

@@ -21,9 +21,9 @@ constexpr std::size_t kHeaderSearchRows = 30;
 struct source_row {
   std::vector<std::string_view> fields;  // trimmed; valid until the next row is read
   std::uint64_t line = 0;
-  std::string problem;                // not empty: the row is malformed
-  bool has_stray_quote = false;       // the fields are a best reading
-  std::size_t folded_separators = 0;  // within quoted fields that span lines
+  std::string problem;                       // not empty: the row is malformed
+  bool has_stray_quote = false;              // the fields are a best reading
+  std::size_t folded_separators = 0;         // within quoted fields that span lines
   std::vector<std::size_t> money_columns{};  // of numbers that a workbook shows with a currency
 };
 

@@ -18,8 +18,8 @@ namespace chepiao {
 struct gtfs_draft {
   run_draft run;
   std::uint32_t trip = 0;
-  std::string family;                // as gtfs_numbers::number::family
-  std::vector<std::uint32_t> stops;  // by call: the stop of the feed
+  std::string family;                         // as gtfs_numbers::number::family
+  std::vector<std::uint32_t> stops;           // by call: the stop of the feed
   std::vector<std::uint32_t> stop_numbers{};  // by call: its stop_sequence
   bool from_frequency = false;
   bool sold_unchanged = false;  // it has open departures, and the same calls as when they were sold

@@ -167,8 +167,8 @@ struct timetable {
   std::vector<calendar> calendars;
   std::vector<station> stations;
   std::vector<service> services;
-  std::shared_ptr<transfer_table const> transfers{};  // null when the feed has none
-  std::string operator_url{};                         // the operator's website; may be empty
+  std::shared_ptr<transfer_table const> transfers{};        // null when the feed has none
+  std::string operator_url{};                               // the operator's website; may be empty
   std::map<std::string, route_info, std::less<>> routes{};  // by id; a service's may be missing
 
   service const* find(service_id) const;  // null when there is none or it was withdrawn

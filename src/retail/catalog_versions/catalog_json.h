@@ -15,8 +15,8 @@
 
 namespace chepiao {
 
-boost::json::object impact_json(catalog_impact const&);              // CatalogImpact
-boost::json::object difference_json(catalog_difference const&);      // CatalogDifference
+boost::json::object impact_json(catalog_impact const&);          // CatalogImpact
+boost::json::object difference_json(catalog_difference const&);  // CatalogDifference
 boost::json::array problems_json(std::span<catalog_problem const>);
 boost::json::array risks_json(std::span<import_risk const>);  // CatalogProblem[]
 // CatalogVersion. "author" is null: the API looks the name up.

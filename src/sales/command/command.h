@@ -168,10 +168,10 @@ struct end_payment {
 // What was due back is back. Refusals: unknown_payout; payment_mismatch for a refund that failed.
 struct settle_payout {
   payment_id payment;
-  std::uint16_t number = 0;  // 1, 2 ... of the payment
-  std::string reference;     // the provider's number of it, at most 64 bytes
-  account_id staff{};        // who did it by hand
-  minor_units covered{};     // the part that the buyer already had from reversals
+  std::uint16_t number = 0;     // 1, 2 ... of the payment
+  std::string reference;        // the provider's number of it, at most 64 bytes
+  account_id staff{};           // who did it by hand
+  minor_units covered{};        // the part that the buyer already had from reversals
   bool is_repeat_only = false;  // refused as unknown_payout unless it is settled already
 };
 

@@ -254,11 +254,13 @@ void add_jobs(metric_list& list, job_board const& jobs) {
   auto failed = metric_list::series{};
   for (auto const& job : jobs.list()) {
     if (job.history.outcome != job_outcome::never_ran) {
-      ended.emplace_back(job.name, std::chrono::duration<double>{job.history.ended_at.time_since_epoch()}.count());
+      ended.emplace_back(
+          job.name, std::chrono::duration<double>{job.history.ended_at.time_since_epoch()}.count());
     }
     failed.emplace_back(job.name, job.history.outcome == job_outcome::failed ? 1 : 0);
   }
-  list.gauge("chepiao_job_last_run_timestamp_seconds", "When a daily job last ended, in Unix time.", "name", ended);
+  list.gauge("chepiao_job_last_run_timestamp_seconds", "When a daily job last ended, in Unix time.",
+             "name", ended);
   list.gauge("chepiao_job_failed", "1 if the last run of a daily job failed.", "name", failed);
 }
 

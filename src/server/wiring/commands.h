@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "server/wiring/grpc_settings.h"
-#include "server/wiring/event_settings.h"
 #include "server/wiring/cluster_settings.h"
+#include "server/wiring/event_settings.h"
+#include "server/wiring/grpc_settings.h"
 #include "server/wiring/mail_settings.h"
 #include "server/wiring/monitoring_settings.h"
 #include "server/wiring/realtime_settings.h"
@@ -38,7 +38,7 @@ struct import_arguments {
   std::optional<std::filesystem::path> station_map;
   bool replaces_all = false;
   std::vector<std::string> accept;  // of kRiskNames, or "all"
-  std::string encoding;  // of the tables; empty: detect it
+  std::string encoding;             // of the tables; empty: detect it
   activation_arguments activation;
   enum class output : std::uint8_t { text, json };
   output print = output::text;
