@@ -63,7 +63,11 @@ bool shows_currency(std::string_view code) {
   auto has_code = false;
   for (auto const c : shown + ' ') {
     has_code |= !is_upper(c) && word.size() == 3 && word != "FEN";
-    word = is_upper(c) ? word + c : std::string{};
+    if (is_upper(c)) {
+      word += c;
+    } else {
+      word.clear();
+    }
   }
   return has_code ||
          std::ranges::any_of(kSigns, [&](std::string_view sign) { return shown.contains(sign); });

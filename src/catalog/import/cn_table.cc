@@ -19,7 +19,7 @@ namespace {
 constexpr auto kReportEvery = std::uint64_t{8'192};  // rows between two calls of progress
 
 // "18:07" and "9:55"; kNoTime for "-99:00" and for an empty cell.
-cell_value<std::int32_t> clock_time(std::string_view text) {
+cell_value<std::int32_t> listed_time(std::string_view text) {
   if (auto const time = parse_time(text)) {
     return *time < 86'400 ? time : std::unexpected{"is after 23:59; count days in the column day"};
   }
@@ -65,11 +65,11 @@ class cn_table::reading {
     if (!stop) {
       return reject("field_missing", value_problem("sno", rows_[stop_], "is not a stop number"));
     }
-    auto const arrives = clock_time(rows_[arrives_]);
+    auto const arrives = listed_time(rows_[arrives_]);
     if (!arrives) {
       return reject("bad_time", value_problem("arrv_time", rows_[arrives_], arrives.error()));
     }
-    auto const departs = clock_time(rows_[departs_]);
+    auto const departs = listed_time(rows_[departs_]);
     if (!departs) {
       return reject("bad_time", value_problem("depart_time", rows_[departs_], departs.error()));
     }
