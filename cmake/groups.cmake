@@ -34,20 +34,19 @@ chepiao_group(timetables catalog/feed catalog/timetable catalog/routing)
 chepiao_group(fares catalog/import catalog/fare catalog/bundle catalog/bundle_import catalog/export)
 chepiao_group(engine sales/booking sales/engine)
 chepiao_group(sales sales/event sales/inventory sales/quota sales/live_catalog sales/availability sales/pipeline
-  sales/orders sales/read_model sales/reporting sales/dashboard sales/order_index sales/departure_board sales/verify)
+  sales/orders sales/read_model sales/verify)
 chepiao_group(notify notify/outbox notify/push)
 chepiao_group(identity identity/abuse identity/accounts identity/oidc)
-chepiao_group(retail_1 retail/back_office retail/shop retail/counter retail/catalog_drafts retail/settings
-  retail/order_notices retail/payment retail/waiting_room)
-chepiao_group(retail_2 retail/documents retail/catalog_versions retail/realtime retail/trips retail/watch_rules
-  retail/watch retail/order_notes retail/reports)
+chepiao_group(retail retail/documents retail/trips retail/watch_rules retail/watch retail/order_notices retail/payment
+  retail/waiting_room)
+chepiao_group(planning planning/catalog_versions planning/realtime planning/catalog_drafts)
+chepiao_group(back_office back_office/reporting back_office/dashboard back_office/order_index
+  back_office/departure_board back_office/records back_office/shop back_office/counter back_office/settings
+  back_office/order_notes back_office/reports)
 chepiao_group(agency_1 agency/dispatch agency/signing agency/directory agency/host)
 chepiao_group(agency_2 agency/nlu agency/tasks agency/reports agency/service)
 chepiao_group(server server/telemetry server/common server/middleware server/grpc server/ops server/event_schema
   server/event_relay server/follower)
-chepiao_group(passenger_routes server/v1 server/customers server/admin_orders)
-chepiao_group(console_routes server/departures server/reports server/dashboard server/admin server/counter
-  server/catalog server/pricing server/settings server/shop)
 chepiao_group(partner_routes server/agency server/compat12306)
 chepiao_group(clients cli/agent cli/watch)
 chepiao_group(commands cli/demo cli/commands)

@@ -16,7 +16,7 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
   add_library(shared_templates STATIC "${PROJECT_SOURCE_DIR}/cmake/pch/templates.cc")
   target_link_libraries(shared_templates PRIVATE fmt::fmt)
 
-  foreach(domain IN ITEMS sales identity retail agency)
+  foreach(domain IN ITEMS sales identity retail planning back_office agency)
     set(headers_of_${domain} sales)
   endforeach()
   set(headers_of_server server)

@@ -73,14 +73,6 @@ chepiao_library(sales/pipeline
   PRIVATE platform/crypto sales/engine)
 chepiao_library(sales/orders PUBLIC sales/pipeline PRIVATE platform/crypto)
 chepiao_library(sales/read_model PUBLIC platform/db sales/pipeline)
-chepiao_library(sales/reporting
-  PUBLIC platform/db platform/journal sales/event
-  EXTERNAL SQLite::SQLite3 spdlog::spdlog)
-chepiao_library(sales/dashboard PUBLIC sales/reporting)
-chepiao_library(sales/order_index PUBLIC sales/reporting PRIVATE sales/read_model)
-chepiao_library(sales/departure_board
-  PUBLIC catalog/timetable sales/reporting
-  PRIVATE sales/order_index sales/read_model)
 chepiao_library(sales/verify
   PUBLIC platform/journal
   PRIVATE platform/crypto platform/text sales/event)
@@ -111,31 +103,10 @@ chepiao_library(identity/oidc
   EXTERNAL Boost::json OpenSSL::Crypto tomlplusplus::tomlplusplus)
 
 chepiao_domain(retail USES identity)
-chepiao_library(retail/back_office PUBLIC platform/crypto platform/db)
-chepiao_library(retail/shop PUBLIC platform/text PRIVATE retail/back_office)
-chepiao_library(retail/counter
-  PUBLIC platform/crypto platform/runtime retail/back_office sales/pipeline sales/reporting)
 chepiao_library(retail/documents
   PUBLIC platform/base
   PRIVATE platform/crypto platform/render platform/text
   EXTERNAL OpenSSL::Crypto PkgConfig::pangocairo spdlog::spdlog tomlplusplus::tomlplusplus)
-
-chepiao_library(retail/catalog_versions
-  PUBLIC catalog/import retail/documents sales/pipeline
-  PRIVATE platform/crypto
-  EXTERNAL Boost::json spdlog::spdlog tomlplusplus::tomlplusplus)
-chepiao_library(retail/realtime
-  PUBLIC platform/http_client sales/pipeline
-  PRIVATE catalog/export retail/catalog_versions sales/availability
-  EXTERNAL proto spdlog::spdlog)
-chepiao_library(retail/catalog_drafts
-  PUBLIC catalog/bundle_import platform/http_client retail/catalog_versions
-  PRIVATE catalog/export platform/crypto
-  EXTERNAL Boost::json spdlog::spdlog tomlplusplus::tomlplusplus)
-chepiao_library(retail/settings
-  PUBLIC retail/back_office retail/catalog_versions
-  PRIVATE retail/catalog_drafts
-  EXTERNAL Boost::json)
 chepiao_library(retail/trips
   PUBLIC platform/db platform/runtime sales/read_model
   PRIVATE platform/text)
@@ -143,14 +114,6 @@ chepiao_library(retail/watch_rules PUBLIC sales/command PRIVATE catalog/timetabl
 chepiao_library(retail/watch
   PUBLIC catalog/routing platform/db retail/watch_rules sales/availability sales/orders
   EXTERNAL proto)
-chepiao_library(retail/order_notes
-  PUBLIC identity/accounts
-  PRIVATE retail/back_office
-  EXTERNAL spdlog::spdlog)
-chepiao_library(retail/reports
-  PUBLIC notify/outbox platform/crypto platform/render retail/back_office retail/documents
-    sales/live_catalog sales/reporting
-  PRIVATE identity/accounts retail/catalog_versions retail/order_notes sales/departure_board)
 chepiao_library(retail/order_notices
   PUBLIC identity/accounts notify/push retail/watch sales/read_model
   EXTERNAL Boost::json)
@@ -159,6 +122,46 @@ chepiao_library(retail/payment
   PRIVATE platform/crypto
   EXTERNAL Boost::json PkgConfig::libzip spdlog::spdlog tomlplusplus::tomlplusplus)
 chepiao_library(retail/waiting_room PUBLIC platform/crypto platform/db sales/pipeline sales/verify)
+
+chepiao_domain(planning USES retail)
+chepiao_library(planning/catalog_versions
+  PUBLIC catalog/import retail/documents sales/pipeline
+  PRIVATE platform/crypto
+  EXTERNAL Boost::json spdlog::spdlog tomlplusplus::tomlplusplus)
+chepiao_library(planning/realtime
+  PUBLIC platform/http_client sales/pipeline
+  PRIVATE catalog/export planning/catalog_versions sales/availability
+  EXTERNAL proto spdlog::spdlog)
+chepiao_library(planning/catalog_drafts
+  PUBLIC catalog/bundle_import platform/http_client planning/catalog_versions
+  PRIVATE catalog/export platform/crypto
+  EXTERNAL Boost::json spdlog::spdlog tomlplusplus::tomlplusplus)
+
+chepiao_domain(back_office USES planning)
+chepiao_library(back_office/reporting
+  PUBLIC platform/db platform/journal sales/event
+  EXTERNAL SQLite::SQLite3 spdlog::spdlog)
+chepiao_library(back_office/dashboard PUBLIC back_office/reporting)
+chepiao_library(back_office/order_index PUBLIC back_office/reporting PRIVATE sales/read_model)
+chepiao_library(back_office/departure_board
+  PUBLIC catalog/timetable back_office/reporting
+  PRIVATE back_office/order_index sales/read_model)
+chepiao_library(back_office/records PUBLIC platform/crypto platform/db)
+chepiao_library(back_office/shop PUBLIC platform/text PRIVATE back_office/records)
+chepiao_library(back_office/counter
+  PUBLIC platform/crypto platform/runtime back_office/records sales/pipeline back_office/reporting)
+chepiao_library(back_office/settings
+  PUBLIC back_office/records planning/catalog_versions
+  PRIVATE planning/catalog_drafts
+  EXTERNAL Boost::json)
+chepiao_library(back_office/order_notes
+  PUBLIC identity/accounts
+  PRIVATE back_office/records
+  EXTERNAL spdlog::spdlog)
+chepiao_library(back_office/reports
+  PUBLIC notify/outbox platform/crypto platform/render back_office/records retail/documents
+    sales/live_catalog back_office/reporting
+  PRIVATE identity/accounts planning/catalog_versions back_office/order_notes back_office/departure_board)
 
 chepiao_domain(agency USES identity)
 chepiao_library(agency/dispatch
@@ -187,60 +190,26 @@ chepiao_library(agency/service
     sales/read_model
   EXTERNAL Boost::json)
 
-chepiao_domain(server USES agency retail)
+chepiao_domain(server USES agency back_office)
 chepiao_library(server/telemetry
   PUBLIC platform/http_client platform/http_server platform/runtime
   EXTERNAL prometheus-cpp::core spdlog::spdlog)
 chepiao_library(server/common
   PUBLIC catalog/routing identity/accounts platform/http_server retail/documents retail/payment
     retail/waiting_room sales/availability sales/orders
-  PRIVATE identity/abuse platform/render retail/reports retail/counter retail/order_notes
-    retail/catalog_drafts retail/watch agency/directory
+  PRIVATE identity/abuse platform/render back_office/reports back_office/counter back_office/order_notes
+    planning/catalog_drafts retail/watch agency/directory
   EXTERNAL Boost::json)
 chepiao_library(server/middleware PUBLIC identity/abuse identity/audit_log server/common)
 chepiao_library(server/v1
-  PUBLIC identity/oidc retail/realtime retail/trips retail/watch server/middleware
+  PUBLIC identity/oidc planning/realtime retail/trips retail/watch server/middleware
   PRIVATE platform/render retail/order_notices
   EXTERNAL Boost::json)
-chepiao_library(server/departures
-  PUBLIC sales/departure_board server/middleware
-  PRIVATE platform/render server/v1
-  EXTERNAL Boost::json PkgConfig::pangocairo)
-chepiao_library(server/reports
-  PUBLIC server/middleware
-  PRIVATE retail/reports
-  EXTERNAL Boost::json)
-chepiao_library(server/dashboard
-  PUBLIC server/middleware
-  PRIVATE notify/outbox retail/catalog_versions retail/reports sales/dashboard sales/read_model
-    server/departures
-  EXTERNAL Boost::json)
-chepiao_library(server/admin PUBLIC server/v1 EXTERNAL Boost::json)
-chepiao_library(server/customers
-  PUBLIC server/v1
-  PRIVATE platform/render
-  EXTERNAL Boost::json)
-chepiao_library(server/admin_orders
-  PUBLIC retail/order_notices server/v1
-  PRIVATE retail/order_notes sales/order_index
-  EXTERNAL Boost::json)
-chepiao_library(server/counter
-  PUBLIC server/v1
-  PRIVATE retail/counter retail/order_notes server/admin
-  EXTERNAL Boost::json)
-chepiao_library(server/catalog
-  PUBLIC retail/catalog_drafts server/middleware
-  PRIVATE catalog/export
-  EXTERNAL Boost::json)
-chepiao_library(server/pricing PUBLIC server/catalog EXTERNAL Boost::json)
-chepiao_library(server/settings
-  PUBLIC server/middleware
-  PRIVATE retail/settings server/catalog
-  EXTERNAL Boost::json spdlog::spdlog)
-chepiao_library(server/shop
-  PUBLIC retail/shop server/middleware
-  PRIVATE server/catalog
-  EXTERNAL Boost::json)
+chepiao_library(server/console
+  PUBLIC back_office/shop planning/catalog_drafts retail/order_notices back_office/departure_board server/v1
+  PRIVATE back_office/counter back_office/dashboard back_office/order_index back_office/order_notes
+    back_office/reports back_office/settings catalog/export platform/render
+  EXTERNAL Boost::json PkgConfig::pangocairo spdlog::spdlog)
 chepiao_library(server/agency
   PUBLIC server/middleware
   PRIVATE agency/nlu agency/reports agency/service server/v1
@@ -254,26 +223,24 @@ chepiao_library(server/grpc
   EXTERNAL Boost::json protobuf::libprotobuf spdlog::spdlog)
 chepiao_library(server/ops
   PUBLIC server/middleware server/telemetry
-  PRIVATE agency/service identity/oidc sales/reporting
+  PRIVATE agency/service identity/oidc back_office/reporting
   EXTERNAL Boost::json prometheus-cpp::core)
 chepiao_library(server/event_schema
   PUBLIC catalog/timetable platform/journal
   PRIVATE server/common
   EXTERNAL Boost::json)
 chepiao_library(server/event_relay
-  PUBLIC platform/http_client platform/runtime sales/reporting server/event_schema
+  PUBLIC platform/http_client platform/runtime back_office/reporting server/event_schema
   PRIVATE platform/crypto platform/text
   EXTERNAL PkgConfig::rdkafka spdlog::spdlog tomlplusplus::tomlplusplus)
 chepiao_library(server/follower PUBLIC server/middleware EXTERNAL Boost::json spdlog::spdlog)
 chepiao_library(server/wiring
-  PUBLIC identity/abuse identity/oidc retail/back_office retail/catalog_drafts retail/realtime
-    retail/counter retail/reports sales/reporting server/common server/event_relay server/telemetry
-    retail/shop
-  PRIVATE agency/service retail/order_notes retail/order_notices sales/order_index
-    server/admin_orders server/admin server/agency server/catalog
-    server/compat12306 server/grpc server/customers server/pricing server/settings
-    sales/dashboard server/dashboard server/departures server/ops server/shop
-    platform/cluster platform/http_proxy server/counter server/follower server/reports
+  PUBLIC identity/abuse identity/oidc back_office/records planning/catalog_drafts planning/realtime
+    back_office/counter back_office/reports back_office/reporting server/common server/event_relay server/telemetry
+    back_office/shop
+  PRIVATE agency/service back_office/order_notes retail/order_notices back_office/order_index
+    back_office/dashboard platform/cluster platform/http_proxy server/agency server/compat12306
+    server/console server/follower server/grpc server/ops
   EXTERNAL Boost::json OpenSSL::Crypto SQLite::SQLite3 spdlog::spdlog)
 
 chepiao_domain(cli USES server)

@@ -1,6 +1,7 @@
 // Precompiled header: what most libraries of the server and the command line include.
 #pragma once
 
+#include "back_office/reporting/reporting_store.h"
 #include "catalog/timetable/search.h"
 #include "identity/accounts/access_control.h"
 #include "identity/accounts/customer_directory.h"
@@ -11,7 +12,6 @@
 #include "platform/runtime/bell_thread.h"
 #include "retail/payment/top_up_book.h"
 #include "retail/waiting_room/waiting_hall.h"
-#include "sales/reporting/reporting_store.h"
 #include "sales_headers.h"
 #include "server/common/caller.h"
 #include "server/common/json_body.h"

@@ -10,7 +10,8 @@ import { runCases } from './cases.mjs'
 // The design, written apart from the graph that it checks: each domain and those directly below it.
 const design = {
   platform: [], catalog: ['platform'], notify: ['platform'], sales: ['catalog'], identity: ['sales', 'notify'],
-  retail: ['identity'], agency: ['identity'], server: ['agency', 'retail'], cli: ['server'],
+  retail: ['identity'], planning: ['retail'], back_office: ['planning'], agency: ['identity'],
+  server: ['agency', 'back_office'], cli: ['server'],
 }
 const mayUse = (domain) => [domain, ...design[domain].flatMap(mayUse)]
 

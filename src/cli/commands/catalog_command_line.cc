@@ -4,8 +4,8 @@
 
 #include <CLI/CLI.hpp>
 
+#include "planning/catalog_versions/version_info.h"
 #include "platform/text/utf8.h"
-#include "retail/catalog_versions/version_info.h"
 
 namespace chepiao::app {
 

@@ -3,8 +3,8 @@
 #include <utility>
 
 #include "cli/commands/stopped_catalog.h"
-#include "retail/catalog_versions/empty_bundle.h"
-#include "retail/catalog_versions/version_store.h"
+#include "planning/catalog_versions/empty_bundle.h"
+#include "planning/catalog_versions/version_store.h"
 #include "server/wiring/catalog_control.h"
 #include "server/wiring/folder_role.h"
 

@@ -7,8 +7,8 @@
 #include <boost/json/object.hpp>
 
 #include "catalog/import/sold_departures.h"
-#include "retail/catalog_drafts/draft.h"
-#include "retail/catalog_versions/catalog_service.h"
+#include "planning/catalog_drafts/draft.h"
+#include "planning/catalog_versions/catalog_service.h"
 #include "server/wiring/data_folder.h"
 
 namespace chepiao::app {

@@ -18,8 +18,8 @@
 
 #include "identity/oidc/sign_on.h"
 #include "notify/outbox/smtp_check.h"
+#include "planning/catalog_versions/snapshot_builder.h"
 #include "platform/ip/trusted_proxies.h"
-#include "retail/catalog_versions/snapshot_builder.h"
 #include "retail/documents/invoice_rules.h"
 #include "retail/payment/provider_check.h"
 #include "retail/payment/set_up.h"

@@ -12,9 +12,9 @@
 
 #include "catalog/feed/finding_text.h"
 #include "catalog/feed/remedies.h"
+#include "planning/catalog_versions/import_report_json.h"
 #include "platform/render/cell_text.h"
 #include "platform/text/encoding.h"
-#include "retail/catalog_versions/import_report_json.h"
 
 namespace chepiao::app {
 namespace {

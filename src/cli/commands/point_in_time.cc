@@ -4,10 +4,10 @@
 
 #include <fmt/format.h>
 
+#include "planning/catalog_versions/catalog_start.h"
+#include "planning/catalog_versions/version_store.h"
 #include "platform/base/io.h"
 #include "platform/journal/sqlite_log.h"
-#include "retail/catalog_versions/catalog_start.h"
-#include "retail/catalog_versions/version_store.h"
 #include "sales/verify/audit.h"
 #include "server/wiring/journal_copy.h"
 #include "server/wiring/storage_error.h"

@@ -1,9 +1,9 @@
 #include <fmt/format.h>
 
+#include "back_office/reporting/reporting_file.h"
 #include "platform/journal/sqlite_log.h"
 #include "sales/event/record.h"
 #include "sales/read_model/order_store.h"
-#include "sales/reporting/reporting_file.h"
 #include "server/wiring/commands.h"
 #include "server/wiring/data_folder.h"
 #include "server/wiring/exit_code.h"

@@ -4,11 +4,11 @@
 
 #include "agency/service/audit.h"
 #include "cli/commands/temporary_folder.h"
+#include "planning/catalog_versions/snapshot_builder.h"
 #include "platform/base/io.h"
 #include "platform/journal/postgres_log.h"
 #include "platform/journal/sqlite_log.h"
 #include "platform/text/hex.h"
-#include "retail/catalog_versions/snapshot_builder.h"
 #include "sales/pipeline/recovery.h"
 #include "server/wiring/catalogue.h"
 #include "server/wiring/database_copy.h"

@@ -7,14 +7,14 @@
 #include <utility>
 #include <vector>
 
+#include "planning/catalog_drafts/draft_store.h"
+#include "planning/catalog_versions/catalog_json.h"
+#include "planning/catalog_versions/catalog_start.h"
+#include "planning/catalog_versions/snapshot_builder.h"
+#include "planning/catalog_versions/succession.h"
 #include "platform/base/check.h"
 #include "platform/base/clock.h"
 #include "platform/journal/sqlite_log.h"
-#include "retail/catalog_drafts/draft_store.h"
-#include "retail/catalog_versions/catalog_json.h"
-#include "retail/catalog_versions/catalog_start.h"
-#include "retail/catalog_versions/snapshot_builder.h"
-#include "retail/catalog_versions/succession.h"
 #include "sales/booking/rules.h"
 #include "sales/engine/engine.h"
 #include "sales/pipeline/recovery.h"

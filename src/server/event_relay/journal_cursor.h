@@ -2,7 +2,7 @@
 
 #include <cstdint>
 
-#include "sales/reporting/reporting_store.h"
+#include "back_office/reporting/reporting_store.h"
 #include "server/event_relay/cursor_store.h"
 
 // Placement of a cursor in the journal. Both functions block, and throw what the source throws.

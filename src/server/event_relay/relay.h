@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
+#include "back_office/reporting/reporting_store.h"
 #include "platform/base/clock.h"
 #include "platform/runtime/backoff.h"
-#include "sales/reporting/reporting_store.h"
 #include "server/event_relay/cursor_store.h"
 #include "server/event_relay/event_sink.h"
 

@@ -10,9 +10,9 @@
 #include <prometheus/metric_family.h>
 
 #include "agency/service/figures.h"
+#include "back_office/reporting/reporting_store.h"
 #include "identity/oidc/provider_errors.h"
 #include "retail/payment/provider.h"
-#include "sales/reporting/reporting_store.h"
 #include "server/common/answers.h"
 #include "server/ops/http_metrics.h"
 #include "server/ops/ops_endpoints.h"

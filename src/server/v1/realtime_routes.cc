@@ -5,7 +5,7 @@
 #include <string>
 #include <utility>
 
-#include "retail/realtime/published_feed.h"
+#include "planning/realtime/published_feed.h"
 #include "server/common/answers.h"
 
 namespace chepiao::api::v1 {

@@ -1,9 +1,9 @@
 #pragma once
 
 #include "catalog/timetable/timetable.h"
+#include "planning/realtime/alert_board.h"
 #include "platform/base/clock.h"
 #include "platform/runtime/worker_pool.h"
-#include "retail/realtime/alert_board.h"
 #include "sales/command/sale_limits.h"
 #include "sales/inventory/availability.h"
 #include "server/middleware/route.h"

@@ -1,6 +1,6 @@
 #include "server/wiring/back_office_module.h"
 
-#include "retail/order_notes/staff_note_keys.h"
+#include "back_office/order_notes/staff_note_keys.h"
 #include "server/wiring/pipeline_journal.h"
 #include "server/wiring/reporting_folds.h"
 #include "server/wiring/store_copy.h"

@@ -2,11 +2,11 @@
 
 #include <filesystem>
 
+#include "back_office/counter/counter_services.h"
+#include "back_office/records/back_office_db.h"
+#include "back_office/reporting/reporting_store.h"
+#include "back_office/shop/shop_store.h"
 #include "platform/runtime/worker_pool.h"
-#include "retail/back_office/back_office_db.h"
-#include "retail/counter/counter_services.h"
-#include "retail/shop/shop_store.h"
-#include "sales/reporting/reporting_store.h"
 #include "server/wiring/sales_modules.h"
 #include "server/wiring/server_module.h"
 

@@ -13,10 +13,10 @@
 #include <unistd.h>
 #include <boost/json.hpp>
 
-#include "retail/catalog_drafts/draft_error.h"
-#include "retail/catalog_drafts/draft_store.h"
-#include "retail/catalog_versions/bundle_files.h"
-#include "retail/catalog_versions/catalog_json.h"
+#include "planning/catalog_drafts/draft_error.h"
+#include "planning/catalog_drafts/draft_store.h"
+#include "planning/catalog_versions/bundle_files.h"
+#include "planning/catalog_versions/catalog_json.h"
 #include "server/common/all_refusals.h"
 #include "server/wiring/catalogue.h"
 #include "server/wiring/control.h"

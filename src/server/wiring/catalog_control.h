@@ -9,8 +9,8 @@
 #include <boost/json/object.hpp>
 
 #include "catalog/import/sold_departures.h"
-#include "retail/catalog_drafts/draft.h"
-#include "retail/catalog_versions/catalog_service.h"
+#include "planning/catalog_drafts/draft.h"
+#include "planning/catalog_versions/catalog_service.h"
 
 // Catalog changes over the control socket: both ends. A request is "catalog" and a JSON object, and
 // its answer is "ok" and another. The command line reads a feed itself, and hands the bundle over

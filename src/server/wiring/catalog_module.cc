@@ -9,8 +9,8 @@
 #include <fmt/format.h>
 #include <spdlog/spdlog.h>
 
-#include "retail/catalog_versions/catalog_start.h"
-#include "retail/catalog_versions/snapshot_builder.h"
+#include "planning/catalog_versions/catalog_start.h"
+#include "planning/catalog_versions/snapshot_builder.h"
 #include "sales/read_model/routeless_departures.h"
 #include "server/wiring/catalogue.h"
 #include "server/wiring/store_registry.h"

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "retail/catalog_versions/catalog_overrides.h"
-#include "retail/catalog_versions/catalog_service.h"
-#include "retail/catalog_versions/version_store.h"
+#include "planning/catalog_versions/catalog_overrides.h"
+#include "planning/catalog_versions/catalog_service.h"
+#include "planning/catalog_versions/version_store.h"
 #include "server/wiring/server_module.h"
 
 namespace chepiao::app {

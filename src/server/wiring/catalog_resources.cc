@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "catalog/timetable/place_index.h"
-#include "retail/catalog_versions/snapshot_builder.h"
+#include "planning/catalog_versions/snapshot_builder.h"
 
 namespace chepiao::app {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "retail/catalog_versions/empty_bundle.h"
+#include "planning/catalog_versions/empty_bundle.h"
 
 namespace chepiao::app {
 namespace {

@@ -4,9 +4,9 @@
 #include <optional>
 
 #include "catalog/bundle/catalog_bundle.h"
+#include "planning/catalog_versions/catalog_overrides.h"
+#include "planning/catalog_versions/version_store.h"
 #include "platform/base/io.h"
-#include "retail/catalog_versions/catalog_overrides.h"
-#include "retail/catalog_versions/version_store.h"
 
 // The current catalog version of a data folder. All functions throw corrupt_bytes when it is
 // damaged.

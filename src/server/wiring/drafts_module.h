@@ -1,6 +1,6 @@
 #pragma once
 
-#include "retail/catalog_drafts/draft_service.h"
+#include "planning/catalog_drafts/draft_service.h"
 #include "server/wiring/server_module.h"
 
 namespace chepiao::app {

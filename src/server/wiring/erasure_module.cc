@@ -8,9 +8,9 @@
 
 #include "agency/service/account_erasure.h"
 #include "agency/service/told_by.h"
+#include "back_office/order_notes/order_notes.h"
 #include "identity/accounts/identity.h"
 #include "notify/outbox/outbox.h"
-#include "retail/order_notes/order_notes.h"
 #include "retail/watch/watchman.h"
 #include "server/wiring/agency_module.h"
 #include "server/wiring/back_office_module.h"

@@ -2,8 +2,8 @@
 
 #include <string>
 
+#include "back_office/records/pending_erasures.h"
 #include "platform/runtime/bell_thread.h"
-#include "retail/back_office/pending_erasures.h"
 #include "server/wiring/server_module.h"
 
 namespace chepiao {

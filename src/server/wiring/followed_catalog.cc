@@ -6,8 +6,8 @@
 
 #include <spdlog/spdlog.h>
 
+#include "planning/catalog_versions/snapshot_builder.h"
 #include "platform/db/sql.h"
-#include "retail/catalog_versions/snapshot_builder.h"
 #include "server/wiring/catalogue.h"
 #include "server/wiring/file_mirror.h"
 

@@ -3,7 +3,7 @@
 #include <chrono>
 #include <optional>
 
-#include "retail/catalog_versions/version_store.h"
+#include "planning/catalog_versions/version_store.h"
 #include "sales/pipeline/replica.h"
 #include "server/wiring/server_module.h"
 

@@ -3,8 +3,8 @@
 #include <filesystem>
 #include <string>
 
+#include "planning/catalog_versions/catalog_service.h"
 #include "platform/base/instant.h"
-#include "retail/catalog_versions/catalog_service.h"
 #include "sales/live_catalog/catalog_snapshot.h"
 
 namespace chepiao::app {

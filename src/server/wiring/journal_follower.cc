@@ -9,10 +9,10 @@
 
 #include <spdlog/spdlog.h>
 
+#include "back_office/reporting/reporting_store.h"
 #include "platform/base/large_file.h"
 #include "platform/db/sql.h"
 #include "platform/journal/open_journal.h"
-#include "sales/reporting/reporting_store.h"
 #include "server/wiring/file_mirror.h"
 #include "server/wiring/folder_role.h"
 #include "server/wiring/reporting_folds.h"

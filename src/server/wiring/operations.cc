@@ -12,8 +12,8 @@
 
 #include "identity/accounts/access_control.h"
 #include "identity/accounts/key_keeper.h"
-#include "server/admin/departure_operations.h"
 #include "server/common/json_body.h"
+#include "server/console/departure_operations.h"
 
 namespace chepiao::app {
 namespace {

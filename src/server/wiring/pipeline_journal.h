@@ -1,7 +1,7 @@
 #pragma once
 
+#include "back_office/reporting/reporting_store.h"
 #include "sales/pipeline/pipeline.h"
-#include "sales/reporting/reporting_store.h"
 
 namespace chepiao::app {
 

@@ -1,10 +1,10 @@
 #pragma once
 
+#include "planning/catalog_drafts/timetable_fetcher.h"
+#include "planning/realtime/alert_board.h"
+#include "planning/realtime/feed_poller.h"
 #include "platform/http_client/caller.h"
 #include "platform/runtime/service_failures.h"
-#include "retail/catalog_drafts/timetable_fetcher.h"
-#include "retail/realtime/alert_board.h"
-#include "retail/realtime/feed_poller.h"
 #include "sales/pipeline/pipeline.h"
 #include "server/wiring/server_module.h"
 

@@ -11,6 +11,7 @@
 #include <spdlog/spdlog.h>
 #include <sqlite3.h>
 
+#include "back_office/order_notes/staff_note_keys.h"
 #include "identity/accounts/identity.h"
 #include "identity/accounts/key_keeper.h"
 #include "platform/base/bytes.h"
@@ -20,7 +21,6 @@
 #include "platform/db/transaction.h"
 #include "platform/db/values.h"
 #include "platform/text/byte_view.h"
-#include "retail/order_notes/staff_note_keys.h"
 
 namespace chepiao::app {
 namespace {

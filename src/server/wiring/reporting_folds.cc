@@ -1,11 +1,11 @@
 #include "server/wiring/reporting_folds.h"
 
-#include "retail/counter/cash_fold.h"
-#include "retail/reports/sales_fold.h"
-#include "sales/dashboard/failed_payments.h"
-#include "sales/dashboard/waitlist_demand.h"
-#include "sales/departure_board/departure_fold.h"
-#include "sales/order_index/order_index_fold.h"
+#include "back_office/counter/cash_fold.h"
+#include "back_office/dashboard/failed_payments.h"
+#include "back_office/dashboard/waitlist_demand.h"
+#include "back_office/departure_board/departure_fold.h"
+#include "back_office/order_index/order_index_fold.h"
+#include "back_office/reports/sales_fold.h"
 
 namespace chepiao::app {
 

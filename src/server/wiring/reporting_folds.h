@@ -2,8 +2,8 @@
 
 #include <vector>
 
+#include "back_office/reporting/reporting_fold.h"
 #include "sales/live_catalog/live_catalog.h"
-#include "sales/reporting/reporting_fold.h"
 
 namespace chepiao::app {
 

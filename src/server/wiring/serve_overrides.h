@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "catalog/timetable/timetable.h"
-#include "retail/catalog_versions/catalog_overrides.h"
+#include "planning/catalog_versions/catalog_overrides.h"
 #include "server/wiring/commands.h"
 
 namespace chepiao::app {

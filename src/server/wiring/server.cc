@@ -8,9 +8,9 @@
 
 #include <spdlog/spdlog.h>
 
+#include "back_office/records/risk_exemptions.h"
 #include "platform/journal/backup.h"
 #include "platform/journal/open_journal.h"
-#include "retail/back_office/risk_exemptions.h"
 #include "server/agency/top_up_payments.h"
 #include "server/wiring/catalogue.h"
 #include "server/wiring/daily_jobs.h"

@@ -4,10 +4,10 @@
 #include <memory>
 #include <vector>
 
+#include "back_office/reports/report_service.h"
 #include "platform/base/io.h"
 #include "platform/base/rng.h"
 #include "platform/base/steady_wall_clock.h"
-#include "retail/reports/report_service.h"
 #include "server/middleware/request_metrics.h"
 #include "server/wiring/agency_module.h"
 #include "server/wiring/api_module.h"

@@ -6,8 +6,8 @@
 
 #include <spdlog/spdlog.h>
 
+#include "planning/catalog_versions/snapshot_builder.h"
 #include "platform/base/currency_digits.h"
-#include "retail/catalog_versions/snapshot_builder.h"
 #include "server/wiring/catalogue.h"
 #include "server/wiring/demo_accounts.h"
 #include "server/wiring/serve_overrides.h"

@@ -11,6 +11,8 @@
 #include <spdlog/spdlog.h>
 #include <sqlite3.h>
 
+#include "planning/catalog_versions/bundle_files.h"
+#include "planning/catalog_versions/version_store.h"
 #include "platform/base/bytes.h"
 #include "platform/base/io.h"
 #include "platform/crypto/hash.h"
@@ -21,8 +23,6 @@
 #include "platform/journal/sqlite_log.h"
 #include "platform/text/byte_view.h"
 #include "platform/text/hex.h"
-#include "retail/catalog_versions/bundle_files.h"
-#include "retail/catalog_versions/version_store.h"
 #include "server/wiring/database_stamp.h"
 #include "server/wiring/folder_role.h"
 #include "server/wiring/node_folder.h"

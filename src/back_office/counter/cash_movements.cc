@@ -1,0 +1,115 @@
+#include "back_office/counter/cash_movements.h"
+
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "platform/db/values.h"
+
+namespace chepiao {
+namespace {
+
+constexpr auto kReferencePrefix = std::string_view{"counter:"};
+constexpr auto kOrderIdChars = std::size_t{32};
+constexpr auto kSelectMovements =
+    "SELECT position, at, staff, kind, amount, reference, currency, order_id FROM cash_movements ";
+
+std::vector<cash_movement> read_movements(sql::statement& rows) {
+  auto out = std::vector<cash_movement>{};
+  while (rows.step()) {
+    auto& one = out.emplace_back();
+    read_row(rows, one.position, one.at, one.staff, one.kind, one.amount, one.reference);
+    one.money = currency_in_column(rows, 6);
+    one.order = parse_order_id(rows.text(7));
+  }
+  return out;
+}
+
+}  // namespace
+
+std::string_view name_of(cash_kind kind) {
+  switch (kind) {
+    case cash_kind::payment:
+      return "payment";
+    case cash_kind::payout:
+      return "payout";
+    case cash_kind::manual_refund:
+      return "manual_refund";
+    case cash_kind::balance:
+      return "balance";
+    case cash_kind::agency_fare:
+      return "agency_fare";
+  }
+  std::unreachable();
+}
+
+cash_sums::cash_sums(sql::connection& reporting)
+    : last_{reporting.prepare(
+          "SELECT total_taken, total_paid_out, total_movements FROM cash_movements "
+          "WHERE staff = ? AND currency = ? AND position <= ? ORDER BY position DESC LIMIT 1")} {}
+
+cash_totals cash_sums::through(account_id staff, currency money, cash_position position) {
+  auto out = cash_totals{};
+  if (fill(last_, staff, money, position).step()) {
+    read_row(last_, out.taken, out.paid_out, out.movements);
+  }
+  last_.reset();
+  return out;
+}
+
+cash_totals cash_sums::within(account_id staff, currency money, cash_range range) {
+  if (range.through <= range.after) {
+    return {};
+  }
+  auto const before = through(staff, money, range.after);
+  auto const after = through(staff, money, range.through);
+  return {.taken = after.taken - before.taken,
+          .paid_out = after.paid_out - before.paid_out,
+          .movements = after.movements - before.movements};
+}
+
+std::vector<cash_movement> cash_movements_of(sql::connection& reporting,
+                                             account_id staff,
+                                             currency money,
+                                             cash_range range,
+                                             std::size_t limit) {
+  auto rows =
+      reporting.prepare(fmt::format("{}WHERE staff = ? AND currency = ? AND position > ? "
+                                    "AND position <= ? ORDER BY position DESC LIMIT ?",
+                                    kSelectMovements));
+  return read_movements(fill(rows, staff, money, range.after, range.through, limit));
+}
+
+std::vector<cash_movement> cash_movements_of(sql::connection& reporting, order_id order) {
+  auto rows =
+      reporting.prepare(fmt::format("{}WHERE order_id = ? ORDER BY position", kSelectMovements));
+  return read_movements(fill(rows, to_text(order)));
+}
+
+std::optional<bool> is_drawer_payment(sql::connection& reporting, payment_id payment) {
+  auto row = reporting.prepare("SELECT order_id FROM cash_payments WHERE payment = ?");
+  return fill(row, to_text(payment)).step() ? std::optional{!row.is_null(0)} : std::nullopt;
+}
+
+std::string counter_payout_reference(order_id order, std::uint64_t request) {
+  auto out = std::string{kReferencePrefix};
+  append_text(out, order);
+  out += ':';
+  append_hex(out, request);
+  return out;
+}
+
+std::optional<order_id> order_of_counter_payout(std::string_view reference) {
+  if (!reference.starts_with(kReferencePrefix)) {
+    return std::nullopt;
+  }
+  return parse_order_id(reference.substr(kReferencePrefix.size(), kOrderIdChars));
+}
+
+currency currency_in_column(sql::statement const& row, int column) {
+  auto out = currency{};
+  row.text(column).copy(out.code.data(), out.code.size());
+  return out;
+}
+
+}  // namespace chepiao

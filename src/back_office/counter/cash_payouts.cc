@@ -1,0 +1,92 @@
+#include "back_office/counter/cash_payouts.h"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+#include "back_office/counter/await_result.h"
+#include "back_office/counter/cash_movements.h"
+#include "back_office/counter/refusals.h"
+
+namespace chepiao {
+namespace {
+
+result<minor_units> paid_under(reporting_store& reporting,
+                               order_id order,
+                               std::string const& reference) {
+  if (!reporting.catch_up()) return refuse(refusal_code::cash_not_up_to_date);
+  auto paid = minor_units{};
+  for (auto const& each :
+       reporting.read([&](sql::connection& db) { return cash_movements_of(db, order); })) {
+    if (each.reference == reference) {
+      paid = paid - each.amount;
+    }
+  }
+  return paid;
+}
+
+// The engine does not say who took a payment, so the store is asked.
+result<std::vector<payout_view>> keep_drawer_payouts(reporting_store& reporting,
+                                                     std::vector<payout_view> payouts) {
+  auto out = std::vector<payout_view>{};
+  for (auto& each : payouts) {
+    auto const look_up = [&](sql::connection& db) { return is_drawer_payment(db, each.payment); };
+    auto is_cash = reporting.read(look_up);
+    if (!is_cash.has_value() && reporting.catch_up()) {
+      is_cash = reporting.read(look_up);
+    }
+    if (!is_cash.has_value()) return refuse(refusal_code::cash_not_up_to_date);
+    if (*is_cash) {
+      out.push_back(std::move(each));
+    }
+  }
+  return out;
+}
+
+}  // namespace
+
+result<std::vector<payout_view>> cash_payouts::due(std::span<order_id const> orders) const {
+  auto out = std::vector<payout_view>{};
+  for (auto from = std::optional{payment_id{}}; from;) {
+    auto page = TRY(await_result<money_under_way>(
+        [&](auto done) { sales_.find_money(*from, pipeline::kMoneyAtOnce, std::move(done)); }));
+    for (auto& each : page.due) {
+      if (each.method == payment_method::counter &&
+          std::ranges::find(orders, each.order) != orders.end()) {
+        out.push_back(std::move(each));
+      }
+    }
+    from = page.next;
+  }
+  return keep_drawer_payouts(reporting_, std::move(out));
+}
+
+result<minor_units> cash_payouts::pay_out(cash_payout_request const& request) {
+  // While the store is rebuilt, refunds without cash go on, and the others wait side by side.
+  if (!request.may_be_repeat && TRY(due(request.orders)).empty()) {
+    return minor_units{};
+  }
+  if (!reporting_.catch_up()) return refuse(refusal_code::cash_not_up_to_date);
+
+  auto const lock = std::lock_guard{mutex_};
+  auto const order = request.orders.front();
+  auto const reference = counter_payout_reference(order, request.identity);
+  auto const payouts = TRY(due(request.orders));
+  auto const earlier = TRY(paid_under(reporting_, order, reference));
+  if (earlier > minor_units{} || payouts.empty()) {
+    return earlier;
+  }
+  if (!request.has_drawer) return refuse(refusal_code::shift_required);
+  for (auto const& each : payouts) {
+    TRY(await_result<void>([&](auto done) {
+      sales_.submit_operation(settle_payout{.payment = each.payment,
+                                            .number = each.number,
+                                            .reference = reference,
+                                            .staff = request.clerk},
+                              std::move(done));
+    }));
+  }
+  return paid_under(reporting_, order, reference);
+}
+
+}  // namespace chepiao

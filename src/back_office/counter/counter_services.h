@@ -1,0 +1,26 @@
+#pragma once
+
+#include <shared_mutex>
+
+#include "back_office/counter/cash_payouts.h"
+#include "back_office/counter/cash_shifts.h"
+#include "platform/runtime/worker_pool.h"
+
+namespace chepiao {
+
+// The parts of the counter that outlive catalog versions.
+struct counter_services {
+  counter_services(back_office_db& db, cipher const& notes, reporting_store& store, pipeline& sales)
+      : records{db}, reporting{store}, shifts{db, notes}, payouts{sales, store} {}
+
+  back_office_db& records;
+  reporting_store& reporting;
+  cash_shifts shifts;
+  cash_payouts payouts;
+  // Shared from the check of a shift until its cash is in the journal; exclusive to close a shift.
+  std::shared_mutex drawers;
+  // Its threads mostly wait for flushes. It is not shared, so that no search delays a sale.
+  api::worker_pool pool{{.threads = 4, .queue_max = 128, .name = "counter"}};
+};
+
+}  // namespace chepiao

@@ -1,0 +1,353 @@
+#include "back_office/departure_board/departure_fold.h"
+
+#include <algorithm>
+#include <map>
+#include <memory>
+#include <set>
+#include <string>
+#include <utility>
+#include <variant>
+
+#include "back_office/departure_board/board_orders.h"
+#include "back_office/departure_board/departure_rows.h"
+#include "catalog/timetable/position.h"
+
+namespace chepiao {
+namespace {
+
+// Every change of an order takes it out of the counts, changes it and counts it again, so the
+// counts are always the sum over the orders.
+class departure_fold final : public reporting_fold {
+ public:
+  explicit departure_fold(sql::connection& db) : rows_{db}, orders_{db} {}
+
+  void apply(std::uint64_t, record const& happened) override {
+    now_ = happened.at;
+    for (auto const& each : happened.events) {
+      std::visit([this](auto const& e) { on(e); }, each);
+    }
+  }
+
+  void flush() override {
+    orders_.flush();
+    for (auto const& [id, row] : changed_) {
+      rows_.put(row);
+    }
+    for (auto const& [id, tickets] : held_changes_) {
+      if (tickets != 0) {
+        rows_.add_held(id, tickets);
+      }
+    }
+    changed_.clear();
+    held_changes_.clear();
+  }
+
+ private:
+  template <typename Other>
+  void on(Other const&) {}
+
+  void on(departure_opened const& e) {
+    auto* row = find(e.departure);
+    if (row == nullptr) {
+      held_changes_.erase(e.departure);
+      row = &(changed_[e.departure] = {.record = {.id = e.departure}});
+    }
+    auto& d = row->record;
+    if (d.stops != e.stops || d.is_closed) {  // otherwise it keeps its part and its status
+      d.stops = e.stops;
+      d.runs_from = {};
+      d.runs_to = stop_index{static_cast<std::uint16_t>(e.stops - 1)};
+      d.status = {};
+    }
+    d.layout = e.layout;
+    d.formation.clear();
+    d.blocks.clear();
+    d.is_closed = false;
+    d.classes.clear();
+    set_seats(d, e.classes);
+    row->itinerary_no.reset();
+    if (e.route) {
+      set_route(*row, *e.route);
+    }
+  }
+
+  void on(departure_described const& e) {
+    auto* const row = find(e.departure);
+    if (row != nullptr && !row->itinerary_no && row->record.stops == e.route.run.stops.size()) {
+      set_route(*row, e.route);
+    }
+  }
+
+  void on(departure_closed const& e) {
+    change(e.departure, [](departure_record& d) { d.is_closed = true; });
+  }
+
+  void on(departure_cancelled const& e) {
+    change(e.departure, [](departure_record& d) { d.runs_to = d.runs_from; });
+  }
+
+  void on(departure_shortened const& e) {
+    change(e.departure, [&](departure_record& d) {
+      d.runs_from = e.from;
+      d.runs_to = e.to;
+    });
+  }
+
+  void on(departure_status_set const& e) {
+    change(e.departure, [&](departure_record& d) { d.status = e.status; });
+  }
+
+  void on(seats_blocked const& e) {
+    change(e.departure, [&](departure_record& d) { d.blocks = e.blocks; });
+  }
+
+  void on(departure_restocked const& e) {
+    for (auto const& each : e.places) {
+      change(each.order, [&](board_order& o) { o.tickets.at(each.ticket).place = each.place; });
+    }
+    change(e.departure, [&](departure_record& d) {
+      d.layout = e.layout;
+      d.formation = e.formation;
+      d.blocks = e.blocks;
+      set_seats(d, e.classes);
+    });
+  }
+
+  void on(departure_revised const& e) {
+    auto affected = std::set<order_id>{};
+    for (auto const& each : e.tickets) {
+      affected.insert(each.order);
+    }
+    for (auto const& each : e.wishes) {
+      affected.insert(each.order);
+    }
+    count(affected, -1);
+    replace_departure(e);
+    for (auto const& each : e.tickets) {
+      if (auto* const order = orders_.find(each.order)) {
+        auto& ticket = order->tickets.at(each.ticket);
+        ticket.departure = e.successor;
+        ticket.place = each.place;
+        ticket.from = each.from;
+        ticket.to = each.to;
+      }
+    }
+    for (auto const& each : e.wishes) {
+      if (auto* const order = orders_.find(each.order)) {
+        order->wishes.at(each.wish).departure = each.becomes.departure;
+      }
+    }
+    count(affected, 1);
+  }
+
+  // The event lists every live ticket and wish, so the counts start from nothing.
+  void replace_departure(departure_revised const& e) {
+    if (e.successor != e.departure) {
+      changed_.erase(e.departure);
+      rows_.erase(e.departure);
+    }
+    held_changes_.erase(e.departure);
+    held_changes_.erase(e.successor);
+    auto& row = changed_[e.successor];
+    row.record = {.id = e.successor,
+                  .stops = static_cast<std::uint16_t>(e.route.run.stops.size()),
+                  .runs_from = e.runs_from,
+                  .runs_to = e.runs_to,
+                  .layout = e.layout,
+                  .formation = e.formation,
+                  .status = e.status,
+                  .blocks = e.blocks};
+    set_seats(row.record, e.classes);
+    set_route(row, e.route);
+  }
+
+  void on(order_reserved const& e) {
+    auto& order = orders_.add(e.order);
+    add_tickets(order, e.tickets);
+    if (e.replaces) {
+      order.gives_back = e.replaces->tickets;
+    }
+    count(order, 1);
+  }
+
+  void on(order_waitlisted const& e) {
+    auto& order = orders_.add(e.order);
+    order.passengers = static_cast<std::uint8_t>(e.passengers.size());
+    add_wishes(order, e.wishes);
+  }
+
+  void on(order_widened const& e) {
+    change(e.order, [&](board_order& o) { add_wishes(o, e.wishes); });
+  }
+
+  void on(payment_captured const& e) { mark_paid(e.order); }
+  void on(order_ticketed const& e) { mark_paid(e.order); }  // a change may need no payment
+
+  void on(order_granted const& e) {
+    change(e.order, [&](board_order& o) {
+      o.wishes.clear();
+      add_tickets(o, e.tickets);
+    });
+  }
+
+  void on(order_cancelled const& e) { end(e.order); }
+  void on(order_expired const& e) { end(e.order); }
+  void on(tickets_refunded const& e) { give_back(e.order, e.tickets); }
+
+  void on(tickets_changed const& e) {
+    if (auto* const order = orders_.find(e.order)) {
+      give_back(e.old_order, std::exchange(order->gives_back, {}));
+    }
+  }
+
+  // Their tickets stay in the counts: they were travelled with.
+  void on(orders_settled const& e) {
+    for (auto const id : e.orders) {
+      orders_.erase(id);
+    }
+  }
+
+  void mark_paid(order_id id) {
+    if (auto const* const order = orders_.find(id); order != nullptr && !order->is_paid) {
+      change(id, [this](board_order& o) {
+        o.is_paid = true;
+        o.paid_at = now_;
+      });
+    }
+  }
+
+  void give_back(order_id id, std::vector<std::uint8_t> const& tickets) {
+    change(id, [&](board_order& o) {
+      for (auto const index : tickets) {
+        o.tickets.at(index).is_gone = true;
+      }
+    });
+  }
+
+  void end(order_id id) {
+    if (auto* const order = orders_.find(id)) {
+      count(*order, -1);
+      orders_.erase(id);
+    }
+  }
+
+  static void add_tickets(board_order& order, std::vector<held_ticket> const& tickets) {
+    for (auto const& t : tickets) {
+      order.tickets.push_back({t.departure, t.place_class, t.place, t.from, t.to});
+    }
+  }
+
+  static void add_wishes(board_order& order, std::vector<waiting_wish> const& wishes) {
+    for (auto const& each : wishes) {
+      order.wishes.push_back({.departure = each.departure});
+    }
+  }
+
+  // Classes that stay keep their counts.
+  static void set_seats(departure_record& d,
+                        std::vector<departure_opened::class_stock> const& stock) {
+    auto const before = std::exchange(d.classes, {});
+    for (auto const& each : stock) {
+      auto const old = std::ranges::find(before, each.place_class, &class_occupancy::place_class);
+      d.classes.push_back(
+          {each.place_class, each.seats,
+           old != before.end() ? old->sold : std::vector<std::int32_t>(d.stops - 1U)});
+    }
+  }
+
+  void set_route(departure_row_data& row, dated_itinerary const& route) {
+    row.record.route.day_start = route.day_start;
+    row.itinerary_no = rows_.itinerary_number(route.run);
+  }
+
+  void count(std::set<order_id> const& ids, std::int32_t sign) {
+    for (auto const id : ids) {
+      if (auto* const order = orders_.find(id)) {
+        count(*order, sign);
+      }
+    }
+  }
+
+  void count(board_order& order, std::int32_t sign) {
+    for (auto const& ticket : order.tickets) {
+      if (ticket.is_gone) {
+        continue;
+      }
+      if (order.is_paid) {
+        change(ticket.departure, [&](departure_record& d) {
+          d.sold += sign;
+          count_segments(d, ticket, sign);
+        });
+      } else {
+        held_changes_[ticket.departure] += sign;
+      }
+    }
+    if (order.is_paid) {
+      count_wishes(order, sign);
+    }
+  }
+
+  // An order counts once on a departure, however many wishes it has for it.
+  void count_wishes(board_order& order, std::int32_t sign) {
+    auto seen = std::set<departure_id>{};
+    for (auto& wish : order.wishes) {
+      if (sign > 0 ? seen.insert(wish.departure).second : wish.is_counted) {
+        change(wish.departure, [&](departure_record& d) {
+          d.waiting_orders += sign;
+          d.waiting_passengers += sign * order.passengers;
+          wish.is_counted = sign > 0;
+        });
+      }
+    }
+  }
+
+  static void count_segments(departure_record& d, board_order::ticket const& t, std::int32_t sign) {
+    auto const in = std::ranges::find(d.classes, t.place_class, &class_occupancy::place_class);
+    auto const takes_room = t.place == ticket_place::seat || t.place == ticket_place::standing;
+    if (takes_room && in != d.classes.end()) {
+      for (auto i = position(t.from); i < std::min(position(t.to), in->sold.size()); ++i) {
+        in->sold[i] += sign;
+      }
+    }
+  }
+
+  template <typename Change>
+  void change(order_id id, Change const& how) {
+    if (auto* const order = orders_.find(id)) {
+      count(*order, -1);
+      how(*order);
+      count(*order, 1);
+    }
+  }
+
+  template <typename Change>
+  void change(departure_id id, Change const& how) {
+    if (auto* const row = find(id)) {
+      how(row->record);
+    }
+  }
+
+  departure_row_data* find(departure_id id) {
+    if (auto const cached = changed_.find(id); cached != changed_.end()) {
+      return &cached->second;
+    }
+    auto row = rows_.find(id);
+    return row ? &(changed_[id] = *std::move(row)) : nullptr;
+  }
+
+  departure_rows rows_;
+  board_orders orders_;
+  instant now_{};
+  std::map<departure_id, departure_row_data> changed_;
+  // Kept apart from the rows, so that a hold does not have to read and rewrite its departure.
+  std::map<departure_id, std::int32_t> held_changes_;
+};
+
+}  // namespace
+
+fold_definition departure_fold_definition() {
+  return {.schema = std::string{departure_tables()} + std::string{board_orders::table()},
+          .make = [](sql::connection& db) { return std::make_unique<departure_fold>(db); }};
+}
+
+}  // namespace chepiao

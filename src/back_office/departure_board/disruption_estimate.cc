@@ -1,0 +1,96 @@
+#include "back_office/departure_board/disruption_estimate.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <string_view>
+#include <tuple>
+#include <vector>
+
+#include "catalog/timetable/position.h"
+
+namespace chepiao {
+namespace {
+
+template <typename TicketTest, typename WishTest>
+disruption_estimate count_affected(departure_chart const& chart,
+                                   TicketTest const& affects_ticket,
+                                   WishTest const& affects_wish) {
+  auto out = disruption_estimate{};
+  auto passengers = std::set<passenger_id>{};
+  auto orders = std::set<order_id>{};
+  auto waiting = std::set<order_id>{};
+  for (auto const& each : chart.tickets) {
+    if (!each.is_lost && affects_ticket(each.ticket)) {
+      ++out.tickets;
+      passengers.insert(each.ticket.passenger);
+      orders.insert(each.id.order);
+    }
+  }
+  for (auto const& each : chart.waitlist) {
+    if (affects_wish(each.wish)) {
+      waiting.insert(each.order);
+    }
+  }
+  out.passengers = passengers.size();
+  out.orders = orders.size();
+  out.waiting_orders = waiting.size();
+  return out;
+}
+
+// In each class, the seated passengers on its fullest segment beyond the new number of seats.
+std::size_t seats_missing(departure_chart const& chart, formation const& coaches) {
+  auto seated = std::map<place_class_id, std::vector<std::size_t>>{};
+  auto out = std::size_t{0};
+  for (auto const& each : chart.tickets) {
+    auto const& t = each.ticket;
+    if (each.is_lost || t.place == ticket_place::lap) {
+      continue;
+    }
+    if (coaches.find(t.place_class) == nullptr) {
+      ++out;
+    } else if (t.place == ticket_place::seat) {
+      auto& counts = seated.try_emplace(t.place_class, chart.departure.stops).first->second;
+      for (auto i = position(t.from); i < position(t.to); ++i) {
+        ++counts[i];
+      }
+    }
+  }
+  for (auto const& [place_class, counts] : seated) {
+    auto const peak = std::ranges::max(counts);
+    out += peak - std::min(peak, coaches.find(place_class)->seats.size());
+  }
+  return out;
+}
+
+}  // namespace
+
+disruption_estimate estimate_shortening(departure_chart const& chart,
+                                        stop_index from,
+                                        stop_index to) {
+  auto const is_cut_off = [&](auto const& ride) { return ride.from < from || ride.to > to; };
+  auto out = count_affected(chart, is_cut_off, is_cut_off);
+  out.without_place = out.tickets;
+  return out;
+}
+
+disruption_estimate estimate_coach_swap(departure_chart const& chart, formation const& coaches) {
+  auto seats = std::set<std::tuple<place_class_id, std::string_view, std::string_view>>{};
+  for (auto const& of : coaches.classes) {
+    for (auto const& each : of.seats) {
+      seats.emplace(of.place_class, coaches.coaches[each.coach].number, each.label);
+    }
+  }
+  auto const loses_class = [&](auto const& ride) {
+    return coaches.find(ride.place_class) == nullptr;
+  };
+  auto const loses_seat = [&](held_ticket const& t) {
+    return t.place == ticket_place::seat ? !seats.contains({t.place_class, t.coach, t.label})
+                                         : t.place == ticket_place::standing && loses_class(t);
+  };
+  auto out = count_affected(chart, loses_seat, loses_class);
+  out.without_place = seats_missing(chart, coaches);
+  return out;
+}
+
+}  // namespace chepiao

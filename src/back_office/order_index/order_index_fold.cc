@@ -1,0 +1,328 @@
+#include "back_office/order_index/order_index_fold.h"
+
+#include <map>
+#include <memory>
+#include <span>
+#include <utility>
+#include <variant>
+
+#include "back_office/order_index/order_index_schema.h"
+#include "back_office/order_index/order_index_writer.h"
+
+namespace chepiao {
+namespace {
+
+std::uint64_t ticket_bit(std::size_t index) {
+  return index < 64 ? std::uint64_t{1} << index : 0;
+}
+
+std::uint64_t ticket_bits(std::span<std::uint8_t const> indices) {
+  auto bits = std::uint64_t{0};
+  for (auto const index : indices) {
+    bits |= ticket_bit(index);
+  }
+  return bits;
+}
+
+timeline_kind timeline_kind_of(order_change change) {
+  switch (change) {
+    case order_change::schedule_changed:
+      return timeline_kind::schedule_changed;
+    case order_change::delayed:
+      return timeline_kind::delayed;
+    case order_change::platform_changed:
+      return timeline_kind::platform_changed;
+    case order_change::connection_missed:
+      return timeline_kind::connection_missed;
+    case order_change::not_running:
+      return timeline_kind::not_running;
+    case order_change::running_again:
+      return timeline_kind::running_again;
+  }
+  std::unreachable();
+}
+
+timeline_kind timeline_kind_of(reversal const& what) {
+  if (what.kind == reversal_kind::failed_refund) {
+    return timeline_kind::payout_failed;
+  }
+  if (what.state == reversal_state::cancelled) {
+    return timeline_kind::reversal_cancelled;
+  }
+  if (what.kind == reversal_kind::external_refund) {
+    return timeline_kind::external_refund;
+  }
+  return what.state == reversal_state::completed ? timeline_kind::dispute_lost
+                                                 : timeline_kind::dispute_opened;
+}
+
+// The fare of an agency task comes from its user's prepaid funds. The journal has it as cash that
+// this user took, under a payment id that begins with their account.
+bool is_task_fare(payment_id payment, account_id staff) {
+  return payment.high == std::to_underlying(staff);
+}
+
+// Turns events into changes of the order index. An event about an unknown order is skipped: a fold
+// that throws would stop every report.
+class order_indexer final : public reporting_fold {
+ public:
+  explicit order_indexer(sql::connection& db) : rows_{db} {}
+
+  void apply(std::uint64_t seq, record const& r) override {
+    now_ = r.at;
+    seq_ = seq;
+    cashier_ = {};
+    is_prepaid_ = false;
+    for (auto const& each : r.events) {
+      std::visit([this](auto const& e) { on(e); }, each);
+    }
+  }
+
+  void flush() override { rows_.flush(); }
+
+ private:
+  void on(auto const& /*not about an order*/) {}
+
+  void on(order_reserved const& e) {
+    auto& row = rows_.add({.id = e.order,
+                           .created_at = now_,
+                           .account = e.account,
+                           .channel = e.channel,
+                           .status = order_status::reserved});
+    if (e.replaces) {
+      // The event of a change names no channel.
+      if (auto const* const old = rows_.find(e.replaces->order)) {
+        row.channel = old->channel;
+      }
+      row.replaces = e.replaces->order;
+      row.replaced_tickets = ticket_bits(e.replaces->tickets);
+      row.change_fee = e.replaces->fee + e.replaces->difference_fee;
+    }
+    set_tickets(row, e.tickets);
+    log(row, {.kind = timeline_kind::held, .amount = row.total, .other = row.replaces});
+  }
+
+  void on(order_waitlisted const& e) {
+    auto& row = rows_.add({.id = e.order,
+                           .created_at = now_,
+                           .account = e.account,
+                           .status = order_status::init,
+                           .total = e.deposit});
+    for (auto const& each : e.passengers) {
+      rows_.link(row, each.passenger);
+    }
+    link_wishes(row, e.wishes);
+    log(row, {.kind = timeline_kind::waitlisted, .amount = e.deposit});
+  }
+
+  void on(order_widened const& e) {
+    if (auto const* const row = rows_.find(e.order)) {
+      link_wishes(*row, e.wishes);
+    }
+  }
+
+  void on(order_granted const& e) {
+    if (auto* const row = log(e.order, {.kind = timeline_kind::granted, .amount = e.returned})) {
+      row->status = order_status::ticketed;
+      set_tickets(*row, e.tickets);
+    }
+  }
+
+  void on(order_cancelled const& e) {
+    end_order(e.order, order_status::cancelled,
+              {.kind = timeline_kind::cancelled, .cause = e.cause});
+  }
+
+  void on(order_expired const& e) {
+    end_order(e.order, order_status::expired, {.kind = timeline_kind::expired});
+  }
+
+  void on(payment_captured const& e) {
+    auto* const row =
+        log(e.order, {.kind = timeline_kind::paid,
+                      .amount = e.amount,
+                      .method = is_prepaid_ ? payment_method::balance : e.shown_method(),
+                      .staff = cashier_});
+    if (row != nullptr) {
+      row->status = order_status::paid;
+    }
+  }
+
+  void on(order_ticketed const& e) {
+    if (auto* const row = rows_.find(e.order)) {
+      row->status = order_status::ticketed;
+    }
+  }
+
+  void on(tickets_refunded const& e) {
+    remove_tickets(e.order, {.kind = timeline_kind::refunded,
+                             .amount = e.amount,
+                             .fee = e.fee,
+                             .staff = e.staff,
+                             .tickets = ticket_bits(e.tickets),
+                             .cause = e.cause,
+                             .reason = e.reason});
+  }
+
+  void on(tickets_changed const& e) {
+    auto* const row = rows_.find(e.order);
+    if (row == nullptr || !row->replaces) {
+      return;
+    }
+    remove_tickets(*row->replaces, {.kind = timeline_kind::changed,
+                                    .staff = cashier_,
+                                    .other = e.order,
+                                    .tickets = row->replaced_tickets,
+                                    .cause = e.cause});
+    log(*row, {.kind = timeline_kind::change_completed,
+               .amount = e.returned,
+               .fee = row->change_fee,
+               .staff = cashier_,
+               .other = row->replaces,
+               .cause = e.cause});
+  }
+
+  void on(ticket_checked_in const& e) {
+    if (auto* const row = rows_.find(e.order)) {
+      row->checked_in |= ticket_bit(e.ticket);
+      rows_.append(*row, {.at = e.seen_at,
+                          .kind = timeline_kind::checked_in,
+                          .staff = e.staff,
+                          .tickets = ticket_bit(e.ticket),
+                          .seq = seq_});
+    }
+  }
+
+  void on(order_affected const& e) {
+    log(e.order,
+        {.kind = timeline_kind_of(e.change), .tickets = ticket_bits(e.tickets), .delay = e.delay});
+  }
+
+  void on(departure_restocked const& e) {
+    auto moved = std::map<order_id, std::uint64_t>{};
+    for (auto const& each : e.places) {
+      if (each.place != ticket_place::none) {
+        moved[each.order] |= ticket_bit(each.ticket);
+      }
+    }
+    for (auto const& [order, tickets] : moved) {
+      log(order, {.kind = timeline_kind::reseated, .tickets = tickets});
+    }
+  }
+
+  void on(departure_revised const& e) {
+    if (e.successor != e.departure) {
+      rows_.copy_links(e.departure, e.successor);
+    }
+  }
+
+  void on(payment_begun const& e) {
+    is_prepaid_ = e.method == payment_method::counter && is_task_fare(e.payment, e.staff);
+    cashier_ = is_prepaid_ ? account_id{} : e.staff;
+    auto const method = is_prepaid_ ? payment_method::balance : e.method;
+    rows_.put_payment(e.payment, {.order = e.order, .method = method, .amount = e.amount});
+    // Cash and balances are received in the same record.
+    if (method != payment_method::counter && method != payment_method::balance) {
+      log(e.order, {.kind = timeline_kind::payment_started, .amount = e.amount, .method = method});
+    }
+  }
+
+  void on(payment_received const& e) {
+    auto payment = rows_.find_payment(e.payment);
+    if (!payment || e.pays_for == payment->order) {
+      return;
+    }
+    log(payment->order, {.kind = timeline_kind::late_payment,
+                         .amount = payment->amount,
+                         .method = payment->method,
+                         .other = e.pays_for});
+    if (e.pays_for) {
+      payment->order = *e.pays_for;
+      rows_.put_payment(e.payment, *payment);
+    }
+  }
+
+  void on(payment_ended const& e) { log(e.payment, {.kind = timeline_kind::payment_abandoned}); }
+
+  void on(payout_settled const& e) {
+    log(e.payment, {.kind = timeline_kind::payout,
+                    .amount = e.amount - e.covered,
+                    .staff = is_task_fare(e.payment, e.staff) ? account_id{} : e.staff});
+  }
+
+  void on(reversal_recorded const& e) {
+    log(e.payment, {.kind = timeline_kind_of(e.what), .amount = e.what.amount});
+  }
+
+  void log(order_index_row& row, timeline_entry entry) {
+    entry.at = now_;
+    entry.seq = seq_;
+    rows_.append(row, entry);
+  }
+
+  order_index_row* log(order_id order, timeline_entry const& entry) {
+    auto* const row = rows_.find(order);
+    if (row != nullptr) {
+      log(*row, entry);
+    }
+    return row;
+  }
+
+  void log(payment_id id, timeline_entry entry) {
+    if (auto const payment = rows_.find_payment(id)) {
+      entry.method = payment->method;
+      log(payment->order, entry);
+    }
+  }
+
+  void set_tickets(order_index_row& row, std::vector<held_ticket> const& tickets) {
+    row.total = {};
+    for (auto i = std::size_t{0}; i < tickets.size(); ++i) {
+      row.total += tickets[i].price;
+      row.live_tickets |= ticket_bit(i);
+      rows_.link(row, tickets[i].departure);
+      rows_.link(row, tickets[i].passenger);
+    }
+  }
+
+  void link_wishes(order_index_row const& row, std::vector<waiting_wish> const& wishes) {
+    for (auto const& each : wishes) {
+      rows_.link(row, each.departure);
+    }
+  }
+
+  void remove_tickets(order_id order, timeline_entry const& entry) {
+    if (auto* const row = log(order, entry)) {
+      row->live_tickets &= ~entry.tickets;
+      row->was_changed = row->was_changed || entry.kind == timeline_kind::changed;
+      if (row->live_tickets == 0) {
+        row->status = row->was_changed ? order_status::changed : order_status::refunded;
+      }
+    }
+  }
+
+  // Only an order on the waitlist is PAID between records, and it gets its deposit back.
+  void end_order(order_id order, order_status status, timeline_entry entry) {
+    if (auto* const row = rows_.find(order)) {
+      entry.amount = row->status == order_status::paid ? row->total : minor_units{};
+      row->status = status;
+      log(*row, entry);
+    }
+  }
+
+  order_index_writer rows_;
+  // Of the record being applied.
+  instant now_{};
+  std::uint64_t seq_ = 0;
+  account_id cashier_{};
+  bool is_prepaid_ = false;
+};
+
+}  // namespace
+
+fold_definition order_index_fold() {
+  return {.schema = kOrderIndexSchema,
+          .make = [](sql::connection& db) { return std::make_unique<order_indexer>(db); }};
+}
+
+}  // namespace chepiao

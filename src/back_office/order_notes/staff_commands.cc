@@ -1,0 +1,35 @@
+#include "back_office/order_notes/staff_commands.h"
+
+#include <spdlog/spdlog.h>
+
+#include "back_office/records/back_office_db.h"
+#include "platform/db/values.h"
+
+namespace chepiao {
+
+void record_staff_command(back_office_db& records,
+                          order_id order,
+                          std::uint64_t seq,
+                          account_id staff) {
+  try {
+    records.write([&](sql::connection& db) {
+      run_once(db, "INSERT OR REPLACE INTO staff_commands VALUES (?, ?, ?)", to_text(order), seq,
+               staff);
+    });
+  } catch (sql::error const& e) {
+    spdlog::warn("an order's timeline will not name a staff member: {}", e.what());
+  }
+}
+
+std::optional<account_id> staff_of_command(back_office_db& records,
+                                           order_id order,
+                                           std::uint64_t seq) {
+  return records.read([&](sql::connection& db) {
+    auto query = db.prepare("SELECT staff FROM staff_commands WHERE order_id = ? AND seq = ?");
+    return fill(query, to_text(order), seq).step()
+               ? std::optional{sql::value_at<account_id>(query, 0)}
+               : std::nullopt;
+  });
+}
+
+}  // namespace chepiao

@@ -1,0 +1,118 @@
+#include "back_office/records/back_office_db.h"
+
+#include "platform/db/open_database.h"
+
+namespace chepiao {
+namespace {
+
+constexpr auto kBackOfficeTables = R"sql(
+-- Orders
+CREATE TABLE order_notes (
+  note_no INTEGER PRIMARY KEY AUTOINCREMENT,
+  order_id TEXT NOT NULL,
+  customer INTEGER NOT NULL,
+  staff INTEGER NOT NULL,
+  at INTEGER NOT NULL,
+  request BLOB NOT NULL,        -- hash of the idempotency key
+  text BLOB NOT NULL,           -- encrypted
+  UNIQUE (staff, request)) STRICT;
+CREATE INDEX order_notes_by_order ON order_notes (order_id);
+CREATE INDEX order_notes_by_customer ON order_notes (customer);
+CREATE TABLE order_resends (
+  order_id TEXT NOT NULL,
+  staff INTEGER NOT NULL,
+  at INTEGER NOT NULL,
+  request BLOB NOT NULL,
+  UNIQUE (staff, request)) STRICT;
+CREATE INDEX order_resends_by_order ON order_resends (order_id, at);
+CREATE TABLE staff_commands (
+  order_id TEXT NOT NULL,
+  seq INTEGER NOT NULL,         -- of the journal
+  staff INTEGER NOT NULL,
+  PRIMARY KEY (order_id, seq)) STRICT, WITHOUT ROWID;
+
+-- Counter
+CREATE TABLE cash_shifts (
+  id INTEGER PRIMARY KEY,
+  clerk INTEGER NOT NULL,
+  currency TEXT NOT NULL,
+  opening_float INTEGER NOT NULL,
+  opened_at INTEGER NOT NULL,
+  opened_seq INTEGER NOT NULL,  -- the last journal row before the shift
+  open_key TEXT NOT NULL,       -- Idempotency-Key, like close_key
+  closed_at INTEGER,            -- NULL while it is open, like the columns below
+  closed_seq INTEGER,           -- its last journal row
+  closed_by INTEGER,
+  close_key TEXT,
+  counted INTEGER,
+  note BLOB,                    -- encrypted
+  UNIQUE (clerk, open_key));
+CREATE INDEX cash_shifts_by_clerk ON cash_shifts (clerk, id);
+CREATE UNIQUE INDEX cash_shifts_open ON cash_shifts (clerk) WHERE closed_at IS NULL;
+
+-- Settings
+CREATE TABLE settings_history (
+  version INTEGER PRIMARY KEY,  -- of the catalog
+  created_ms INTEGER NOT NULL,
+  source TEXT NOT NULL,
+  author INTEGER,
+  comment TEXT NOT NULL,
+  changes TEXT NOT NULL);       -- JSON
+CREATE TABLE settings_seen (
+  id INTEGER PRIMARY KEY CHECK (id = 1),
+  version INTEGER NOT NULL,
+  settings TEXT NOT NULL);      -- JSON
+
+-- Reports
+CREATE TABLE report_schedules (
+  schedule_no    INTEGER PRIMARY KEY,
+  id             TEXT    NOT NULL UNIQUE,
+  report         INTEGER NOT NULL,
+  frequency      INTEGER NOT NULL,
+  format         INTEGER NOT NULL,
+  language       INTEGER NOT NULL,
+  owner          INTEGER NOT NULL,
+  done_until     INTEGER NOT NULL,
+  queued         INTEGER NOT NULL,
+  last_sent_at   INTEGER,
+  last_send_key  TEXT    NOT NULL,
+  details        BLOB    NOT NULL  -- name and recipients, encrypted
+) STRICT;
+)sql";
+
+constexpr auto kExemptionAndErasureTables = R"sql(
+CREATE TABLE risk_exemptions (
+  account INTEGER PRIMARY KEY,
+  until INTEGER NOT NULL) STRICT;
+CREATE TABLE pending_erasures (
+  account INTEGER PRIMARY KEY,
+  at INTEGER NOT NULL,
+  email BLOB NOT NULL) STRICT;  -- encrypted
+)sql";
+
+constexpr auto kShopTables = R"sql(
+CREATE TABLE shop_color (
+  id INTEGER PRIMARY KEY CHECK (id = 1),
+  color TEXT NOT NULL) STRICT;  -- #rrggbb
+CREATE TABLE shop_images (
+  name TEXT PRIMARY KEY,
+  file BLOB NOT NULL) STRICT;
+CREATE TABLE shop_pages (
+  slug TEXT PRIMARY KEY,
+  sort_order INTEGER NOT NULL,
+  title_zh TEXT NOT NULL,
+  title_en TEXT NOT NULL,
+  text_zh TEXT NOT NULL,        -- Markdown
+  text_en TEXT NOT NULL,
+  updated_at INTEGER NOT NULL) STRICT;
+)sql";
+
+}  // namespace
+
+back_office_db::back_office_db(std::filesystem::path const& data_folder)
+    : db_{open_database(
+          data_folder / "back_office.db",
+          durability::every_commit,
+          {{1, kBackOfficeTables}, {2, kExemptionAndErasureTables}, {3, kShopTables}})} {}
+
+}  // namespace chepiao

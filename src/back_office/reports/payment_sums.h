@@ -1,0 +1,49 @@
+#pragma once
+
+#include <cstdint>
+
+#include "back_office/reports/day_sums.h"
+#include "platform/db/sql.h"
+#include "sales/event/event.h"
+
+namespace chepiao::reports {
+
+inline constexpr auto kPaymentSchema = R"sql(
+CREATE TABLE report_payments (
+  id        TEXT    PRIMARY KEY,
+  currency  TEXT    NOT NULL,
+  method    INTEGER NOT NULL,
+  amount    INTEGER NOT NULL,
+  covered   INTEGER NOT NULL,  -- refunds that were not sent, because reversals had made them
+  lost      INTEGER NOT NULL   -- its part of the ledger's account of reversals, negated
+) STRICT, WITHOUT ROWID;
+CREATE TABLE report_reversals (
+  payment    TEXT    NOT NULL,
+  reference  TEXT    NOT NULL,
+  withdrawn  INTEGER NOT NULL,
+  completed  INTEGER NOT NULL,
+  PRIMARY KEY (payment, reference)
+) STRICT, WITHOUT ROWID;
+)sql";
+
+// The part of the fold for provider payments: those that came too late for their order, and
+// reversals. It mirrors sales/booking/apply_money.cc. Neither changes revenue.
+class payment_sums {
+ public:
+  payment_sums(sql::connection&, day_sums&);
+
+  void apply(payment_begun const&, event_time const&);
+  void apply(payment_received const&, event_time const&);
+  void apply(payout_settled const&, event_time const&);
+  void apply(reversal_recorded const&, event_time const&);
+  void apply(payments_forgotten const&, event_time const&);
+
+ private:
+  void update_loss(payment_id, std::int64_t newly_covered, event_time const&);
+
+  sql::connection& db_;
+  day_sums& days_;
+  sql::statement insert_;
+};
+
+}  // namespace chepiao::reports

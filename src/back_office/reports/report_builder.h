@@ -1,0 +1,26 @@
+#pragma once
+
+#include "back_office/reporting/reporting_store.h"
+#include "back_office/reports/breakdown_cache.h"
+#include "back_office/reports/report.h"
+#include "platform/base/result.h"
+#include "sales/live_catalog/catalog_snapshot.h"
+
+namespace chepiao::reports {
+
+// Makes reports from what the reporting store holds; the caller lets it catch up first. Any thread;
+// blocks, and throws sql::error.
+class report_builder {
+ public:
+  explicit report_builder(reporting_store& store) : store_{store} {}
+
+  // Refusals: invalid_field, naming the parameter that this report does not take or whose value is
+  // out of bounds; report_range_invalid; unknown_departure.
+  result<report> build(report_request const&, catalog_snapshot const&);
+
+ private:
+  reporting_store& store_;
+  breakdown_cache breakdowns_;
+};
+
+}  // namespace chepiao::reports

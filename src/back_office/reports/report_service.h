@@ -1,0 +1,33 @@
+#pragma once
+
+#include <filesystem>
+
+#include "back_office/reports/report_builder.h"
+#include "back_office/reports/report_mailer.h"
+#include "back_office/reports/schedule_store.h"
+
+namespace chepiao {
+class identity;
+}
+
+namespace chepiao::reports {
+
+// The reports and their mail schedules, wired to the server's stores. The arguments outlive it.
+struct report_service {
+  report_service(reporting_store&,
+                 back_office_db&,
+                 identity const&,
+                 live_catalog const&,
+                 outbound::letter_box* mail,
+                 clock const&,
+                 rng&,
+                 std::filesystem::path scratch_folder);
+
+  reporting_store& sums;
+  std::filesystem::path const scratch;
+  report_builder builder;
+  schedule_store schedules;
+  report_mailer mailer;
+};
+
+}  // namespace chepiao::reports

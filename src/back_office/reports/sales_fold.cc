@@ -1,0 +1,244 @@
+#include "back_office/reports/sales_fold.h"
+
+#include <memory>
+#include <string>
+#include <utility>
+#include <variant>
+
+#include "back_office/reports/day_sums.h"
+#include "back_office/reports/group_names.h"
+#include "back_office/reports/journey_sums.h"
+#include "back_office/reports/order_states.h"
+#include "back_office/reports/payment_sums.h"
+#include "back_office/reports/waitlist_sums.h"
+
+namespace chepiao::reports {
+namespace {
+
+std::vector<order_state::ticket> ticket_states(std::vector<held_ticket> const& tickets) {
+  auto out = std::vector<order_state::ticket>{};
+  out.reserve(tickets.size());
+  for (auto const& t : tickets) {
+    out.push_back({{t.departure, t.from, t.to}, t.place_class, t.price});
+  }
+  return out;
+}
+
+// amount * part / whole, rounded down.
+std::int64_t share_of(std::int64_t amount, std::int64_t part, std::int64_t whole) {
+  __extension__ using wide = __int128;
+  return whole == 0 ? 0 : static_cast<std::int64_t>(wide{amount} * part / whole);
+}
+
+// Each method books what the method of the same event in sales/booking/apply.cc transfers.
+class sales_sums final : public reporting_fold {
+ public:
+  sales_sums(sql::connection& db, live_catalog const& catalog)
+      : catalog_{catalog},
+        orders_{db},
+        days_{db},
+        journeys_{db},
+        waitlist_{db, journeys_},
+        payments_{db, days_} {}
+
+  void apply(std::uint64_t, record const& entry) override {
+    now_ = {entry.at, catalog_.current()->schedule().today(entry.at)};
+    for (auto const& each : entry.events) {
+      std::visit([this](auto const& e) { on(e); }, each);
+    }
+  }
+
+  void flush() override {
+    orders_.flush();
+    days_.flush();
+    waitlist_.flush();
+    journeys_.flush();
+  }
+
+ private:
+  template <typename Event>
+  void on(Event const& e) {
+    if constexpr (requires { payments_.apply(e, now_); }) {
+      payments_.apply(e, now_);
+    }
+  }
+
+  void on(departure_opened const& e) {
+    if (e.route) {
+      journeys_.set_route(e.departure, e.route->run);
+    }
+  }
+
+  void on(departure_described const& e) { journeys_.describe(e.departure, e.route.run); }
+
+  // Stop indices change, so whatever refers to the old route is resolved first. A ticket keeps
+  // counting for the service that it was sold on.
+  void on(departure_revised const& e) {
+    for (auto const& update : e.tickets) {
+      if (auto* const order = orders_.find(update.order);
+          order != nullptr && update.ticket < order->tickets.size()) {
+        journeys_.resolve(order->tickets[update.ticket].journey);
+      }
+    }
+    for (auto const& update : e.wishes) {
+      if (auto* const order = orders_.find(update.order); order != nullptr && order->waits) {
+        journeys_.resolve(order->waits->first_choice);
+      }
+    }
+    journeys_.set_route(e.successor, e.route.run);
+  }
+
+  void on(order_reserved const& e) {
+    auto& order = orders_.add(e.order);
+    order.money = e.money;
+    order.channel = e.channel;
+    order.tickets = ticket_states(e.tickets);
+    order.replaces = e.replaces;
+  }
+
+  void on(order_waitlisted const& e) {
+    auto& order = orders_.add(e.order);
+    order.money = e.money;
+    if (e.wishes.empty()) {
+      return;
+    }
+    auto const& wish = e.wishes.front();
+    auto choice = journey_ref{wish.departure, wish.from, wish.to};
+    if (wish.leg) {
+      choice.pair = pair_key(wish.leg->from.station.id, wish.leg->to.station.id);
+    }
+    order.waits = {choice, static_cast<std::uint16_t>(e.passengers.size()), std::nullopt};
+  }
+
+  // The payment of an agency's task is named after its payer: see agency/service/task_fares.cc.
+  void on(payment_begun const& e) {
+    payments_.apply(e, now_);
+    if (e.method == payment_method::counter && e.payment.high == std::to_underlying(e.staff)) {
+      if (auto* const order = orders_.find(e.order)) {
+        order->method = kAgencyPrepaid;
+      }
+    }
+  }
+
+  void on(payment_captured const& e) {
+    if (auto* const order = orders_.find(e.order)) {
+      order->method = order->method == kAgencyPrepaid ? kAgencyPrepaid : e.shown_method();
+      waitlist_.join(*order, now_.day);
+    }
+  }
+
+  void on(order_ticketed const& e) {
+    if (auto* const order = orders_.find(e.order)) {
+      book_sale(*order);
+    }
+  }
+
+  void on(order_granted const& e) {
+    if (auto* const order = orders_.find(e.order)) {
+      waitlist_.leave(*order, waitlist_outcome::served);
+      order->tickets = ticket_states(e.tickets);
+      book_sale(*order);
+    }
+  }
+
+  // order_ticketed follows, and books the new tickets.
+  void on(tickets_changed const& e) {
+    auto* const order = orders_.find(e.order);
+    auto* const old = orders_.find(e.old_order);
+    if (order == nullptr || old == nullptr || !order->replaces) {
+      return;
+    }
+    // A change names no channel, and may need no payment.
+    order->channel = old->channel;
+    order->method = old->method;
+    for (auto const index : order->replaces->tickets) {
+      auto& ticket = old->tickets.at(index);
+      book(*old, ticket, {.changed_tickets = 1, .change_difference = -count(ticket.price)});
+    }
+  }
+
+  // The fee is shared among the tickets by their prices, without losing a minor unit.
+  void on(tickets_refunded const& e) {
+    auto* const order = orders_.find(e.order);
+    if (order == nullptr) {
+      return;
+    }
+    auto fee_left = count(e.fee);
+    auto worth_left = count(e.amount + e.fee);
+    for (auto const index : e.tickets) {
+      auto& ticket = order->tickets.at(index);
+      auto const price = count(ticket.price);
+      auto const fee = share_of(fee_left, price, worth_left);
+      fee_left -= fee;
+      worth_left -= price;
+      book(*order, ticket, {.refunded_tickets = 1, .refunded = price - fee, .refund_fees = fee},
+           std::to_underlying(e.cause));
+    }
+  }
+
+  void on(order_cancelled const& e) {
+    end(e.order,
+        e.cause == refund_cause::asked ? waitlist_outcome::withdrawn : waitlist_outcome::expired);
+  }
+
+  void on(order_expired const& e) { end(e.order, waitlist_outcome::expired); }
+
+  void on(orders_settled const& e) {
+    for (auto const id : e.orders) {
+      orders_.erase(id);
+    }
+  }
+
+  void end(order_id id, waitlist_outcome outcome) {
+    if (auto* const order = orders_.find(id)) {
+      waitlist_.leave(*order, outcome);
+      orders_.erase(id);
+    }
+  }
+
+  // The order and the fee of a change count with the first ticket.
+  void book_sale(order_state& order) {
+    order.sold_on = now_.day;
+    auto const change = std::exchange(order.replaces, std::nullopt);
+    auto amounts = change ? day_amounts{.change_fees = count(change->fee + change->difference_fee)}
+                          : day_amounts{.orders = 1};
+    for (auto& ticket : order.tickets) {
+      (change ? amounts.replacement_tickets : amounts.sold_tickets) = 1;
+      (change ? amounts.change_difference : amounts.gross) = count(ticket.price);
+      book(order, ticket, std::exchange(amounts, {}));
+    }
+  }
+
+  void book(order_state const& order,
+            order_state::ticket& ticket,
+            day_amounts const& amounts,
+            int cause = kNoGroup) {
+    days_.add(now_,
+              {order.money, order.channel, order.method, order.sold_on,
+               std::to_underlying(ticket.place_class), cause},
+              amounts);
+    journeys_.add_sale(ticket.journey, order.money, now_.day,
+                       {amounts.tickets(), amounts.refunded_tickets, amounts.revenue()});
+  }
+
+  live_catalog const& catalog_;
+  event_time now_;
+  order_states orders_;
+  day_sums days_;
+  journey_sums journeys_;
+  waitlist_sums waitlist_;
+  payment_sums payments_;
+};
+
+}  // namespace
+
+fold_definition sales_fold(live_catalog const& catalog) {
+  auto const zone = "-- Days in " + catalog.current()->schedule().operator_zone;
+  return {.schema = zone + kDaySumsSchema + kOrderStateSchema + kBreakdownSchema + kJourneySchema +
+                    kWaitlistSchema + kPaymentSchema,
+          .make = [&catalog](sql::connection& db) {
+            return std::make_unique<sales_sums>(db, catalog);
+          }};
+}
+
+}  // namespace chepiao::reports

@@ -1,0 +1,267 @@
+#include "back_office/settings/operator_settings.h"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "back_office/settings/general_settings.h"
+#include "catalog/timetable/known_names.h"
+#include "planning/catalog_drafts/draft_error.h"
+#include "planning/catalog_drafts/draft_view.h"
+#include "planning/catalog_drafts/field_reader.h"
+#include "planning/catalog_versions/selling_settings.h"
+#include "planning/catalog_versions/snapshot_builder.h"
+#include "platform/text/nearest_name.h"
+#include "platform/text/utf8.h"
+#include "retail/documents/invoice_rules.h"
+
+namespace chepiao {
+namespace {
+
+namespace json = boost::json;
+
+constexpr auto kTaxRatesMax = std::size_t{100};
+
+json::value selling_value(selling_setting const& row,
+                          sale_limits const& sale,
+                          change_rules const& changes) {
+  auto const number = row.field.read(sale, changes);
+  return row.is_choice() ? json::value(row.choices.at(static_cast<std::size_t>(number)).value)
+                         : json::value(number);
+}
+
+json::object invoice_values(invoice_terms const& terms) {
+  auto rates = json::array{};
+  for (auto const& rate : terms.taxes) {
+    rates.emplace_back(json::object{{"from", rate.from}, {"permille", rate.permille}});
+  }
+  return {{"seller-name", text_or_null(terms.seller.name)},
+          {"seller-tax-number", text_or_null(terms.seller.tax_number)},
+          {"seller-address", text_or_null(terms.seller.address)},
+          {"seller-country", terms.seller.country},
+          {"tax-rates", std::move(rates)}};
+}
+
+json::object values_with(catalog_bundle const& content,
+                         sale_limits const& sale,
+                         change_rules const& changes) {
+  auto const& network = *content.schedule;
+  auto out = json::object{{"name", network.name},
+                          {"url", text_or_null(network.operator_url)},
+                          {"currency", network.money.text()},
+                          {"zone", network.operator_zone}};
+  auto const invoice =
+      invoice_values(content.invoice_terms.empty() ? invoice_terms{} : invoice_terms_of(content));
+  out.insert(invoice.begin(), invoice.end());
+  for (auto const& row : selling_setting_table()) {
+    out[row.name] = selling_value(row, sale, changes);
+  }
+  return out;
+}
+
+json::object text_json(setting_text const& text) {
+  return {{"en", text.en}, {"zh", text.zh}};
+}
+
+json::object description_of(general_setting const& row) {
+  auto const defaults = invoice_values({});
+  auto const* const usual = defaults.if_contains(row.name);
+  auto out =
+      json::object{{"type", row.type}, {"default", usual != nullptr ? *usual : json::value{}}};
+  if (row.type == "tax_rates") {
+    out["min"] = 0;
+    out["max"] = kTaxPermilleMax;
+  }
+  return out;
+}
+
+json::object description_of(selling_setting const& row) {
+  auto out = json::object{{"type", row.is_choice() ? "choice" : "integer"},
+                          {"default", selling_value(row, {}, {})}};
+  if (row.is_choice()) {
+    auto& choices = out["choices"].emplace_array();
+    for (auto const& choice : row.choices) {
+      choices.emplace_back(
+          json::object{{"value", choice.value}, {"title", text_json(choice.title)}});
+    }
+    return out;
+  }
+  out["min"] = row.min;
+  out["max"] = row.max;
+  if (!row.unit.empty()) {
+    out["unit"] = row.unit;
+  }
+  return out;
+}
+
+json::array read_tax_rates(field_reader const& in) {
+  auto by_day = std::map<service_day, std::int64_t>{};
+  for (auto const& rate : in.objects("tax-rates", 0, kTaxRatesMax)) {
+    rate.only({"from", "permille"});
+    auto const from = rate.day("from");
+    if (!from) {
+      rate.fail("from", "is required", "不能为空");
+    }
+    if (!by_day.emplace(*from, rate.number("permille", 0, kTaxPermilleMax)).second) {
+      rate.fail("from", "is the date of an earlier rate", "与前面的税率日期重复");
+    }
+  }
+  auto out = json::array{};
+  for (auto const& [from, permille] : by_day) {
+    out.emplace_back(json::object{{"from", to_text(from)}, {"permille", permille}});
+  }
+  return out;
+}
+
+// The document `invoice-terms`; empty if everything has its default.
+json::object invoice_document(field_reader const& in, std::string const& operator_name) {
+  auto const usual_country = invoice_party{}.country;
+  auto const country = in.has("seller-country")
+                           ? en16931_country(plain_code(in.text("seller-country")))
+                           : usual_country;
+  if (!country) {
+    in.fail("seller-country", "must be an ISO 3166-1 code such as DE",
+            "应为 ISO 3166-1 国家或地区代码，如 CN");
+  }
+  auto const name = in.text("seller-name");
+  auto const tax_number = plain_code(in.text("seller-tax-number"));
+  auto const address = in.text("seller-address", 1000);
+  auto rates = read_tax_rates(in);
+  if (name.empty() && tax_number.empty() && address.empty() && rates.empty() &&
+      *country == usual_country) {
+    return {};
+  }
+  return {{"seller", json::object{{"name", name.empty() ? operator_name : name},
+                                  {"tax_number", text_or_null(tax_number)},
+                                  {"address", text_or_null(address)},
+                                  {"country", *country}}},
+          {"tax", rates.empty() ? json::value{} : json::value(std::move(rates))}};
+}
+
+json::value read_selling_value(field_reader const& in, selling_setting const& row) {
+  if (!row.is_choice()) {
+    return in.number(row.name, row.min, row.max);
+  }
+  auto const choice = in.text(row.name);
+  if (std::ranges::count(row.choices, choice, &setting_choice::value) == 0) {
+    in.fail(row.name, fmt::format("must be {} or {}", row.choices[0].value, row.choices[1].value),
+            fmt::format("应为 {} 或 {}", row.choices[0].value, row.choices[1].value));
+  }
+  return json::value(choice);
+}
+
+[[noreturn]] void reject_unknown(std::string_view name, json::object const& known) {
+  auto names = std::vector<std::string_view>{};
+  for (auto const& each : known) {
+    names.push_back(each.key());
+  }
+  auto const field = std::string{utf8_prefix(name, 64)};
+  reject_field(field, field + " is not a setting" + did_you_mean(field, names),
+               field + " 不是已知的设置");
+}
+
+}  // namespace
+
+json::object setting_values(catalog_bundle const& content) {
+  auto sale = sale_limits{};
+  auto changes = change_rules{};
+  auto problems = std::vector<catalog_problem>{};  // a stored version has none
+  selling_settings::parse(content.settings, problems).apply_to(sale, changes);
+  return values_with(content, sale, changes);
+}
+
+json::array describe_settings(catalog_bundle const& stored,
+                              catalog_snapshot const& live,
+                              std::vector<std::string> const& overridden) {
+  auto const values = setting_values(stored);
+  auto const effective = values_with(live.content, live.limits, live.changes);
+  auto out = json::array{};
+  auto const add = [&](auto const& row, std::string_view part, std::string const& source) {
+    auto item = json::object{{"name", row.name},
+                             {"group", row.group},
+                             {"title", text_json(row.title)},
+                             {"help", text_json(row.help)},
+                             {"value", values.at(row.name)},
+                             {"effective", effective.at(row.name)},
+                             {"overridden_by", nullptr}};
+    if (std::ranges::count(overridden, part) > 0) {
+      item["overridden_by"] = source;
+    }
+    auto const description = description_of(row);
+    item.insert(description.begin(), description.end());
+    out.emplace_back(std::move(item));
+  };
+  for (auto const& row : kGeneralSettings) {
+    add(row, row.group == kInvoiceGroup ? "invoice_terms" : "", "invoices.toml");
+  }
+  for (auto const& row : selling_setting_table()) {
+    add(row, fmt::format("settings.{}", row.name), fmt::format("--{}", row.name));
+  }
+  return out;
+}
+
+catalog_bundle with_settings(catalog_bundle const& content,
+                             json::object const& changes,
+                             instant now) {
+  auto values = setting_values(content);
+  for (auto const& change : changes) {
+    if (!values.contains(change.key())) {
+      reject_unknown(change.key(), values);
+    }
+    values[change.key()] = change.value();
+  }
+  auto const in = field_reader{values};
+  auto const changes_group = [&](std::string_view group) {
+    return std::ranges::any_of(kGeneralSettings, [&](general_setting const& row) {
+      return row.group == group && changes.contains(row.name);
+    });
+  };
+
+  // The edits of a draft that is never stored, so the checks are those of the catalog's editors.
+  auto edits = draft_edits{};
+  auto const view = draft_view{content, edits, now};
+  auto const put = [&](char const* name, json::object document) {
+    if (auto edit = view.edit(collection_named(name), {}, std::move(document))) {
+      edits[{name, {}}] = *std::move(edit);
+    }
+  };
+  if (changes_group(kOperatorGroup)) {
+    auto network = json::object{};
+    for (auto const& row : kGeneralSettings) {
+      if (row.group == kOperatorGroup) {
+        network[row.name] = values.at(row.name);
+      }
+    }
+    put("network", std::move(network));
+  }
+  if (changes_group(kInvoiceGroup)) {
+    put("invoice-terms", invoice_document(in, in.text("name")));
+  }
+  auto selling = view.find("selling-settings", {}).value_or(json::object{});
+  for (auto const& row : selling_setting_table()) {
+    if (!in.has(row.name)) {
+      selling.erase(row.name);
+    } else if (changes.contains(row.name)) {
+      selling[row.name] = read_selling_value(in, row);
+    }
+  }
+  put("selling-settings", std::move(selling));
+  return view.build();
+}
+
+json::array setting_changes(json::object const& before, json::object const& after) {
+  auto out = json::array{};
+  for (auto const& setting : after) {
+    // A setting that a later release added has no earlier value.
+    auto const* const old = before.if_contains(setting.key());
+    if (old != nullptr && *old != setting.value()) {
+      out.emplace_back(
+          json::object{{"name", setting.key()}, {"before", *old}, {"after", setting.value()}});
+    }
+  }
+  return out;
+}
+
+}  // namespace chepiao

@@ -1,0 +1,164 @@
+#include "planning/catalog_drafts/area_collections.h"
+
+#include <algorithm>
+#include <set>
+
+#include "catalog/fare/fare_names.h"
+#include "catalog/timetable/position.h"
+#include "planning/catalog_drafts/draft_error.h"
+#include "planning/catalog_drafts/draft_view.h"
+#include "planning/catalog_drafts/fare_tables_collection.h"
+#include "planning/catalog_drafts/field_reader.h"
+#include "planning/catalog_drafts/refusals.h"
+
+namespace chepiao {
+namespace {
+
+// Without the conditions that only a GTFS feed can state.
+bool is_plain(area_fare const& f) {
+  return f.from != kUnlistedArea && f.to != kUnlistedArea && f.network == kAnyArea && !f.departs &&
+         !f.arrives && f.through.empty();
+}
+
+std::int32_t index_of_area(tariff const& t, std::string const& name) {
+  auto const& all = t.areas.areas;
+  return name.empty() ? kAnyArea
+                      : static_cast<std::int32_t>(std::ranges::find(all, name, &fare_area::name) -
+                                                  all.begin());
+}
+
+class area_collection final : public tariff_list_collection<fare_area> {
+ public:
+  area_collection()
+      : tariff_list_collection{
+            {.name = "areas", .key_fields = {"name"}, .references = {{"stations", "stations"}}}} {}
+
+  boost::json::object check(draft_view const&,
+                            entity_key const&,
+                            field_reader const& in) const override {
+    in.only({"stations"});
+    auto codes = in.texts("stations", 1, 100'000);
+    std::ranges::sort(codes);
+    codes.erase(std::ranges::unique(codes).begin(), codes.end());
+    return {{"stations", texts_json(codes)}};
+  }
+
+  void check_removal(draft_view const& view, entity_key const& key) const override {
+    auto const& prices = view.base().prices();
+    auto const area = index_of_area(prices, key[0]);
+    for (auto const& f : prices.areas.fares) {
+      if (!is_plain(f) &&
+          (f.from == area || f.to == area || std::ranges::count(f.through, area) > 0)) {
+        throw draft_error{refusal_code::entity_in_use,
+                          "areas/" + key[0] + " is used by fares of the imported feed",
+                          "areas/" + key[0] + " 仍被导入的票价使用"};
+      }
+    }
+  }
+
+  void remove(catalog_editor& out, entity_key const& key) const override {
+    auto const area = index_of_area(out.prices(), key[0]);
+    auto& tables = out.prices().areas;
+    tables.areas.erase(tables.areas.begin() + area);
+    auto const renumber = [area](std::int32_t& index) { index -= index > area ? 1 : 0; };
+    for (auto& fare : tables.fares) {
+      renumber(fare.from);
+      renumber(fare.to);
+      std::ranges::for_each(fare.through, renumber);
+    }
+  }
+
+ private:
+  std::vector<fare_area> const& rows(tariff const& t) const override { return t.areas.areas; }
+  std::vector<fare_area>& rows(tariff& t) const override { return t.areas.areas; }
+
+  entity_key key_of(timetable const&, tariff const&, fare_area const& row) const override {
+    return {row.name};
+  }
+
+  boost::json::object value_of(timetable const& t, fare_area const& row) const override {
+    auto codes = std::set<std::string>{};
+    for (auto const id : row.stations) {
+      codes.insert(t.stations[position(id)].code);
+    }
+    return {{"stations", texts_json({codes.begin(), codes.end()})}};
+  }
+
+  fare_area row_of(catalog_editor& out,
+                   entity_key const& key,
+                   boost::json::object const& value) const override {
+    auto made = fare_area{key[0], {}};
+    for (auto const& code : texts_in(value, "stations")) {
+      made.stations.push_back(out.id_of_station(code));
+    }
+    std::ranges::sort(made.stations);
+    return made;
+  }
+};
+
+class area_fare_collection final : public tariff_list_collection<area_fare> {
+ public:
+  area_fare_collection()
+      : tariff_list_collection{
+            {.name = "area-fares",
+             .key_fields = {"from", "to", "class", "type"},
+             .optional_keys = 4,
+             .references = {{"areas", "from"}, {"areas", "to"}, {"classes", "class"}}}} {}
+
+  boost::json::object check(draft_view const&,
+                            entity_key const& key,
+                            field_reader const& in) const override {
+    if (!key[3].empty()) {
+      check_passenger_name(key[3]);
+    }
+    return checked_amount(in);
+  }
+
+ private:
+  std::vector<area_fare> const& rows(tariff const& t) const override { return t.areas.fares; }
+  std::vector<area_fare>& rows(tariff& t) const override { return t.areas.fares; }
+
+  entity_key key_of(timetable const& t, tariff const& prices, area_fare const& row) const override {
+    if (!is_plain(row)) {
+      return {};
+    }
+    auto const area = [&](std::int32_t index) {
+      return index < 0 ? "" : prices.areas.areas[static_cast<std::size_t>(index)].name;
+    };
+    return {area(row.from), area(row.to), row.place_class ? class_code_of(t, *row.place_class) : "",
+            row.passenger ? passenger_name_of(*row.passenger) : ""};
+  }
+
+  boost::json::object value_of(timetable const&, area_fare const& row) const override {
+    return {{"amount", count(row.amount)}};
+  }
+
+  area_fare row_of(catalog_editor& out,
+                   entity_key const& key,
+                   boost::json::object const& value) const override {
+    auto const& all = out.prices().areas.fares;
+    auto const old = std::ranges::find_if(all, [&](area_fare const& row) {
+      return key_of(out.edited_schedule(), out.prices(), row) == key;
+    });
+    auto made = old == all.end() ? area_fare{} : *old;  // with a feed's priority and leg group
+    made.from = index_of_area(out.prices(), key[0]);
+    made.to = index_of_area(out.prices(), key[1]);
+    made.place_class = key[2].empty() ? std::nullopt : std::optional{out.id_of_class(key[2])};
+    made.passenger = passenger_by_name(key[3]);
+    made.amount = fare_amount_in(value, "amount");
+    return made;
+  }
+};
+
+}  // namespace
+
+void add_area_collections(collection_list& all) {
+  all.push_back(std::make_unique<area_collection>());
+  all.push_back(std::make_unique<area_fare_collection>());
+}
+
+std::size_t count_conditional_fares(tariff const& prices) {
+  return static_cast<std::size_t>(std::ranges::count(prices.areas.fares, false, is_plain));
+}
+
+}  // namespace chepiao

@@ -1,0 +1,121 @@
+// The draft service's part in importing a timetable that the server has fetched.
+
+#include <algorithm>
+
+#include <spdlog/spdlog.h>
+
+#include "catalog/feed/feed_source.h"
+#include "planning/catalog_drafts/draft_failure.h"
+#include "planning/catalog_drafts/draft_service.h"
+#include "planning/catalog_versions/bundle_files.h"
+#include "planning/catalog_versions/import_report_json.h"
+#include "platform/crypto/hash.h"
+#include "platform/text/hex.h"
+
+namespace chepiao {
+
+namespace {
+
+// Of the files, because a site that zips them on request sends other bytes each time.
+std::string content_digest(std::filesystem::path const& archive) {
+  auto const source = open_zip_feed(archive, {}, feed_content::tables_and_toml);
+  auto hash = sha256{};
+  auto buffer = std::vector<char>(std::size_t{1} << 16U);
+  for (auto const& file : source->files()) {
+    hash.update(fmt::format("{} {}\n", file.name, file.bytes));
+    auto const content = source->open(file.name);
+    while (auto const size = content->read(buffer)) {
+      hash.update(std::string_view{buffer.data(), size});
+    }
+  }
+  return to_hex(hash.finish());
+}
+
+}  // namespace
+
+void draft_service::import_fetched(std::string const& name, std::string_view archive) {
+  auto feed = store_.add_feed(archive);
+  // Whoever publishes a timetable does not decide on fees, quotas or invoices.
+  feed.keeps_terms = true;
+  auto source = shared_draft{};
+  try {
+    auto const digest = content_digest(store_.request_for(feed).source);
+    source = fetched_before(digest);
+    source = source ? source : add_fetched(name, feed, digest);
+  } catch (unusable_feed const& wrong) {
+    store_.drop_feed(feed);
+    throw feed_error(wrong.code(), wrong.what());
+  } catch (...) {
+    store_.drop_feed(feed);
+    throw;
+  }
+  if (!source->feed || source->feed->folder != feed.folder) {
+    store_.drop_feed(feed);
+  }
+  auto lock = std::unique_lock{edit_mutex_};
+  source = store_.get(source->id);
+  // Staff may have rolled back an activated one, or be preparing an open one.
+  auto const is_left_alone = [this](draft const& d) {
+    return d.is_activated() || d.revision > 1 || d.schedule || activity(d.id).is_activating;
+  };
+  for (auto const& each : store_.list()) {
+    if (each->id != source->id && !each->fetched_digest.empty() && !is_left_alone(*each)) {
+      store_.remove(each->id);
+    }
+  }
+  if (is_left_alone(*source)) {
+    return;
+  }
+  auto const outcome = activate_locked(source, {}, lock, std::nullopt);
+  if (outcome && outcome->version) {
+    spdlog::info("the fetched timetable is catalog version {}",
+                 std::to_underlying(outcome->version->number));
+    return;
+  }
+  auto const error = outcome ? error_of(*outcome) : draft_error{outcome.error()};
+  auto changed = *source;
+  changed.failure = failure_json(error, "activation", time_.now());
+  store_.save(std::move(changed));
+  throw draft_error{error};
+}
+
+shared_draft draft_service::fetched_before(std::string const& digest) const {
+  for (auto const& each : store_.list()) {
+    if (each->fetched_digest == digest) {
+      return each;
+    }
+    if (each->is_activated() && !each->fetched_digest.empty()) {
+      break;
+    }
+  }
+  return nullptr;
+}
+
+shared_draft draft_service::add_fetched(std::string const& name,
+                                        draft_feed feed,
+                                        std::string const& digest) {
+  feed.format = detect_format(store_.request_for(feed).source);
+  auto const onto = versions_.in_force();
+  auto const made = feeds_.import(feed, onto, [this](int, std::string const&) {
+    if (is_stopping_) {
+      throw draft_error{refusal_code::stopping};
+    }
+  });
+  auto record = draft{.id = {},
+                      .name = name,
+                      .created_at = time_.now(),
+                      .updated_at = time_.now(),
+                      .fetched_digest = digest};
+  if (bundle_digest(encode_bundle(made.bundle)) == onto.info.digest) {
+    // Remembered, or it would undo the next change that staff make.
+    record.activated_as = onto.info.number;
+  } else {
+    feed.uploaded_onto = onto.info.number;
+    feed.report = import_report_json(made.report);
+    record.feed = std::move(feed);
+  }
+  auto const lock = std::scoped_lock{edit_mutex_};
+  return store_.add(std::move(record));
+}
+
+}  // namespace chepiao

@@ -1,0 +1,209 @@
+#include "planning/catalog_drafts/toml_json.h"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <cmath>
+#include <sstream>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "catalog/feed/catalog_toml.h"
+#include "planning/catalog_drafts/draft_error.h"
+#include "platform/base/service_day.h"
+#include "platform/text/json_fields.h"
+#include "platform/text/utf8.h"
+
+namespace chepiao {
+namespace {
+
+constexpr auto kBareKeyCharacters =
+    std::string_view{"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-"};
+
+boost::json::value json_of_node(toml::node const& node) {
+  if (auto const* const table = node.as_table()) {
+    auto out = boost::json::object{};
+    for (auto const& [key, value] : *table) {
+      out[key.str()] = json_of_node(value);
+    }
+    return out;
+  }
+  if (auto const* const list = node.as_array()) {
+    auto out = boost::json::array{};
+    for (auto const& item : *list) {
+      out.push_back(json_of_node(item));
+    }
+    return out;
+  }
+  auto out = boost::json::value{};
+  if (auto const* const text = node.as_string()) {
+    out = text->get();
+  } else if (auto const* const whole = node.as_integer()) {
+    out = whole->get();
+  } else if (auto const* const flag = node.as_boolean()) {
+    out = flag->get();
+  } else if (auto const* const real = node.as_floating_point()) {
+    out = real->get();
+  } else {
+    auto written = std::ostringstream{};
+    written << toml::node_view{node};
+    out = written.str();
+  }
+  return out;
+}
+
+std::string toml_string(std::string_view text) {
+  auto out = std::string{'"'};
+  for (auto const c : text) {
+    if (c == '"' || c == '\\' || c == '\x7F' || static_cast<unsigned char>(c) < ' ') {
+      out += fmt::format("\\u{:04X}", static_cast<int>(c));
+    } else {
+      out += c;
+    }
+  }
+  return out + '"';
+}
+
+std::string toml_key(std::string_view key) {
+  auto const is_bare = !key.empty() && key.find_first_not_of(kBareKeyCharacters) == key.npos;
+  return is_bare ? std::string{key} : toml_string(key);
+}
+
+std::string toml_value(std::string_view key,
+                       boost::json::value const& value,
+                       std::string const& path) {
+  if (auto const* const text = value.if_string()) {
+    auto const is_date =
+        (key.ends_with("from") || key.ends_with("until")) && parse_service_day(*text);
+    return is_date ? std::string{*text} : toml_string(*text);
+  }
+  if (auto const* const list = value.if_array()) {
+    auto items = std::vector<std::string>{};
+    for (auto const& item : *list) {
+      items.push_back(toml_value({}, item, api::path_in(path, items.size())));
+    }
+    return fmt::format("[{}]", fmt::join(items, ", "));
+  }
+  if (value.is_double() && std::isfinite(value.get_double())) {
+    return fmt::format("{:#}", value.get_double());
+  }
+  if (!value.is_int64() && !value.is_bool()) {
+    reject_field(path, path + " is not a value that is allowed here", path + " 的取值在此处无效");
+  }
+  return boost::json::serialize(value);
+}
+
+bool is_table_list(boost::json::value const& value) {
+  return value.is_array() && !value.get_array().empty() &&
+         std::ranges::all_of(value.get_array(), [](auto const& item) { return item.is_object(); });
+}
+
+std::string dotted(std::string_view parent, std::string_view name) {
+  return parent.empty() ? std::string{name} : fmt::format("{}.{}", parent, name);
+}
+
+std::string replaced_once(std::string text, std::string_view what, std::string_view with) {
+  if (auto const at = text.find(what); at != std::string::npos) {
+    text.replace(at, what.size(), with);
+  }
+  return text;
+}
+
+// The readers of the texts write English, mostly from these phrases.
+std::string reason_in_chinese(std::string_view reason) {
+  constexpr auto kPhrases = std::to_array<std::pair<std::string_view, std::string_view>>({
+      {" is missing", " 不能为空"},
+      {" is not a valid key here", " 不是已知的字段"},
+      {" is not a selling setting", " 不是已知的售票设置"},
+      {" is not known", " 无法识别"},
+      {" is a whole number from ", " 应为整数，范围为 "},
+      {" is a date: ", " 应为日期，如 "},
+      {" is a time: ", " 应为时长，如 "},
+      {" must be a list of strings", " 应为文本列表"},
+      {" is a list of tables", " 应为对象列表"},
+      {" must be a table", " 应为对象"},
+      {" must be a string", " 应为文本"},
+      {" is out of range", " 超出范围"},
+  });
+  for (auto const& [en, zh] : kPhrases) {
+    if (auto const at = reason.find(en); at != reason.npos) {
+      auto rest = std::string{reason.substr(at + en.size())};
+      rest = replaced_once(replaced_once(rest, "; did you mean ", "，是否应为 "), " to ", " 到 ");
+      return fmt::format("{}{}{}", reason.substr(0, at), zh, rest);
+    }
+  }
+  return fmt::format("取值不正确（{}）", reason);
+}
+
+}  // namespace
+
+boost::json::object toml_to_json(std::string_view toml) {
+  return json_of_node(catalog_toml("the catalog", "bad_toml").parse(toml)).as_object();
+}
+
+// The first line is empty, because readers give it as the line of the whole document.
+toml_writer::toml_writer(boost::json::object const& document) : text_{"\n"} {
+  add_table(document, {}, {});
+}
+
+// Requires that the table's header has been written.
+void toml_writer::add_table(boost::json::object const& table,
+                            std::string const& name,
+                            std::string const& path) {
+  lines_.push_back({.path = path, .is_header = true});
+  for (auto const& [key, value] : table) {
+    lines_.back().keys.emplace_back(key);
+  }
+  for (auto const& [key, value] : table) {
+    if (!value.is_null() && !value.is_object() && !is_table_list(value)) {
+      lines_.push_back({.path = dotted(path, utf8_prefix(key, 64))});
+      text_ += fmt::format("{} = {}\n", toml_key(key), toml_value(key, value, lines_.back().path));
+    }
+  }
+  for (auto const& [key, value] : table) {
+    auto const inner = dotted(name, toml_key(key));
+    auto const inner_path = dotted(path, utf8_prefix(key, 64));
+    if (value.is_object()) {
+      text_ += fmt::format("[{}]\n", inner);
+      add_table(value.get_object(), inner, inner_path);
+    } else if (is_table_list(value)) {
+      for (auto i = std::size_t{0}; i < value.get_array().size(); ++i) {
+        text_ += fmt::format("[[{}]]\n", inner);
+        add_table(value.get_array()[i].get_object(), inner, api::path_in(inner_path, i));
+      }
+    }
+  }
+}
+
+void toml_writer::reject(std::string_view message,
+                         std::string_view root,
+                         std::string_view whole) const {
+  auto number = std::size_t{0};
+  auto cause = message.find(": ");
+  if (auto const at = message.find("line "); cause != message.npos && at <= cause + 2) {
+    std::from_chars(message.data() + at + 5, message.data() + message.size(), number);
+    cause = message.find(": ", at);
+  }
+  auto const reason = cause == message.npos ? message : message.substr(cause + 2);
+  // An error about a key starts with the key, and has the line of its table or none.
+  auto const word = reason.substr(0, reason.find_first_not_of(kBareKeyCharacters));
+  auto const has_word = [&](line const& each) { return std::ranges::count(each.keys, word) > 0; };
+  auto const first_with_word = std::ranges::find_if(lines_, has_word);
+  auto const& found = number == 0 && first_with_word != lines_.end()
+                          ? *first_with_word
+                          : lines_[std::clamp(number, std::size_t{1}, lines_.size()) - 1];
+  auto path = found.path;
+  auto const rest = reason.substr(word.size());
+  auto const may_be_absent = rest == " is missing" || rest.starts_with(" is a whole number");
+  if (has_word(found) || (found.is_header && may_be_absent)) {
+    path = dotted(path, word);
+  }
+  if (!root.empty()) {
+    path.erase(0, path.starts_with(root) ? root.size() + 1 : path.size());
+  }
+  reject_field(path.empty() ? std::string{whole} : path, std::string{reason},
+               reason_in_chinese(reason));
+}
+
+}  // namespace chepiao

@@ -1,0 +1,111 @@
+#include "planning/catalog_versions/fare_difference.h"
+
+#include <algorithm>
+#include <map>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include <fmt/format.h>
+
+#include "catalog/timetable/position.h"
+#include "planning/catalog_versions/bundle_files.h"
+
+namespace chepiao {
+namespace {
+
+std::string class_and_kind(timetable const& schedule, place_class_id id, std::string const& kind) {
+  auto const& code = schedule.place_classes.at(position(id)).code;
+  return kind.empty() ? code : fmt::format("{} ({})", code, kind);
+}
+
+changed_item pair_item(changed_item::kind change,
+                       timetable const& schedule,
+                       pair_fare const& fare) {
+  auto const& from = schedule.stations.at(position(fare.from));
+  auto const& to = schedule.stations.at(position(fare.to));
+  return {.change = change,
+          .name = fmt::format("{} – {}, {}", from.name, to.name,
+                              class_and_kind(schedule, fare.place_class, fare.kind)),
+          .key = fmt::format("{}/{}", from.code, to.code)};
+}
+
+// Both lists are sorted by pair_key.
+void compare_pairs(catalog_bundle const& from, catalog_bundle const& to, changed_items& out) {
+  using enum changed_item::kind;
+  auto const& before = from.prices->pairs;
+  auto const& after = to.prices->pairs;
+  auto a = before.begin();
+  auto b = after.begin();
+  while (a != before.end() || b != after.end()) {
+    auto const in_before = a != before.end() && (b == after.end() || pair_key(*a) <= pair_key(*b));
+    auto const in_after = b != after.end() && (a == before.end() || pair_key(*b) <= pair_key(*a));
+    if (!in_before || !in_after || a->amount != b->amount) {
+      auto item = in_after ? pair_item(in_before ? changed : added, *to.schedule, *b)
+                           : pair_item(removed, *from.schedule, *a);
+      item.amount_before = in_before ? std::optional{a->amount} : std::nullopt;
+      item.amount_after = in_after ? std::optional{b->amount} : std::nullopt;
+      if (item.change == changed) {
+        item.fields = {"amount"};
+      }
+      out.add(std::move(item));
+    }
+    a += in_before ? 1 : 0;
+    b += in_after ? 1 : 0;
+  }
+}
+
+// The other tables by name, each as the encoding of a tariff that holds nothing else.
+std::map<std::string, std::vector<std::byte>> encoded_tables(catalog_bundle const& bundle) {
+  auto const& prices = *bundle.prices;
+  auto const nothing = encode_tariff(tariff{});
+  auto out = std::map<std::string, std::vector<std::byte>>{};
+  auto const add = [&]<typename Part>(std::string const& name, Part tariff::* part, Part value) {
+    auto alone = tariff{};
+    alone.*part = std::move(value);
+    if (auto const bytes = encode_tariff(alone); bytes != nothing) {
+      out[name].insert(out[name].end(), bytes.begin(), bytes.end());
+    }
+  };
+  for (auto const& each : prices.rates) {
+    add("rate: " + class_and_kind(*bundle.schedule, each.place_class, each.kind), &tariff::rates,
+        std::vector{each});
+  }
+  for (auto const& each : prices.bands) {
+    add("bands: " + class_and_kind(*bundle.schedule, each.place_class, each.kind), &tariff::bands,
+        std::vector{each});
+  }
+  add("areas", &tariff::areas, prices.areas);
+  add("multipliers", &tariff::multipliers, prices.multipliers);
+  add("passenger types", &tariff::passengers, prices.passengers);
+  add("passenger rules", &tariff::rules, prices.rules);
+  add("executed prices", &tariff::executed, prices.executed);
+  add("rounding", &tariff::rounding_step, prices.rounding_step);
+  return out;
+}
+
+}  // namespace
+
+changed_items fare_difference(catalog_bundle const& from, catalog_bundle const& to) {
+  using enum changed_item::kind;
+  auto out = changed_items{};
+  if (from.prices == to.prices) {
+    return out;
+  }
+  auto const before = encoded_tables(from);
+  auto const after = encoded_tables(to);
+  for (auto const& [name, bytes] : after) {
+    if (auto const old = before.find(name); old == before.end() || old->second != bytes) {
+      out.add({.change = old == before.end() ? added : changed, .name = name});
+    }
+  }
+  for (auto const& [name, bytes] : before) {
+    if (!after.contains(name)) {
+      out.add({.change = removed, .name = name});
+    }
+  }
+  compare_pairs(from, to, out);
+  return out;
+}
+
+}  // namespace chepiao

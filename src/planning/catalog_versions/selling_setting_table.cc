@@ -1,0 +1,216 @@
+#include "planning/catalog_versions/selling_setting_table.h"
+
+#include <chrono>
+#include <type_traits>
+
+namespace chepiao {
+namespace {
+
+using std::chrono::hours;
+using std::chrono::minutes;
+
+// The member of whichever of the two structures has it.
+template <auto Member, typename Sale, typename Changes>
+constexpr auto& setting_member(Sale& sale, Changes& changes) {
+  if constexpr (std::is_invocable_v<decltype(Member), Sale&>) {
+    return sale.*Member;
+  } else {
+    return changes.*Member;
+  }
+}
+
+// A number or an enum.
+template <auto Member>
+constexpr auto kPlainField =
+    setting_field{[](sale_limits const& sale, change_rules const& changes) {
+                    return static_cast<int>(setting_member<Member>(sale, changes));
+                  },
+                  [](sale_limits& sale, change_rules& changes, int value) {
+                    auto& member = setting_member<Member>(sale, changes);
+                    member = static_cast<std::remove_reference_t<decltype(member)>>(value);
+                  }};
+
+template <auto Member, typename Unit>
+constexpr auto kTimeField =
+    setting_field{[](sale_limits const& sale, change_rules const& changes) {
+                    return static_cast<int>(setting_member<Member>(sale, changes) / Unit{1});
+                  },
+                  [](sale_limits& sale, change_rules& changes, int value) {
+                    setting_member<Member>(sale, changes) = Unit{value};
+                  }};
+
+constexpr auto kMinutesPerDay = 24 * 60;
+
+constexpr auto kSellingSettings = std::to_array<selling_setting>({
+    {.name = "hold-seconds",
+     .group = "sales",
+     .field = kTimeField<&sale_limits::hold_time, seconds>,
+     .min = 1,
+     .max = 86'400,
+     .unit = "seconds",
+     .title = {"Time to pay", "支付时限"},
+     .help = {"Seats are held this long. An order that is still unpaid then expires.",
+              "下单后席位保留的时间，超时未支付的订单自动失效。"}},
+    {.name = "presale-days",
+     .group = "sales",
+     .field = kPlainField<&sale_limits::presale_days>,
+     .min = 1,
+     .max = 60,
+     .unit = "days",
+     .title = {"Days on sale", "预售期"},
+     .help = {"How far ahead tickets are sold, counting today.", "可提前购票的天数，含当天。"}},
+    {.name = "passengers-per-order",
+     .group = "sales",
+     .field = kPlainField<&sale_limits::passengers_per_order_max>,
+     .min = 1,
+     .max = 16,
+     .title = {"Passengers per order", "每单乘车人数"},
+     .help = {"The maximum number of passengers in one order.", "一个订单最多可包含的乘车人数。"}},
+    {.name = "standing-percent",
+     .group = "sales",
+     .field = kPlainField<&sale_limits::standing_percent_max>,
+     .min = 0,
+     .max = 100,
+     .unit = "percent",
+     .title = {"Limit on standing places", "无座票上限"},
+     .help = {"As a share of the seats of a class. It caps the share that each class allows.",
+              "占该席别座位数的比例，各席别自己的无座比例不会超过此值。"}},
+    {.name = "identity-documents",
+     .group = "sales",
+     .field = kPlainField<&sale_limits::identity_documents>,
+     .title = {"Identity documents", "身份证件"},
+     .help = {"If optional, adults and children need only a name. Students and disabled veterans "
+              "always need a document.",
+              "选填时，成人和儿童只需填写姓名；学生和残疾军人仍须填写证件。"},
+     .choices = {{{"required", {"Required", "必填"}}, {"optional", {"Optional", "选填"}}}}},
+    {.name = "documents",
+     .group = "sales",
+     .field = kPlainField<&sale_limits::documents>,
+     .title = {"Overlapping journeys", "行程冲突"},
+     .help = {"Whether one identity document may have tickets whose times overlap.",
+              "同一证件能否购买乘车时间重叠的车票。"},
+     .choices = {{{"one-journey", {"Refused", "不允许"}}, {"any", {"Allowed", "允许"}}}}},
+    {.name = "children",
+     .group = "sales",
+     .field = kPlainField<&sale_limits::children>,
+     .title = {"Children", "儿童乘车"},
+     .help = {"An accompanying adult travels in the same class, and at least as far.",
+              "同行成人须乘坐同一席别，且行程覆盖儿童的行程。"},
+     .choices = {{{"accompanied", {"Must travel with an adult", "须有成人同行"}},
+                  {"alone", {"May travel alone", "可单独乘车"}}}}},
+
+    {.name = "guest-checkout",
+     .group = "accounts",
+     .field = kPlainField<&sale_limits::guest_checkout>,
+     .title = {"Guest checkout", "免注册购票"},
+     .help = {"People can buy with only an email address, and open the order by a link in the "
+              "confirmation. It needs a mail server.",
+              "旅客只需填写邮箱即可购票，并通过确认邮件中的链接查看订单。须先配置邮件服务器。"},
+     .choices = {{{"off", {"Off", "关闭"}}, {"on", {"On", "开启"}}}}},
+    {.name = "unpaid-orders-per-account",
+     .group = "accounts",
+     .field = kPlainField<&sale_limits::unpaid_orders_per_account_max>,
+     .min = 1,
+     .max = 1'000'000,
+     .title = {"Unpaid orders", "未支付订单数"},
+     .help = {"How many unpaid orders an account may have at once.",
+              "每个账号可同时持有的未支付订单数。"}},
+    {.name = "open-orders-per-account",
+     .group = "accounts",
+     .field = kPlainField<&sale_limits::open_orders_per_account_max>,
+     .min = 1,
+     .max = 1'000'000'000,
+     .title = {"Open orders", "未完成订单数"},
+     .help = {"How many held or ticketed orders an account may have at once.",
+              "每个账号可同时持有的待支付和已出票订单数。"}},
+    {.name = "cancellations-per-day",
+     .group = "accounts",
+     .field = kPlainField<&sale_limits::cancellations_per_day_max>,
+     .min = 0,
+     .max = 1'000'000,
+     .title = {"Cancellations per day", "每日取消次数"},
+     .help = {"After this many cancelled orders, an account cannot order again that day. 0 means "
+              "no limit.",
+              "取消订单达到此次数后，该账号当天不能再下单。0 表示不限。"}},
+    {.name = "unpaid",
+     .group = "accounts",
+     .field = kPlainField<&sale_limits::unpaid>,
+     .title = {"Expired orders", "超时未支付的订单"},
+     .help = {"Whether an order that was not paid in time counts as a cancellation.",
+              "超时未支付是否计入取消次数。"},
+     .choices = {{{"forgiven", {"Do not count", "不计入"}},
+                  {"counted", {"Count as cancellations", "计入取消次数"}}}}},
+
+    {.name = "change-minutes",
+     .group = "connections",
+     .field = kTimeField<&change_rules::at_station, minutes>,
+     .min = 0,
+     .max = kMinutesPerDay,
+     .unit = "minutes",
+     .title = {"Transfer time at a station", "同站换乘时间"},
+     .help = {"The minimum time between two trains, unless the station has its own.",
+              "同站换乘所需的最短时间，车站另有设置的除外。"}},
+    {.name = "city-change-minutes",
+     .group = "connections",
+     .field = kTimeField<&change_rules::between_stations, minutes>,
+     .min = 0,
+     .max = kMinutesPerDay,
+     .unit = "minutes",
+     .title = {"Transfer time within a city", "同城换乘时间"},
+     .help = {"The minimum time between trains at two stations of one city.",
+              "在同一城市的两个车站之间换乘所需的最短时间。"}},
+    {.name = "change-wait-hours",
+     .group = "connections",
+     .field = kTimeField<&change_rules::wait_max, hours>,
+     .min = 1,
+     .max = 48,
+     .unit = "hours",
+     .title = {"Longest wait", "最长换乘等待"},
+     .help = {"Journeys with a longer wait between two trains are not offered.",
+              "等待时间超过此值的中转方案不予显示。"}},
+
+    {.name = "fee-free-shift-minutes",
+     .group = "disruptions",
+     .field = kTimeField<&sale_limits::fee_free_shift, minutes>,
+     .min = 1,
+     .max = kMinutesPerDay,
+     .unit = "minutes",
+     .title = {"Free refund after a timetable change", "时刻调整免费退改"},
+     .help = {"A ticket whose scheduled times move this far is refunded or changed without a fee.",
+              "图定时刻变动达到此时长的车票可免费退票或改签。"}},
+    {.name = "fee-free-delay-minutes",
+     .group = "disruptions",
+     .field = kTimeField<&sale_limits::fee_free_delay, minutes>,
+     .min = 1,
+     .max = kMinutesPerDay,
+     .unit = "minutes",
+     .title = {"Free refund after a delay", "晚点免费退改"},
+     .help = {"A ticket whose train is this late is refunded or changed without a fee.",
+              "晚点达到此时长的车票可免费退票或改签。"}},
+    {.name = "delay-notice-minutes",
+     .group = "disruptions",
+     .field = kTimeField<&sale_limits::delay_notice, minutes>,
+     .min = 1,
+     .max = kMinutesPerDay,
+     .unit = "minutes",
+     .title = {"Delay notices", "晚点通知"},
+     .help = {"Passengers are notified of delays of at least this length.",
+              "晚点达到此时长时通知旅客。"}},
+    {.name = "connection-minutes",
+     .group = "disruptions",
+     .field = kTimeField<&sale_limits::connection_min, minutes>,
+     .min = 0,
+     .max = kMinutesPerDay,
+     .unit = "minutes",
+     .title = {"Missed connections", "接续中断"},
+     .help = {"With less time left to change trains, a connection counts as missed.",
+              "剩余换乘时间少于此值时，视为无法接续。"}},
+});
+
+}  // namespace
+
+std::span<selling_setting const> selling_setting_table() {
+  return kSellingSettings;
+}
+
+}  // namespace chepiao

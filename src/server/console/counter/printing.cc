@@ -1,0 +1,172 @@
+#include <algorithm>
+#include <ranges>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "back_office/counter/counter_services.h"
+#include "back_office/counter/refusals.h"
+#include "platform/base/order_reference.h"
+#include "platform/text/amount_text.h"
+#include "platform/text/scan.h"
+#include "retail/documents/counter_pdf.h"
+#include "retail/documents/shift_report_pdf.h"
+#include "server/common/caller.h"
+#include "server/console/counter/handlers.h"
+#include "server/console/counter/shift_view.h"
+#include "server/console/counter/staff_order.h"
+
+// The counter's PDFs: tickets with their receipt, and shift reports.
+
+namespace chepiao::api::counter {
+namespace {
+
+constexpr auto kPrintedMovementsMax = std::size_t{2'000};
+
+struct print_options {
+  paper_language language{};
+  paper_size paper{};
+};
+
+result<print_options> read_print_options(http::request const& request) {
+  auto const language = request.query_value("lang").value_or("zh");
+  if (language != "zh" && language != "en") return refuse(refusal_code::invalid_field, "lang");
+  auto const paper = request.query_value("paper").value_or("a4");
+  if (paper != "a4" && paper != "roll") return refuse(refusal_code::invalid_field, "paper");
+  return print_options{.language = language == "zh" ? paper_language::zh : paper_language::en,
+                       .paper = paper == "a4" ? paper_size::a4 : paper_size::roll};
+}
+
+std::string printed_amount(minor_units amount, currency const& money) {
+  return fmt::format("{} {}", money.text(), amount_text(amount, money));
+}
+
+// "2026-11-23 07:00"
+std::string printed_time(dependencies const& deps, instant at) {
+  auto const text = to_rfc3339(at, deps.schedule.operator_offset(at));
+  return fmt::format("{} {}", text.substr(0, 10), text.substr(11, 5));
+}
+
+http::response pdf_response(std::string pdf, std::string_view name) {
+  auto out = private_json(200, std::move(pdf));
+  out.content_type = "application/pdf";
+  out.headers.emplace_back("Content-Disposition", fmt::format("inline; filename=\"{}.pdf\"", name));
+  return out;
+}
+
+result<cash_receipt> receipt_of(dependencies const& deps,
+                                http::request const& request,
+                                order_view const& order) {
+  auto out = cash_receipt{};
+  // The passenger gets the tickets even while the store is behind.
+  if (!deps.services.reporting.catch_up()) {
+    out.is_unavailable = true;
+    return out;
+  }
+  auto paid = std::optional<minor_units>{};
+  for (auto const& each : deps.services.reporting.read(
+           [&](sql::connection& db) { return cash_movements_of(db, order.order); })) {
+    auto const is_payout = each.amount < minor_units{};
+    out.lines.push_back({.time = printed_time(deps, each.at),
+                         .is_payout = is_payout,
+                         .amount = printed_amount(
+                             is_payout ? minor_units{} - each.amount : each.amount, each.money)});
+    if (!is_payout) {
+      paid = each.amount;
+    }
+  }
+  if (auto const text = request.query_value("tendered")) {
+    auto const tendered = parse_integer<std::int64_t>(*text);
+    if (!tendered || *tendered < count(paid.value_or(minor_units{}))) {
+      return refuse(refusal_code::invalid_field, "tendered");
+    }
+    if (paid) {
+      out.tendered = printed_amount(minor_units{*tendered}, order.money);
+      out.change = printed_amount(minor_units{*tendered} - *paid, order.money);
+    }
+  }
+  return out;
+}
+
+std::string_view kind_title(cash_kind kind, paper_language language) {
+  auto const zh = language == paper_language::zh;
+  switch (kind) {
+    case cash_kind::payment:
+      return zh ? "收款" : "Payment";
+    case cash_kind::payout:
+      return zh ? "退款" : "Refund";
+    case cash_kind::manual_refund:
+      return zh ? "人工退款" : "Manual refund";
+    case cash_kind::balance:
+      return zh ? "余额调整" : "Balance change";
+    case cash_kind::agency_fare:
+      return zh ? "代理预付票款" : "Agency fare";
+  }
+  std::unreachable();
+}
+
+shift_report report_of(dependencies const& deps, shift_view const& view) {
+  auto const& s = view.shift;
+  auto const name = [&](account_id id) { return deps.accounts.username_of(id).value_or("–"); };
+  auto out = shift_report{.operator_name = deps.documents.operator_name,
+                          .number = s.id,
+                          .clerk = name(s.clerk),
+                          .opened_at = printed_time(deps, s.opened_at),
+                          .opening_float = printed_amount(s.opening_float, s.money),
+                          .taken = printed_amount(view.totals.taken, s.money),
+                          .paid_out = printed_amount(view.totals.paid_out, s.money),
+                          .expected = printed_amount(view.expected(), s.money),
+                          .movement_count = view.totals.movements};
+  if (s.closed) {
+    out.closed_at = printed_time(deps, s.closed->at);
+    out.closed_by = name(s.closed->by);
+    out.counted = printed_amount(s.closed->counted, s.money);
+    out.difference = printed_amount(s.closed->counted - view.expected(), s.money);
+    out.note = s.closed->note;
+  }
+  return out;
+}
+
+}  // namespace
+
+handler_result print_tickets(dependencies const& deps, http::request const& request) {
+  auto const target = TRY(any_order_in(deps, request));
+  auto const options = TRY(read_print_options(request));
+  auto const form = TRY(barcode_form_in(request));
+  auto const tickets = deps.documents.printed(target.order, options.language, form);
+  auto const receipt = TRY(receipt_of(deps, request, target.order));
+  if (tickets.tickets.empty() && receipt.lines.empty()) {
+    return refuse(receipt.is_unavailable ? refusal_code::cash_not_up_to_date
+                                         : refusal_code::unknown_ticket);
+  }
+  return pdf_response(counter_pdf(tickets, receipt, options.language, options.paper),
+                      tickets.reference);
+}
+
+handler_result print_shift_report(dependencies const& deps, http::request const& request) {
+  auto const view = with_totals(deps, TRY(visible_shift_in(deps, request)));
+  auto const options = TRY(read_print_options(request));
+  if (!view.is_current) return refuse(refusal_code::cash_not_up_to_date);
+  auto report = report_of(deps, view);
+  auto const& shift = view.shift;
+  auto const shows_amounts = may_see_totals(deps, shift, TRY(account_of(deps.accounts, request)));
+  if (!shows_amounts) {
+    report.taken = report.paid_out = report.expected = "–";
+  }
+  if (shows_amounts && options.paper == paper_size::a4) {
+    auto const movements = deps.services.reporting.read([&](sql::connection& db) {
+      return cash_movements_of(db, shift.clerk, shift.money, shift.range(), kPrintedMovementsMax);
+    });
+    for (auto const& each : movements | std::views::reverse) {
+      report.movements.push_back(
+          {.description = fmt::format("{}   {}   {}", printed_time(deps, each.at),
+                                      kind_title(each.kind, options.language),
+                                      each.order ? to_text(reference_of(*each.order)) : ""),
+           .amount = printed_amount(each.amount, each.money)});
+    }
+  }
+  return pdf_response(shift_report_pdf(report, options.language, options.paper),
+                      fmt::format("shift-{}", shift.id));
+}
+
+}  // namespace chepiao::api::counter
