@@ -4,9 +4,9 @@
 #include <optional>
 #include <utility>
 
-#include "back_office/counter/await_result.h"
 #include "back_office/counter/cash_movements.h"
 #include "back_office/counter/refusals.h"
+#include "platform/base/await_result.h"
 
 namespace chepiao {
 namespace {

@@ -9,10 +9,10 @@
 #include "retail/documents/rail_seal.h"
 #include "retail/documents/ticket_seal.h"
 #include "sales/pipeline/pipeline.h"
+#include "server/common/past_orders.h"
 #include "server/common/wire_names.h"
 #include "server/console/departure_operations.h"
 #include "server/middleware/route.h"
-#include "server/v1/past_orders.h"
 
 // Staff routes for running departures and checking tickets.
 

@@ -7,8 +7,8 @@
 #include "platform/runtime/worker_pool.h"
 #include "retail/payment/payment_counter.h"
 #include "sales/pipeline/pipeline.h"
+#include "server/common/past_orders.h"
 #include "server/middleware/route.h"
-#include "server/v1/past_orders.h"
 
 // Staff routes for balances, payouts and the daily accounts.
 

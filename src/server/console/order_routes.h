@@ -4,8 +4,8 @@
 
 #include "identity/accounts/identity.h"
 #include "sales/pipeline/pipeline.h"
+#include "server/common/past_orders.h"
 #include "server/middleware/route.h"
-#include "server/v1/past_orders.h"
 #include "server/v1/told_order.h"
 
 // Staff routes for any buyer's order.

@@ -6,9 +6,9 @@
 #include "platform/base/rng.h"
 #include "sales/command/sale_limits.h"
 #include "sales/pipeline/pipeline.h"
+#include "server/common/past_orders.h"
 #include "server/middleware/doorkeeper.h"
 #include "server/middleware/route.h"
-#include "server/v1/past_orders.h"
 #include "server/v1/told_order.h"
 
 // Routes for refunds and changes, and for their quotes.

@@ -5,8 +5,8 @@
 
 #include "server/common/answers.h"
 #include "server/common/caller.h"
+#include "server/common/past_orders.h"
 #include "server/v1/order_answer.h"
-#include "server/v1/past_orders.h"
 #include "server/v1/told_order.h"
 
 namespace chepiao::api::v1 {

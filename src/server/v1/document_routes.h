@@ -9,9 +9,9 @@
 #include "retail/documents/rail_seal.h"
 #include "retail/documents/ticket_seal.h"
 #include "sales/pipeline/pipeline.h"
+#include "server/common/past_orders.h"
 #include "server/common/ticket_papers.h"
 #include "server/middleware/route.h"
-#include "server/v1/past_orders.h"
 
 // Routes for barcodes, printable tickets, calendar files and invoices.
 

@@ -7,8 +7,8 @@
 #include "notify/outbox/outbox.h"
 #include "platform/base/clock.h"
 #include "sales/command/sale_limits.h"
+#include "server/common/past_orders.h"
 #include "server/middleware/route.h"
-#include "server/v1/past_orders.h"
 
 namespace chepiao::api::v1 {
 

@@ -8,7 +8,7 @@
 #include "sales/pipeline/pipeline.h"
 #include "server/common/answers.h"
 #include "server/common/caller.h"
-#include "server/v1/past_orders.h"
+#include "server/common/past_orders.h"
 
 namespace chepiao::api::v1 {
 

@@ -7,10 +7,10 @@
 #include "sales/command/sale_limits.h"
 #include "sales/pipeline/pipeline.h"
 #include "server/common/order_text.h"
+#include "server/common/past_orders.h"
 #include "server/common/wire_names.h"
 #include "server/middleware/doorkeeper.h"
 #include "server/middleware/route.h"
-#include "server/v1/past_orders.h"
 #include "server/v1/told_order.h"
 
 // Routes for placing, reading and cancelling orders.

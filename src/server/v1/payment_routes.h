@@ -5,8 +5,8 @@
 #include "platform/runtime/worker_pool.h"
 #include "retail/payment/payment_counter.h"
 #include "sales/pipeline/pipeline.h"
+#include "server/common/past_orders.h"
 #include "server/middleware/route.h"
-#include "server/v1/past_orders.h"
 #include "server/v1/told_order.h"
 
 // Routes for paying, for payment providers' notifications and for balances.

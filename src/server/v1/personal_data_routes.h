@@ -12,8 +12,8 @@
 #include "retail/watch/watchman.h"
 #include "sales/command/sale_limits.h"
 #include "server/common/order_text.h"
+#include "server/common/past_orders.h"
 #include "server/middleware/route.h"
-#include "server/v1/past_orders.h"
 
 // Routes for an account's personal data: export, phone number, saved travellers and erasure.
 

@@ -9,9 +9,9 @@
 #include "sales/quota/quota_policies.h"
 #include "server/common/live_counts.h"
 #include "server/common/search_answers.h"
+#include "server/common/seat_source.h"
 #include "server/common/wire_names.h"
 #include "server/middleware/route.h"
-#include "server/v1/seat_source.h"
 
 // Routes for finding journeys, departures and free seats.
 

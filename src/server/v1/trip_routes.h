@@ -5,8 +5,8 @@
 #include "retail/trips/trip_feed.h"
 #include "retail/trips/trip_list.h"
 #include "server/common/order_text.h"
+#include "server/common/past_orders.h"
 #include "server/middleware/route.h"
-#include "server/v1/past_orders.h"
 
 // Routes for an account's upcoming and past trips, and for the stream of their changes.
 

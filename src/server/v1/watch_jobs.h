@@ -10,8 +10,8 @@
 #include "platform/runtime/worker_pool.h"
 #include "retail/watch/watchman.h"
 #include "sales/command/sale_limits.h"
+#include "server/common/past_orders.h"
 #include "server/middleware/route.h"
-#include "server/v1/past_orders.h"
 
 // Watch jobs: a journey said once, and bought as soon as there are seats.
 

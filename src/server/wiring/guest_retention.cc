@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <utility>
 
-#include "back_office/counter/await_result.h"
 #include "identity/accounts/guest_checkouts.h"
 #include "identity/accounts/identity.h"
 #include "identity/accounts/personal_data.h"
+#include "platform/base/await_result.h"
 #include "retail/order_notices/guest_link.h"
 #include "sales/read_model/order_store.h"
 

@@ -9,7 +9,7 @@
 #include "platform/http_server/server.h"
 #include "platform/runtime/worker_pool.h"
 #include "sales/live_catalog/live_catalog.h"
-#include "server/wiring/catalog_resources.h"
+#include "server/common/catalog_resources.h"
 
 namespace chepiao::app {
 

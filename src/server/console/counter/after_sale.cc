@@ -5,10 +5,10 @@
 
 #include <fmt/format.h>
 
-#include "back_office/counter/await_result.h"
 #include "back_office/counter/counter_services.h"
 #include "back_office/counter/refusals.h"
 #include "identity/accounts/access_control.h"
+#include "platform/base/await_result.h"
 #include "platform/base/bytes.h"
 #include "platform/text/json_text.h"
 #include "server/common/caller.h"

@@ -1,9 +1,9 @@
 #pragma once
 
+#include "server/common/past_orders.h"
 #include "server/common/ticket_papers.h"
 #include "server/middleware/doorkeeper.h"
 #include "server/middleware/route.h"
-#include "server/v1/past_orders.h"
 
 // Staff routes for counter sales, refunds and changes of any order, printing and cash shifts.
 

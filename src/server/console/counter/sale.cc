@@ -1,11 +1,11 @@
 #include <shared_mutex>
 #include <utility>
 
-#include "back_office/counter/await_result.h"
 #include "back_office/counter/refusals.h"
 #include "identity/accounts/customer_directory.h"
 #include "identity/accounts/guest_accounts.h"
 #include "identity/accounts/personal_text.h"
+#include "platform/base/await_result.h"
 #include "server/common/caller.h"
 #include "server/common/payment_id.h"
 #include "server/common/payment_names.h"

@@ -2,9 +2,9 @@
 
 #include <utility>
 
-#include "back_office/counter/await_result.h"
 #include "back_office/counter/counter_services.h"
 #include "back_office/order_notes/staff_commands.h"
+#include "platform/base/await_result.h"
 #include "server/common/caller.h"
 #include "server/common/json_body.h"
 

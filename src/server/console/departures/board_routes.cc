@@ -17,6 +17,7 @@
 #include "platform/base/clock.h"
 #include "platform/text/json_text.h"
 #include "server/common/caller.h"
+#include "server/common/past_orders.h"
 #include "server/common/place_lookup.h"
 #include "server/common/stretch.h"
 #include "server/console/departures/board_request.h"
@@ -24,7 +25,6 @@
 #include "server/console/departures/chart_text.h"
 #include "server/console/departures/crew_manifest.h"
 #include "server/middleware/view_audit.h"
-#include "server/v1/past_orders.h"
 
 namespace chepiao::api::admin {
 namespace {

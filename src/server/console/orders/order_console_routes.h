@@ -6,9 +6,9 @@
 #include "notify/outbox/letter.h"
 #include "retail/order_notices/recipient.h"
 #include "server/common/order_text.h"
+#include "server/common/past_orders.h"
 #include "server/common/ticket_papers.h"
 #include "server/middleware/route.h"
-#include "server/v1/past_orders.h"
 
 // Staff routes that find orders and trains, and that show and add to an order's history.
 

@@ -1,4 +1,4 @@
-#include "server/wiring/catalog_resources.h"
+#include "server/common/catalog_resources.h"
 
 #include <utility>
 
