@@ -7,8 +7,8 @@
 #include <fmt/format.h>
 
 #include "bench/demand.h"
-#include "server/wiring/catalogue.h"
-#include "server/wiring/data_folder.h"
+#include "server/storage/catalogue.h"
+#include "server/storage/data_folder.h"
 #include "server/wiring/server.h"
 
 namespace chepiao::bench {

@@ -14,8 +14,8 @@
 #include "catalog/routing/planner.h"
 #include "platform/base/clock.h"
 #include "server/common/bookable_legs.h"
-#include "server/wiring/catalogue.h"
-#include "server/wiring/data_folder.h"
+#include "server/storage/catalogue.h"
+#include "server/storage/data_folder.h"
 
 namespace chepiao::bench {
 namespace {

@@ -8,8 +8,8 @@
 #include "bench/demand.h"
 #include "platform/base/clock.h"
 #include "sales/engine/engine.h"
-#include "server/wiring/catalogue.h"
-#include "server/wiring/data_folder.h"
+#include "server/storage/catalogue.h"
+#include "server/storage/data_folder.h"
 
 namespace chepiao::bench {
 namespace {

@@ -10,7 +10,7 @@
 #include <fmt/format.h>
 
 #include "identity/accounts/identity.h"
-#include "server/wiring/data_folder.h"
+#include "server/storage/data_folder.h"
 #include "test/support/manual_clock.h"
 
 namespace chepiao::bench {

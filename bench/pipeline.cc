@@ -7,8 +7,8 @@
 
 #include "bench/demand.h"
 #include "bench/load/histogram.h"
-#include "server/wiring/catalogue.h"
-#include "server/wiring/data_folder.h"
+#include "server/storage/catalogue.h"
+#include "server/storage/data_folder.h"
 #include "server/wiring/server.h"
 
 namespace chepiao::bench {

@@ -5,8 +5,8 @@
 #include "bench/load/nanos.h"
 #include "platform/journal/sqlite_log.h"
 #include "sales/pipeline/recovery.h"
-#include "server/wiring/catalogue.h"
-#include "server/wiring/data_folder.h"
+#include "server/storage/catalogue.h"
+#include "server/storage/data_folder.h"
 
 namespace chepiao::bench {
 namespace {

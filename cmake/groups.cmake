@@ -46,7 +46,9 @@ chepiao_group(back_office back_office/reporting back_office/dashboard back_offic
 chepiao_group(agency_1 agency/dispatch agency/signing agency/directory agency/host)
 chepiao_group(agency_2 agency/nlu agency/tasks agency/reports agency/service)
 chepiao_group(server server/telemetry server/common server/middleware server/grpc server/ops server/event_schema
-  server/event_relay server/follower)
+  server/event_relay)
+chepiao_group(node server/storage server/settings server/jobs server/wiring server/listeners server/cluster
+  server/control)
 chepiao_group(partner_routes server/agency server/compat12306)
 chepiao_group(clients cli/agent cli/watch)
 chepiao_group(commands cli/demo cli/commands)

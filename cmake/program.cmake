@@ -1,6 +1,6 @@
 # The chepiao program and what is embedded in it.
 
-chepiao_embed(server_wiring FOLDER "${PROJECT_SOURCE_DIR}/build/web" HEADER server/wiring/web_assets.h
+chepiao_embed(server_listeners FOLDER "${PROJECT_SOURCE_DIR}/build/web" HEADER server/listeners/web_assets.h
               FUNCTION embedded_assets DEPENDS web_application "${web_stamp}")
 
 file(GLOB demo_files CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/demo/*")
@@ -10,7 +10,7 @@ chepiao_embed(cli_commands FOLDER "${PROJECT_SOURCE_DIR}/demo" HEADER cli/comman
 chepiao_read(openapi "${PROJECT_SOURCE_DIR}/openapi/chepiao.json")
 chepiao_embed_text(server_common openapi_text.inc "${openapi}")
 
-target_compile_definitions(server_wiring PUBLIC CHEPIAO_VERSION="${PROJECT_VERSION}")
+target_compile_definitions(server_settings PUBLIC CHEPIAO_VERSION="${PROJECT_VERSION}")
 
 # A library of its own, so that a new commit compiles nothing else.
 set(commit_source "${PROJECT_BINARY_DIR}/generated/build_commit.cc")

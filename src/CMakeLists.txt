@@ -233,15 +233,38 @@ chepiao_library(server/event_relay
   PUBLIC platform/http_client platform/runtime back_office/reporting server/event_schema
   PRIVATE platform/crypto platform/text
   EXTERNAL PkgConfig::rdkafka spdlog::spdlog tomlplusplus::tomlplusplus)
-chepiao_library(server/follower PUBLIC server/middleware EXTERNAL Boost::json spdlog::spdlog)
+chepiao_library(server/storage
+  PUBLIC planning/catalog_versions platform/db
+  PRIVATE agency/service back_office/order_notes back_office/records platform/cluster
+    retail/waiting_room retail/watch server/event_relay
+  EXTERNAL Boost::json SQLite::SQLite3 spdlog::spdlog)
+chepiao_library(server/settings
+  PUBLIC identity/abuse identity/oidc planning/catalog_versions server/common server/event_relay
+  PRIVATE server/storage
+  EXTERNAL spdlog::spdlog)
+chepiao_library(server/jobs
+  PUBLIC planning/catalog_versions
+  PRIVATE retail/order_notices server/storage
+  EXTERNAL spdlog::spdlog)
 chepiao_library(server/wiring
-  PUBLIC identity/abuse identity/oidc back_office/records planning/catalog_drafts planning/realtime
-    back_office/counter back_office/reports back_office/reporting server/common server/event_relay server/telemetry
-    back_office/shop
-  PRIVATE agency/service back_office/order_notes retail/order_notices back_office/order_index
-    back_office/dashboard platform/cluster platform/http_proxy server/agency server/compat12306
-    server/console server/follower server/grpc server/ops
-  EXTERNAL Boost::json OpenSSL::Crypto SQLite::SQLite3 spdlog::spdlog)
+  PUBLIC agency/service back_office/counter back_office/reports back_office/shop
+    planning/catalog_drafts retail/order_notices server/compat12306 server/settings server/storage
+    server/telemetry server/v1
+  PRIVATE back_office/dashboard back_office/order_index back_office/order_notes server/agency
+    server/console server/jobs server/ops
+  EXTERNAL Boost::json SQLite::SQLite3 spdlog::spdlog)
+chepiao_library(server/listeners
+  PUBLIC server/grpc server/wiring
+  PRIVATE server/agency
+  EXTERNAL Boost::json OpenSSL::Crypto spdlog::spdlog)
+chepiao_library(server/cluster
+  PUBLIC server/wiring
+  PRIVATE platform/cluster platform/http_proxy server/listeners server/ops
+  EXTERNAL Boost::json spdlog::spdlog)
+chepiao_library(server/control
+  PUBLIC server/wiring
+  PRIVATE server/console
+  EXTERNAL Boost::json spdlog::spdlog)
 
 chepiao_domain(cli USES server)
 chepiao_library(cli/agent
@@ -253,13 +276,12 @@ chepiao_library(cli/watch
   PRIVATE server/common
   EXTERNAL Boost::json Boost::url tomlplusplus::tomlplusplus)
 chepiao_library(cli/demo
-  PUBLIC cli/agent platform/http_server server/wiring
+  PUBLIC cli/agent platform/http_server server/settings
   PRIVATE platform/crypto platform/text
   EXTERNAL Boost::json spdlog::spdlog)
 chepiao_library(cli/commands
   PRIVATE agency/service catalog/bundle_import catalog/export cli/agent cli/demo cli/watch
-    platform/cluster platform/render sales/engine
-    server/wiring
+    platform/cluster platform/render sales/engine server/cluster server/control server/listeners
   EXTERNAL Boost::json CLI11::CLI11 spdlog::spdlog)
 
 include("${PROJECT_SOURCE_DIR}/cmake/grpc.cmake")

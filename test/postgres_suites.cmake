@@ -8,7 +8,7 @@ endfunction()
 # These programs have tests of their own for PostgreSQL, which are skipped without a server.
 chepiao_postgres_suite(platform/db --gtest_filter=postgres*)
 chepiao_postgres_suite(platform/journal --gtest_filter=postgres*)
-chepiao_postgres_suite(server/wiring --gtest_filter=postgres*)
+chepiao_postgres_suite(server/storage --gtest_filter=postgres*)
 
 # In these, the stores of every temporary folder are on PostgreSQL.
 add_library(postgres_folders OBJECT support/postgres_folders.cc)

@@ -112,7 +112,7 @@ await runCases({
     const found = spawnSync('grep', ['-rlP', calls, 'src', '--include=*.cc', '--include=*.h'], { cwd: root, encoding: 'utf8' })
     const files = found.stdout.trim().split('\n')
     const allowed = new RegExp(`^src/(${[
-      'platform/http_client/', 'platform/http_server/listener.cc', 'notify/outbox/smtp_', 'server/wiring/control.cc',
+      'platform/http_client/', 'platform/http_server/listener.cc', 'notify/outbox/smtp_', 'server/control/control.cc',
       'platform/db/postgres', 'platform/http_proxy/connection_pool', 'server/event_relay/kafka_sink.cc',
     ].join('|')})`)
     assert.ok(files.some((file) => allowed.test(file)))

@@ -4,7 +4,7 @@
 #include <memory>
 #include <utility>
 
-#include "server/wiring/server_config.h"
+#include "server/settings/server_config.h"
 #include "test/support/world_catalog.h"
 
 namespace chepiao::test {

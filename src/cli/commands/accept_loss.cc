@@ -5,10 +5,10 @@
 
 #include <fmt/format.h>
 
-#include "server/wiring/data_folder.h"
-#include "server/wiring/exit_code.h"
-#include "server/wiring/store_check.h"
-#include "server/wiring/store_registry.h"
+#include "server/settings/exit_code.h"
+#include "server/storage/data_folder.h"
+#include "server/storage/store_check.h"
+#include "server/storage/store_registry.h"
 
 namespace chepiao::app {
 namespace {

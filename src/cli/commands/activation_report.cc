@@ -10,7 +10,7 @@
 #include <boost/json.hpp>
 
 #include "catalog/feed/import_report.h"
-#include "server/wiring/exit_code.h"
+#include "server/settings/exit_code.h"
 
 namespace chepiao::app {
 namespace {

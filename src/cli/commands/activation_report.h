@@ -6,7 +6,7 @@
 #include <boost/json/object.hpp>
 
 #include "cli/commands/catalog_target.h"
-#include "server/wiring/commands.h"
+#include "server/settings/commands.h"
 
 // An activation as the command line makes and reports it.
 

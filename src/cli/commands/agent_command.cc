@@ -13,9 +13,9 @@
 #include "cli/agent/script_driver.h"
 #include "cli/agent/terminal.h"
 #include "platform/http_client/dialer.h"
-#include "server/wiring/data_folder.h"
-#include "server/wiring/exit_code.h"
-#include "server/wiring/stop_signals.h"
+#include "server/listeners/stop_signals.h"
+#include "server/settings/exit_code.h"
+#include "server/storage/data_folder.h"
 
 namespace chepiao::app {
 namespace {

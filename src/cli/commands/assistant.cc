@@ -18,10 +18,10 @@
 #include "platform/http_client/resolver.h"
 #include "platform/http_server/server.h"
 #include "platform/render/qr_text.h"
-#include "server/wiring/exit_code.h"
-#include "server/wiring/listen_address.h"
-#include "server/wiring/stop_signals.h"
-#include "server/wiring/web_assets.h"
+#include "server/listeners/stop_signals.h"
+#include "server/listeners/web_assets.h"
+#include "server/settings/exit_code.h"
+#include "server/settings/listen_address.h"
 
 namespace chepiao::app {
 namespace {

@@ -3,7 +3,7 @@
 #include <string>
 
 #include "cli/commands/database_options.h"
-#include "server/wiring/commands.h"
+#include "server/settings/commands.h"
 
 // `backup`, `verify` and `restore`, on a data folder or, if the arguments name one, on a database.
 

@@ -18,8 +18,8 @@
 #include "planning/catalog_versions/version_store.h"
 #include "platform/base/clock.h"
 #include "platform/text/amount_text.h"
-#include "server/wiring/catalog_control.h"
-#include "server/wiring/exit_code.h"
+#include "server/control/catalog_control.h"
+#include "server/settings/exit_code.h"
 
 namespace chepiao::app {
 namespace {

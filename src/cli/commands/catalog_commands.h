@@ -4,7 +4,7 @@
 #include <filesystem>
 #include <string>
 
-#include "server/wiring/commands.h"
+#include "server/settings/commands.h"
 
 // The subcommands of `chepiao catalog`. They work whether or not a server runs in the folder.
 

@@ -5,8 +5,8 @@
 #include "cli/commands/stopped_catalog.h"
 #include "planning/catalog_versions/empty_bundle.h"
 #include "planning/catalog_versions/version_store.h"
-#include "server/wiring/catalog_control.h"
-#include "server/wiring/folder_role.h"
+#include "server/control/catalog_control.h"
+#include "server/storage/folder_role.h"
 
 namespace chepiao::app {
 namespace {

@@ -9,7 +9,7 @@
 #include "catalog/import/sold_departures.h"
 #include "planning/catalog_drafts/draft.h"
 #include "planning/catalog_versions/catalog_service.h"
-#include "server/wiring/data_folder.h"
+#include "server/storage/data_folder.h"
 
 namespace chepiao::app {
 

@@ -23,14 +23,14 @@
 #include "retail/documents/invoice_rules.h"
 #include "retail/payment/provider_check.h"
 #include "retail/payment/set_up.h"
-#include "server/wiring/catalogue.h"
-#include "server/wiring/commands.h"
-#include "server/wiring/database_check.h"
-#include "server/wiring/event_destinations.h"
-#include "server/wiring/exit_code.h"
-#include "server/wiring/listen_address.h"
-#include "server/wiring/mail_setup.h"
-#include "server/wiring/server_config.h"
+#include "server/cluster/database_check.h"
+#include "server/settings/commands.h"
+#include "server/settings/event_destinations.h"
+#include "server/settings/exit_code.h"
+#include "server/settings/listen_address.h"
+#include "server/settings/mail_setup.h"
+#include "server/settings/server_config.h"
+#include "server/storage/catalogue.h"
 
 namespace chepiao::app {
 namespace {

@@ -8,7 +8,7 @@
 #include <CLI/CLI.hpp>
 
 #include "platform/cluster/cluster_status.h"
-#include "server/wiring/exit_code.h"
+#include "server/settings/exit_code.h"
 
 namespace chepiao::app {
 namespace {

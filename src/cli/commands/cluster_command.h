@@ -2,7 +2,7 @@
 
 #include <functional>
 
-#include "server/wiring/cluster_settings.h"
+#include "server/settings/cluster_settings.h"
 
 namespace CLI {
 class App;

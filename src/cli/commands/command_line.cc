@@ -26,12 +26,12 @@
 #include "cli/commands/serve_command_line.h"
 #include "cli/commands/watch_commands.h"
 #include "platform/text/utf8.h"
-#include "server/wiring/catalog_control.h"
-#include "server/wiring/commands.h"
-#include "server/wiring/data_folder.h"
-#include "server/wiring/exit_code.h"
-#include "server/wiring/storage_error.h"
-#include "server/wiring/store_problem.h"
+#include "server/control/catalog_control.h"
+#include "server/settings/commands.h"
+#include "server/settings/exit_code.h"
+#include "server/storage/data_folder.h"
+#include "server/storage/storage_error.h"
+#include "server/storage/store_problem.h"
 
 namespace chepiao::app {
 namespace {

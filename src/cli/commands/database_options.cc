@@ -2,7 +2,7 @@
 
 #include <CLI/CLI.hpp>
 
-#include "server/wiring/storage_error.h"
+#include "server/storage/storage_error.h"
 
 namespace chepiao::app {
 

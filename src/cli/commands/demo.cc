@@ -7,10 +7,10 @@
 #include "cli/commands/demo_files.h"
 #include "cli/demo/demo_agency.h"
 #include "platform/base/io.h"
-#include "server/wiring/commands.h"
-#include "server/wiring/data_folder.h"
-#include "server/wiring/exit_code.h"
-#include "server/wiring/stop_signals.h"
+#include "server/listeners/stop_signals.h"
+#include "server/settings/commands.h"
+#include "server/settings/exit_code.h"
+#include "server/storage/data_folder.h"
 
 namespace chepiao::app {
 namespace {

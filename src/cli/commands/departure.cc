@@ -9,10 +9,10 @@
 #include <CLI/CLI.hpp>
 #include <boost/json.hpp>
 
-#include "server/wiring/commands.h"
-#include "server/wiring/control.h"
-#include "server/wiring/exit_code.h"
-#include "server/wiring/folder_role.h"
+#include "server/control/control.h"
+#include "server/settings/commands.h"
+#include "server/settings/exit_code.h"
+#include "server/storage/folder_role.h"
 
 // Orders to a running server.
 

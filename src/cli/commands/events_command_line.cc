@@ -12,8 +12,8 @@
 
 #include "platform/text/ascii.h"
 #include "platform/text/scan.h"
-#include "server/wiring/control.h"
-#include "server/wiring/exit_code.h"
+#include "server/control/control.h"
+#include "server/settings/exit_code.h"
 
 namespace chepiao::app {
 namespace {

@@ -4,7 +4,7 @@
 
 #include <CLI/App.hpp>
 
-#include "server/wiring/event_settings.h"
+#include "server/settings/event_settings.h"
 
 namespace chepiao::app {
 

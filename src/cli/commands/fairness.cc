@@ -19,11 +19,11 @@
 #include "platform/text/hex.h"
 #include "retail/waiting_room/fairness.h"
 #include "retail/waiting_room/hall_records.h"
-#include "server/wiring/commands.h"
-#include "server/wiring/data_folder.h"
-#include "server/wiring/exit_code.h"
-#include "server/wiring/folder_role.h"
-#include "server/wiring/store_check.h"
+#include "server/settings/commands.h"
+#include "server/settings/exit_code.h"
+#include "server/storage/data_folder.h"
+#include "server/storage/folder_role.h"
+#include "server/storage/store_check.h"
 
 namespace chepiao::app {
 namespace {

@@ -10,10 +10,10 @@
 #include "platform/db/transaction.h"
 #include "retail/documents/invoice_terms.h"
 #include "sales/quota/quota_book.h"
-#include "server/wiring/exit_code.h"
-#include "server/wiring/file_transfer.h"
-#include "server/wiring/installation.h"
-#include "server/wiring/storage_error.h"
+#include "server/settings/exit_code.h"
+#include "server/storage/file_transfer.h"
+#include "server/storage/installation.h"
+#include "server/storage/storage_error.h"
 
 namespace chepiao::app {
 namespace {

@@ -5,7 +5,7 @@
 
 #include <CLI/CLI.hpp>
 
-#include "server/wiring/listen_address.h"
+#include "server/settings/listen_address.h"
 
 // An empty value is how a settings file says "none".
 

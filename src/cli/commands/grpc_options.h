@@ -1,6 +1,6 @@
 #pragma once
 
-#include "server/wiring/grpc_settings.h"
+#include "server/settings/grpc_settings.h"
 
 namespace CLI {
 class App;

@@ -15,9 +15,9 @@
 #include "planning/catalog_versions/import_report_json.h"
 #include "platform/base/clock.h"
 #include "platform/base/io.h"
-#include "server/wiring/catalogue.h"
-#include "server/wiring/commands.h"
-#include "server/wiring/exit_code.h"
+#include "server/settings/commands.h"
+#include "server/settings/exit_code.h"
+#include "server/storage/catalogue.h"
 
 namespace chepiao::app {
 namespace {

@@ -7,8 +7,8 @@
 #include <CLI/CLI.hpp>
 
 #include "platform/crypto/key_generations.h"
-#include "server/wiring/exit_code.h"
-#include "server/wiring/storage_error.h"
+#include "server/settings/exit_code.h"
+#include "server/storage/storage_error.h"
 
 namespace chepiao::app {
 namespace {

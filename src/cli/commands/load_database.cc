@@ -10,9 +10,9 @@
 #include "platform/crypto/key_ring.h"
 #include "platform/db/values.h"
 #include "platform/text/hex.h"
-#include "server/wiring/installation.h"
-#include "server/wiring/storage_error.h"
-#include "server/wiring/store_check.h"
+#include "server/storage/installation.h"
+#include "server/storage/storage_error.h"
+#include "server/storage/store_check.h"
 
 namespace chepiao::app {
 namespace {

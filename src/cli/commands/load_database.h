@@ -4,7 +4,7 @@
 #include <string>
 
 #include "platform/db/postgres.h"
-#include "server/wiring/database_copy.h"
+#include "server/storage/database_copy.h"
 
 namespace chepiao::app {
 

@@ -7,7 +7,7 @@
 #include <CLI/CLI.hpp>
 
 #include "cli/commands/migration.h"
-#include "server/wiring/exit_code.h"
+#include "server/settings/exit_code.h"
 
 namespace chepiao::app {
 namespace {

@@ -2,9 +2,9 @@
 
 #include <fmt/format.h>
 
-#include "server/wiring/data_folder.h"
-#include "server/wiring/folder_role.h"
-#include "server/wiring/storage_error.h"
+#include "server/storage/data_folder.h"
+#include "server/storage/folder_role.h"
+#include "server/storage/storage_error.h"
 
 namespace chepiao::app {
 

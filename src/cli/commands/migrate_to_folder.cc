@@ -7,11 +7,11 @@
 #include "cli/commands/state_root.h"
 #include "platform/cluster/cluster_tables.h"
 #include "platform/db/transaction.h"
-#include "server/wiring/data_folder.h"
-#include "server/wiring/folder_role.h"
-#include "server/wiring/installation.h"
-#include "server/wiring/storage_error.h"
-#include "server/wiring/store_check.h"
+#include "server/storage/data_folder.h"
+#include "server/storage/folder_role.h"
+#include "server/storage/installation.h"
+#include "server/storage/storage_error.h"
+#include "server/storage/store_check.h"
 
 namespace chepiao::app {
 namespace {

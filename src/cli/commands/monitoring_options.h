@@ -1,6 +1,6 @@
 #pragma once
 
-#include "server/wiring/monitoring_settings.h"
+#include "server/settings/monitoring_settings.h"
 
 namespace CLI {
 class App;

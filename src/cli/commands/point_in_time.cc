@@ -9,9 +9,9 @@
 #include "platform/base/io.h"
 #include "platform/journal/sqlite_log.h"
 #include "sales/verify/audit.h"
-#include "server/wiring/journal_copy.h"
-#include "server/wiring/storage_error.h"
-#include "server/wiring/store_registry.h"
+#include "server/storage/journal_copy.h"
+#include "server/storage/storage_error.h"
+#include "server/storage/store_registry.h"
 
 namespace chepiao::app {
 namespace {

@@ -4,11 +4,11 @@
 #include "platform/journal/sqlite_log.h"
 #include "sales/event/record.h"
 #include "sales/read_model/order_store.h"
-#include "server/wiring/commands.h"
-#include "server/wiring/data_folder.h"
-#include "server/wiring/exit_code.h"
-#include "server/wiring/node_folder.h"
-#include "server/wiring/store_check.h"
+#include "server/settings/commands.h"
+#include "server/settings/exit_code.h"
+#include "server/storage/data_folder.h"
+#include "server/storage/node_folder.h"
+#include "server/storage/store_check.h"
 
 namespace chepiao::app {
 

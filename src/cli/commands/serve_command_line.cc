@@ -12,7 +12,7 @@
 #include "cli/commands/grpc_options.h"
 #include "cli/commands/monitoring_options.h"
 #include "cli/commands/serve_config.h"
-#include "server/wiring/exit_code.h"
+#include "server/settings/exit_code.h"
 
 namespace chepiao::app {
 namespace {

@@ -3,7 +3,7 @@
 #include <filesystem>
 #include <functional>
 
-#include "server/wiring/commands.h"
+#include "server/settings/commands.h"
 
 namespace CLI {
 class App;

@@ -10,9 +10,9 @@
 #include "platform/journal/sqlite_log.h"
 #include "platform/text/hex.h"
 #include "sales/pipeline/recovery.h"
-#include "server/wiring/catalogue.h"
-#include "server/wiring/database_copy.h"
-#include "server/wiring/storage_error.h"
+#include "server/storage/catalogue.h"
+#include "server/storage/database_copy.h"
+#include "server/storage/storage_error.h"
 
 namespace chepiao::app {
 

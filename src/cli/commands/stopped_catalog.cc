@@ -18,10 +18,10 @@
 #include "sales/booking/rules.h"
 #include "sales/engine/engine.h"
 #include "sales/pipeline/recovery.h"
-#include "server/wiring/catalogue.h"
-#include "server/wiring/serve_overrides.h"
-#include "server/wiring/store_check.h"
-#include "server/wiring/store_registry.h"
+#include "server/settings/serve_overrides.h"
+#include "server/storage/catalogue.h"
+#include "server/storage/store_check.h"
+#include "server/storage/store_registry.h"
 
 namespace chepiao::app {
 namespace {

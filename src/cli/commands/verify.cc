@@ -17,12 +17,12 @@
 #include "platform/crypto/key_ring.h"
 #include "platform/journal/sqlite_log.h"
 #include "sales/verify/audit.h"
-#include "server/wiring/commands.h"
-#include "server/wiring/data_folder.h"
-#include "server/wiring/database_stamp.h"
-#include "server/wiring/exit_code.h"
-#include "server/wiring/folder_role.h"
-#include "server/wiring/store_check.h"
+#include "server/settings/commands.h"
+#include "server/settings/exit_code.h"
+#include "server/storage/data_folder.h"
+#include "server/storage/database_stamp.h"
+#include "server/storage/folder_role.h"
+#include "server/storage/store_check.h"
 
 namespace chepiao::app {
 namespace {

@@ -9,7 +9,7 @@
 #include "cli/watch/watch_file.h"
 #include "notify/push/notifier.h"
 #include "platform/http_client/resolver.h"
-#include "server/wiring/exit_code.h"
+#include "server/settings/exit_code.h"
 
 namespace chepiao::app {
 namespace {

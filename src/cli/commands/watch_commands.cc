@@ -15,7 +15,7 @@
 #include "cli/watch/trouble.h"
 #include "platform/text/ascii.h"
 #include "platform/text/settings_text.h"
-#include "server/wiring/exit_code.h"
+#include "server/settings/exit_code.h"
 
 namespace chepiao::app {
 namespace {

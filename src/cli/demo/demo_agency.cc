@@ -10,7 +10,7 @@
 
 #include "cli/demo/api_session.h"
 #include "platform/text/json_members.h"
-#include "server/wiring/demo_accounts.h"
+#include "server/settings/demo_accounts.h"
 
 namespace chepiao::demo {
 namespace {

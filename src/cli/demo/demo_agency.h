@@ -8,7 +8,7 @@
 #include "cli/demo/background_terminal.h"
 #include "cli/demo/callback_receiver.h"
 #include "platform/http_client/dialer.h"
-#include "server/wiring/commands.h"
+#include "server/settings/commands.h"
 
 namespace chepiao::demo {
 

@@ -1,6 +1,6 @@
 #include "server/wiring/api_module.h"
 
-#include "server/wiring/public_metadata_of.h"
+#include "server/settings/public_metadata_of.h"
 
 namespace chepiao::app {
 

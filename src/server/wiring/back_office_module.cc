@@ -1,9 +1,9 @@
 #include "server/wiring/back_office_module.h"
 
 #include "back_office/order_notes/staff_note_keys.h"
+#include "server/storage/store_copy.h"
 #include "server/wiring/pipeline_journal.h"
 #include "server/wiring/reporting_folds.h"
-#include "server/wiring/store_copy.h"
 
 namespace chepiao::app {
 

@@ -12,8 +12,8 @@
 #include "planning/catalog_versions/catalog_start.h"
 #include "planning/catalog_versions/snapshot_builder.h"
 #include "sales/read_model/routeless_departures.h"
-#include "server/wiring/catalogue.h"
-#include "server/wiring/store_registry.h"
+#include "server/storage/catalogue.h"
+#include "server/storage/store_registry.h"
 
 namespace chepiao::app {
 namespace {

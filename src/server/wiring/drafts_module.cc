@@ -1,6 +1,6 @@
 #include "server/wiring/drafts_module.h"
 
-#include "server/wiring/catalogue.h"
+#include "server/storage/catalogue.h"
 
 namespace chepiao::app {
 

@@ -12,9 +12,9 @@
 #include "identity/accounts/identity.h"
 #include "notify/outbox/outbox.h"
 #include "retail/watch/watchman.h"
+#include "server/jobs/guest_retention.h"
 #include "server/wiring/agency_module.h"
 #include "server/wiring/back_office_module.h"
-#include "server/wiring/guest_retention.h"
 #include "server/wiring/sales_modules.h"
 
 namespace chepiao::app {

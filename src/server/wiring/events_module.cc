@@ -2,9 +2,9 @@
 
 #include <utility>
 
-#include "server/wiring/event_destinations.h"
+#include "server/settings/event_destinations.h"
+#include "server/storage/store_copy.h"
 #include "server/wiring/pipeline_journal.h"
-#include "server/wiring/store_copy.h"
 
 namespace chepiao::app {
 

@@ -2,8 +2,8 @@
 
 #include "identity/accounts/account_desk.h"
 #include "identity/accounts/device_sign_ins.h"
-#include "server/wiring/demo_accounts.h"
-#include "server/wiring/reencrypt_stores.h"
+#include "server/settings/demo_accounts.h"
+#include "server/storage/reencrypt_stores.h"
 
 namespace chepiao::app {
 

@@ -10,7 +10,7 @@
 #include "notify/outbox/smtp_carrier.h"
 #include "platform/crypto/rotated_keys.h"
 #include "platform/text/byte_view.h"
-#include "server/wiring/mail_setup.h"
+#include "server/settings/mail_setup.h"
 
 namespace chepiao::app {
 namespace {

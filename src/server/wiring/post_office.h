@@ -16,7 +16,7 @@
 #include "platform/http_client/dialer.h"
 #include "platform/runtime/service_failures.h"
 #include "retail/order_notices/own_channels.h"
-#include "server/wiring/mail_settings.h"
+#include "server/settings/mail_settings.h"
 
 namespace chepiao::app {
 

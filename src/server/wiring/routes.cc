@@ -35,6 +35,7 @@
 #include "server/console/shop/shop_routes.h"
 #include "server/middleware/middleware_chain.h"
 #include "server/ops/ops_endpoints.h"
+#include "server/storage/catalogue.h"
 #include "server/v1/account_routes.h"
 #include "server/v1/after_sale_routes.h"
 #include "server/v1/document_routes.h"
@@ -51,7 +52,6 @@
 #include "server/v1/terms_routes.h"
 #include "server/v1/trip_routes.h"
 #include "server/v1/watch_jobs.h"
-#include "server/wiring/catalogue.h"
 #include "server/wiring/event_metrics.h"
 #include "server/wiring/server.h"
 

@@ -12,14 +12,14 @@
 #include "platform/journal/backup.h"
 #include "platform/journal/open_journal.h"
 #include "server/agency/top_up_payments.h"
-#include "server/wiring/catalogue.h"
-#include "server/wiring/daily_jobs.h"
-#include "server/wiring/data_folder.h"
-#include "server/wiring/database_copy.h"
-#include "server/wiring/forecast_job.h"
-#include "server/wiring/store_check.h"
-#include "server/wiring/store_copy.h"
-#include "server/wiring/table_rewrite_job.h"
+#include "server/jobs/daily_jobs.h"
+#include "server/jobs/forecast_job.h"
+#include "server/jobs/table_rewrite_job.h"
+#include "server/storage/catalogue.h"
+#include "server/storage/data_folder.h"
+#include "server/storage/database_copy.h"
+#include "server/storage/store_check.h"
+#include "server/storage/store_copy.h"
 
 namespace chepiao::app {
 namespace {

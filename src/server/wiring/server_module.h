@@ -9,7 +9,7 @@
 #include "platform/base/rng.h"
 #include "platform/runtime/job.h"
 #include "sales/live_catalog/live_catalog.h"
-#include "server/wiring/server_config.h"
+#include "server/settings/server_config.h"
 
 namespace chepiao::journal {
 class log;

@@ -6,8 +6,8 @@
 
 #include <gtest/gtest.h>
 
-#include "server/wiring/data_folder.h"
-#include "server/wiring/exit_code.h"
+#include "server/settings/exit_code.h"
+#include "server/storage/data_folder.h"
 #include "test/support/temporary_folder.h"
 
 namespace chepiao::app {

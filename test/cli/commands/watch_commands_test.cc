@@ -5,7 +5,7 @@
 #include <gmock/gmock.h>
 
 #include "cli/watch/assistant_records.h"
-#include "server/wiring/exit_code.h"
+#include "server/settings/exit_code.h"
 #include "test/support/temporary_folder.h"
 
 namespace chepiao::app {

@@ -1,4 +1,4 @@
-#include "server/follower/forwarded_routes.h"
+#include "server/cluster/forwarded_routes.h"
 
 #include <algorithm>
 

@@ -1,0 +1,257 @@
+#include "server/cluster/follower.h"
+
+#include <algorithm>
+#include <atomic>
+#include <chrono>
+#include <iterator>
+#include <utility>
+
+#include <spdlog/spdlog.h>
+
+#include "platform/http_proxy/forwarder.h"
+#include "server/cluster/forwarded_routes.h"
+#include "server/cluster/journal_follower.h"
+#include "server/cluster/local_reads.h"
+#include "server/cluster/offered_payments.h"
+#include "server/cluster/peer_listener.h"
+#include "server/cluster/retry_after.h"
+#include "server/common/cluster_refusals.h"
+#include "server/ops/http_metrics.h"
+#include "server/ops/static_routes.h"
+#include "server/settings/public_metadata_of.h"
+#include "server/v1/metadata_routes.h"
+#include "server/v1/search_routes.h"
+#include "server/v1/terms_routes.h"
+#include "server/wiring/route_generations.h"
+
+namespace chepiao::app {
+namespace {
+
+constexpr auto kPositionTimeout = milliseconds{150};
+constexpr auto kPositionWaitersMax = std::size_t{4096};
+
+refusal_id code_of(http::forward_outcome outcome) {
+  using enum http::forward_outcome;
+  return outcome == unknown       ? refusal_code::outcome_unknown
+         : outcome == unreachable ? refusal_code::no_leader
+                                  : refusal_code::overloaded;
+}
+
+// A takeover is quick, so clients are asked back sooner than after other 503s.
+http::response forwarding_failure(http::forward_outcome outcome) {
+  return api::refused_for(code_of(outcome), seconds{1});
+}
+
+// Without Retry-After, which would make the server delay the next check on that connection.
+http::response failed_check(refusal_id code) {
+  return api::refused_for(code, seconds{0});
+}
+
+}  // namespace
+
+struct follower::impl {
+  impl(server_config settings, leader_locator locator)
+      : catalog{std::move(settings.catalog)},
+        config{std::move(settings)},
+        locate{std::move(locator)} {}
+
+  std::optional<std::string> leader() const { return is_following ? locate() : std::nullopt; }
+  http::handler forwarding() { return std::bind_front(&http::forwarder::forward, &forwarder); }
+
+  api::route_table catalog_rows(catalog_resources&);
+  std::vector<http::route> catalog_routes();
+  std::vector<http::route> node_routes();
+  std::vector<http::route> all_routes();
+  http::response metrics_response() const;
+
+  system_io files;
+  system_clock time;
+  system_rng random;
+  server_overrides const no_overrides{};
+  live_catalog catalog;
+  server_config const config;
+  module_environment const env{config, no_overrides, catalog, files, time, random};
+  leader_locator const locate;
+  std::atomic<bool> is_following = true;
+  api::request_metrics metrics;
+  std::function<http::server_figures()> listener_figures;
+
+  offered_payments const payments{env};
+  live_feed feed;
+  api::position_waiter waiter{kPositionTimeout, kPositionWaitersMax};
+  api::worker_pool readers{{.threads = 2, .queue_max = 256}};
+  api::worker_pool planners{{.threads = 1, .queue_max = 64}};
+  journal_follower journal{env, feed, waiter};
+  http::forwarder forwarder{{.peer_key = peer_key_of(config.folder),
+                             .upstream = [this] { return leader(); },
+                             .failure = forwarding_failure}};
+  api::local_reads reads{{.status = [this] { return journal.status(); },
+                          .waiter = waiter,
+                          .poll_journal = [this] { journal.poll_now(); },
+                          .has_leader = [this] { return leader().has_value(); },
+                          .forward = forwarding(),
+                          .time = time},
+                         config.abuse_rules.rates,
+                         random};
+  route_generations generations{catalog, [this](shared_catalog const& version) {
+                                  return std::make_unique<catalog_resources>(
+                                      version, public_metadata_of(config), feed, random);
+                                }};
+  std::vector<http::route> const routes = all_routes();
+};
+
+api::route_table follower::impl::catalog_rows(catalog_resources& version) {
+  auto const& content = *version.catalog;
+  auto rows = api::v1::metadata_routes({.schedule = content.schedule(),
+                                        .prices = content.prices(),
+                                        .limits = content.limits,
+                                        .facts = version.facts,
+                                        .names = version.names,
+                                        .payments = payments.counter,
+                                        .time = time});
+  std::ranges::move(api::v1::search_routes({.schedule = content.schedule(),
+                                            .prices = content.prices(),
+                                            .limits = content.limits,
+                                            .quotas = content.quotas.get(),
+                                            .names = version.names,
+                                            .plan = version.plan,
+                                            .sales = journal.sales(),
+                                            .searches = version.searches,
+                                            .live = version.live,
+                                            .readers = readers,
+                                            .planners = planners,
+                                            .time = time}),
+                    std::back_inserter(rows));
+  std::ranges::move(api::v1::terms_routes(content.content, time), std::back_inserter(rows));
+  return rows;
+}
+
+// The middleware is outside the generations, so that a request that waits for an activation is
+// answered from the new version.
+std::vector<http::route> follower::impl::catalog_routes() {
+  auto stable = generations.add([this](catalog_resources& version) {
+    auto built = std::vector<http::route>{};
+    for (auto& row : catalog_rows(version)) {
+      built.push_back({std::move(row.method), std::move(row.pattern), std::move(row.handle)});
+    }
+    return built;
+  });
+  auto rows = catalog_rows(*generations.current());  // for their policies
+  for (auto i = std::size_t{0}; i < rows.size(); ++i) {
+    rows[i].handle = std::move(stable[i].handle);
+    stable[i] = reads.build(std::move(rows[i]));
+  }
+  return stable;
+}
+
+std::vector<http::route> follower::impl::node_routes() {
+  auto const readiness = [this](http::request const&) {
+    return journal.status().is_ready ? api::ops::plain_text("ready\n")
+                                     : failed_check(refusal_code::catching_up);
+  };
+  auto const leadership = [](http::request const&) {
+    return failed_check(refusal_code::not_leader);
+  };
+  auto out = std::vector<http::route>{
+      {"GET", "/readyz", api::synchronous(readiness)},
+      {"GET", "/leaderz", api::synchronous(leadership)},
+      {"GET", "/metrics",
+       api::synchronous([this](http::request const&) { return metrics_response(); })}};
+  for (auto& row : api::ops::static_routes()) {
+    out.push_back({std::move(row.method), std::move(row.pattern), std::move(row.handle)});
+  }
+  return out;
+}
+
+std::vector<http::route> follower::impl::all_routes() {
+  auto all = catalog_routes();
+  std::ranges::move(node_routes(), std::back_inserter(all));
+  std::ranges::move(api::forwarded_routes(all, forwarding()), std::back_inserter(all));
+  for (auto& each : all) {
+    each = metrics.wrap(std::move(each));
+  }
+  return all;
+}
+
+http::response follower::impl::metrics_response() const {
+  auto const status = journal.status();
+  auto const forwarded = forwarder.metrics();
+  auto by_outcome = telemetry::metric_list::series{};
+  for (auto i = std::size_t{0}; i < forwarded.by_outcome.size(); ++i) {
+    auto const outcome = static_cast<http::forward_outcome>(i);
+    by_outcome.emplace_back(
+        outcome == http::forward_outcome::answered ? "answered" : code_of(outcome).row().wire_code,
+        static_cast<double>(forwarded.by_outcome[i]));
+  }
+  auto list = telemetry::metric_list{};
+  list.gauge("chepiao_ready", "1 while this follower answers searches itself.",
+             std::uint64_t{status.is_ready ? 1U : 0U});
+  list.gauge("chepiao_catalog_version", "The number of the catalog version in force.",
+             std::uint64_t{std::to_underlying(catalog.current()->version)});
+  list.gauge("chepiao_journal_durable_seq", "Last journal position known durable.",
+             status.applied_seq);
+  list.gauge("chepiao_follower_applied_seq", "Last journal position that this follower applied.",
+             status.applied_seq);
+  list.gauge("chepiao_follower_data_age_seconds",
+             "Time since this follower last saw the end of the journal.",
+             std::chrono::duration<double>{status.age}.count());
+  list.counter("chepiao_forwarded_requests_total", "Requests for the leader, by outcome.",
+               "outcome", by_outcome);
+  list.gauge("chepiao_forwarded_requests_in_flight",
+             "Requests, event streams and WebSockets being forwarded.", forwarded.in_flight);
+  if (listener_figures) {
+    api::ops::add_listener_metrics(list, listener_figures());
+  }
+  api::ops::add_route_metrics(list, metrics);
+  return api::ops::metrics_response(list);
+}
+
+follower::follower(server_config config, leader_locator locate) {
+  auto const folder = config.folder;
+  try {
+    impl_ = std::make_unique<impl>(std::move(config), std::move(locate));
+  } catch (journal::corrupt_journal const&) {
+    invalidate_node_caches(folder);
+    throw;
+  }
+  impl_->journal.start();
+}
+
+// Work in these threads refers to the replica and the routes.
+follower::~follower() {
+  stop_following();
+  impl_->journal.sales().stop_reads();
+  impl_->readers.drain();
+  impl_->planners.drain();
+}
+
+std::vector<http::route> const& follower::routes() const {
+  return impl_->routes;
+}
+
+void follower::report_listener(std::function<http::server_figures()> figures) {
+  impl_->listener_figures = std::move(figures);
+}
+
+void follower::stop_following() {
+  if (!impl_->is_following.exchange(false)) {
+    return;
+  }
+  impl_->waiter.stop();
+  impl_->journal.stop();
+  spdlog::info("stopped following at journal position {}", applied_seq());
+}
+
+bool follower::is_ready() const {
+  return impl_->journal.status().is_ready;
+}
+
+std::uint64_t follower::applied_seq() const {
+  return impl_->journal.status().applied_seq;
+}
+
+shared_catalog follower::catalog() const {
+  return impl_->catalog.current();
+}
+
+}  // namespace chepiao::app

@@ -1,0 +1,52 @@
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "platform/http_server/server.h"
+#include "server/settings/server_config.h"
+
+namespace chepiao::app {
+
+// A node that does not lead. It applies the sales journal to its own engine and read models,
+// answers what needs no credentials, and forwards the rest to the leader. Any thread.
+class follower {
+ public:
+  // The current leader's peer HOST:PORT, or nothing. Called often, from several threads.
+  using leader_locator = std::function<std::optional<std::string>()>;
+
+  // The data folder must be mounted without an epoch, and its files pulled. Loads the newest
+  // snapshot and catches up in the background. Throws sql::error if the database is away, and
+  // journal::corrupt_journal if the folder is a cache of another journal; the next start then drops
+  // the caches.
+  follower(server_config, leader_locator);
+  // After the listeners that use routes() have stopped.
+  ~follower();
+  follower(follower const&) = delete;
+  follower& operator=(follower const&) = delete;
+
+  // The same methods and patterns as api_routes().
+  std::vector<http::route> const& routes() const;
+  // For /metrics. Before the listener starts.
+  void report_listener(std::function<http::server_figures()>);
+
+  // Closes everything in the data folder and the database that app::server opens. Searches go on
+  // from memory; other requests, including those waiting for a leader, get 503. One thread; a
+  // second call does nothing.
+  void stop_following();
+
+  // It has reached the journal's end once, and has the catalog version in force.
+  bool is_ready() const;
+  std::uint64_t applied_seq() const;
+  shared_catalog catalog() const;  // that searches use now
+
+ private:
+  struct impl;
+  std::unique_ptr<impl> impl_;
+};
+
+}  // namespace chepiao::app

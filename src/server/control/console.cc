@@ -1,0 +1,122 @@
+#include "server/control/console.h"
+
+#include <algorithm>
+#include <exception>
+#include <filesystem>
+#include <string_view>
+
+#include <fmt/format.h>
+#include <spdlog/spdlog.h>
+
+#include "identity/accounts/access_control.h"
+#include "identity/accounts/form.h"
+#include "platform/text/utf8.h"
+#include "server/console/departure_routes.h"
+#include "server/console/operations_routes.h"
+#include "server/control/catalog_control.h"
+#include "server/control/event_control.h"
+#include "server/control/operations.h"
+#include "server/storage/key_rotation.h"
+
+namespace chepiao::app {
+namespace {
+
+constexpr auto kTextBytesMax = std::size_t{4'000};
+
+std::string run_operation(server& s, std::string const& line) {
+  if (is_event_request(line)) {
+    return answer_event_request(s.events, line);
+  }
+  auto const version = s.catalog.current();
+  return operations{s.sales.writer, version->schedule(), s.accounts.service, s.jobs.board(),
+                    [&s] { s.jobs.wake(); }}(line);
+}
+
+std::string roles_of(identity const& people, std::string_view username) {
+  auto const book = people.access().book();
+  auto out = std::string{};
+  for (auto const& each : book->grants()) {
+    if (people.username_of(each.holder) == normal_username(username)) {
+      out += fmt::format("{}{} in {}", out.empty() ? "" : ", ", each.role, each.where.text());
+    }
+  }
+  return out;
+}
+
+// How that stands which the line is about; empty where there is nothing to see.
+std::string seen(server& s, std::string_view line) {
+  auto const order = line.substr(0, line.find(' '));
+  auto const rest = line.substr(std::min(order.size() + 1, line.size()));
+  auto const thing = rest.substr(0, rest.find(' '));
+  if (order.ends_with("-staff")) {
+    return roles_of(s.accounts.service, thing);
+  }
+  auto const version = s.handlers.generations.current();
+  auto const& schedule = version->catalog->schedule();
+  auto about = http::request{};
+  about.captures.emplace_back(thing);
+  if (order.ends_with("-departure")) {
+    return api::admin::departure_snapshot({schedule, version->names, s.sales.writer}, about);
+  }
+  if (order.ends_with("-job")) {
+    return api::admin::seen_job({schedule, s.jobs.board(), s.env.time}, about);
+  }
+  return "";
+}
+
+// As what staff asks over HTTP: once before it is done, once with what came of it.
+void record(server& s, std::string const& line, int status, std::string const& outcome) {
+  s.accounts.audit_log.write({.at = s.env.time.now(),
+                              .who = {},
+                              .peer = "console",
+                              .what = repaired_utf8(line),
+                              .asked = {},
+                              .status = status,
+                              .outcome = repaired_utf8(utf8_prefix(outcome, kTextBytesMax))});
+}
+
+std::string recorded(server& s, std::string const& line) {
+  record(s, line, 0, seen(s, line));
+  auto answer = run_operation(s, line);
+  try {
+    auto const is_done = answer.starts_with("ok");
+    auto const now = is_done ? seen(s, line) : "";
+    record(s, line, is_done ? 200 : 409, now.empty() ? answer : now);
+  } catch (std::exception const& e) {  // it was done, and is told
+    spdlog::error("the result of {} is not in the audit log: {}", operations::logged(line),
+                  e.what());
+  }
+  return answer;
+}
+
+}  // namespace
+
+std::string obey(server& s, std::string const& line) {
+  constexpr auto kBackup = std::string_view{"backup "};
+  if (line.starts_with("rotate-keys")) {
+    require_new_key_on_all_nodes(s.config.folder);
+  }
+  if (is_catalog_request(line)) {
+    return answer_catalog_request(s, line);
+  }
+  if (operations::is_one(line) || is_event_request(line)) {
+    auto const only_asks = line == "jobs" || line == "keys" || line == "staff" || line == "events";
+    auto answer = only_asks ? run_operation(s, line) : recorded(s, line);
+    spdlog::info("{}: {}", operations::logged(line), answer.substr(0, answer.find('\t')));
+    return answer;
+  }
+  if (!line.starts_with(kBackup)) {
+    return "failed: unknown order";
+  }
+  try {
+    s.backup_to(std::filesystem::path{line.substr(kBackup.size())});
+  } catch (std::exception const& e) {
+    auto answer = std::string{"failed: "} + e.what();
+    std::ranges::replace(answer, '\n', '\t');  // an answer is one line
+    return answer;
+  }
+  spdlog::info("backed up");
+  return "ok";
+}
+
+}  // namespace chepiao::app

@@ -1,0 +1,24 @@
+#pragma once
+
+#include <filesystem>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "platform/http_server/server.h"
+#include "server/listeners/monitoring.h"
+#include "server/settings/commands.h"
+#include "server/wiring/routes.h"
+
+namespace chepiao::app {
+
+// The server for existing 12306 clients, started; null when there is to be none. `api` are the
+// routes of the API, `site` is where people find the web application. Throws as http::server.
+std::unique_ptr<http::server> open_wire12306(serve_arguments const&,
+                                             std::filesystem::path const& data_folder,
+                                             server&,
+                                             std::vector<http::route> const& api,
+                                             std::string const& site,
+                                             monitoring&);
+
+}  // namespace chepiao::app

@@ -1,0 +1,66 @@
+#pragma once
+
+#include <cstdint>
+#include <filesystem>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "identity/abuse/sentry.h"
+#include "identity/accounts/identity.h"
+#include "identity/oidc/sign_on.h"
+#include "platform/http_client/egress_rules.h"
+#include "platform/ip/ip_address.h"
+#include "sales/live_catalog/catalog_snapshot.h"
+#include "sales/pipeline/pipeline.h"
+#include "server/common/public_facts.h"
+#include "server/settings/commands.h"
+#include "server/settings/mail_settings.h"
+
+namespace chepiao::app {
+
+struct stored_catalog;  // catalogue.h
+
+// What start-up does about the demo accounts, whose passwords are public.
+enum class demo_policy : std::uint8_t { create, disarm, ignore };
+
+// The settings of a server, parsed and checked.
+struct server_config {
+  std::filesystem::path folder;  // the data folder
+  // The version to open with. The server moves it into its live_catalog, so modules find null here.
+  shared_catalog catalog;
+  std::shared_ptr<stored_catalog const> stored =
+      {};                       // null: the catalog is not from the data folder
+  pipeline_options sales = {};  // its limits are replaced by the catalog's
+  identity_options accounts = {};
+  guard_rules abuse_rules = {};
+  bool limits_addresses = true;  // on sign-ups, account recovery and device sign-ins
+  api::public_facts facts = {};
+  demo_policy demo = demo_policy::ignore;
+  std::optional<oidc::settings> sign_on = {};
+  std::optional<std::filesystem::path> payment_providers = {};
+  bool sandbox = true;  // buyers may pay without money
+  mail_settings mail = {};
+  std::string site = {};  // the web application's address, for links in messages
+  std::filesystem::path trusted_certificates = {};
+  std::vector<ip_network> callback_networks = {};  // internal, yet open to callbacks
+  std::vector<std::uint16_t> callback_ports = outbound::egress_rules{}.ports;
+  std::optional<std::filesystem::path> backups = {};
+  int backups_kept = 0;  // days
+  realtime_settings realtime = {};
+  event_settings events = {};
+};
+
+// Whether these settings let buyers pay without money, and the warning if they do.
+bool has_sandbox(serve_arguments const&);
+inline constexpr auto kSandboxWarning = std::string_view{
+    "the payment sandbox is on: anyone can get test tickets without paying. Before you sell, set "
+    "--payments or --sandbox off"};
+
+// Reads the arguments of `chepiao serve`, the files that they name, and the catalog in the data
+// folder. Throws what reading those throws.
+server_config config_of(std::filesystem::path const& data_folder, serve_arguments const&);
+
+}  // namespace chepiao::app

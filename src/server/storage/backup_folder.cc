@@ -1,0 +1,68 @@
+#include "server/storage/backup_folder.h"
+
+#include <algorithm>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "platform/text/ascii.h"
+
+namespace chepiao::app {
+namespace {
+
+constexpr auto kShape = std::string_view{"chepiao-0000-00-00T000000Z"};
+constexpr auto kDayLength = std::string_view{"chepiao-0000-00-00"}.size();
+constexpr auto kUnfinished = std::string_view{".partial"};
+
+bool is_name(std::string_view text) {
+  return std::ranges::equal(text, kShape,
+                            [](char c, char as) { return as == '0' ? is_digit(c) : c == as; });
+}
+
+}  // namespace
+
+backup_folder::backup_folder(std::filesystem::path folder) : folder_{std::move(folder)} {
+  std::filesystem::create_directories(folder_);
+}
+
+std::filesystem::path backup_folder::place_for(instant now) const {
+  constexpr auto kToTheSecond = std::string_view{"0000-00-00T00:00:00"}.size();
+  auto name = "chepiao-" + to_rfc3339_utc(now).substr(0, kToTheSecond) + "Z";
+  std::erase(name, ':');
+  return folder_ / name;
+}
+
+void backup_folder::remove_unfinished() const {
+  auto left = std::vector<std::filesystem::path>{};
+  for (auto const& entry : std::filesystem::directory_iterator{folder_}) {
+    auto const name = entry.path().filename().string();
+    if (name.ends_with(kUnfinished) &&
+        is_name(std::string_view{name}.substr(0, name.size() - kUnfinished.size()))) {
+      left.push_back(entry.path());
+    }
+  }
+  for (auto const& each : left) {
+    std::filesystem::remove_all(each);
+  }
+}
+
+void backup_folder::keep_days(int days, std::filesystem::path const& verified) const {
+  auto names = std::vector<std::string>{};
+  for (auto const& entry : std::filesystem::directory_iterator{folder_}) {
+    if (auto name = entry.path().filename().string(); entry.is_directory() && is_name(name)) {
+      names.push_back(std::move(name));
+    }
+  }
+  std::ranges::sort(names, std::ranges::greater{});  // the newest first
+  auto day = std::string{};
+  for (auto const& name : names) {
+    auto const is_newest_of_day = name.compare(0, kDayLength, day) != 0;
+    day = name.substr(0, kDayLength);
+    if ((!is_newest_of_day || days-- <= 0) && name != verified.filename()) {
+      std::filesystem::remove_all(folder_ / name);
+    }
+  }
+}
+
+}  // namespace chepiao::app

@@ -1,0 +1,78 @@
+#include "server/storage/data_folder.h"
+
+#include <cerrno>
+#include <system_error>
+#include <utility>
+
+#include <fcntl.h>
+#include <spdlog/spdlog.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+#include "server/storage/store_list.h"
+
+namespace chepiao::app {
+namespace {
+
+void remove_access_of_others(std::filesystem::path const& path) {
+  using std::filesystem::perms;
+  constexpr auto kOthers = perms::group_all | perms::others_all;
+  auto error = std::error_code{};
+  auto const status = std::filesystem::status(path, error);
+  // The sticky bit marks a shared folder, such as /tmp, which is not ours to close.
+  if (error || (status.permissions() & kOthers) == perms::none ||
+      (status.permissions() & perms::sticky_bit) != perms::none) {
+    return;
+  }
+  std::filesystem::permissions(path, kOthers, std::filesystem::perm_options::remove, error);
+  if (error) {
+    spdlog::warn("other users can read {}, and its mode cannot be changed: {}", path.string(),
+                 error.message());
+  }
+}
+
+}  // namespace
+
+void create_private_folder(std::filesystem::path const& path) {
+  std::filesystem::create_directories(path);
+  remove_access_of_others(path);
+}
+
+void make_stores_private(std::filesystem::path const& folder) {
+  for (auto const* const each : {".", "agency", "snapshots"}) {
+    remove_access_of_others(folder / each);
+  }
+  for (auto const& s : kStores) {
+    for (auto const* const suffix : {"", "-wal", "-shm"}) {
+      remove_access_of_others(folder / (std::string{s.name} + suffix));
+    }
+  }
+}
+
+data_folder::data_folder(std::filesystem::path path, when_missing missing)
+    : path_{std::move(path)} {
+  if (missing == when_missing::create) {
+    create_private_folder(path_);
+  } else if (!std::filesystem::is_directory(path_)) {
+    throw std::runtime_error{"there is no folder " + path_.string()};
+  }
+  if (std::filesystem::exists(path_ / kUnfinishedRestore)) {
+    throw std::runtime_error{"a restore into " + path_.string() +
+                             " did not finish: empty the folder and restore again"};
+  }
+  auto const file = path_ / "lock";
+  lock_ = ::open(file.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+  if (lock_ < 0) {
+    throw std::system_error{errno, std::generic_category(), file.string()};
+  }
+  if (::flock(lock_, LOCK_EX | LOCK_NB) != 0) {
+    ::close(lock_);
+    throw folder_in_use{path_.string() + " is in use by another chepiao process"};
+  }
+}
+
+data_folder::~data_folder() {
+  ::close(lock_);
+}
+
+}  // namespace chepiao::app
