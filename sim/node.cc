@@ -173,10 +173,12 @@ void node::take(order_read l) {
   } else {
     around_.observer.expect_without_room(l);
   }
-  auto request = order_request{.order = l.order,
-                               .account = l.account,
-                               .tell = [&observer = around_.observer,
-                                        l](result<order_view> const& r) { observer.told(l, r); }};
+  auto request = make_read<order_view>(
+      read_policy::of_order(l.order),
+      [&observer = around_.observer, l](result<order_view> const& r) { observer.told(l, r); },
+      [order = l.order, account = l.account](engine const& e, instant) {
+        return e.find_order(order, account);
+      });
   if (no_room_) {
     writer_->decide_without_room(std::move(request), stuck_);
   } else {
@@ -189,13 +191,14 @@ void node::take(seats_read l) {
   around_.observer.expect(l, writer_->now());
   l.rests_on = no_room_ ? 0 : l.rests_on;  // a hint is better than none
   auto const leg = l.leg;
-  auto request =
-      seats_request{.departure = leg.departure,
-                    .place_class = leg.place_class,
-                    .from = leg.from,
-                    .to = leg.to,
-                    .tell = [&observer = around_.observer, l = std::move(l)](
-                                result<seat_map_view> const& r) { observer.told(l, r); }};
+  auto request = make_read<seat_map_view>(
+      read_policy::of_seat_map(),
+      [&observer = around_.observer, l = std::move(l)](result<seat_map_view> const& r) {
+        observer.told(l, r);
+      },
+      [leg](engine const& e, instant now) {
+        return e.seat_map(leg.departure, leg.place_class, leg.from, leg.to, now);
+      });
   if (no_room_) {
     writer_->decide_without_room(std::move(request), stuck_);
   } else {

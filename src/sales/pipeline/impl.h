@@ -8,6 +8,7 @@
 #include <mutex>
 #include <optional>
 #include <thread>
+#include <utility>
 #include <vector>
 
 #include "sales/pipeline/admission.h"
@@ -34,6 +35,11 @@ struct pipeline::impl {
   void start();
   void stop();
   void enqueue(request&&);
+  // Queues a read of the engine; see make_read.
+  template <typename Done, typename Query>
+  void read(read_policy const& policy, Done done, Query query) {
+    enqueue(make_read(policy, std::move(done), std::move(query)));
+  }
   bool turns_away(urgency);
   bool has_room(urgency) const;
   void count_shed(urgency);

@@ -43,10 +43,12 @@ recovered_state recover_from(pipeline::parts& given, sale_limits const& limits) 
   return out;
 }
 
-bool needs_room(request const& r) {
-  return std::holds_alternative<command_request>(r) ||
-         std::holds_alternative<operation_request>(r) ||
-         std::holds_alternative<activation_request>(r);
+template <typename Command>
+read_request make_quote_read(Command body, pipeline::on_quote done) {
+  auto const policy = read_policy::of_order(body.order);
+  return make_read(policy, std::move(done), [body = std::move(body)](engine const& e, instant now) {
+    return e.quote(body, now);
+  });
 }
 
 }  // namespace
@@ -126,7 +128,7 @@ void pipeline::impl::stop() {
 void pipeline::impl::enqueue(request&& r) {
   auto refused = std::optional<refusal_id>{};
   auto wake = false;
-  if (no_room.load(std::memory_order_relaxed) && needs_room(r)) {
+  if (no_room.load(std::memory_order_relaxed) && !std::holds_alternative<read_request>(r)) {
     refused = refusal_code::storage_full;
   } else {
     auto const lock = std::lock_guard{mutex};
@@ -241,56 +243,66 @@ void pipeline::activate(activate_catalog asked,
                                     .switch_readers = std::move(switch_readers),
                                     .tell = std::move(tell)});
 }
-void pipeline::preview(std::shared_ptr<catalog_snapshot const> next, on_impact tell) {
-  impl_->enqueue(preview_request{.next = std::move(next), .tell = std::move(tell)});
+
+void pipeline::preview(std::shared_ptr<catalog_snapshot const> next, on_impact done) {
+  impl_->read(
+      {urgency::order_read}, std::move(done),
+      [next = std::move(next)](engine const& e, instant now) { return e.preview(*next, now); });
 }
-void pipeline::find_order(order_id order, account_id account, on_order tell) {
-  impl_->enqueue(order_request{.order = order, .account = account, .tell = std::move(tell)});
+void pipeline::find_order(order_id order, account_id account, on_order done) {
+  impl_->read(read_policy::of_order(order), std::move(done),
+              [=](engine const& e, instant) { return e.find_order(order, account); });
 }
-void pipeline::find_order(order_id order, on_order tell) {
-  impl_->enqueue(order_request{.order = order, .account = {}, .tell = std::move(tell)});
+void pipeline::find_order(order_id order, on_order done) {
+  impl_->read(read_policy::of_order(order), std::move(done),
+              [=](engine const& e, instant) { return e.find_order(order); });
 }
-void pipeline::find_departure(departure_id departure, on_departure tell) {
-  impl_->enqueue(departure_request{.departure = departure, .tell = std::move(tell)});
+void pipeline::find_departure(departure_id departure, on_departure done) {
+  impl_->read({urgency::order_read}, std::move(done),
+              [=](engine const& e, instant) { return e.find_departure(departure); });
 }
-void pipeline::find_boarding(departure_id departure, on_departure tell) {
-  impl_->enqueue(
-      departure_request{.departure = departure, .with_boarding = true, .tell = std::move(tell)});
+void pipeline::find_boarding(departure_id departure, on_departure done) {
+  impl_->read({urgency::order_read}, std::move(done), [=](engine const& e, instant) {
+    return e.find_departure(departure, engine::detail::with_boarding);
+  });
 }
-void pipeline::find_payment(payment_id payment, account_id account, on_payment tell) {
-  impl_->enqueue(payment_request{.payment = payment, .account = account, .tell = std::move(tell)});
+void pipeline::find_payment(payment_id payment, account_id account, on_payment done) {
+  impl_->read({urgency::order_read}, std::move(done),
+              [=](engine const& e, instant) { return e.find_payment(payment, account); });
 }
-void pipeline::find_money(payment_id from, std::size_t max, on_money tell) {
-  impl_->enqueue(
-      money_request{.from = from, .max = std::min(max, kMoneyAtOnce), .tell = std::move(tell)});
+void pipeline::find_money(payment_id from, std::size_t max, on_money done) {
+  impl_->read({urgency::money}, std::move(done), [=](engine const& e, instant) {
+    return e.under_way(from, std::min(max, kMoneyAtOnce));
+  });
 }
-void pipeline::find_balance(account_id account, on_balance tell) {
-  impl_->enqueue(balance_request{.account = account, .tell = std::move(tell)});
+void pipeline::find_balance(account_id account, on_balance done) {
+  impl_->read({urgency::order_read}, std::move(done),
+              [=](engine const& e, instant) { return e.balance(account); });
 }
-void pipeline::find_promo_codes(std::optional<std::string> code, on_promo_codes tell) {
-  impl_->enqueue(promo_codes_request{.code = std::move(code), .tell = std::move(tell)});
+void pipeline::find_promo_codes(std::optional<std::string> code, on_promo_codes done) {
+  // A leaked code must be found and switched off during a rush.
+  impl_->read(
+      {urgency::money}, std::move(done),
+      [code = std::move(code)](engine const& e, instant) { return e.find_promo_codes(code); });
 }
-void pipeline::quote(hold_seats asked, on_quote tell) {
-  impl_->enqueue(quote_request{.asked = std::move(asked), .tell = std::move(tell)});
+void pipeline::quote(hold_seats body, on_quote done) {
+  impl_->enqueue(make_quote_read(std::move(body), std::move(done)));
 }
-void pipeline::quote(refund_tickets asked, on_quote tell) {
-  impl_->enqueue(quote_request{.asked = std::move(asked), .tell = std::move(tell)});
+void pipeline::quote(refund_tickets body, on_quote done) {
+  impl_->enqueue(make_quote_read(std::move(body), std::move(done)));
 }
-void pipeline::quote(change_tickets asked, on_quote tell) {
-  impl_->enqueue(quote_request{.asked = std::move(asked), .tell = std::move(tell)});
+void pipeline::quote(change_tickets body, on_quote done) {
+  impl_->enqueue(make_quote_read(std::move(body), std::move(done)));
 }
 void pipeline::seat_map(departure_id departure,
                         place_class_id place_class,
                         stop_index from,
                         stop_index to,
-                        on_seats tell,
+                        on_seats done,
                         std::optional<station_pair> stations) {
-  impl_->enqueue(seats_request{.departure = departure,
-                               .place_class = place_class,
-                               .from = from,
-                               .to = to,
-                               .tell = std::move(tell),
-                               .stations = stations});
+  impl_->read(read_policy::of_seat_map(), std::move(done), [=](engine const& e, instant now) {
+    return e.seat_map(departure, place_class, from, to, now, stations);
+  });
 }
 
 availability const& pipeline::seats() const {

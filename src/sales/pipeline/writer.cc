@@ -183,54 +183,9 @@ void writer::abandon_activation(refusal_id code) {
   }
 }
 
-void writer::take(preview_request& r) {
-  answer(waiting_impact{.tell = std::move(r.tell), .answer = engine_.preview(*r.next, now_)});
-}
-
-result<order_view> writer::find(order_request const& r) const {
-  return r.account ? engine_.find_order(r.order, *r.account) : engine_.find_order(r.order);
-}
-
-void writer::take(departure_request& r) {
-  auto const how = r.with_boarding ? engine::detail::with_boarding : engine::detail::plain;
-  answer(waiting_departure{.tell = std::move(r.tell),
-                           .answer = engine_.find_departure(r.departure, how)});
-}
-
-void writer::take(payment_request& r) {
-  answer(waiting_payment{.tell = std::move(r.tell),
-                         .answer = engine_.find_payment(r.payment, r.account)});
-}
-
-void writer::take(money_request& r) {
-  answer(waiting_money{.tell = std::move(r.tell), .answer = engine_.under_way(r.from, r.max)});
-}
-
-void writer::take(balance_request& r) {
-  answer(waiting_balance{.tell = std::move(r.tell), .answer = engine_.balance(r.account)});
-}
-
-void writer::take(promo_codes_request& r) {
-  answer(
-      waiting_promo_codes{.tell = std::move(r.tell), .answer = engine_.find_promo_codes(r.code)});
-}
-
-void writer::take(order_request& r) {
-  answer(waiting_order{.tell = std::move(r.tell), .answer = find(r)});
-}
-
-result<quote_view> writer::quote(quote_request const& r) const {
-  return std::visit([&](auto const& asked) { return engine_.quote(asked, now_); }, r.asked);
-}
-
-void writer::take(quote_request& r) {
-  answer(waiting_quote{.tell = std::move(r.tell), .answer = quote(r)});
-}
-
-void writer::take(seats_request& r) {
-  answer(waiting_seats{
-      .tell = std::move(r.tell),
-      .answer = engine_.seat_map(r.departure, r.place_class, r.from, r.to, now_, r.stations)});
+void writer::take(read_request& r) {
+  r.run(engine_, now_);
+  answer(waiting_read{.tell = std::move(r.tell), .answer = {}});
 }
 
 void writer::decide(request&& r) {
@@ -239,21 +194,15 @@ void writer::decide(request&& r) {
 }
 
 void writer::decide_without_room(request&& r, std::vector<order_id> const& stuck) {
-  if (auto* const seats = std::get_if<seats_request>(&r)) {
-    seats->tell(engine_.seat_map(seats->departure, seats->place_class, seats->from, seats->to, now_,
-                                 seats->stations));
-    return;
-  }
   auto const waits = [&](order_id order) {
     return std::ranges::binary_search(stuck, order) ||
            std::ranges::binary_search(orders_of(open_.records), order);
   };
-  auto* const read = std::get_if<order_request>(&r);
-  auto* const cost = std::get_if<quote_request>(&r);
-  if (read != nullptr && !waits(read->order)) {
-    read->tell(find(*read));
-  } else if (cost != nullptr && !waits(cost->order())) {
-    cost->tell(quote(*cost));
+  auto* const read = std::get_if<read_request>(&r);
+  if (read != nullptr && read->policy.is_served_when_full &&
+      !(read->policy.order && waits(*read->policy.order))) {
+    read->run(engine_, now_);
+    read->tell({});
   } else {
     refuse_request(r, refusal_code::storage_full);
   }

@@ -41,7 +41,7 @@ class writer {
   // not run), are told at once. Those that rest on one (`sold_out`, too) wait like answers.
   void decide(request&&);
   // As decide, while the journal has no room: commands are refused, and so are reads of orders that
-  // wait for room (`stuck`, sorted, and those of the open batch); other reads are answered at once.
+  // wait for room (`stuck`, sorted, and those of the open batch); other reads follow their policy.
   void decide_without_room(request&&, std::vector<order_id> const& stuck);
 
   // An activation_request may take several batches: run_due_timers() goes on with it, and decide()
@@ -69,19 +69,9 @@ class writer {
  private:
   void take(command_request&);
   void take(operation_request&);
-  void take(order_request&);
-  void take(quote_request&);
-  void take(seats_request&);
-  void take(departure_request&);
-  void take(payment_request&);
-  void take(money_request&);
-  void take(balance_request&);
-  void take(promo_codes_request&);
   void take(activation_request&);
-  void take(preview_request&);
+  void take(read_request&);
   void finish_activation();
-  result<quote_view> quote(quote_request const&) const;
-  result<order_view> find(order_request const&) const;
   void happen(record&&);
   void note(record&&);
   void append(record&&);

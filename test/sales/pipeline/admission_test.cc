@@ -58,7 +58,7 @@ TEST(admission, never_lets_more_wait_than_the_queue_may_hold) {
 }
 
 request order_of(std::uint64_t n) {
-  return order_request{.order = {7, n}, .account = {}, .tell = {}};
+  return read_request{.policy = read_policy::of_order({7, n}), .run = {}, .tell = {}};
 }
 request hold_of_number(std::uint64_t n) {
   return command_request{.asked = keyed(n, hold_of(n)), .tell = {}};
@@ -75,13 +75,13 @@ std::string named(request const& r) {
                ? "hold " + std::to_string(held->order.low)
                : "cancel " + std::to_string(std::get<cancel_order>(asked->asked.body).order.low);
   }
-  auto const* read = std::get_if<order_request>(&r);
-  return read != nullptr ? "read " + std::to_string(read->order.low) : "seats";
+  auto const& order = std::get<read_request>(r).policy.order;
+  return order ? "read " + std::to_string(order->low) : "seats";
 }
 
 TEST(lanes, go_as_they_came_but_for_who_passes) {
   auto fresh = lanes{};
-  fresh.push(seats_request{});
+  fresh.push(read_request{});
   fresh.push(cancel_of_number(1));
   fresh.push(hold_of_number(2));
   fresh.push_passing(cancel_of_number(3));

@@ -21,16 +21,19 @@ class writer_alone : public testing::Test {
     return out;
   }
   request reading(std::uint64_t n) {
-    return order_request{.order = {7, n},
-                         .account = account_id{1 + n % 50},
-                         .tell = [this](result<order_view> r) { read.push_back(std::move(r)); }};
+    return make_read<order_view>(
+        read_policy::of_order({7, n}),
+        [this](result<order_view> r) { read.push_back(std::move(r)); },
+        [n](engine const& e, instant) { return e.find_order({7, n}, account_id{1 + n % 50}); });
   }
   request looking() {
-    return seats_request{.departure = {service_id{0}, test::kToday},
-                         .place_class = place_class_id{0},
-                         .from = stop_index{0},
-                         .to = stop_index{4},
-                         .tell = [this](result<seat_map_view> r) { seen.push_back(std::move(r)); }};
+    return make_read<seat_map_view>(
+        read_policy::of_seat_map(),
+        [this](result<seat_map_view> r) { seen.push_back(std::move(r)); },
+        [](engine const& e, instant now) {
+          return e.seat_map({service_id{0}, test::kToday}, place_class_id{0}, stop_index{0},
+                            stop_index{4}, now);
+        });
   }
   // The flush of a batch has succeeded.
   void flushed(batch b) {
