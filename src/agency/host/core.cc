@@ -1,6 +1,7 @@
 #include "agency/host/core.h"
 
 #include "agency/host/turn.h"
+#include "platform/base/await_result.h"
 #include "platform/base/bytes.h"
 #include "sales/read_model/order_view.h"
 
@@ -20,24 +21,24 @@ sales::request_key command_key(std::string_view name, std::string_view meaning) 
 result<reply> place_order(parts const& with,
                           sales::request_key const& key,
                           sales::order_request request) {
-  return wait_for<reply>(
+  return await_result<reply>(
       [&](auto done) { host_orders(with).place(std::move(request), key, std::move(done)); });
 }
 
 result<reply> submit(parts const& with,
                      sales::request_key const& key,
                      sales::order_command request) {
-  return wait_for<reply>(
+  return await_result<reply>(
       [&](auto done) { host_orders(with).submit(std::move(request), key, std::move(done)); });
 }
 
 result<quote_view> cost_of(parts const& with, sales::order_request request) {
-  return wait_for<quote_view>(
+  return await_result<quote_view>(
       [&](auto done) { host_orders(with).quote(std::move(request), std::move(done)); });
 }
 
 result<quote_view> cost_of(parts const& with, refund_tickets request) {
-  return wait_for<quote_view>(
+  return await_result<quote_view>(
       [&](auto done) { with.sales.quote(std::move(request), std::move(done)); });
 }
 
@@ -66,7 +67,7 @@ order_id successor_of(order_id order) {
 }
 
 result<order_view> find_order(parts const& with, order_id order, account_id account) {
-  auto found = wait_for<order_view>(
+  auto found = await_result<order_view>(
       [&](auto told) { with.sales.find_order(order, account, std::move(told)); });
   if (found || found.error().code != refusal_code::unknown_order) {
     return found;

@@ -1,7 +1,5 @@
 #pragma once
 
-#include <future>
-#include <memory>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -18,18 +16,6 @@
 namespace chepiao::host {
 
 struct draft;
-
-// What `ask(callback)` answers.
-template <typename Answer, typename Ask>
-result<Answer> wait_for(Ask ask) {
-  // The callback keeps it until it has ended: the one who waits may go on before that.
-  auto promised = std::make_shared<std::promise<result<Answer>>>();
-  auto answered = promised->get_future();
-  ask([promised = std::move(promised)](result<Answer> got) {
-    promised->set_value(std::move(got));
-  });
-  return answered.get();
-}
 
 // `name` is unique among the commands of the account; `meaning` holds no personal data.
 sales::request_key command_key(std::string_view name, std::string_view meaning);

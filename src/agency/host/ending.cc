@@ -13,6 +13,7 @@
 #include "agency/host/reading.h"
 #include "agency/host/refunds.h"
 #include "identity/accounts/document.h"
+#include "platform/base/await_result.h"
 
 // The end of a transaction. A new booking is one command to the core. It is written down before
 // that is sent, with the id of the order that it asks for: after a sudden end the core is asked
@@ -78,7 +79,7 @@ result<std::vector<passenger_ref>> known_people(turn const& t, pnr_text& text) {
                           .document_number = who.document_number,
                           .type = who.type});
   }
-  auto const known = TRY(wait_for<std::vector<known_traveller>>([&](auto told) {
+  auto const known = TRY(await_result<std::vector<known_traveller>>([&](auto told) {
     t.with.people.remember(t.office->account, std::move(travellers), std::move(told));
   }));
   auto out = std::vector<passenger_ref>{};

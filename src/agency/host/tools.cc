@@ -9,6 +9,7 @@
 #include "agency/host/pnr_lines.h"
 #include "agency/host/verbs.h"
 #include "agency/host/words.h"
+#include "platform/base/await_result.h"
 #include "sales/read_model/order_store.h"
 
 namespace chepiao::host {
@@ -65,7 +66,7 @@ void add_help(verb const& what, page& out) {
 // The host numbers tickets itself, so that there is no stock to run out of: what an office can run
 // out of is money.
 answer show_balance(turn const& t, std::string_view) {
-  auto const has = wait_for<minor_units>(
+  auto const has = await_result<minor_units>(
       [&](auto told) { t.with.sales.find_balance(t.office->account, std::move(told)); });
   if (!has) return no(has.error());
   auto const& money = t.with.schedule.money;

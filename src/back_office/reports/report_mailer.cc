@@ -1,7 +1,6 @@
 #include "back_office/reports/report_mailer.h"
 
 #include <algorithm>
-#include <future>
 #include <stdexcept>
 #include <utility>
 
@@ -9,6 +8,7 @@
 
 #include "back_office/reports/refusals.h"
 #include "back_office/reports/report_file.h"
+#include "platform/base/await_result.h"
 
 namespace chepiao::reports {
 namespace {
@@ -88,12 +88,8 @@ result<outbound::letter> report_mailer::compose(report_schedule const& schedule,
 
 result<void> report_mailer::post(outbound::letter message, std::string const& to) const {
   message.to = to;
-  auto durable = std::promise<result<void>>{};
-  auto outcome = durable.get_future();
-  deps_.mail->post(std::move(message), [durable = std::move(durable)](result<void> done) mutable {
-    durable.set_value(std::move(done));
-  });
-  return outcome.get();
+  return await_result<void>(
+      [&](auto done) { deps_.mail->post(std::move(message), std::move(done)); });
 }
 
 result<day_range> report_mailer::send_now(std::string_view id,

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <future>
 #include <limits>
 #include <optional>
 #include <utility>
@@ -13,6 +12,7 @@
 
 #include "identity/accounts/decision.h"
 #include "identity/accounts/sealed_columns.h"
+#include "platform/base/await_result.h"
 #include "platform/base/failure.h"
 #include "platform/crypto/key_file.h"
 #include "platform/db/mount.h"
@@ -136,14 +136,14 @@ void key_keeper::seal_anew(std::stop_token const& stop) {
   for (auto const& column : kSealedColumns) {
     auto at = std::optional{std::numeric_limits<std::int64_t>::min()};
     while (at) {
-      auto done = std::promise<result<std::optional<std::int64_t>>>{};
-      decide<std::optional<std::int64_t>>(
-          with_.writes,
-          [&](identity_db& db) -> result<std::optional<std::int64_t>> {
-            return seal_some(db, seals_, column, *at);
-          },
-          [&](result<std::optional<std::int64_t>> r) { done.set_value(std::move(r)); });
-      auto const next = done.get_future().get();
+      auto const next = await_result<std::optional<std::int64_t>>([&](auto done) {
+        decide<std::optional<std::int64_t>>(
+            with_.writes,
+            [&](identity_db& db) -> result<std::optional<std::int64_t>> {
+              return seal_some(db, seals_, column, *at);
+            },
+            std::move(done));
+      });
       if (stop.stop_requested() || !next) {
         return;  // the next start goes on
       }

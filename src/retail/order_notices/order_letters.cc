@@ -4,13 +4,13 @@
 #include <condition_variable>
 #include <deque>
 #include <exception>
-#include <future>
 #include <iterator>
 #include <mutex>
 #include <optional>
 #include <utility>
 #include <vector>
 
+#include "platform/base/await_result.h"
 #include "platform/base/bytes.h"
 #include "platform/base/failure.h"
 #include "platform/base/order_reference.h"
@@ -196,10 +196,9 @@ bool order_letters::impl::is_to_be_paid(stored_order const& order) const {
 }
 
 bool order_letters::impl::post(std::vector<letter> const& letters, std::uint64_t seq) {
-  auto stored = std::promise<bool>{};
-  with.box.post_all(letters, seq,
-                    [&](result<void> outcome) { stored.set_value(outcome.has_value()); });
-  return stored.get_future().get();
+  auto const stored =
+      await_result<void>([&](auto done) { with.box.post_all(letters, seq, std::move(done)); });
+  return stored.has_value();
 }
 
 order_letters::order_letters(parts with, std::uint64_t begins_after)

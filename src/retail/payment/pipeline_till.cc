@@ -1,9 +1,9 @@
 #include "retail/payment/pipeline_till.h"
 
 #include <algorithm>
-#include <future>
 #include <utility>
 
+#include "platform/base/await_result.h"
 #include "retail/payment/payment_counter.h"
 
 namespace chepiao::api {
@@ -47,10 +47,8 @@ record_reversal reversal_command(payment::brand by, payment::reversal_report con
 }
 
 result<money_under_way> pipeline_till::ask(payment_id from, std::size_t max) {
-  auto answer = std::promise<result<money_under_way>>{};
-  sales_.find_money(from, max,
-                    [&](result<money_under_way> found) { answer.set_value(std::move(found)); });
-  return answer.get_future().get();
+  return await_result<money_under_way>(
+      [&](auto done) { sales_.find_money(from, max, std::move(done)); });
 }
 
 result<payment::till::page> pipeline_till::read(payment_id from) {

@@ -1,7 +1,8 @@
 #include "retail/waiting_room/sale_gate.h"
 
-#include <future>
 #include <utility>
+
+#include "platform/base/await_result.h"
 
 namespace chepiao::api {
 
@@ -24,11 +25,10 @@ bool restore_gates(pipeline& sales, waiting_hall const& hall, instant now) {
     if (now >= each.plan.ends_at) {
       continue;
     }
-    auto told = std::promise<result<void>>{};
-    auto answer = told.get_future();
-    auto const tell = [&](result<void> r) { told.set_value(std::move(r)); };
-    each.line.is_ended ? open_gate(sales, each.id, tell) : shut_gate(sales, each, tell);
-    auto const done = answer.get();
+    auto const done = await_result<void>([&](auto callback) {
+      each.line.is_ended ? open_gate(sales, each.id, std::move(callback))
+                         : shut_gate(sales, each, std::move(callback));
+    });
     // Nearly always it knows already.
     all_taken = all_taken && (done || done.error().code == refusal_code::unknown_sale ||
                               done.error().field == "sale");
