@@ -52,8 +52,8 @@ int fill(std::filesystem::path const& data, std::uint64_t events) {
     return 2;
   }
   auto settings = app::serve_arguments{};
-  settings.unpaid_orders_per_account_max = 1'000'000;
-  settings.open_orders_per_account_max = 1'000'000'000;
+  settings.selling.set("unpaid-orders-per-account", 1'000'000);
+  settings.selling.set("open-orders-per-account", 1'000'000'000);
   auto journey = journeys{*for_sale->schedule};
   auto behind = app::server{app::config_of(folder.path(), settings)};
   auto& sales = behind.sales.writer;

@@ -97,9 +97,9 @@ figures pipeline(std::filesystem::path const& data, pipeline_run const& wish) {
     throw std::runtime_error{"nothing to sell in " + data.string()};
   }
   auto settings = app::serve_arguments{};
-  settings.hold_seconds = 3600;
-  settings.unpaid_orders_per_account_max = 1'000'000;
-  settings.open_orders_per_account_max = 1'000'000'000;
+  settings.selling.set("hold-seconds", 3600);
+  settings.selling.set("unpaid-orders-per-account", 1'000'000);
+  settings.selling.set("open-orders-per-account", 1'000'000'000);
   auto under_way = gate{wish};  // outlives the thread that answers
   auto wishes = demand{*for_sale->schedule, system_clock{}.now(), {}, wish.commands};
   auto behind = app::server{app::config_of(folder.path(), settings)};

@@ -1,7 +1,10 @@
 #include "cli/commands/serve_command_line.h"
 
+#include <cstddef>
+#include <map>
 #include <sstream>
 #include <string>
+#include <vector>
 
 #include <fmt/format.h>
 #include <CLI/CLI.hpp>
@@ -12,6 +15,7 @@
 #include "cli/commands/grpc_options.h"
 #include "cli/commands/monitoring_options.h"
 #include "cli/commands/serve_config.h"
+#include "planning/catalog_versions/selling_setting_table.h"
 #include "server/settings/exit_code.h"
 
 namespace chepiao::app {
@@ -23,22 +27,41 @@ CLI::Validator file_or_none() {
   return {[](std::string& name) { return name.empty() ? name : CLI::ExistingFile(name); }, "FILE"};
 }
 
+void add_selling_flag(CLI::App& command, selling_settings& given, selling_setting const& row) {
+  auto const name = fmt::format("--{}", row.name);
+  auto const help = std::string{row.flag.help};
+  auto const set = [&given, &row](auto const& value) { given.set(row.name, value); };
+  auto const initial = row.field.read(sale_limits{}, change_rules{});
+  if (!row.is_choice()) {
+    command.add_option_function<int>(name, set, help)
+        ->check(CLI::Range(row.min, row.max))
+        ->default_str(std::to_string(initial));
+    return;
+  }
+  auto values = std::vector<std::string>{};
+  values.reserve(row.choices.size());
+  for (auto const& choice : row.choices) {
+    values.emplace_back(choice.value);
+  }
+  command.add_option_function<std::string>(name, set, help)
+      ->check(CLI::IsMember(values))
+      ->default_str(values.at(static_cast<std::size_t>(initial)));
+}
+
+void add_selling_flags(CLI::App& command, selling_settings& given, flag_section section) {
+  auto rows = std::multimap<int, selling_setting const*>{};
+  for (auto const& row : selling_setting_table()) {
+    if (row.flag.section == section) {
+      rows.emplace(row.flag.position, &row);
+    }
+  }
+  for (auto const& [position, row] : rows) {
+    add_selling_flag(command, given, *row);
+  }
+}
+
 void add_changes(CLI::App& command, serve_arguments& a) {
-  constexpr auto kDayMinutes = 24 * 60;
-  command
-      .add_option("--change-minutes", a.change_minutes, "minimum connection time within a station")
-      ->check(CLI::Range(0, kDayMinutes))
-      ->capture_default_str();
-  command
-      .add_option("--city-change-minutes", a.city_change_minutes,
-                  "minimum connection time between two stations in a city")
-      ->check(CLI::Range(0, kDayMinutes))
-      ->capture_default_str();
-  command
-      .add_option("--change-wait-hours", a.change_wait_hours_max,
-                  "maximum wait between two trains of a journey")
-      ->check(CLI::Range(1, 48))
-      ->capture_default_str();
+  add_selling_flags(command, a.selling, flag_section::connections);
   command
       .add_option("--changes-table", a.changes_table,
                   "CSV of connection times that override the defaults: from, to, minutes (see "
@@ -212,54 +235,7 @@ void add_settings(CLI::App& command, serve_arguments& a) {
   command.add_flag(
       "--agency-only", a.agency_only,
       "only dispatch agency tasks, without a timetable (see docs/agencies/flights.md)");
-  command.add_option("--hold-seconds", a.hold_seconds, "how long seats are held for payment")
-      ->check(CLI::Range(1, 86'400))
-      ->capture_default_str();
-  command.add_option("--presale-days", a.presale_days, "number of days on sale, including today")
-      ->check(CLI::Range(1, 60))
-      ->capture_default_str();
-  command
-      .add_option("--passengers-per-order", a.passengers_per_order_max,
-                  "maximum number of passengers in one order")
-      ->check(CLI::Range(1, 16))
-      ->capture_default_str();
-  command
-      .add_option("--unpaid-orders-per-account", a.unpaid_orders_per_account_max,
-                  "maximum number of unpaid orders per account")
-      ->check(CLI::Range(1, 1'000'000))
-      ->capture_default_str();
-  command
-      .add_option("--open-orders-per-account", a.open_orders_per_account_max,
-                  "maximum number of held or ticketed orders per account")
-      ->check(CLI::Range(1, 1'000'000'000))
-      ->capture_default_str();
-  command
-      .add_option("--cancellations-per-day", a.cancellations_per_day_max,
-                  "cancellations allowed per account per day; 0 for no limit")
-      ->check(CLI::Range(0, 1'000'000))
-      ->capture_default_str();
-  command
-      .add_option("--unpaid", a.unpaid,
-                  "counted: an order that expires unpaid counts as a cancellation")
-      ->check(CLI::IsMember({"forgiven", "counted"}))
-      ->capture_default_str();
-  command
-      .add_option(
-          "--documents", a.documents,
-          "one-journey: an ID document cannot hold overlapping journeys; any: no restriction")
-      ->check(CLI::IsMember({"one-journey", "any"}))
-      ->capture_default_str();
-  command
-      .add_option("--children", a.children,
-                  "whether children must be accompanied by an adult or may travel alone")
-      ->check(CLI::IsMember({"accompanied", "alone"}))
-      ->capture_default_str();
-  command
-      .add_option("--standing-percent", a.standing_percent_max,
-                  "limit on standing tickets, as a percentage of a class's seats; caps the "
-                  "timetable's figure")
-      ->check(CLI::Range(0, 100))
-      ->capture_default_str();
+  add_selling_flags(command, a.selling, flag_section::limits);
   command.add_flag_callback(
       "--unguarded", [&a] { a.guarded = false; },
       "disable bot mitigation: no challenges, and no limits by account, device or address");
@@ -319,12 +295,7 @@ void add_settings(CLI::App& command, serve_arguments& a) {
 void add_serve(CLI::App& app, serve_arguments& a, std::function<int()>& run) {
   auto& command = *app.add_subcommand("serve", "run the server: API and web application");
   add_settings(command, a);
-  command.callback([&a, &command, &run] {
-    run = [&a, &command] {
-      a.given = given_options(command);  // by now with those of the settings file
-      return serve(a);
-    };
-  });
+  command.callback([&a, &run] { run = [&a] { return serve(a); }; });
   app.add_subcommand("settings", "print all settings of serve as a file for --config")
       ->callback([&command, &run] { run = [&command] { return print_settings(command); }; });
   auto& check = *app.add_subcommand(

@@ -95,14 +95,4 @@ void apply_config_file(CLI::App& command, std::filesystem::path const& file) {
   command.parse_from_stream(in);
 }
 
-std::vector<std::string> given_options(CLI::App const& command) {
-  auto names = std::vector<std::string>{};
-  for (auto const* const option : command.get_options()) {
-    if (option->count() > 0) {
-      names.insert(names.end(), option->get_lnames().begin(), option->get_lnames().end());
-    }
-  }
-  return names;
-}
-
 }  // namespace chepiao::app

@@ -1,8 +1,6 @@
 #pragma once
 
 #include <filesystem>
-#include <string>
-#include <vector>
 
 namespace CLI {
 class App;
@@ -14,8 +12,5 @@ namespace chepiao::app {
 // CLI::ParseError for a file that cannot be decoded, and for a setting that is unknown, invalid or
 // given twice.
 void apply_config_file(CLI::App& command, std::filesystem::path const&);
-
-// The long names of the options that the command line or the file has set.
-std::vector<std::string> given_options(CLI::App const& command);
 
 }  // namespace chepiao::app

@@ -1,14 +1,15 @@
 #pragma once
 
 #include <array>
+#include <cstdint>
 #include <span>
 #include <string_view>
 
 #include "catalog/routing/change_rules.h"
 #include "sales/command/sale_limits.h"
 
-// The table of selling settings: it validates selling.toml and the flags, and describes them in the
-// API. Their defaults are those of sale_limits and change_rules.
+// The table of selling settings: it validates selling.toml, defines the flags, and describes the
+// settings in the API. Their defaults are those of sale_limits and change_rules.
 
 namespace chepiao {
 
@@ -28,9 +29,18 @@ struct setting_field {
   void (*write)(sale_limits&, change_rules&, int);
 };
 
+// The flag of `chepiao serve` that overrides a setting, and its place in --help.
+enum class flag_section : std::uint8_t { none, limits, connections };
+struct setting_flag {
+  flag_section section = flag_section::none;
+  int position = 0;
+  std::string_view help{};
+};
+
 struct selling_setting {
   std::string_view name;
   std::string_view group;
+  setting_flag flag{};
   setting_field field;
   int min = 0;
   int max = 0;

@@ -15,7 +15,7 @@ class offered_payments {
     using sandbox = api::payment_counter::sandbox;
     auto const play = env.config.sandbox ? sandbox::open : sandbox::shut;
     counter = api::payment_counter{play};
-    if (auto const& file = env.config.payment_providers) {
+    if (auto const& file = env.config.arguments.payments) {
       client_ = std::make_unique<client_module>(outbound::dialer_options{});
       providers_ = payment::load_providers(*file, env.files, client_->dialer, env.time, env.random);
       counter = {providers_, play};

@@ -63,11 +63,11 @@ std::string look_at_new_day(daily_work const& with) {
 }
 
 std::string make_backup(daily_work const& with) {
-  auto const all = backup_folder{*with.backups};
+  auto const all = backup_folder{*with.arguments.backups};
   all.remove_unfinished();
   auto const place = all.place_for(with.time.now());
   with.back_up(place);
-  all.keep_days(with.backups_kept, place);
+  all.keep_days(with.arguments.backups_kept, place);
   return place.filename().string();
 }
 
@@ -118,7 +118,7 @@ std::vector<job> daily_jobs(daily_work with) {
                    .at = std::chrono::hours{14},  // the bills are ready by noon
                    .work = logged("payments", with.check_bills)});
   }
-  if (with.backups) {
+  if (with.arguments.backups) {
     out.push_back({.name = "backup",
                    .text_zh = "备份数据",
                    .text_en = "Makes and verifies a backup",

@@ -2,13 +2,13 @@
 
 #include <filesystem>
 #include <functional>
-#include <optional>
 #include <string>
 #include <vector>
 
 #include "platform/base/clock.h"
 #include "platform/runtime/job.h"
 #include "sales/live_catalog/live_catalog.h"
+#include "server/settings/commands.h"
 
 namespace chepiao::app {
 
@@ -16,8 +16,7 @@ namespace chepiao::app {
 struct daily_work {
   live_catalog const& catalog;
   clock const& time;
-  std::optional<std::filesystem::path> backups;  // none: no job for them
-  int backups_kept = 7;                          // days
+  serve_arguments const& arguments;
   std::function<void(std::filesystem::path const&)> back_up;
   std::function<std::string()> checkpoint;  // of the logbook
   std::function<std::string()> tidy_agencies;

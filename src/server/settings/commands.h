@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "planning/catalog_versions/selling_settings.h"
 #include "server/settings/cluster_settings.h"
 #include "server/settings/event_settings.h"
 #include "server/settings/grpc_settings.h"
@@ -48,27 +49,14 @@ int import_feed(import_arguments const&);
 struct serve_arguments {
   std::filesystem::path data = "data";
   std::filesystem::path settings;  // a file with more of these; empty: none
-  std::vector<std::string> given;  // the names of the flags and settings that were set
   std::string listen = "127.0.0.1:8080";
   enum class mode : std::uint8_t { normal, demo };
   mode run = mode::normal;
   bool agency_only = false;
-  int hold_seconds = 600;
-  int presale_days = 15;
-  int passengers_per_order_max = 5;
-  int unpaid_orders_per_account_max = 1;
-  int open_orders_per_account_max = 100;
-  int cancellations_per_day_max = 3;
-  std::string unpaid = "forgiven";
-  std::string documents = "one-journey";
-  std::string children = "accompanied";
-  int standing_percent_max = 20;
+  selling_settings selling;  // only those that were given: they override the catalog's
   int io_threads = 0;
   int connections_max = 4096;
   int queue_max = 8192;
-  int change_minutes = 15;         // least time to change at a station
-  int city_change_minutes = 60;    // the same between two stations of a city
-  int change_wait_hours_max = 12;  // most time between two trains of a journey
   std::optional<std::filesystem::path> changes_table;
   std::optional<std::filesystem::path> sale_times;
   std::string encoding;  // of these two tables; empty: detect it

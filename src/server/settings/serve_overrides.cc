@@ -1,8 +1,6 @@
 #include "server/settings/serve_overrides.h"
 
-#include <algorithm>
 #include <cstddef>
-#include <string_view>
 
 #include <spdlog/spdlog.h>
 
@@ -38,30 +36,6 @@ void log_findings(import_report const& report) {
   }
 }
 
-selling_settings given_settings(serve_arguments const& a) {
-  auto const defaults = serve_arguments{};
-  auto out = selling_settings{};
-  auto const add = [&]<typename Value>(std::string_view name, Value serve_arguments::* flag) {
-    if (a.*flag != defaults.*flag || std::ranges::find(a.given, name) != a.given.end()) {
-      out.set(name, a.*flag);
-    }
-  };
-  add("hold-seconds", &serve_arguments::hold_seconds);
-  add("presale-days", &serve_arguments::presale_days);
-  add("passengers-per-order", &serve_arguments::passengers_per_order_max);
-  add("unpaid-orders-per-account", &serve_arguments::unpaid_orders_per_account_max);
-  add("open-orders-per-account", &serve_arguments::open_orders_per_account_max);
-  add("cancellations-per-day", &serve_arguments::cancellations_per_day_max);
-  add("unpaid", &serve_arguments::unpaid);
-  add("documents", &serve_arguments::documents);
-  add("children", &serve_arguments::children);
-  add("standing-percent", &serve_arguments::standing_percent_max);
-  add("change-minutes", &serve_arguments::change_minutes);
-  add("city-change-minutes", &serve_arguments::city_change_minutes);
-  add("change-wait-hours", &serve_arguments::change_wait_hours_max);
-  return out;
-}
-
 void override_tables(catalog_overrides& out,
                      timetable const& schedule,
                      serve_arguments const& a,
@@ -93,7 +67,7 @@ void override_tables(catalog_overrides& out,
 catalog_overrides overrides_of(std::filesystem::path const& folder,
                                timetable const& schedule,
                                serve_arguments const& a) {
-  auto out = catalog_overrides{.settings = given_settings(a)};
+  auto out = catalog_overrides{.settings = a.selling};
   auto report = import_report{};
   override_tables(out, schedule, a, report);
   // Each file is loaded before its text is taken, for the errors and warnings that name it.

@@ -58,12 +58,12 @@ server_config config_of(std::filesystem::path const& folder, serve_arguments con
       .catalog =
           build_snapshot(current.content, current.info.number, current.info.digest, overrides),
       .stored = std::make_shared<stored_catalog const>(current, std::move(overrides))};
+  config.arguments = a;
   config.callback_networks = callback_networks(a);
   config.callback_ports.insert(config.callback_ports.end(), a.callback_ports.begin(),
                                a.callback_ports.end());
   config.sales.queue_max = static_cast<std::size_t>(a.queue_max);
   config.abuse_rules = a.guarded ? guard_rules{} : no_rules();
-  config.limits_addresses = a.guarded;
   config.facts = {
       .operator_name = schedule.name,
       .version = CHEPIAO_VERSION,
@@ -75,15 +75,8 @@ server_config config_of(std::filesystem::path const& folder, serve_arguments con
   if (a.sign_on) {
     config.sign_on = oidc::settings::load(*a.sign_on);
   }
-  config.payment_providers = a.payments;
   config.sandbox = has_sandbox(a);
-  config.mail = a.mail;
   config.site = a.site.empty() ? "http://" + a.listen : a.site;
-  config.trusted_certificates = a.trusted;
-  config.backups = a.backups;
-  config.backups_kept = a.backups_kept;
-  config.realtime = a.realtime;
-  config.events = a.events;
   return config;
 }
 

@@ -17,7 +17,6 @@
 #include "sales/pipeline/pipeline.h"
 #include "server/common/public_facts.h"
 #include "server/settings/commands.h"
-#include "server/settings/mail_settings.h"
 
 namespace chepiao::app {
 
@@ -36,21 +35,15 @@ struct server_config {
   pipeline_options sales = {};  // its limits are replaced by the catalog's
   identity_options accounts = {};
   guard_rules abuse_rules = {};
-  bool limits_addresses = true;  // on sign-ups, account recovery and device sign-ins
   api::public_facts facts = {};
   demo_policy demo = demo_policy::ignore;
   std::optional<oidc::settings> sign_on = {};
-  std::optional<std::filesystem::path> payment_providers = {};
-  bool sandbox = true;  // buyers may pay without money
-  mail_settings mail = {};
+  bool sandbox = true;    // buyers may pay without money
   std::string site = {};  // the web application's address, for links in messages
-  std::filesystem::path trusted_certificates = {};
   std::vector<ip_network> callback_networks = {};  // internal, yet open to callbacks
   std::vector<std::uint16_t> callback_ports = outbound::egress_rules{}.ports;
-  std::optional<std::filesystem::path> backups = {};
-  int backups_kept = 0;  // days
-  realtime_settings realtime = {};
-  event_settings events = {};
+  // For settings that are used as they were given. Only derived values need a member above.
+  serve_arguments arguments = {};
 };
 
 // Whether these settings let buyers pay without money, and the warning if they do.

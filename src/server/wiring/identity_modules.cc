@@ -19,7 +19,7 @@ void accounts_module::backup(std::filesystem::path const& folder) {
 }
 
 void sign_in_module::start() {
-  if (!env_.config.limits_addresses) {
+  if (!env_.config.arguments.guarded) {
     accounts_.accounts().disable_address_limits();
     accounts_.devices().disable_address_limit();
   }

@@ -84,9 +84,9 @@ realtime_module::realtime_module(module_environment const& env,
                                  outbound::caller& calls,
                                  outbound::caller& public_calls,
                                  service_failures& failures)
-    : poller_{poller_options_of(env.config.realtime),
+    : poller_{poller_options_of(env.config.arguments.realtime),
               {env.catalog, drafts.versions(), sales, calls, alerts, failures, env.time}},
-      fetcher_{fetcher_options_of(env.config.realtime),
+      fetcher_{fetcher_options_of(env.config.arguments.realtime),
                {drafts, calls, public_calls, failures, env.time}} {}
 
 }  // namespace chepiao::app
