@@ -18,7 +18,7 @@ namespace {
 
 struct mounted_folder {
   explicit mounted_folder(std::filesystem::path const& folder)
-      : mount{folder, {.where = installation.where(), .epoch = 1}} {}
+      : mount{folder, kMountedStores, {.where = installation.where(), .epoch = 1}} {}
 
   temporary_installation installation;
   postgres::mount mount;

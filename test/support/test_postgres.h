@@ -1,5 +1,6 @@
 #pragma once
 
+#include <array>
 #include <cstdlib>
 #include <filesystem>
 #include <random>
@@ -17,6 +18,23 @@
 
 namespace chepiao::test {
 
+// The released stores, for the tests of libraries below server/storage.
+inline constexpr auto kMountedStores = std::to_array<postgres::store_name>({
+    {"journal.db", "sales_journal"},
+    {"agency/journal.db", "agency_journal"},
+    {"identity.db", "identity"},
+    {"logbook.db", "audit_log"},
+    {"outbox.db", "outbox"},
+    {"hall.db", "waiting_rooms"},
+    {"watch.db", "watch_jobs"},
+    {"back_office.db", "back_office"},
+    {"events.db", "events"},
+    {"agency.db", "agency_directory"},
+    {"host.db", "agency_bookings"},
+    {"agency/bureau.db", "agency_tasks"},
+    {"agency/traces.db", "agency_traces"},
+});
+
 // Empty if there is no server.
 inline std::string postgres_url() {
   auto const* const url = std::getenv("CHEPIAO_TEST_POSTGRES");  // NOLINT(concurrency-mt-unsafe)
@@ -31,7 +49,7 @@ class temporary_installation {
     where_ = {.url = postgres_url(), .prefix = fmt::format("test{:08x}{:08x}", random(), random())};
     auto db = postgres::connect(where_, {.timeout = kTimeout});
     auto work = transaction{db};
-    postgres::create_fences(db, where_);
+    postgres::create_fences(db, where_, kMountedStores);
     postgres::raise_fences(db, 1);
     work.commit();
   }

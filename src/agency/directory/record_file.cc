@@ -2,6 +2,7 @@
 
 #include <span>
 #include <stdexcept>
+#include <string>
 #include <string_view>
 
 #include <fmt/format.h>
@@ -12,6 +13,7 @@
 #include "agency/directory/price_rows.h"
 #include "agency/directory/terminal_rows.h"
 #include "platform/crypto/hash.h"
+#include "platform/crypto/key_ring.h"
 #include "platform/crypto/rotated_keys.h"
 #include "platform/db/open_database.h"
 #include "platform/text/hex.h"
@@ -42,6 +44,19 @@ digest256 derived(digest256 const& key, std::string_view label) {
   return hmac_sha256(key, std::as_bytes(std::span{label}));
 }
 
+digest256 cipher_key_of(digest256 const& key) {
+  return derived(key, "cipher");
+}
+
+// The six characters of an office number as a big-endian integer.
+std::string office_as_integer(std::string_view column) {
+  auto out = std::string{"0"};
+  for (auto at = 1; at <= 6; ++at) {
+    out = fmt::format("({} * 256 + unicode(substr({}, {}, 1)))", out, column, at);
+  }
+  return out;
+}
+
 sql::connection opened_file(std::filesystem::path const& file, digest256 const& key) {
   auto const fingerprint = to_hex(derived(key, "fingerprint"));
   auto const tables =
@@ -63,6 +78,45 @@ sql::connection opened_file(std::filesystem::path const& file, digest256 const& 
 
 }  // namespace
 
+digest256 directory_key(key_ring const& keys) {
+  return derived(keys.agency, "offices");
+}
+
+store_definition directory_store() {
+  auto const office = office_as_integer("number");
+  auto const account_xor_office =
+      fmt::format("(account | {0}) - (account & {0})", office_as_integer("office"));
+  return {.name = kFile,
+          .postgres_name = "agency_directory",
+          .loss = "agency offices, users, terminals, keys and prices",
+          .is_in_first_release = true,
+          .has_personal_data = true,
+          .backup = backup_phase::by_module,
+          .depends_on = {"identity.key"},
+          .upgrade =
+              [](std::filesystem::path const& folder, key_ring const& keys) {
+                auto time = system_clock{};
+                auto random = system_rng{};
+                [[maybe_unused]] auto const checked =
+                    record_file{folder, directory_key(keys), time, random,
+                                std::span{keys.ciphers}.first(keys.ciphers.size() - 1)};
+              },
+          .key = [](key_ring const& keys) { return cipher_key_of(directory_key(keys)); },
+          .encrypted = {{"offices", "contact", "'offices.contact'", office},
+                        {"office_grants", "remark", "'office_grants.remark'", account_xor_office,
+                         "account"},
+                        {"members", "username", "'members.username'", "account"},
+                        {"terminals", "remark", "'terminals.remark'", "id"},
+                        {"terminals", "secret", "'terminals.secret'", "id"},
+                        {"terminals", "old_secret", "'terminals.secret'", "id"},
+                        {"api_configs", "secret", "'api_configs.secret'", "number"},
+                        {"api_configs", "old_secret", "'api_configs.secret'", "number"},
+                        {"api_configs", "callback", "'api_configs.callback'", "number"},
+                        {"api_configs", "old_callback", "'api_configs.callback'", "number"},
+                        {"api_config_callbacks", "url", "'api_config_callbacks.url'", "config"}},
+          .plain_blobs = {"api_configs.key_hash", "terminals.invitation"}};
+}
+
 record_file::record_file(std::filesystem::path const& data_folder,
                          digest256 const& key,
                          clock const& time,
@@ -70,7 +124,7 @@ record_file::record_file(std::filesystem::path const& data_folder,
                          std::span<secret_key const> key_rotations)
     : time_{time},
       random_{random},
-      seals_{rotated_keys(derived(key, "cipher"), key_rotations), random},
+      seals_{rotated_keys(cipher_key_of(key), key_rotations), random},
       db_{opened_file(data_folder / kFile, key)},
       now_{std::make_shared<records const>(
           records{.offices = std::make_shared<office_book const>(load_offices(db_, seals_)),

@@ -14,9 +14,14 @@
 #include "platform/base/rng.h"
 #include "platform/crypto/cipher.h"
 #include "platform/db/sql.h"
+#include "platform/db/store_definition.h"
 #include "platform/db/transaction.h"
 
 namespace chepiao::offices {
+
+store_definition directory_store();
+// The key that record_file takes.
+digest256 directory_key(key_ring const&);
 
 // DIR/agency.db, all of it in memory, too. Readers of any thread take a snapshot and never wait for
 // who writes; writers wait for each other and for the disk.

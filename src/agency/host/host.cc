@@ -51,7 +51,7 @@ struct sessions::impl {
   explicit impl(parts p)
       : with{std::move(p)},
         file{with.data_folder},
-        records{file, key_for(with.people, "host.db"), with.chance,
+        records{file, bookings_store().key(with.people.keys().at_start()), with.chance,
                 with.people.keys().rotations_at_start()},
         queues{file},
         names{key_for(with.people, "names of bookings and tickets")} {}

@@ -1,6 +1,8 @@
 #include "agency/host/host_file.h"
 
-#include "platform/db/open_database.h"
+#include "platform/crypto/hash.h"
+#include "platform/crypto/key_ring.h"
+#include "platform/text/byte_view.h"
 
 namespace chepiao::host {
 namespace {
@@ -58,9 +60,26 @@ constexpr auto kMakerColumn = "ALTER TABLE pnrs ADD COLUMN made_by INTEGER NOT N
 
 }  // namespace
 
+store_definition bookings_store() {
+  return {.name = kDatabase,
+          .postgres_name = "agency_bookings",
+          .loss = "agency booking records (PNRs)",
+          .is_in_first_release = true,
+          .has_personal_data = true,
+          .backup = backup_phase::by_module,
+          .depends_on = {"identity.key"},
+          .migrations = {{1, kTables}, {2, kMakerColumn}},
+          .additive_migrations = {{1, 2}},
+          .key =
+              [](key_ring const& keys) {
+                return hmac_sha256(keys.agency, chepiao::bytes_of("host.db"));
+              },
+          .encrypted = {{"pnrs", "sealed", "'pnrs.sealed'", "number"}},
+          .plain_blobs = {"done.id", "done.meaning"}};
+}
+
 host_file::host_file(std::filesystem::path const& data_folder)
-    : db{open_database(
-          data_folder / kDatabase, durability::every_commit, {{1, kTables}, {2, kMakerColumn}})} {
+    : db{open_store(data_folder, bookings_store())} {
   db.query_text("PRAGMA secure_delete = ON");  // who was erased is not in free pages either
 }
 

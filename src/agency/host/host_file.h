@@ -4,8 +4,11 @@
 #include <mutex>
 
 #include "platform/db/sql.h"
+#include "platform/db/store_definition.h"
 
 namespace chepiao::host {
+
+store_definition bookings_store();
 
 // DIR/host.db. Whoever reads or writes holds the mutex.
 struct host_file {

@@ -6,7 +6,9 @@
 #include <string_view>
 #include <utility>
 
+#include "agency/directory/record_file.h"
 #include "agency/service/pnr_ownership.h"
+#include "agency/tasks/schema.h"
 #include "identity/accounts/key_keeper.h"
 #include "platform/crypto/hash.h"
 #include "platform/crypto/rotated_keys.h"
@@ -85,9 +87,10 @@ host::parts host_parts(agency_cloud& all) {
 
 agency_cloud::agency_cloud(agency_parts parts)
     : with{std::move(parts)},
-      back{with.data_folder, key_for(with.people, "offices"), with.time, with.chance,
-           with.people.keys().rotations_at_start()},
-      seal{rotated_keys(key_for(with.people, "papers"), with.people.keys().rotations_at_start()),
+      back{with.data_folder, offices::directory_key(with.people.keys().at_start()), with.time,
+           with.chance, with.people.keys().rotations_at_start()},
+      seal{rotated_keys(bureau::tasks_store().key(with.people.keys().at_start()),
+                        with.people.keys().rotations_at_start()),
            with.chance},
       log{made(with)},
       callbacks{back},

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "agency/tasks/schema.h"
 #include "platform/db/mount.h"
 #include "platform/db/open_database.h"
 #include "platform/db/values.h"
@@ -46,7 +47,7 @@ CREATE INDEX calls_by_request ON calls (request);
 
 sql::connection opened(std::filesystem::path const& file) {
   auto const open = [&] {
-    return open_database(file, durability::in_order, {{1, kTraceTables}, {2, kCallSearchColumns}});
+    return open_database(file, durability::in_order, traces_store().migrations);
   };
   auto db = [&] {
     try {
@@ -68,6 +69,23 @@ sql::connection opened(std::filesystem::path const& file) {
 }
 
 }  // namespace
+
+store_definition traces_store() {
+  return {.name = "agency/traces.db",
+          .kind = store_kind::trace_database,
+          .postgres_name = "agency_traces",
+          .loss = "recent agency calls and terminal screens",
+          .is_in_first_release = true,
+          .has_personal_data = true,
+          .backup = backup_phase::by_module,
+          .depends_on = {"identity.key"},
+          .migrations = {{1, kTraceTables}, {2, kCallSearchColumns}},
+          .upgrade = [](std::filesystem::path const& folder,
+                        key_ring const&) { opened(folder / traces_store().name); },
+          .key = bureau::tasks_store().key,
+          .encrypted = {{"calls", "sealed", "'calls'", "number"},
+                        {"screens", "sealed", "'screens'", "number"}}};
+}
 
 trace_file::trace_file(std::filesystem::path const& folder, cipher const& seal)
     : db_{opened(folder / kFile)}, seal_{seal} {}

@@ -8,8 +8,11 @@
 
 #include "platform/crypto/cipher.h"
 #include "platform/db/sql.h"
+#include "platform/db/store_definition.h"
 
 namespace chepiao::api::cloud {
+
+store_definition traces_store();
 
 // agency/traces.db: the newest of what is looked into when something went wrong, for a while. What
 // may name people is sealed. Whoever loses the file loses nothing else.

@@ -6,9 +6,12 @@
 #include "agency/tasks/notice_tables.h"
 #include "agency/tasks/pnr_claims.h"
 #include "agency/tasks/screenshot_requests.h"
+#include "platform/crypto/hash.h"
+#include "platform/crypto/key_ring.h"
 #include "platform/db/open_database.h"
 #include "platform/db/transaction.h"
 #include "platform/db/values.h"
+#include "platform/text/byte_view.h"
 
 namespace chepiao::bureau {
 namespace {
@@ -329,15 +332,36 @@ bool has_books(sql::connection& db, int version) {
 
 }  // namespace
 
-sql::connection open_bureau(std::filesystem::path const& file, bool rebuilds_books) {
+store_definition tasks_store() {
   auto const notifications = std::string{kNotificationTables};
-  auto db = open_database(
-      file, durability::every_commit,
-      {{1, kKeptTables},
-       {2, notifications + kAnnouncementTrigger, notifications + kPostgresAnnouncementTrigger},
-       {3, kTopUpTables},
-       {4, kScreenshotRequestTable},
-       {5, kPnrAssignmentTable}});
+  return {.name = "agency/bureau.db",
+          .postgres_name = "agency_tasks",
+          .loss = "parameters, results and schedules of agency tasks",
+          .is_in_first_release = true,
+          .has_personal_data = true,
+          .backup = backup_phase::by_module,
+          .depends_on = {"identity.key", "agency/journal.db"},
+          .migrations = {{1, kKeptTables},
+                         {2, notifications + kAnnouncementTrigger,
+                          notifications + kPostgresAnnouncementTrigger},
+                         {3, kTopUpTables},
+                         {4, kScreenshotRequestTable},
+                         {5, kPnrAssignmentTable}},
+          .upgrade = [](std::filesystem::path const& folder,
+                        key_ring const&) { open_bureau(folder / tasks_store().name, false); },
+          .additive_migrations = {{4, 5}},
+          .key = [](key_ring const& keys) { return hmac_sha256(keys.agency, bytes_of("papers")); },
+          .encrypted = {{"papers", "sealed", "'papers.' || kind || '.' || lease || '.' || start",
+                         "task", "task", "rowid"},
+                        {"schedules", "sealed", "'schedules.order'", "user", "id"},
+                        {"announcements", "title", "'announcements.title'", "id"},
+                        {"announcements", "text", "'announcements.text'", "id"}},
+          .plain_blobs = {"funds_changes.request", "funds_remarks.request", "marks.proof",
+                          "packed_sums.sums", "tasks.fingerprint", "tasks.request"}};
+}
+
+sql::connection open_bureau(std::filesystem::path const& file, bool rebuilds_books) {
+  auto db = open_database(file, durability::every_commit, tasks_store().migrations);
   db.execute("PRAGMA secure_delete = ON");
   db.execute("PRAGMA cache_size = -32768");
   db.query_text("PRAGMA wal_autocheckpoint = 4096");

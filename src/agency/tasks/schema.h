@@ -4,8 +4,11 @@
 #include <filesystem>
 
 #include "platform/db/sql.h"
+#include "platform/db/store_definition.h"
 
 namespace chepiao::bureau {
+
+store_definition tasks_store();
 
 // DIR/bureau.db has two kinds of tables. Kept ones hold what the journal does not: papers,
 // callbacks, inboxes, schedules. The books follow from the journal and can be made anew at any

@@ -2,17 +2,17 @@
 
 #include <vector>
 
+#include "back_office/records/back_office_db.h"
 #include "identity/accounts/identity.h"
 #include "identity/accounts/key_keeper.h"
 #include "platform/crypto/rotated_keys.h"
-#include "platform/text/byte_view.h"
 
 namespace chepiao {
 
 // The cipher keys of free text in back_office.db, newest first. A column that uses them is listed
-// in server/storage/reencrypt_stores.cc.
+// in back_office_store().
 inline std::vector<secret_key> staff_note_keys(identity const& accounts) {
-  return rotated_keys(hmac_sha256(accounts.outbox_key(), bytes_of("staff notes")),
+  return rotated_keys(back_office_store().key(accounts.keys().at_start()),
                       accounts.keys().rotations_at_start());
 }
 

@@ -1,6 +1,8 @@
 #include "back_office/records/back_office_db.h"
 
-#include "platform/db/open_database.h"
+#include "platform/crypto/hash.h"
+#include "platform/crypto/key_ring.h"
+#include "platform/text/byte_view.h"
 
 namespace chepiao {
 namespace {
@@ -109,10 +111,23 @@ CREATE TABLE shop_pages (
 
 }  // namespace
 
+store_definition back_office_store() {
+  return {
+      .name = "back_office.db",
+      .postgres_name = "back_office",
+      .loss = "order notes, cash shifts and report schedules",
+      .has_personal_data = true,
+      .backup = backup_phase::before_journal,
+      .migrations = {{1, kBackOfficeTables}, {2, kExemptionAndErasureTables}, {3, kShopTables}},
+      .key = [](key_ring const& keys) { return hmac_sha256(keys.outbox, bytes_of("staff notes")); },
+      .encrypted = {{"order_notes", "text", "'order_notes.text'", "note_no"},
+                    {"cash_shifts", "note", "'cash_shifts.note'", "id"},
+                    {"report_schedules", "details", "'report_schedules.details'", "schedule_no"},
+                    {"pending_erasures", "email", "'pending_erasures.email'", "account"}},
+      .plain_blobs = {"order_notes.request", "order_resends.request", "shop_images.file"}};
+}
+
 back_office_db::back_office_db(std::filesystem::path const& data_folder)
-    : db_{open_database(
-          data_folder / "back_office.db",
-          durability::every_commit,
-          {{1, kBackOfficeTables}, {2, kExemptionAndErasureTables}, {3, kShopTables}})} {}
+    : db_{open_store(data_folder, back_office_store())} {}
 
 }  // namespace chepiao

@@ -5,9 +5,12 @@
 #include <type_traits>
 
 #include "platform/db/sql.h"
+#include "platform/db/store_definition.h"
 #include "platform/db/transaction.h"
 
 namespace chepiao {
+
+store_definition back_office_store();
 
 // The database of what staff record beside the journal (DIR/back_office.db): order notes, cash
 // shifts, report schedules, risk exemptions, pending erasures and branding. One shared connection.

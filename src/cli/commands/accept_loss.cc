@@ -2,33 +2,31 @@
 
 #include <algorithm>
 #include <string_view>
+#include <vector>
 
 #include <fmt/format.h>
 
 #include "server/settings/exit_code.h"
 #include "server/storage/data_folder.h"
 #include "server/storage/store_check.h"
+#include "server/storage/store_list.h"
 #include "server/storage/store_registry.h"
 
 namespace chepiao::app {
 namespace {
 
-// The files that are unusable without a store.
-std::vector<std::string_view> dependents_of(std::string_view name) {
-  if (name == "identity.key") {
-    return {"identity.db", "logbook.db",       "logbook.end",      "outbox.db",       "agency.db",
-            "host.db",     "agency/bureau.db", "agency/traces.db", "identity.keyring"};
+// The files of the stores that are unusable without a store, and then its own.
+std::vector<std::string_view> files_lost_with(store_definition const& lost) {
+  auto out = std::vector<std::string_view>{};
+  for (auto const& store : all_stores()) {
+    if (std::ranges::count(store.depends_on, lost.name) > 0) {
+      out.push_back(store.name);
+      out.insert(out.end(), store.side_files.begin(), store.side_files.end());
+    }
   }
-  if (name == "journal.db") {
-    return {"store.db", "reporting.db", "snapshots", "journal.mark"};
-  }
-  if (name == "agency/journal.db") {
-    return {"agency/bureau.db", "agency/snapshots", "agency/journal.mark"};
-  }
-  if (name == "logbook.db") {
-    return {"logbook.end"};
-  }
-  return {};
+  out.insert(out.end(), lost.side_files.begin(), lost.side_files.end());
+  out.push_back(lost.name);
+  return out;
 }
 
 std::filesystem::path unused_set_aside_folder(std::filesystem::path const& folder) {
@@ -77,12 +75,10 @@ int accept_loss(accept_loss_arguments const& arguments) {
     if (name == kManifestFile) {
       continue;
     }
-    auto files = dependents_of(name);
-    files.emplace_back(name);
-    for (auto const file : files) {
+    for (auto const file : files_lost_with(store_named(name))) {
       set_aside(folder, file, target);
       if (manifest.stores.erase(std::string{file}) > 0) {
-        fmt::print("gave up {}: {}\n", file, std::ranges::find(kStores, file, &store::name)->loss);
+        fmt::print("gave up {}: {}\n", file, store_named(file).loss);
       }
     }
   }

@@ -13,6 +13,7 @@
 #include "server/storage/installation.h"
 #include "server/storage/storage_error.h"
 #include "server/storage/store_check.h"
+#include "server/storage/store_list.h"
 
 namespace chepiao::app {
 namespace {
@@ -58,7 +59,7 @@ void database_load::require_room_for(std::string const& source) {
     }
     return;
   }
-  for (auto const& store : postgres::kPostgresStores) {
+  for (auto const& store : postgres_stores()) {
     auto const schema = store_in_database({.where = where_}, store.file).schema;
     if (schema_has_tables(db_, schema)) {
       refuse_used_database("the schema " + schema);

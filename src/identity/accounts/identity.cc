@@ -494,10 +494,6 @@ digest256 const& identity::logbook_key() const {
   return impl_->keys.logbook;
 }
 
-digest256 const& identity::outbox_key() const {
-  return impl_->keys.outbox;
-}
-
 invoice_book& identity::invoices() const {
   return impl_->invoices;
 }

@@ -218,8 +218,6 @@ class identity {
   digest256 const& ticket_seed() const;
   // Likewise what seals the logbook of staff.
   digest256 const& logbook_key() const;
-  // Likewise what seals letters until they are sent.
-  digest256 const& outbox_key() const;
   // And what waiting rooms are secret about.
   digest256 const& hall_key() const;
   // And whence the agencies' rooms make theirs, each for its own purpose.

@@ -11,7 +11,9 @@
 #include "identity/accounts/guest_checkouts.h"
 #include "identity/accounts/last_sign_in.h"
 #include "identity/accounts/pending_travellers.h"
+#include "identity/accounts/sealed_columns.h"
 #include "platform/crypto/hash.h"
+#include "platform/crypto/key_ring.h"
 #include "platform/db/open_database.h"
 #include "platform/text/hex.h"
 
@@ -73,6 +75,33 @@ std::vector<migration> identity_migrations(std::string const& fingerprint) {
 }
 
 }  // namespace
+
+store_definition identity_store() {
+  static constexpr auto kName = "identity.db";
+  // There is no `key`, because key_keeper re-encrypts these while the server runs.
+  auto encrypted = std::vector<encrypted_column>{};
+  encrypted.reserve(kSealedColumns.size());
+  for (auto const& c : kSealedColumns) {
+    encrypted.push_back({c.table, c.column, fmt::format("'{}'", c.cell), std::string{c.cell_key},
+                         std::string{c.key}});
+  }
+  return {.name = kName,
+          .postgres_name = "identity",
+          .loss = "accounts, roles, passenger names and invoices",
+          .is_in_first_release = true,
+          .has_personal_data = true,
+          .backup = backup_phase::by_module,
+          .depends_on = {"identity.key"},
+          .upgrade =
+              [](std::filesystem::path const& folder, key_ring const& keys) {
+                open_identity_writer(folder / kName, keys.fingerprint);
+              },
+          .additive_migrations = {{8, 9,
+                                   "UPDATE installation SET was_set_up = "
+                                   "EXISTS (SELECT 1 FROM grants WHERE role = 'administrator')"}},
+          .encrypted = std::move(encrypted),
+          .plain_blobs = {kUnsealedBlobs.begin(), kUnsealedBlobs.end()}};
+}
 
 identity_db::identity_db(sql::connection db)
     : connection{std::move(db)},

@@ -20,8 +20,11 @@
 #include "identity/accounts/traveller_rows.h"
 #include "platform/base/ids.h"
 #include "platform/db/sql.h"
+#include "platform/db/store_definition.h"
 
 namespace chepiao {
+
+store_definition identity_store();
 
 // One connection to identity.db with the statements of its tables. One thread at a time.
 struct identity_db {

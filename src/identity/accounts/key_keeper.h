@@ -28,6 +28,7 @@ class key_keeper {
   void exchange();
   // Is everything sealed with the newest key?
   bool is_done() const { return !is_stale_; }
+  key_ring const& at_start() const { return with_.keys; }
   // The keys that rotations had added when the server started, newest first. The other encrypted
   // stores derive theirs from these (rotated_keys.h), and so change keys at the next start.
   std::span<secret_key const> rotations_at_start() const {

@@ -32,4 +32,10 @@ inline constexpr auto kSealedColumns = std::to_array<sealed_column>({
     {"notification_channels", "id", "settings", "notification_channels.settings"},
 });
 
+// The other BLOB columns.
+inline constexpr auto kUnsealedBlobs = std::to_array<std::string_view>(
+    {"accounts.email_key", "accounts.hash", "accounts.salt", "clients.secret", "factor_codes.code",
+     "linked_accounts.who", "proofs.code", "proofs.id", "proofs.link", "sessions.refresh",
+     "tokens.token"});
+
 }  // namespace chepiao

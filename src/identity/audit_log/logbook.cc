@@ -13,9 +13,11 @@
 #include "platform/base/bytes.h"
 #include "platform/base/io.h"
 #include "platform/crypto/hash.h"
+#include "platform/crypto/key_ring.h"
 #include "platform/db/mount.h"
 #include "platform/db/open_database.h"
 #include "platform/db/sql.h"
+#include "platform/db/store_definition.h"
 #include "platform/db/transaction.h"
 #include "platform/db/values.h"
 
@@ -46,12 +48,6 @@ constexpr auto kActorIndex = "CREATE INDEX entries_of ON entries (who);";
 constexpr auto kEndTable =
     "CREATE TABLE chain_end (one INTEGER PRIMARY KEY CHECK (one = 1), checkpoint TEXT NOT NULL);";
 constexpr auto kSelectEnd = "SELECT checkpoint FROM chain_end";
-
-sql::connection open_logbook(std::filesystem::path const& folder) {
-  auto const on_postgres = fmt::format("{}{}", kActorIndex, kEndTable);
-  return open_database(folder / kDatabase, durability::every_commit,
-                       {{1, kTables}, {2, kActorIndex, on_postgres}});
-}
 
 void write_end_row(sql::connection& db, std::string const& content) {
   run_once(db, "INSERT OR REPLACE INTO chain_end VALUES (1, ?)", content);
@@ -143,11 +139,28 @@ std::optional<std::string> flaw_at_end(std::string const& told,
 
 }  // namespace
 
+store_definition audit_log_store() {
+  return {
+      .name = kDatabase,
+      .postgres_name = "audit_log",
+      .loss = "the audit log",
+      .is_in_first_release = true,
+      .backup = backup_phase::by_module,
+      .depends_on = {"identity.key"},
+      .side_files = {kEnd},
+      .migrations = {{1, kTables}, {2, kActorIndex, fmt::format("{}{}", kActorIndex, kEndTable)}},
+      .upgrade =
+          [](std::filesystem::path const& folder, key_ring const& keys) {
+            [[maybe_unused]] auto const checked = logbook{folder, keys.logbook};
+          },
+      .plain_blobs = {"entries.seal"}};
+}
+
 struct logbook::impl {
   impl(std::filesystem::path const& folder, digest256 const& k)
       : key{k},
         end_file{folder / kEnd},
-        db{open_logbook(folder)},
+        db{open_store(folder, audit_log_store())},
         insert{db.prepare(
             fmt::format("INSERT INTO entries ({}) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)", kColumns))},
         select{db.prepare(fmt::format(
@@ -256,7 +269,7 @@ std::string read_logbook_end(std::filesystem::path const& data_folder) {
 
 void write_logbook_end(std::filesystem::path const& data_folder, std::string const& content) {
   if (postgres::find_store(data_folder / kDatabase)) {
-    auto db = open_logbook(data_folder);
+    auto db = open_store(data_folder, audit_log_store());
     write_end_row(db, content);
   } else {
     system_io{}.write_atomic(data_folder / kEnd, std::as_bytes(std::span{content}));

@@ -14,6 +14,9 @@
 
 namespace chepiao {
 
+struct store_definition;
+store_definition audit_log_store();
+
 // What staff did, in order: DIR/logbook.db. Each entry is sealed with the one before it, and
 // DIR/logbook.end holds a checkpoint of the newest, so that an entry that was changed, taken out or
 // cut off at the end is noticed. Both files put back as they once were, and what is made anew by

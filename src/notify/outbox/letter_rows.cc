@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "platform/crypto/key_ring.h"
 #include "platform/db/open_database.h"
 #include "platform/db/transaction.h"
 
@@ -66,6 +67,20 @@ std::int64_t in_sql(std::uint64_t number) {
 }
 
 }  // namespace
+
+store_definition outbox_store() {
+  return {.name = "outbox.db",
+          .postgres_name = "outbox",
+          .loss = "unsent emails and notifications",
+          .is_in_first_release = true,
+          .has_personal_data = true,
+          .backup = backup_phase::before_journal,
+          .depends_on = {"identity.key"},
+          .migrations = {{1, kLetterTables}},
+          .key = [](key_ring const& keys) { return keys.outbox; },
+          .encrypted = {{"letters", "content", "'outbox'", "id"},
+                        {"letters", "trace", "'outbox'", "id"}}};
+}
 
 letter_rows::letter_rows(sql::connection db)
     : db_{std::move(db)},
@@ -202,8 +217,7 @@ std::string letter_tables() {
 }
 
 letter_rows open_letter_writer(std::filesystem::path const& file) {
-  return letter_rows{
-      open_database(file, durability::every_commit, {{1, kLetterTables}})};
+  return letter_rows{open_database(file, durability::every_commit, outbox_store().migrations)};
 }
 
 letter_rows open_letter_reader(std::filesystem::path const& file) {

@@ -9,8 +9,11 @@
 
 #include "platform/base/instant.h"
 #include "platform/db/sql.h"
+#include "platform/db/store_definition.h"
 
 namespace chepiao::outbound {
+
+store_definition outbox_store();
 
 enum class letter_state : std::uint8_t { waiting, sent, failed };
 

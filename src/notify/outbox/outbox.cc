@@ -73,7 +73,7 @@ struct outbox::impl {
         seal{std::move(s)},
         way{c},
         time{t},
-        queue{open_letter_writer(folder / "outbox.db"),
+        queue{open_letter_writer(folder / outbox_store().name),
               {.retry_delays = kRetryDelays,
                .in_flight_max = options.under_way_max,
                .seal = seal,
@@ -81,7 +81,7 @@ struct outbox::impl {
                                std::string_view text) { return route(row, text); },
                .on_receipt = [this] { worker.ring(); }},
               time},
-        reader{open_letter_reader(folder / "outbox.db")} {
+        reader{open_letter_reader(folder / outbox_store().name)} {
     publish_figures();
     worker.start([this] { return work(); });
   }

@@ -49,7 +49,7 @@ bool has_cluster_tables(sql::connection& db) {
 }
 
 void create_cluster_tables(sql::connection& db, postgres::database const& where) {
-  postgres::create_fences(db, where);
+  postgres::create_fences(db, where, {});
   if (has_cluster_tables(db)) {
     return;
   }

@@ -16,7 +16,7 @@ namespace chepiao::cluster {
 // Raised by a release that stores something which earlier ones cannot read.
 inline constexpr auto kClusterFormat = std::int64_t{1};
 
-// Creates what is missing, with the fences. Several processes may call it at once.
+// Creates what is missing, with the fence table. Several processes may call it at once.
 void create_cluster_tables(sql::connection&, postgres::database const&);
 bool has_cluster_tables(sql::connection&);
 

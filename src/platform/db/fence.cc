@@ -3,7 +3,6 @@
 
 #include <fmt/format.h>
 
-#include "platform/db/mount.h"
 #include "platform/db/postgres.h"
 #include "platform/db/postgres_connection.h"
 #include "platform/db/postgres_errors.h"
@@ -40,9 +39,9 @@ END $do$)sql";
 
 }  // namespace
 
-void create_fences(sql::connection& db, database const& where) {
+void create_fences(sql::connection& db, database const& where, std::span<store_name const> names) {
   auto stores = std::string{"'files'"};
-  for (auto const& store : kPostgresStores) {
+  for (auto const& store : names) {
     stores += fmt::format(", '{}'", store.name);
   }
   db.execute(fmt::format(kCreateFences, fmt::arg("prefix", checked_name(where.prefix)),

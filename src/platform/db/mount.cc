@@ -13,9 +13,14 @@
 namespace chepiao::postgres {
 namespace {
 
+struct mount_entry {
+  std::span<store_name const> stores;
+  mount_options options;
+};
+
 struct mount_table {
   std::mutex mutex;
-  std::map<std::filesystem::path, mount_options> by_folder;
+  std::map<std::filesystem::path, mount_entry> by_folder;
 };
 
 mount_table& mounts() {
@@ -36,10 +41,12 @@ std::filesystem::path resolved(std::filesystem::path const& path) {
 
 }  // namespace
 
-mount::mount(std::filesystem::path const& data_folder, mount_options options)
+mount::mount(std::filesystem::path const& data_folder,
+             std::span<store_name const> stores,
+             mount_options options)
     : folder_{resolved(data_folder)} {
   auto const guard = std::lock_guard{mounts().mutex};
-  if (!mounts().by_folder.emplace(folder_, std::move(options)).second) {
+  if (!mounts().by_folder.emplace(folder_, mount_entry{stores, std::move(options)}).second) {
     throw std::logic_error{fmt::format("{} is mounted already", folder_.string())};
   }
 }
@@ -55,11 +62,11 @@ std::optional<mounted_store> find_store(std::filesystem::path const& file) {
   }
   auto const wanted = resolved(file);
   auto const guard = std::lock_guard{mounts().mutex};
-  for (auto const& [folder, options] : mounts().by_folder) {
-    for (auto const& store : kPostgresStores) {
+  for (auto const& [folder, entry] : mounts().by_folder) {
+    for (auto const& store : entry.stores) {
       if (folder / store.file == wanted) {
-        return mounted_store{options, std::string{store.name},
-                             fmt::format("{}_{}", options.where.prefix, store.name)};
+        return mounted_store{entry.options, std::string{store.name},
+                             fmt::format("{}_{}", entry.options.where.prefix, store.name)};
       }
     }
   }
@@ -73,7 +80,7 @@ std::optional<mount_options> find_mount(std::filesystem::path const& data_folder
   auto const wanted = resolved(data_folder);
   auto const guard = std::lock_guard{mounts().mutex};
   auto const found = mounts().by_folder.find(wanted);
-  return found != mounts().by_folder.end() ? std::optional{found->second} : std::nullopt;
+  return found != mounts().by_folder.end() ? std::optional{found->second.options} : std::nullopt;
 }
 
 sql::connection connect_writer(mounted_store const& store) {

@@ -1,11 +1,10 @@
 #pragma once
 
-#include <array>
 #include <cstdint>
 #include <filesystem>
 #include <optional>
+#include <span>
 #include <string>
-#include <string_view>
 
 #include "platform/db/postgres.h"
 
@@ -13,28 +12,6 @@
 // folder is mounted, open_database, open_reader and open_journal connect to its schema instead.
 
 namespace chepiao::postgres {
-
-struct store_name {
-  std::string_view file;  // relative to the data folder
-  std::string_view name;  // of its fence; its schema is PREFIX_name
-};
-
-// Read models are not here: each node keeps its own in SQLite.
-inline constexpr auto kPostgresStores = std::to_array<store_name>({
-    {"journal.db", "sales_journal"},
-    {"agency/journal.db", "agency_journal"},
-    {"identity.db", "identity"},
-    {"logbook.db", "audit_log"},
-    {"outbox.db", "outbox"},
-    {"hall.db", "waiting_rooms"},
-    {"watch.db", "watch_jobs"},
-    {"back_office.db", "back_office"},
-    {"events.db", "events"},
-    {"agency.db", "agency_directory"},
-    {"host.db", "agency_bookings"},
-    {"agency/bureau.db", "agency_tasks"},
-    {"agency/traces.db", "agency_traces"},
-});
 
 struct mount_options {
   database where;
@@ -45,7 +22,8 @@ struct mount_options {
 // Process-wide, and in force until it is destroyed. A folder has one at a time.
 class mount {
  public:
-  mount(std::filesystem::path const& data_folder, mount_options);
+  // The stores outlive it.
+  mount(std::filesystem::path const& data_folder, std::span<store_name const>, mount_options);
   ~mount();
   mount(mount const&) = delete;
   mount& operator=(mount const&) = delete;

@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -18,6 +19,11 @@ struct database {
   std::string url;
   // The name of the schema with the cluster's own tables, and the start of every other schema's.
   std::string prefix = "chepiao";
+};
+
+struct store_name {
+  std::string_view file;  // relative to the data folder
+  std::string_view name;  // of its fence; its schema is PREFIX_name
 };
 
 // The connection was lost, timed out, or had a warning at commit. The connection is of no more use.
@@ -67,8 +73,8 @@ std::optional<int> schema_version(sql::connection&);
 [[noreturn]] void end_process(std::string_view why);
 
 // Creates the schema PREFIX and its table fence(store, epoch, commits), with a row at epoch 0 for
-// each of kPostgresStores and for "files". Several processes may call it at once.
-void create_fences(sql::connection&, database const&);
+// each of the stores and for "files". Several processes may call it at once.
+void create_fences(sql::connection&, database const&, std::span<store_name const>);
 
 // Raises every fence to `epoch`, inside the caller's transaction. It waits for writes under way.
 // The connection's search path must be the prefix.

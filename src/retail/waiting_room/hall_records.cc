@@ -21,8 +21,17 @@ CREATE TABLE pages (
 
 }  // namespace
 
+store_definition waiting_rooms_store() {
+  return {.name = kDatabase,
+          .postgres_name = "waiting_rooms",
+          .loss = "waiting-room records",
+          .is_in_first_release = true,
+          .backup = backup_phase::by_module,
+          .migrations = {{1, kTables}}};
+}
+
 hall_database::hall_database(std::filesystem::path const& data_folder)
-    : writer_{open_database(data_folder / kDatabase, durability::every_commit, {{1, kTables}})},
+    : writer_{open_store(data_folder, waiting_rooms_store())},
       insert_{writer_.prepare("INSERT INTO pages (sale, page, text) VALUES (?, ?, ?)")},
       reader_{open_reader(data_folder / kDatabase)} {}
 

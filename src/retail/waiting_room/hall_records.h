@@ -11,9 +11,12 @@
 #include <vector>
 
 #include "platform/db/sql.h"
+#include "platform/db/store_definition.h"
 #include "retail/waiting_room/sale_plan.h"
 
 namespace chepiao {
+
+store_definition waiting_rooms_store();
 
 // The pages of each sale's record, in order and only ever more of them.
 class hall_records {

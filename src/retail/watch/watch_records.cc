@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "platform/db/open_database.h"
 #include "platform/db/transaction.h"
 #include "retail/watch/wish_bytes.h"
 
@@ -117,12 +116,21 @@ std::vector<watch_news> news_of(sql::connection& db, watch_id job) {
 
 }  // namespace
 
-watch_records::watch_records(std::filesystem::path const& data_folder)
-    : db_{open_database(data_folder / kDatabase,
-                        durability::every_commit,
-                        {{1, kTables},
+store_definition watch_jobs_store() {
+  return {.name = kDatabase,
+          .postgres_name = "watch_jobs",
+          .loss = "watch jobs",
+          .is_in_first_release = true,
+          .has_personal_data = true,
+          .backup = backup_phase::by_module,
+          .migrations = {{1, kTables},
                          {2, kWaitlistColumns},
-                         {3, kNumberedNews, kPostgresNumberedNews}})} {}
+                         {3, kNumberedNews, kPostgresNumberedNews}},
+          .plain_blobs = {"jobs.wish"}};
+}
+
+watch_records::watch_records(std::filesystem::path const& data_folder)
+    : db_{open_store(data_folder, watch_jobs_store())} {}
 
 void watch_records::add_news(watch_id job, watch_news const& n) {
   db_.prepare(

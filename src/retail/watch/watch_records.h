@@ -10,9 +10,12 @@
 #include <vector>
 
 #include "platform/db/sql.h"
+#include "platform/db/store_definition.h"
 #include "retail/watch/watch_job.h"
 
 namespace chepiao {
+
+store_definition watch_jobs_store();
 
 // Watch jobs on the disk: DIR/watch.db. What a call wrote is durable when it returns; all throw
 // sql::error. Any thread.

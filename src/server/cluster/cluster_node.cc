@@ -27,6 +27,7 @@
 #include "server/settings/listen_address.h"
 #include "server/storage/node_folder.h"
 #include "server/storage/storage_error.h"
+#include "server/storage/store_list.h"
 #include "server/wiring/server.h"
 
 namespace chepiao::app {
@@ -204,7 +205,8 @@ bool cluster_node::follow_until_elected(http::server_options& listening,
                                         http::handler const& pages,
                                         stop_signals const& signals) {
   auto& own = *impl_;
-  own.mounted.emplace(own.folder, postgres::mount_options{.where = own.options.where});
+  own.mounted.emplace(own.folder, postgres_stores(),
+                      postgres::mount_options{.where = own.options.where});
   own.following = std::make_unique<follower>(config_of(own.folder, own.arguments),
                                              [&own] { return own.member.leader_address(); });
   own.member.report_from([&own] {
@@ -231,7 +233,7 @@ bool cluster_node::follow_until_elected(http::server_options& listening,
   }
   own.stop_following();
   own.mounted.reset();
-  own.mounted.emplace(own.folder,
+  own.mounted.emplace(own.folder, postgres_stores(),
                       postgres::mount_options{.where = own.options.where,
                                               .epoch = own.member.lease()->epoch(),
                                               .doubt = postgres::on_doubt::end_process});

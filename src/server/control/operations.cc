@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <future>
 #include <optional>
 #include <span>
 #include <utility>
@@ -12,6 +11,7 @@
 
 #include "identity/accounts/access_control.h"
 #include "identity/accounts/key_keeper.h"
+#include "platform/base/await_result.h"
 #include "server/common/json_body.h"
 #include "server/console/departure_operations.h"
 
@@ -37,10 +37,8 @@ std::string failed(refusal_id code, std::string_view about) {
 }
 
 std::string submitted(pipeline& sales, command_body asked) {
-  auto done = std::promise<result<void>>{};
-  auto told = done.get_future();
-  sales.submit_operation(std::move(asked), [&](result<void> r) { done.set_value(std::move(r)); });
-  auto const answer = told.get();
+  auto const answer = await_result<void>(
+      [&](auto done) { sales.submit_operation(std::move(asked), std::move(done)); });
   return answer ? "ok" : failed(answer.error().code, answer.error().field);
 }
 
@@ -151,10 +149,9 @@ std::string operate(operations const& with, words asked) {
 }
 
 std::string changed(operations const& with, access_change asked) {
-  auto done = std::promise<result<std::uint64_t>>{};
-  with.people.access().change(std::move(asked), std::nullopt,
-                              [&](auto r) { done.set_value(std::move(r)); });
-  auto const answer = done.get_future().get();
+  auto const answer = await_result<std::uint64_t>([&](auto done) {
+    with.people.access().change(std::move(asked), std::nullopt, std::move(done));
+  });
   return answer ? "ok" : failed(answer.error().code, answer.error().field);
 }
 

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "platform/db/open_database.h"
 #include "platform/db/values.h"
 
 namespace chepiao::event_stream {
@@ -29,9 +28,17 @@ digest256 stored_digest(std::span<std::byte const> bytes) {
 
 }  // namespace
 
+store_definition event_cursors_store() {
+  return {.name = "events.db",
+          .postgres_name = "events",
+          .loss = "event delivery cursors; all events are sent again",
+          .backup = backup_phase::before_journal,
+          .migrations = {{1, kCursorTables}},
+          .plain_blobs = {"cursors.first_row", "cursors.hash"}};
+}
+
 cursor_store::cursor_store(std::filesystem::path const& data_folder)
-    : db_{open_database(
-          data_folder / kCursorFile, durability::every_commit, {{1, kCursorTables}})} {}
+    : db_{open_store(data_folder, event_cursors_store())} {}
 
 cursor cursor_store::load(std::string_view destination) {
   auto const lock = std::lock_guard{mutex_};

@@ -5,11 +5,12 @@
 #include <string_view>
 
 #include "platform/db/sql.h"
+#include "platform/db/store_definition.h"
 #include "platform/journal/journal.h"
 
 namespace chepiao::event_stream {
 
-inline constexpr auto kCursorFile = std::string_view{"events.db"};
+store_definition event_cursors_store();
 
 struct cursor {
   journal::position delivered{};  // the last row whose events were all acknowledged

@@ -1,22 +1,16 @@
 #include "server/jobs/table_rewrite_job.h"
 
-#include <array>
 #include <stdexcept>
 #include <string_view>
+#include <vector>
 
 #include <fmt/format.h>
 
 #include "platform/db/mount.h"
 #include "platform/db/rewrite_tables.h"
+#include "server/storage/store_list.h"
 
 namespace chepiao::app {
-namespace {
-
-constexpr auto kStoresWithPersonalData = std::to_array<std::string_view>(
-    {"identity", "outbox", "watch_jobs", "back_office", "agency_directory", "agency_bookings",
-     "agency_tasks", "agency_traces"});
-
-}  // namespace
 
 std::function<std::string()> table_rewrite_job(std::filesystem::path const& data_folder) {
   auto const mounted = postgres::find_mount(data_folder);
@@ -24,7 +18,13 @@ std::function<std::string()> table_rewrite_job(std::filesystem::path const& data
     return {};
   }
   return [where = mounted->where] {
-    auto const report = postgres::rewrite_tables(where, kStoresWithPersonalData);
+    auto stores = std::vector<std::string_view>{};
+    for (auto const& store : all_stores()) {
+      if (store.has_personal_data) {
+        stores.push_back(store.postgres_name);
+      }
+    }
+    auto const report = postgres::rewrite_tables(where, stores);
     auto summary = fmt::format("{} tables rewritten", report.rewritten);
     if (!report.left_out.empty()) {
       throw std::runtime_error{

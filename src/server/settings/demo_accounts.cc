@@ -1,6 +1,5 @@
 #include "server/settings/demo_accounts.h"
 
-#include <future>
 #include <stdexcept>
 #include <utility>
 
@@ -8,6 +7,7 @@
 #include <spdlog/spdlog.h>
 
 #include "identity/accounts/access_control.h"
+#include "platform/base/await_result.h"
 
 namespace chepiao::app {
 
@@ -17,10 +17,8 @@ std::vector<api::demo_account> demo_accounts::list() {
 
 // Is this still an account of a demo? Its password is public.
 bool demo_accounts::is_open_to_all(std::string const& username) {
-  auto done = std::promise<result<session>>{};
-  people_.sign_in(username, kDemoPassword, "start-up",
-                  [&](result<session> r) { done.set_value(std::move(r)); });
-  auto const open = done.get_future().get();
+  auto const open = await_result<session>(
+      [&](auto done) { people_.sign_in(username, kDemoPassword, "start-up", std::move(done)); });
   if (open) {
     people_.sign_out(open->token);
   }
@@ -28,24 +26,25 @@ bool demo_accounts::is_open_to_all(std::string const& username) {
 }
 
 void demo_accounts::change_staff(access_change change) {
-  auto done = std::promise<result<std::uint64_t>>{};
-  people_.access().change(std::move(change), std::nullopt,
-                          [&](auto r) { done.set_value(std::move(r)); });
-  if (!done.get_future().get()) {
+  auto const stored = await_result<std::uint64_t>([&](auto done) {
+    people_.access().change(std::move(change), std::nullopt, std::move(done));
+  });
+  if (!stored) {
     throw std::runtime_error{"cannot change whether the demo staff is staff"};
   }
 }
 
 // Some clients of the 12306 wire ask without end until an account knows somebody.
 void demo_accounts::introduce_traveller(account_id account, std::size_t number) {
-  auto done = std::promise<bool>{};
-  people_.remember(account,
-                   {{.name = "张三",
-                     .document = document_type::passport,
-                     .document_number = fmt::format("E1{:07}", number),
-                     .type = passenger_type::adult}},
-                   [&](auto const& known) { done.set_value(known.has_value()); });
-  if (!done.get_future().get()) {
+  auto const stored = await_result<std::vector<known_traveller>>([&](auto done) {
+    people_.remember(account,
+                     {{.name = "张三",
+                       .document = document_type::passport,
+                       .document_number = fmt::format("E1{:07}", number),
+                       .type = passenger_type::adult}},
+                     std::move(done));
+  });
+  if (!stored) {
     throw std::runtime_error{"cannot introduce the demo traveller"};
   }
 }
@@ -53,12 +52,12 @@ void demo_accounts::introduce_traveller(account_id account, std::size_t number) 
 void demo_accounts::create() {
   auto number = std::size_t{0};
   for (auto const& account : list()) {
-    auto done = std::promise<result<account_id>>{};
-    people_.create_account({.username = account.username,
-                            .password = account.password,
-                            .email = account.username + "@example.org"},
-                           [&](result<account_id> r) { done.set_value(std::move(r)); });
-    auto const created = done.get_future().get();
+    auto const created = await_result<account_id>([&](auto done) {
+      people_.create_account({.username = account.username,
+                              .password = account.password,
+                              .email = account.username + "@example.org"},
+                             std::move(done));
+    });
     if (!created && created.error().code != refusal_code::username_taken) {
       throw std::runtime_error{"cannot create the demo accounts: " +
                                std::string{row_of(created.error().code).text_en}};

@@ -42,7 +42,7 @@ void make_stores_private(std::filesystem::path const& folder) {
   for (auto const* const each : {".", "agency", "snapshots"}) {
     remove_access_of_others(folder / each);
   }
-  for (auto const& s : kStores) {
+  for (auto const& s : all_stores()) {
     for (auto const* const suffix : {"", "-wal", "-shm"}) {
       remove_access_of_others(folder / (std::string{s.name} + suffix));
     }

@@ -1,9 +1,7 @@
 #include "server/storage/database_copy.h"
 
 #include <algorithm>
-#include <array>
 #include <chrono>
-#include <stdexcept>
 #include <string>
 
 #include <fmt/format.h>
@@ -21,6 +19,7 @@
 #include "server/storage/journal_copy.h"
 #include "server/storage/storage_error.h"
 #include "server/storage/store_check.h"
+#include "server/storage/store_list.h"
 #include "server/storage/store_registry.h"
 #include "server/storage/store_schemas.h"
 #include "server/storage/table_copy.h"
@@ -32,7 +31,7 @@ constexpr auto kCopyTimeout = milliseconds{std::chrono::minutes{10}};
 constexpr auto kAuditLogFile = std::string_view{"logbook.db"};
 
 bool is_journal_store(postgres::store_name const& store) {
-  return store.file.ends_with("journal.db");
+  return store_named(store.file).kind == store_kind::journal;
 }
 
 key_ring keys_of_folder(std::filesystem::path const& folder) {
@@ -52,31 +51,15 @@ store_pair pair_of(sql::connection& file,
   return out;
 }
 
-// Migrations that only add, so that a cluster can be verified and backed up until a leader of this
-// release has run them. `completion` gives the added columns their values.
-struct additive_migration {
-  std::string_view file;
-  int from = 0;
-  int to = 0;
-  char const* completion = "";
-};
-constexpr auto kAdditiveMigrations = std::to_array<additive_migration>({
-    {"identity.db", 8, 9,
-     "UPDATE installation SET was_set_up = EXISTS (SELECT 1 FROM grants WHERE role = "
-     "'administrator')"},
-    {"host.db", 1, 2},
-    {"agency/bureau.db", 4, 5},
-});
-
 copied_tables download_tables(store_pair store, std::string_view file_name) {
   auto const from = store.database.query_text(
       fmt::format(R"(SELECT version::varchar FROM "{}".schema_version)", store.schema));
   auto const to = store.file.query_text("PRAGMA user_version");
-  auto const* const step = std::ranges::find_if(kAdditiveMigrations, [&](auto const& each) {
-    return each.file == file_name && std::to_string(each.from) == from &&
-           std::to_string(each.to) == to;
+  auto const& steps = store_named(file_name).additive_migrations;
+  auto const step = std::ranges::find_if(steps, [&](auto const& each) {
+    return std::to_string(each.from) == from && std::to_string(each.to) == to;
   });
-  store.is_database_older = step != kAdditiveMigrations.end();
+  store.is_database_older = step != steps.end();
   auto const copied = copy_tables_to_file(store);
   if (store.is_database_older) {
     store.file.execute(step->completion);
@@ -141,7 +124,7 @@ std::uint64_t upload_files(std::filesystem::path const& folder, sql::connection&
 }
 
 void empty_database(sql::connection& db, postgres::mount_options const& mount) {
-  for (auto const& store : postgres::kPostgresStores) {
+  for (auto const& store : postgres_stores()) {
     db.execute(fmt::format(R"(DROP SCHEMA IF EXISTS "{}" CASCADE)",
                            store_in_database(mount, store.file).schema));
   }
@@ -152,14 +135,10 @@ void empty_database(sql::connection& db, postgres::mount_options const& mount) {
 
 postgres::mounted_store store_in_database(postgres::mount_options const& mount,
                                           std::string_view file) {
-  auto const store =
-      std::ranges::find(postgres::kPostgresStores, file, &postgres::store_name::file);
-  if (store == postgres::kPostgresStores.end()) {
-    throw std::logic_error{fmt::format("{} is not a store", file)};
-  }
+  auto const name = store_named(file).postgres_name;
   return {.options = mount,
-          .name = std::string{store->name},
-          .schema = fmt::format("{}_{}", mount.where.prefix, store->name)};
+          .name = std::string{name},
+          .schema = fmt::format("{}_{}", mount.where.prefix, name)};
 }
 
 copy_report copy_database_to_folder(postgres::database const& where,
@@ -185,7 +164,7 @@ copy_report copy_database_to_folder(postgres::database const& where,
   auto const keys = keys_of_folder(folder);
   prepare_stores(folder, {});
   upgrade_databases(folder, keys);
-  for (auto const& each : postgres::kPostgresStores) {
+  for (auto const& each : postgres_stores()) {
     auto const store = store_in_database({.where = where}, each.file);
     auto const path = folder / each.file;
     if (!schema_has_tables(snapshot, store.schema)) {  // no leader has needed it yet
@@ -202,7 +181,7 @@ copy_report copy_database_to_folder(postgres::database const& where,
                                     R"(SELECT checkpoint FROM "{}".chain_end)", store.schema)));
     }
   }
-  for (auto const& s : kStores) {
+  for (auto const& s : all_stores()) {
     if (s.kind == store_kind::read_model) {  // prepare_stores made it, blank
       disk.remove(folder / s.name);
     }
@@ -243,11 +222,11 @@ copy_report copy_folder_to_database(std::filesystem::path const& folder,
 
   // The folder itself stays on SQLite, so the schemas are reached through another one.
   auto const mount_point = folder / kScratchFolder / "postgres";
-  auto const mounted = postgres::mount{mount_point, mount};
+  auto const mounted = postgres::mount{mount_point, postgres_stores(), mount};
   auto const keys = keys_of_folder(folder);
   upgrade_databases(mount_point, keys);
   auto report = copy_report{.files = upload_files(folder, db)};
-  for (auto const& each : postgres::kPostgresStores) {
+  for (auto const& each : postgres_stores()) {
     auto const store = store_in_database(mount, each.file);
     if (is_journal_store(each)) {
       journal_rows_of(report, each) = upload_journal(folder / each.file, store);

@@ -27,7 +27,7 @@ constexpr auto kMirroredBytesMax = std::uint64_t{1} << 32U;
 constexpr auto kCatalogTree = std::string_view{"catalogue/"};
 constexpr auto kScreensTree = std::string_view{"agency/screens/"};
 
-bool is_loose_store(store const& s) {
+bool is_loose_store(store_definition const& s) {
   return s.kind == store_kind::key_file || s.kind == store_kind::optional_file;
 }
 
@@ -112,7 +112,7 @@ bool is_mirrored(std::string_view name) {
   if (name.starts_with(kCatalogTree) || name.starts_with(kScreensTree)) {
     return !name.ends_with(".tmp") && !name.contains("/../");
   }
-  return name == kKeyRingFile || std::ranges::any_of(kStores, [&](store const& s) {
+  return name == kKeyRingFile || std::ranges::any_of(all_stores(), [&](store_definition const& s) {
            return is_loose_store(s) && s.name == name;
          });
 }

@@ -18,6 +18,7 @@
 #include "platform/text/hex.h"
 #include "server/storage/file_transfer.h"
 #include "server/storage/storage_error.h"
+#include "server/storage/store_list.h"
 
 namespace chepiao::app {
 namespace {
@@ -148,7 +149,7 @@ installation require_installation(sql::connection& db) {
 installation create_installation(sql::connection& db,
                                  postgres::database const& where,
                                  installation const& wanted) {
-  postgres::create_fences(db, where);
+  postgres::create_fences(db, where, postgres_stores());
   file_table{db}.create_if_missing();
   auto creation = transaction{db};
   db.execute("LOCK TABLE fence IN SHARE UPDATE EXCLUSIVE MODE");  // one creator at a time
@@ -172,7 +173,7 @@ bool schema_has_tables(sql::connection& db, std::string_view schema) {
 
 void record_schemas(sql::connection& db, postgres::database const& where) {
   auto schemas = std::string{};
-  for (auto const& store : postgres::kPostgresStores) {
+  for (auto const& store : postgres_stores()) {
     if (auto const schema = fmt::format("{}_{}", where.prefix, store.name);
         schema_has_tables(db, schema)) {
       schemas += fmt::format("{}{}", schemas.empty() ? "" : " ", schema);

@@ -58,7 +58,7 @@ bool is_key_in_place(std::filesystem::path const& folder, std::filesystem::path 
 void refuse_primary_data(std::filesystem::path const& folder,
                          std::filesystem::path const& key_file) {
   auto found = is_node_folder(folder) ? std::vector<std::string>{} : mirrored_files(folder);
-  for (auto const& store : postgres::kPostgresStores) {
+  for (auto const& store : postgres_stores()) {
     found.emplace_back(store.file);
   }
   found.emplace_back(kManifestFile);
@@ -87,7 +87,7 @@ void refuse_primary_data(std::filesystem::path const& folder,
 }
 
 void drop_caches(std::filesystem::path const& folder) {
-  for (auto const& s : kStores) {
+  for (auto const& s : all_stores()) {
     for (auto const* const suffix : {"-wal", "-shm", ""}) {
       if (s.kind == store_kind::read_model) {
         std::filesystem::remove(folder / fmt::format("{}{}", s.name, suffix));
@@ -117,7 +117,7 @@ installation find_or_create_installation(std::filesystem::path const& folder,
   auto found = read_installation(db);
   if (found) {
     require_active(*found);
-    postgres::create_fences(db, where);  // for the stores of a new release
+    postgres::create_fences(db, where, postgres_stores());  // for the stores of a new release
   } else if (is_node_folder(folder)) {
     refuse_foreign_caches(folder);  // a lost database must not turn into a new, empty shop
   } else {
@@ -151,7 +151,7 @@ void prepare_node_folder(std::filesystem::path const& folder,
     write_cache_owner(folder, found);
   }
   link_key(folder, key_file);
-  auto const mounted = postgres::mount{folder, {.where = where}};
+  auto const mounted = postgres::mount{folder, postgres_stores(), {.where = where}};
   pull_files(folder);
 }
 

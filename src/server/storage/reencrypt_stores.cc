@@ -1,17 +1,15 @@
 #include "server/storage/reencrypt_stores.h"
 
 #include <exception>
-#include <initializer_list>
 #include <limits>
 #include <optional>
-#include <string_view>
+#include <span>
 #include <vector>
 
 #include <fmt/format.h>
 #include <spdlog/spdlog.h>
 #include <sqlite3.h>
 
-#include "back_office/order_notes/staff_note_keys.h"
 #include "identity/accounts/identity.h"
 #include "identity/accounts/key_keeper.h"
 #include "platform/base/bytes.h"
@@ -21,18 +19,10 @@
 #include "platform/db/transaction.h"
 #include "platform/db/values.h"
 #include "platform/text/byte_view.h"
+#include "server/storage/store_list.h"
 
 namespace chepiao::app {
 namespace {
-
-// A column of encrypted values. The last three members are SQL expressions.
-struct encrypted_column {
-  std::string_view table;
-  std::string_view column;
-  std::string cell_column;  // with cell_row, the cell that its owner encrypts a value for
-  std::string cell_row;
-  std::string order = cell_row;  // an integer by which rows are taken in batches
-};
 
 // The SQL function reencrypt(value, cell column, cell row): NULL if the value has the newest key.
 void reencrypt_value(sqlite3_context* context, int /*count*/, sqlite3_value** arguments) {
@@ -63,17 +53,17 @@ void reencrypt_column(sql::connection& db, encrypted_column const& c) {
   // Batches go upwards and nobody else writes until all are done, so the last value tells.
   auto const is_stale = db.query_text(
       fmt::format("SELECT {0} IS NOT NULL FROM {1} WHERE length({2}) > 0 ORDER BY {3} DESC LIMIT 1",
-                  renewed, c.table, c.column, c.order));
+                  renewed, c.table, c.column, c.sqlite_order));
   if (is_stale != "1") {
     return;
   }
   spdlog::info("re-encrypting {}.{} with the newest key", c.table, c.column);
   auto batch_end = db.prepare(fmt::format(
-      "SELECT max(k) FROM (SELECT {0} AS k FROM {1} WHERE {0} > ? ORDER BY k LIMIT 500)", c.order,
-      c.table));
+      "SELECT max(k) FROM (SELECT {0} AS k FROM {1} WHERE {0} > ? ORDER BY k LIMIT 500)",
+      c.sqlite_order, c.table));
   auto update = db.prepare(fmt::format(
       "UPDATE {0} SET {1} = coalesce({2}, {1}) WHERE {3} > ? AND {3} <= ? AND length({1}) > 0",
-      c.table, c.column, renewed, c.order));
+      c.table, c.column, renewed, c.sqlite_order));
   auto after = std::numeric_limits<std::int64_t>::min();
   while (batch_end.bind(1, after).step() && !batch_end.is_null(0)) {
     auto const last = batch_end.integer(0);
@@ -136,7 +126,7 @@ void reencrypt_on_postgres(sql::connection& db, cipher const& keys, encrypted_co
 
 void reencrypt_database(std::filesystem::path const& file,
                         cipher keys,
-                        std::initializer_list<encrypted_column> columns) {
+                        std::span<encrypted_column const> columns) {
   if (auto const store = postgres::find_store(file)) {
     auto db = postgres::connect_writer(*store);
     for (auto const& column : columns) {
@@ -164,15 +154,6 @@ void reencrypt_database(std::filesystem::path const& file,
   }
 }
 
-// The six characters of an office number as a big-endian integer.
-std::string office_as_integer(std::string_view column) {
-  auto out = std::string{"0"};
-  for (auto at = 1; at <= 6; ++at) {
-    out = fmt::format("({} * 256 + unicode(substr({}, {}, 1)))", out, column, at);
-  }
-  return out;
-}
-
 }  // namespace
 
 void reencrypt_stores(std::filesystem::path const& folder, identity const& accounts, rng& random) {
@@ -180,47 +161,13 @@ void reencrypt_stores(std::filesystem::path const& folder, identity const& accou
   if (rotations.empty()) {
     return;
   }
-  auto const keys = [&](secret_key const& original) {
-    return cipher{rotated_keys(original, rotations), random};
-  };
-  auto const agency_key = [&](std::string_view purpose) {
-    return hmac_sha256(accounts.agency_key(), bytes_of(purpose));
-  };
-  reencrypt_database(
-      folder / "outbox.db", keys(accounts.outbox_key()),
-      {{"letters", "content", "'outbox'", "id"}, {"letters", "trace", "'outbox'", "id"}});
-  reencrypt_database(folder / "back_office.db", cipher{staff_note_keys(accounts), random},
-                     {{"order_notes", "text", "'order_notes.text'", "note_no"},
-                      {"cash_shifts", "note", "'cash_shifts.note'", "id"},
-                      {"report_schedules", "details", "'report_schedules.details'", "schedule_no"},
-                      {"pending_erasures", "email", "'pending_erasures.email'", "account"}});
-  auto const office = office_as_integer("number");
-  auto const account_xor_office =
-      fmt::format("(account | {0}) - (account & {0})", office_as_integer("office"));
-  reencrypt_database(
-      folder / "agency.db", keys(hmac_sha256(agency_key("offices"), bytes_of("cipher"))),
-      {{"offices", "contact", "'offices.contact'", office},
-       {"office_grants", "remark", "'office_grants.remark'", account_xor_office, "account"},
-       {"members", "username", "'members.username'", "account"},
-       {"terminals", "remark", "'terminals.remark'", "id"},
-       {"terminals", "secret", "'terminals.secret'", "id"},
-       {"terminals", "old_secret", "'terminals.secret'", "id"},
-       {"api_configs", "secret", "'api_configs.secret'", "number"},
-       {"api_configs", "old_secret", "'api_configs.secret'", "number"},
-       {"api_configs", "callback", "'api_configs.callback'", "number"},
-       {"api_configs", "old_callback", "'api_configs.callback'", "number"},
-       {"api_config_callbacks", "url", "'api_config_callbacks.url'", "config"}});
-  reencrypt_database(folder / "host.db", keys(agency_key("host.db")),
-                     {{"pnrs", "sealed", "'pnrs.sealed'", "number"}});
-  reencrypt_database(folder / "agency" / "bureau.db", keys(agency_key("papers")),
-                     {{"papers", "sealed", "'papers.' || kind || '.' || lease || '.' || start",
-                       "task", postgres::find_mount(folder) ? "task" : "rowid"},
-                      {"schedules", "sealed", "'schedules.order'", "user", "id"},
-                      {"announcements", "title", "'announcements.title'", "id"},
-                      {"announcements", "text", "'announcements.text'", "id"}});
-  reencrypt_database(
-      folder / "agency" / "traces.db", keys(agency_key("papers")),
-      {{"calls", "sealed", "'calls'", "number"}, {"screens", "sealed", "'screens'", "number"}});
+  for (auto const& store : all_stores()) {
+    if (store.key != nullptr) {
+      auto const original = store.key(accounts.keys().at_start());
+      reencrypt_database(folder / store.name, cipher{rotated_keys(original, rotations), random},
+                         store.encrypted);
+    }
+  }
 }
 
 }  // namespace chepiao::app

@@ -9,7 +9,7 @@ class rng;
 
 namespace chepiao::app {
 
-// Re-encrypts the outbox and the agency databases with the newest rotated key. Call it before they
+// Re-encrypts the stores that define a key with the newest rotated key. Call it before they
 // are opened. It continues after an interruption, and reads one row of each column when there is
 // nothing to do. Throws sql::error.
 void reencrypt_stores(std::filesystem::path const& folder, identity const&, rng&);

@@ -27,17 +27,21 @@
 #include "server/storage/folder_role.h"
 #include "server/storage/node_folder.h"
 #include "server/storage/store_copy.h"
+#include "server/storage/store_list.h"
 
 namespace chepiao::app {
 namespace {
 
 constexpr auto kHashedFileBytesMax = std::uint64_t{1} << 32U;
 
-std::optional<store_problem> problem_with(store const& s, store_fault fault, std::string why = {}) {
+std::optional<store_problem> problem_with(store_definition const& s,
+                                          store_fault fault,
+                                          std::string why = {}) {
   return store_problem{.file = std::string{s.name}, .fault = fault, .detail = std::move(why)};
 }
 
-std::optional<store_problem> absence_of(std::filesystem::path const& folder, store const& s) {
+std::optional<store_problem> absence_of(std::filesystem::path const& folder,
+                                        store_definition const& s) {
   auto const file = s.kind == store_kind::catalogue ? folder / s.name / "current" : folder / s.name;
   if (has_bytes(file)) {
     return std::nullopt;
@@ -67,7 +71,7 @@ std::string row_anchor(std::uint64_t seq, digest256 const& hash) {
 }
 
 std::optional<store_problem> check_journal_store(std::filesystem::path const& file,
-                                                 store const& s,
+                                                 store_definition const& s,
                                                  std::string const& anchor) {
   try {
     auto log = journal::sqlite_log{file.parent_path()};
@@ -90,7 +94,7 @@ std::optional<store_problem> check_journal_store(std::filesystem::path const& fi
 
 // `fingerprint` is null for a database that the manifest does not list.
 std::optional<store_problem> check_database_store(std::filesystem::path const& file,
-                                                  store const& s,
+                                                  store_definition const& s,
                                                   std::string const* fingerprint,
                                                   std::int32_t folder_id) {
   auto const header = read_header(file);
@@ -120,7 +124,7 @@ std::string key_of_accounts(std::filesystem::path const& folder) {
 }
 
 std::optional<store_problem> check_master_key(std::filesystem::path const& folder,
-                                              store const& s,
+                                              store_definition const& s,
                                               std::string const& recorded) {
   auto found = std::string{};
   try {
@@ -143,7 +147,7 @@ std::optional<store_problem> check_master_key(std::filesystem::path const& folde
 }
 
 std::optional<store_problem> check_catalog_metadata(std::filesystem::path const& folder,
-                                                    store const& s) {
+                                                    store_definition const& s) {
   try {
     auto files = system_io{};
     auto const versions = version_store{files, folder};
@@ -155,7 +159,7 @@ std::optional<store_problem> check_catalog_metadata(std::filesystem::path const&
 }
 
 std::optional<store_problem> check_store(std::filesystem::path const& folder,
-                                         store const& s,
+                                         store_definition const& s,
                                          store_manifest const& manifest) {
   auto const entry = manifest.stores.find(s.name);
   if (entry == manifest.stores.end()) {
@@ -184,7 +188,8 @@ std::optional<store_problem> check_store(std::filesystem::path const& folder,
              : problem_with(s, store_fault::damaged);
 }
 
-std::optional<store_problem> check_pages(std::filesystem::path const& folder, store const& s) {
+std::optional<store_problem> check_pages(std::filesystem::path const& folder,
+                                         store_definition const& s) {
   if (!is_stamped(s) || !has_bytes(folder / s.name)) {
     return std::nullopt;
   }
@@ -204,7 +209,7 @@ std::optional<store_problem> check_pages(std::filesystem::path const& folder, st
 // The stamp that most databases carry; 0 if most have none.
 std::int32_t commonest_stamp(std::filesystem::path const& folder) {
   auto counts = std::map<std::int32_t, int>{{0, 0}};
-  for (auto const& s : kStores) {
+  for (auto const& s : all_stores()) {
     if (auto const header = is_stamped(s) ? read_header(folder / s.name) : std::nullopt) {
       ++counts[header->stamp];
     }
@@ -233,7 +238,7 @@ store_manifest infer_manifest(std::filesystem::path const& folder, std::int32_t 
       !journal_has_records(folder / "agency")) {
     return out;
   }
-  for (auto const& s : kStores) {
+  for (auto const& s : all_stores()) {
     if (is_required(s) && (s.is_in_first_release || has_bytes(folder / s.name))) {
       out.stores.emplace(s.name, "");
     }
@@ -248,7 +253,7 @@ store_manifest infer_manifest(std::filesystem::path const& folder, std::int32_t 
 }  // namespace
 
 std::string store_fingerprint(std::filesystem::path const& folder,
-                              store const& s,
+                              store_definition const& s,
                               std::int32_t folder_id) {
   auto file = folder / s.name;
   switch (s.kind) {
@@ -294,7 +299,7 @@ folder_inspection inspect_stores(std::filesystem::path const& folder, inspection
   }
   auto out = folder_inspection{.manifest = stored ? *std::move(stored) : infer_manifest(folder, 0),
                                .problems = {}};
-  for (auto const& s : kStores) {
+  for (auto const& s : all_stores()) {
     auto problem = is_required(s) ? check_store(folder, s, out.manifest) : std::nullopt;
     if (!problem && depth == inspection::every_page) {
       problem = check_pages(folder, s);
@@ -322,7 +327,7 @@ store_manifest require_stores(std::filesystem::path const& folder) {
 void require_sound_copy(std::filesystem::path const& copy, std::filesystem::path const& origin) {
   require_stores(copy);
   auto problems = std::vector<store_problem>{};
-  for (auto const& s : kStores) {
+  for (auto const& s : all_stores()) {
     auto found = check_pages(copy, s);
     if (found && s.kind == store_kind::database) {
       problems.push_back(*std::move(found));
@@ -341,7 +346,7 @@ std::vector<store_problem> absent_stores(std::filesystem::path const& folder) {
     return {{.file = kManifestFile, .fault = store_fault::missing}};
   }
   auto out = std::vector<store_problem>{};
-  for (auto const& s : kStores) {
+  for (auto const& s : all_stores()) {
     auto const is_listed = is_required(s) && manifest->stores.contains(s.name);
     if (auto absent = is_listed ? absence_of(folder, s) : std::nullopt) {
       out.push_back(*std::move(absent));

@@ -45,7 +45,7 @@ std::vector<store_problem> absent_stores(std::filesystem::path const& folder);
 // What identifies an existing store in the manifest; empty if nothing does. Safe while a server
 // runs.
 std::string store_fingerprint(std::filesystem::path const& folder,
-                              store const&,
+                              store_definition const&,
                               std::int32_t folder_id);
 
 }  // namespace chepiao::app

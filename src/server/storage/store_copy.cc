@@ -65,6 +65,14 @@ void copy_tree(std::filesystem::path const& from,
   }
 }
 
+void copy_database(std::filesystem::path const& from, std::filesystem::path const& to) {
+  if (exists(from)) {
+    create_directories(to.parent_path());
+    auto source = open_to_read_all(from);
+    sql::backup(source, to);
+  }
+}
+
 }  // namespace
 
 // A second connection must not checkpoint (see open_reader), but a reader that is alone would leave
@@ -75,18 +83,20 @@ sql::connection open_to_read_all(std::filesystem::path const& file) {
   return sql::connection{file, has_wal ? mode::read_only : mode::read_write_create};
 }
 
-void copy_database(std::filesystem::path const& from, std::filesystem::path const& to) {
-  if (exists(from)) {
-    create_directories(to.parent_path());
-    auto source = open_to_read_all(from);
-    sql::backup(source, to);
+void copy_databases(std::filesystem::path const& from,
+                    std::filesystem::path const& to,
+                    backup_phase phase) {
+  for (auto const& s : all_stores()) {
+    if (is_database(s) && s.backup == phase) {
+      copy_database(from / s.name, to / s.name);
+    }
   }
 }
 
 void copy_plain_files(std::filesystem::path const& from, std::filesystem::path const& to) {
   auto const lock = lock_catalog_files();
   copy_if_present(from / kManifestFile, to / kManifestFile);
-  for (auto const& s : kStores) {
+  for (auto const& s : all_stores()) {
     if (s.kind == store_kind::key_file || s.kind == store_kind::optional_file) {
       copy_if_present(from / s.name, to / s.name);
     } else if (s.kind == store_kind::catalogue) {
@@ -109,8 +119,8 @@ void copy_closed_stores(std::filesystem::path const& from, std::filesystem::path
   if (exists(from / "agency" / "journal.db")) {
     journal::backup(from / "agency", to / "agency");
   }
-  for (auto const& s : kStores) {
-    if (is_stamped(s) && is_required(s)) {
+  for (auto const& s : all_stores()) {
+    if (is_database(s)) {
       copy_database(from / s.name, to / s.name);
     }
   }

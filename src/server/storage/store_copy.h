@@ -3,6 +3,7 @@
 #include <filesystem>
 
 #include "platform/db/sql.h"
+#include "platform/db/store_definition.h"
 
 // Copies of stores for backup and restore. They are durable, and readable by their owner only.
 
@@ -11,8 +12,10 @@ namespace chepiao::app {
 // Opens an existing SQLite file, which may be open, for a copy or a check.
 sql::connection open_to_read_all(std::filesystem::path const&);
 
-// Copies a SQLite file, which may be open. Does nothing if it does not exist.
-void copy_database(std::filesystem::path const& from, std::filesystem::path const& to);
+// Copies the databases of one phase, as far as they exist. Safe while a server runs.
+void copy_databases(std::filesystem::path const& from,
+                    std::filesystem::path const& to,
+                    backup_phase);
 
 // Copies the manifest, the catalogue, the Web Push key and the optional files, as far as they
 // exist. Safe while a server runs.

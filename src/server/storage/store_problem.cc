@@ -44,8 +44,8 @@ std::string describe(std::filesystem::path const& folder,
     list += fmt::format("  {}: {} {} ({}){}{}\n", text.code, each.file, text.english, text.chinese,
                         each.detail.empty() ? "" : ": ", each.detail);
     names += ' ' + each.file;
-    auto const* const known = std::ranges::find(kStores, each.file, &store::name);
-    is_all_derived &= known != kStores.end() && known->kind == store_kind::read_model;
+    auto const known = std::ranges::find(all_stores(), each.file, &store_definition::name);
+    is_all_derived &= known != all_stores().end() && known->kind == store_kind::read_model;
   }
   if (is_all_derived) {
     return fmt::format(

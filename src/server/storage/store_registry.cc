@@ -17,6 +17,7 @@
 #include "server/storage/file_mirror.h"
 #include "server/storage/installation.h"
 #include "server/storage/store_check.h"
+#include "server/storage/store_list.h"
 
 namespace chepiao::app {
 namespace {
@@ -28,7 +29,7 @@ std::int32_t new_folder_id() {
 }
 
 void stamp_store(std::filesystem::path const& folder,
-                 store const& s,
+                 store_definition const& s,
                  store_manifest const& manifest) {
   auto const file = folder / s.name;
   auto const header = read_header(file);
@@ -54,7 +55,7 @@ void stamp_store(std::filesystem::path const& folder,
 }
 
 // The catalog's folder can hold drafts, or the remains of a crash, before it holds a version.
-bool is_present(std::filesystem::path const& folder, store const& s) {
+bool is_present(std::filesystem::path const& folder, store_definition const& s) {
   return exists(s.kind == store_kind::catalogue ? folder / s.name / "current" : folder / s.name);
 }
 
@@ -62,7 +63,7 @@ bool is_present(std::filesystem::path const& folder, store const& s) {
 void record_mounted_stores(std::filesystem::path const& folder,
                            postgres::mount_options const& mount) {
   auto generated = std::vector<std::string>{};
-  for (auto const& s : kStores) {
+  for (auto const& s : all_stores()) {
     if (s.kind != store_kind::master_key &&
         (s.name.ends_with(".key") || s.name.ends_with(".pem"))) {
       generated.emplace_back(s.name);
@@ -93,7 +94,7 @@ void prepare_stores(std::filesystem::path const& folder, store_manifest manifest
   if (postgres::find_mount(folder)) {
     return;
   }
-  for (auto const& s : kStores) {
+  for (auto const& s : all_stores()) {
     if (!is_required(s) && !exists(folder / s.name) &&
         manifest.stores.erase(std::string{s.name}) > 0) {
       spdlog::warn("{} is missing; if that is not intended, copy it from a backup", s.name);
@@ -106,7 +107,7 @@ void prepare_stores(std::filesystem::path const& folder, store_manifest manifest
     auto random = system_rng{};
     create_keys(files, random, folder / "identity.key");
   }
-  for (auto const& s : kStores) {
+  for (auto const& s : all_stores()) {
     if (is_stamped(s)) {
       stamp_store(folder, s, manifest);
     }
@@ -120,7 +121,7 @@ void record_stores(std::filesystem::path const& folder) {
   }
   auto const lock = lock_catalog_files();
   auto manifest = read_manifest(folder).value();
-  for (auto const& s : kStores) {
+  for (auto const& s : all_stores()) {
     if (s.kind == store_kind::read_model || !is_present(folder, s)) {
       continue;
     }
@@ -132,7 +133,7 @@ void record_stores(std::filesystem::path const& folder) {
 }
 
 void replace_catalogue(std::filesystem::path const& folder, std::function<void()> const& replace) {
-  constexpr auto kCatalogue = store{"catalogue", store_kind::catalogue};
+  auto const& store = store_named("catalogue");
   auto const lock = lock_catalog_files();
   auto manifest = read_manifest(folder);
   if (!manifest) {
@@ -140,15 +141,15 @@ void replace_catalogue(std::filesystem::path const& folder, std::function<void()
     return;
   }
   // Without a fingerprint, the old and the new catalogue both pass after a crash.
-  if (auto const entry = manifest->stores.find(kCatalogue.name); entry != manifest->stores.end()) {
+  if (auto const entry = manifest->stores.find(store.name); entry != manifest->stores.end()) {
     entry->second.clear();
     write_manifest(folder, *manifest);
   }
   replace();
   try {
-    if (is_present(folder, kCatalogue)) {
-      manifest->stores[std::string{kCatalogue.name}] =
-          store_fingerprint(folder, kCatalogue, manifest->folder_id);
+    if (is_present(folder, store)) {
+      manifest->stores[std::string{store.name}] =
+          store_fingerprint(folder, store, manifest->folder_id);
       write_manifest(folder, *manifest);
     }
   } catch (std::system_error const& e) {  // the change is made, and the next start records it

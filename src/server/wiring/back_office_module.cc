@@ -1,7 +1,6 @@
 #include "server/wiring/back_office_module.h"
 
 #include "back_office/order_notes/staff_note_keys.h"
-#include "server/storage/store_copy.h"
 #include "server/wiring/pipeline_journal.h"
 #include "server/wiring/reporting_folds.h"
 
@@ -16,7 +15,6 @@ back_office_module::back_office_module(module_environment const& env,
                 [&log](std::uint64_t seq) { return log.find(seq); }},
       note_cipher{staff_note_keys(accounts), env.random},
       counter{records, note_cipher, reporting, sales},
-      folder_{env.config.folder},
       sales_{sales} {}
 
 void back_office_module::start() {
@@ -29,10 +27,6 @@ void back_office_module::stop() {
   reporting.stop();
   lookups.stop();
   reports.stop();
-}
-
-void back_office_module::backup(std::filesystem::path const& folder) {
-  copy_database(folder_ / "back_office.db", folder / "back_office.db");
 }
 
 }  // namespace chepiao::app

@@ -1,7 +1,5 @@
 #pragma once
 
-#include <filesystem>
-
 #include "back_office/counter/counter_services.h"
 #include "back_office/records/back_office_db.h"
 #include "back_office/reporting/reporting_store.h"
@@ -22,7 +20,6 @@ class back_office_module final : public server_module {
   back_office_module(module_environment const&, journal::log&, pipeline&, identity const&);
   void start() override;
   void stop() override;
-  void backup(std::filesystem::path const&) override;
 
   back_office_db records;
   shop_store shop{records};
@@ -35,7 +32,6 @@ class back_office_module final : public server_module {
   api::worker_pool reports{{.threads = 1, .queue_max = 32, .name = "reports", .niceness = 15}};
 
  private:
-  std::filesystem::path const folder_;
   pipeline& sales_;
 };
 

@@ -1,6 +1,5 @@
 #pragma once
 
-#include <filesystem>
 #include <memory>
 #include <vector>
 
@@ -19,13 +18,11 @@ class events_module final : public server_module {
   events_module(module_environment const&, pipeline&, outbound::caller&);
   void start() override;
   void stop() override;
-  void backup(std::filesystem::path const&) override;
 
   std::vector<std::unique_ptr<event_stream::relay>> const& relays() const { return relays_; }
   std::vector<event_stream::relay_metrics> metrics() const;
 
  private:
-  std::filesystem::path const folder_;
   event_stream::cursor_store cursors_;
   std::vector<std::unique_ptr<event_stream::relay>> relays_;
 };

@@ -2,12 +2,12 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <future>
 #include <stdexcept>
 #include <utility>
 
 #include "notify/outbox/folder_carrier.h"
 #include "notify/outbox/smtp_carrier.h"
+#include "platform/base/await_result.h"
 #include "platform/crypto/rotated_keys.h"
 #include "platform/text/byte_view.h"
 #include "server/settings/mail_setup.h"
@@ -56,9 +56,9 @@ std::uint64_t post_office::letters_end(std::uint64_t journal_end) {
   auto const known = box_->position();
   auto const end = std::min(known.value_or(journal_end), journal_end);
   if (known != end) {
-    auto written = std::promise<result<void>>{};
-    box_->post_all({}, end, [&](result<void> r) { written.set_value(std::move(r)); });
-    if (!written.get_future().get()) {
+    auto const stored =
+        await_result<void>([&](auto done) { box_->post_all({}, end, std::move(done)); });
+    if (!stored) {
       throw std::runtime_error{"outbox.db cannot be written"};
     }
   }

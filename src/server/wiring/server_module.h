@@ -65,7 +65,7 @@ class server_module {
   virtual void start() {}
   // May be called twice, and without start() or after it threw.
   virtual void stop() {}
-  // Writes a consistent copy of its data into an existing folder while the server runs.
+  // Copies its journal and its stores of backup_phase::by_module into an existing folder.
   virtual void backup(std::filesystem::path const& /*folder*/) {}
 };
 

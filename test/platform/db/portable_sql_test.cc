@@ -39,7 +39,7 @@ class portable_sql : public testing::TestWithParam<sql::dialect> {
       if (test::postgres_url().empty()) {
         GTEST_SKIP() << "needs PostgreSQL; it runs in the suite postgres/platform/db";
       }
-      mount_.emplace(folder_.path(),
+      mount_.emplace(folder_.path(), test::kMountedStores,
                      postgres::mount_options{.where = installation_.emplace().where(), .epoch = 1});
     }
     db_.emplace(open_database(file(), durability::every_commit, {{1, kPortableTables}}));

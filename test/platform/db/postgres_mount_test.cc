@@ -26,36 +26,41 @@ class postgres_mount : public test::postgres_fixture {
 
 TEST_F(postgres_mount, moves_only_primary_stores_and_only_while_it_lasts) {
   {
-    auto const mounted = postgres::mount{folder.path() / "", {.where = where(), .epoch = 1}};
+    auto const mounted =
+        postgres::mount{folder.path() / "", test::kMountedStores, {.where = where(), .epoch = 1}};
     EXPECT_EQ(open("agency/../identity.db").speaks(), sql::dialect::postgres);
     EXPECT_EQ(open("agency/bureau.db").speaks(), sql::dialect::postgres);
     EXPECT_TRUE(std::filesystem::is_empty(folder.path()));
     EXPECT_EQ(open("store.db").speaks(), sql::dialect::sqlite);
-    EXPECT_THROW((postgres::mount{folder.path(), {.where = where()}}), std::logic_error);
+    EXPECT_THROW((postgres::mount{folder.path(), test::kMountedStores, {.where = where()}}),
+                 std::logic_error);
   }
   EXPECT_EQ(open("identity.db").speaks(), sql::dialect::sqlite);
 }
 
 TEST_F(postgres_mount, only_reads_without_an_epoch) {
   {
-    auto const mounted = postgres::mount{folder.path(), {.where = where(), .epoch = 1}};
+    auto const mounted =
+        postgres::mount{folder.path(), test::kMountedStores, {.where = where(), .epoch = 1}};
     open("identity.db").execute("INSERT INTO people VALUES ('Li')");
   }
-  auto const mounted = postgres::mount{folder.path(), {.where = where()}};
+  auto const mounted = postgres::mount{folder.path(), test::kMountedStores, {.where = where()}};
   EXPECT_EQ(open("identity.db").query_text("SELECT name FROM people"), "Li");
   EXPECT_THROW(open("identity.db").execute("DELETE FROM people"), sql::error);
   EXPECT_THROW(open("outbox.db"), unusable_database);
 }
 
 TEST_F(postgres_mount, does_not_let_a_deposed_node_migrate) {
-  auto const mounted = postgres::mount{folder.path(), {.where = where(), .epoch = 1}};
+  auto const mounted =
+      postgres::mount{folder.path(), test::kMountedStores, {.where = where(), .epoch = 1}};
   take_over(2);
   EXPECT_THROW(open("identity.db"), postgres::deposed);
   EXPECT_FALSE(store_exists(folder.path() / "identity.db"));
 }
 
 TEST_F(postgres_mount, ends_a_snapshot_that_would_block_a_migration) {
-  auto const mounted = postgres::mount{folder.path(), {.where = where(), .epoch = 1}};
+  auto const mounted =
+      postgres::mount{folder.path(), test::kMountedStores, {.where = where(), .epoch = 1}};
   auto idle = open("identity.db");
   auto backup = open_reader(folder.path() / "identity.db");
   backup.execute("BEGIN; SELECT * FROM people");
@@ -66,7 +71,8 @@ TEST_F(postgres_mount, ends_a_snapshot_that_would_block_a_migration) {
 }
 
 TEST_F(postgres_mount, rewrites_tables_so_that_deleted_values_leave_their_files) {
-  auto const mounted = postgres::mount{folder.path(), {.where = where(), .epoch = 1}};
+  auto const mounted =
+      postgres::mount{folder.path(), test::kMountedStores, {.where = where(), .epoch = 1}};
   auto db = open("identity.db");
   db.execute("INSERT INTO people VALUES ('kept name'), ('erased name')");
   db.execute("DELETE FROM people WHERE name = 'erased name'");

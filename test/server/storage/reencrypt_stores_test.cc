@@ -38,7 +38,7 @@ TEST_P(store_reencryption, gives_every_value_the_newest_key_and_leaves_a_damaged
     if (test::postgres_url().empty()) {
       GTEST_SKIP() << "needs PostgreSQL; it runs in the suite postgres/server/storage";
     }
-    mounted.emplace(folder.path(),
+    mounted.emplace(folder.path(), test::kMountedStores,
                     postgres::mount_options{.where = installation.emplace().where(), .epoch = 1});
   }
   auto accounts = test::people{};
