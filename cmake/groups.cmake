@@ -45,7 +45,8 @@ chepiao_group(back_office back_office/reporting back_office/dashboard back_offic
   back_office/order_notes back_office/reports)
 chepiao_group(agency_1 agency/dispatch agency/signing agency/directory agency/host)
 chepiao_group(agency_2 agency/nlu agency/tasks agency/reports agency/service)
-chepiao_group(server server/telemetry server/common server/middleware server/grpc server/ops server/event_schema
+chepiao_group(server server/telemetry server/contract server/common server/middleware server/endpoint
+  server/grpc server/ops server/event_schema
   server/event_relay)
 chepiao_group(node server/storage server/settings server/jobs server/wiring server/listeners server/cluster
   server/control)

@@ -95,7 +95,7 @@ chepiao_library(identity/abuse
 chepiao_library(identity/accounts
   PUBLIC notify/outbox platform/crypto platform/text sales/event
   PRIVATE sales/command
-  EXTERNAL PkgConfig::argon2 PkgConfig::icu phonenumber)
+  EXTERNAL PkgConfig::argon2 PkgConfig::icu contract phonenumber)
 chepiao_library(identity/audit_log PUBLIC platform/crypto PRIVATE platform/db platform/text)
 chepiao_library(identity/oidc
   PUBLIC platform/http_client platform/runtime
@@ -146,7 +146,7 @@ chepiao_library(back_office/order_index PUBLIC back_office/reporting PRIVATE sal
 chepiao_library(back_office/departure_board
   PUBLIC catalog/timetable back_office/reporting
   PRIVATE back_office/order_index sales/read_model)
-chepiao_library(back_office/records PUBLIC platform/crypto platform/db)
+chepiao_library(back_office/records PUBLIC platform/crypto platform/db PRIVATE platform/text)
 chepiao_library(back_office/shop PUBLIC platform/text PRIVATE back_office/records)
 chepiao_library(back_office/counter
   PUBLIC platform/crypto platform/runtime back_office/records sales/pipeline back_office/reporting)
@@ -155,8 +155,7 @@ chepiao_library(back_office/settings
   PRIVATE planning/catalog_drafts
   EXTERNAL Boost::json)
 chepiao_library(back_office/order_notes
-  PUBLIC identity/accounts
-  PRIVATE back_office/records
+  PUBLIC back_office/records identity/accounts
   EXTERNAL spdlog::spdlog)
 chepiao_library(back_office/reports
   PUBLIC notify/outbox platform/crypto platform/render back_office/records retail/documents
@@ -194,15 +193,19 @@ chepiao_domain(server USES agency back_office)
 chepiao_library(server/telemetry
   PUBLIC platform/http_client platform/http_server platform/runtime
   EXTERNAL prometheus-cpp::core spdlog::spdlog)
+chepiao_library(server/contract PUBLIC identity/abuse platform/text EXTERNAL Boost::json)
+target_link_libraries(server_contract PUBLIC contract)
 chepiao_library(server/common
-  PUBLIC catalog/routing identity/accounts platform/http_server retail/documents retail/payment
+  PUBLIC server/contract
+    catalog/routing identity/accounts platform/http_server retail/documents retail/payment
     retail/waiting_room sales/availability sales/orders
   PRIVATE identity/abuse platform/render back_office/reports back_office/counter back_office/order_notes
     planning/catalog_drafts retail/watch agency/directory
   EXTERNAL Boost::json)
 chepiao_library(server/middleware PUBLIC identity/abuse identity/audit_log server/common)
+chepiao_library(server/endpoint PUBLIC server/middleware EXTERNAL Boost::json)
 chepiao_library(server/v1
-  PUBLIC identity/oidc planning/realtime retail/trips retail/watch server/middleware
+  PUBLIC identity/oidc planning/realtime retail/trips retail/watch server/endpoint
   PRIVATE platform/render retail/order_notices
   EXTERNAL Boost::json)
 chepiao_library(server/console
@@ -211,7 +214,7 @@ chepiao_library(server/console
     back_office/reports back_office/settings catalog/export platform/render
   EXTERNAL Boost::json PkgConfig::pangocairo spdlog::spdlog)
 chepiao_library(server/agency
-  PUBLIC server/middleware
+  PUBLIC server/endpoint
   PRIVATE agency/nlu agency/reports agency/service server/v1
   EXTERNAL Boost::json)
 chepiao_library(server/compat12306
@@ -222,7 +225,7 @@ chepiao_library(server/grpc
   PUBLIC platform/http_server platform/runtime
   EXTERNAL Boost::json protobuf::libprotobuf spdlog::spdlog)
 chepiao_library(server/ops
-  PUBLIC server/middleware server/telemetry
+  PUBLIC server/endpoint server/telemetry
   PRIVATE agency/service identity/oidc back_office/reporting
   EXTERNAL Boost::json prometheus-cpp::core)
 chepiao_library(server/event_schema
@@ -235,7 +238,7 @@ chepiao_library(server/event_relay
   EXTERNAL PkgConfig::rdkafka spdlog::spdlog tomlplusplus::tomlplusplus)
 chepiao_library(server/storage
   PUBLIC planning/catalog_versions platform/db
-  PRIVATE agency/service back_office/order_notes back_office/records platform/cluster
+  PRIVATE agency/service back_office/records platform/cluster
     retail/waiting_room retail/watch server/event_relay
   EXTERNAL Boost::json SQLite::SQLite3 spdlog::spdlog)
 chepiao_library(server/settings
@@ -243,7 +246,7 @@ chepiao_library(server/settings
   PRIVATE server/storage
   EXTERNAL spdlog::spdlog)
 chepiao_library(server/jobs
-  PUBLIC planning/catalog_versions
+  PUBLIC server/settings
   PRIVATE retail/order_notices server/storage
   EXTERNAL spdlog::spdlog)
 chepiao_library(server/wiring

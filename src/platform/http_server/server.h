@@ -57,6 +57,7 @@ struct response {
   std::string body = {};
   // Goes in place of `body` when there is one: for bodies that many responses have in common.
   std::shared_ptr<std::string const> shared_body = {};
+  std::string summary = {};  // of what was done, for middleware; never sent
 
   std::string const& content() const { return shared_body ? *shared_body : body; }
 };

@@ -12,6 +12,11 @@
 #include "platform/base/failure.h"
 
 namespace chepiao::api {
+namespace {
+
+thread_local auto has_work_failed = false;
+
+}  // namespace
 
 worker_pool::worker_pool(options chosen) : queue_max_{chosen.queue_max} {
   for (auto i = std::size_t{0}; i < chosen.threads; ++i) {
@@ -62,6 +67,10 @@ std::uint64_t worker_pool::failures() const {
   return failures_;
 }
 
+void worker_pool::count_failure() {
+  has_work_failed = true;
+}
+
 std::size_t worker_pool::waiting() const {
   auto const guard = std::lock_guard{mutex_};
   return waiting_;
@@ -86,16 +95,16 @@ void worker_pool::work(std::stop_token const& stop, options const& chosen) {
          !stop.stop_requested()) {
     auto next = take();
     lock.unlock();
-    auto failed = false;
+    has_work_failed = false;
     try {
       next();
     } catch (std::exception const& e) {
       report_failure(activity, e);
-      failed = true;  // whoever waits is told by its responder going away
+      has_work_failed = true;  // whoever waits is told by its responder going away
     }
     next = nullptr;
     lock.lock();
-    failures_ += failed ? 1 : 0;
+    failures_ += has_work_failed ? 1 : 0;
   }
 }
 

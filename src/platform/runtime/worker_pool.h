@@ -32,6 +32,8 @@ class worker_pool {
   bool run(urgency, std::move_only_function<void()> work);
   // Work that ended with an exception. The pool reports it (failure.h).
   std::uint64_t failures() const;
+  // For work that catches and reports an exception itself. Does nothing outside a pool's thread.
+  static void count_failure();
   std::size_t waiting() const;
 
   // Both refuse further work and join the threads. Idempotent; one thread at a time.

@@ -19,17 +19,16 @@ local_reads::local_reads(dependencies given, rate_rules const& rules, rng& rando
       limits_{rules, {.first = random.next_u64(), .second = random.next_u64()}} {}
 
 http::route local_reads::build(route_row row) {
-  CHECK(row.policy.access.permission.empty() && row.method == "GET");
+  CHECK(!row.operation.is_protected() && row.operation.method == "GET");
   auto handle = when_current(std::move(row.handle));
-  if (row.policy.rate_limit) {
-    handle = limited(*row.policy.rate_limit, std::move(handle));
+  if (row.operation.rate_limit) {
+    handle = limited(*row.operation.rate_limit, std::move(handle));
   }
-  if (row.policy.priority) {
-    handle = shedder_.wrap(*row.policy.priority, std::move(handle));
+  if (row.operation.priority) {
+    handle = shedder_.wrap(*row.operation.priority, std::move(handle));
   }
-  return {.method = std::move(row.method),
-          .pattern = std::move(row.pattern),
-          .handle = with_single_headers(std::move(handle))};
+  row.handle = with_single_headers(std::move(handle));
+  return plain_route(std::move(row));
 }
 
 http::handler local_reads::limited(errand what, http::handler next) {

@@ -176,20 +176,28 @@ std::vector<http::route> routes(dependencies const& c,
       .station_script = script_of(c.schedule),
       .sale_times = std::make_shared<std::string const>(sale_times_text(c.schedule, c.limits))});
   auto all = std::vector<http::route>{};
-  auto const add = [&](auto const& part, route_policy const& policy) {
+  auto const add = [&](auto const& part, std::optional<urgency> priority = {},
+                       std::optional<errand> rate_limit = {}, bool scores_risk = true) {
     for (auto const& each : part) {
       for (auto const* method : {"GET", "POST"}) {
-        auto route = chain.build_without_metrics(
-            {method, std::string{each.path}, policy, answering(d, each.answer), kBodyBytesMax});
+        auto const operation = contract::operation{.id = {},
+                                                   .method = method,
+                                                   .pattern = each.path,
+                                                   .access = contract::access_rule::anyone,
+                                                   .priority = priority,
+                                                   .rate_limit = rate_limit,
+                                                   .scores_risk = scores_risk,
+                                                   .body_max = kBodyBytesMax};
+        auto route = chain.build_without_metrics({operation, answering(d, each.answer)});
         route.handle = translated(std::move(route.handle), c.random);
         all.push_back(std::move(route));
       }
     }
   };
-  add(kPages, {.access = kPublic});
-  add(kQueries, {.access = kPublic, .priority = urgency::browse, .rate_limit = errand::browse});
+  add(kPages);
+  add(kQueries, urgency::browse, errand::browse);
   // Clients go on and on with a step that fails. The operations behind it have guards of their own.
-  add(kSteps, {.access = kPublic, .rate_limit = errand::browse, .scores_risk = false});
+  add(kSteps, std::nullopt, errand::browse, /*scores_risk=*/false);
   return all;
 }
 

@@ -23,6 +23,7 @@ std::string kept_text(std::string_view text) {
 // A request on its way to the endpoint.
 struct audited_request {
   audit_recorder with;
+  audit_mode mode;
   audit_rule rule;
   std::shared_ptr<http::handler const> endpoint;
   logbook_entry entry;
@@ -65,12 +66,16 @@ class recording_reply final : public http::responder {
     logbook_entry entry() {
       auto out = std::move(of.entry);
       out.status = answer.status;
-      if (of.rule.mode != audit_mode::without_bodies && answer.status != 400 &&
+      if (of.mode == audit_mode::with_summary) {
+        out.outcome = answer.summary;
+        return out;
+      }
+      if (of.mode != audit_mode::without_bodies && answer.status != 400 &&
           answer.status != 422) {
         auto const& body = of.request.body;
         out.asked = is_utf8(body) ? kept_text(body) : std::to_string(body.size()) + " bytes";
       }
-      if (of.rule.mode == audit_mode::with_response || answer.status >= 400) {
+      if (of.mode == audit_mode::with_response || answer.status >= 400) {
         out.outcome = kept_text(answer.content());
       } else if (of.rule.summary) {
         out.outcome = kept_text(of.rule.summary(answer));
@@ -86,9 +91,14 @@ class recording_reply final : public http::responder {
 
 void audited_request::begin() {
   respond_on_failure(*reply, [&] {
-    auto asked = entry;
-    asked.outcome = rule.snapshot ? kept_text(rule.snapshot(request)) : "";
-    with.log.write(std::move(asked));
+    auto const snapshot = rule.snapshot ? rule.snapshot(request) : "";
+    auto first = entry;
+    if (mode == audit_mode::with_summary) {
+      first.asked = entry.asked = snapshot;
+    } else {
+      first.outcome = kept_text(snapshot);
+    }
+    with.log.write(std::move(first));
   });
   auto const handle = endpoint;  // all else goes with the reply
   auto passed_on = request;
@@ -99,12 +109,14 @@ void audited_request::begin() {
 
 }  // namespace
 
-http::handler audit_recorder::wrap(audit_rule const& rule, http::handler next) const {
-  if (rule.mode == audit_mode::none || rule.mode == audit_mode::by_handler) {
+http::handler audit_recorder::wrap(audit_mode mode,
+                                   audit_rule const& rule,
+                                   http::handler next) const {
+  if (mode == audit_mode::none || mode == audit_mode::by_handler) {
     return next;
   }
   auto const endpoint = std::make_shared<http::handler const>(std::move(next));
-  return [with = *this, rule, endpoint](http::request&& request, reply_to reply) {
+  return [with = *this, mode, rule, endpoint](http::request&& request, reply_to reply) {
     auto const who = account_of(with.accounts, request);
     if (!who) {
       return reply->respond(refused(who.error()));
@@ -117,7 +129,7 @@ http::handler audit_recorder::wrap(audit_rule const& rule, http::handler next) c
                                .status = 0,
                                .outcome = {}};
     auto const pending = std::make_shared<audited_request>(audited_request{
-        with, rule, endpoint, std::move(entry), std::move(request), std::move(reply)});
+        with, mode, rule, endpoint, std::move(entry), std::move(request), std::move(reply)});
     if (!with.writer.run(urgency::money, [pending] { pending->begin(); })) {
       pending->reply->respond(refused(refusal_code::overloaded));
     }

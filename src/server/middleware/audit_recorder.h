@@ -28,8 +28,8 @@ struct audit_recorder {
   clock const& time;
   worker_pool& writer;  // not shared, so that nothing else waits for the audit log's disk
 
-  // Returns `next` itself if the rule leaves nothing to record here.
-  http::handler wrap(audit_rule const&, http::handler next) const;
+  // Returns `next` itself if the mode leaves nothing to record here.
+  http::handler wrap(audit_mode, audit_rule const&, http::handler next) const;
 
   // Writes one entry, without the body, for an authenticated request that was forbidden. Calls
   // `then` afterwards, whether or not it was written.

@@ -1,7 +1,5 @@
 #include "server/middleware/authorization.h"
 
-#include <stdexcept>
-#include <string>
 #include <utility>
 
 #include "identity/accounts/access_control.h"
@@ -28,7 +26,7 @@ struct permission_check {
     if (is_client && !allows_api_clients) {
       return refuse(refusal_code::not_allowed);
     }
-    // The handler asks for the caller's account and finds only what belongs to it.
+    // endpoint_table requires a caller, and the handler finds only what belongs to them.
     if (every_user_has_it && !is_client) {
       return {};
     }
@@ -42,28 +40,25 @@ struct permission_check {
   }
 };
 
-permission_check permission_check_for(identity const& accounts, route_access access) {
-  auto const required = permission_named(access.permission);
-  if (!required) {
-    throw std::logic_error{"a route needs the permission " + std::string{access.permission} +
-                           ", which is not in identity/accounts/permission.cc"};
-  }
+permission_check permission_check_for(identity const& accounts,
+                                      contract::operation const& operation) {
+  auto const required = permission_of(operation.id);
   return permission_check{
       .accounts = accounts,
-      .required = *required,
+      .required = required,
       .every_user_has_it =
-          permissions_of(standard_role::customer).test(std::to_underlying(*required)),
-      .allows_api_clients = access.allows_api_clients,
-      .allows_guests = is_guest_operation(access.permission)};
+          permissions_of(standard_role::customer).test(std::to_underlying(required)),
+      .allows_api_clients = operation.access != contract::access_rule::person,
+      .allows_guests = operation.access == contract::access_rule::guest};
 }
 
 }  // namespace
 
 http::handler with_authorization(identity const& accounts,
-                                 route_access access,
+                                 contract::operation const& operation,
                                  denial_recorder record,
                                  http::handler next) {
-  return [check = permission_check_for(accounts, access), record = std::move(record),
+  return [check = permission_check_for(accounts, operation), record = std::move(record),
           next = std::move(next)](http::request&& request, reply_to reply) {
     auto const allowed = check(request);
     if (allowed) {
@@ -79,10 +74,10 @@ http::handler with_authorization(identity const& accounts,
 }
 
 void admit_only_authorized(identity const& accounts,
-                           route_access access,
+                           contract::operation const& operation,
                            denial_recorder record,
                            http::route& route) {
-  auto const check = permission_check_for(accounts, access);
+  auto const check = permission_check_for(accounts, operation);
   route.admits_only_staff = !check.every_user_has_it;
   route.admit = [check,
                  record = std::move(record)](http::request head) -> std::optional<http::response> {

@@ -13,15 +13,17 @@ namespace chepiao::api {
 using denial_recorder = std::function<void(http::request const&, std::function<void()>)>;
 
 // Middleware that checks a route's permission. Refusals: unauthenticated, not_allowed. For a
-// permission that is granted over a part of the operator, the handler checks the part. Throws
-// std::logic_error for a permission that does not exist.
+// permission that is granted over a part of the operator, the handler checks the part.
 http::handler with_authorization(identity const&,
-                                 route_access,
+                                 contract::operation const&,
                                  denial_recorder,
                                  http::handler next);
 
 // Makes the route do the same check at the headers of a request with a large body, so that nobody
 // else can make the server hold one.
-void admit_only_authorized(identity const&, route_access, denial_recorder, http::route&);
+void admit_only_authorized(identity const&,
+                           contract::operation const&,
+                           denial_recorder,
+                           http::route&);
 
 }  // namespace chepiao::api

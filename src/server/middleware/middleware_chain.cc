@@ -25,15 +25,15 @@ http::route middleware_chain::build(route_row row) const {
 
 // Innermost stage first.
 http::route middleware_chain::build_without_metrics(route_row row) const {
-  auto const& policy = row.policy;
-  auto const is_protected = !policy.access.permission.empty();
-  auto handle = audit.wrap(policy.audit, std::move(row.handle));
+  auto const policy = row.operation;
+  auto const is_protected = policy.is_protected();
+  auto handle = audit.wrap(policy.audit, row.audit, std::move(row.handle));
   auto const record_denial = [audit = audit, &limit = denials](http::request const& request,
                                                                std::function<void()> const& then) {
     audit.record_denial(limit, request, then);
   };
   if (is_protected) {
-    handle = with_authorization(accounts, policy.access, record_denial, std::move(handle));
+    handle = with_authorization(accounts, policy, record_denial, std::move(handle));
   }
   if (policy.rate_limit) {
     handle = policy.scores_risk ? abuse.wrap(*policy.rate_limit, std::move(handle))
@@ -45,13 +45,10 @@ http::route middleware_chain::build_without_metrics(route_row row) const {
   if (policy.priority) {
     handle = shedder.wrap(*policy.priority, std::move(handle));
   }
-  auto route = http::route{.method = std::move(row.method),
-                           .pattern = std::move(row.pattern),
-                           .handle = with_single_headers(std::move(handle)),
-                           .body_max = row.body_max,
-                           .admit = std::move(row.admit)};
+  row.handle = with_single_headers(std::move(handle));
+  auto route = plain_route(std::move(row));
   if (is_protected) {
-    admit_only_authorized(accounts, policy.access, record_denial, route);
+    admit_only_authorized(accounts, policy, record_denial, route);
   }
   return route;
 }

@@ -24,7 +24,7 @@ struct middleware_chain {
   audit_recorder audit;
   denial_limit& denials;
 
-  // Before the HTTP server starts. Throws std::logic_error for a permission that does not exist.
+  // Before the HTTP server starts.
   http::route build(route_row) const;
   // At any time, for routes whose requests are measured elsewhere.
   http::route build_without_metrics(route_row) const;

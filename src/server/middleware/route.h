@@ -1,89 +1,46 @@
 #pragma once
 
-#include <cstddef>
-#include <cstdint>
 #include <functional>
 #include <memory>
 #include <optional>
 #include <string>
-#include <string_view>
-#include <utility>
 #include <vector>
 
-#include "identity/abuse/rate_limits.h"
 #include "platform/http_server/server.h"
-#include "platform/runtime/urgency.h"
 #include "server/common/answers.h"
+#include "server/contract/operation.h"
 
-// The route table. One row holds a route's handler and its whole policy; middleware_chain turns a
-// row into an HTTP route.
+// An operation of the contract with its handler. middleware_chain turns it into an HTTP route.
 
 namespace chepiao::api {
 
-// Who may call a route. It has no default, so a row cannot be public by omission.
-struct route_access {
-  constexpr route_access(std::string_view name, bool clients)
-      : permission{name}, allows_api_clients{clients} {}
+using contract::audit_mode;
 
-  std::string_view permission;  // a name in permission_table(); empty: no bearer token is needed
-  bool allows_api_clients;
-};
-
-inline constexpr auto kPublic = route_access{{}, true};
-constexpr route_access needs(std::string_view permission) {
-  return {permission, true};
-}
-// For what only a person has: a password, devices, a phone, personal data.
-constexpr route_access person_needs(std::string_view permission) {
-  return {permission, false};
-}
-
-enum class audit_mode : std::uint8_t {
-  none,
-  with_response,
-  status_only,     // the response holds names or secrets; a second snapshot is logged in its place
-  by_handler,      // the handler writes its own entries
-  without_bodies,  // as status_only, and the request's body is left out too: it may name a person
-};
-
-// Describes the current state of what a request refers to, without personal data; empty if it does
-// not exist. May block.
-using audit_snapshot = std::function<std::string(http::request const&)>;
-
+// What the audit log keeps beside the request and response. Neither may return personal data.
 struct audit_rule {
-  audit_mode mode = audit_mode::none;
-  audit_snapshot snapshot = {};
-  // Describes a successful response without personal data. Logged in place of the second snapshot.
-  std::function<std::string(http::response const&)> summary = {};
+  // The current state of what a request refers to; empty if it does not exist. May block.
+  std::function<std::string(http::request const&)> snapshot = {};
+  // Describes a successful response. Logged in place of the second snapshot.
+  std::string (*summary)(http::response const&) = nullptr;
 };
 
-struct route_policy {
-  route_access access;
-  std::optional<urgency> priority = {};   // none: never shed
-  std::optional<errand> rate_limit = {};  // none: not limited
-  bool scores_risk = true;                // false: the rate limit only counts requests
-  audit_rule audit = {};
-};
+// For a public route that has credentials of its own; see http::route::admit.
+using body_admission = std::function<std::optional<http::response>(http::request const&)>;
 
 struct route_row {
-  std::string method;
-  std::string pattern;
-  route_policy policy;
+  contract::operation operation;
   http::handler handle;
-  std::size_t body_max = 0;  // bytes; 0: a body is refused
-  // For a public route that has credentials of its own; see http::route.
-  std::function<std::optional<http::response>(http::request const&)> admit = {};
+  audit_rule audit = {};
+  body_admission admit = {};
 };
 
 using route_table = std::vector<route_row>;
 using reply_to = std::unique_ptr<http::responder>;
 
-// Adapts a handler that returns its response.
-template <typename Handler>
-http::handler synchronous(Handler handler) {
-  return [handler = std::move(handler)](http::request const& request, reply_to reply) {
-    reply->respond(answer_of(handler(request)));
-  };
-}
+// The row as an HTTP route, without further middleware.
+http::route plain_route(route_row);
+
+// A responder that holds `kept` for as long as it lives.
+reply_to keeping_alive(std::shared_ptr<void const> kept, reply_to);
 
 }  // namespace chepiao::api

@@ -3,7 +3,6 @@
 #include <utility>
 
 #include "server/settings/event_destinations.h"
-#include "server/storage/store_copy.h"
 #include "server/wiring/pipeline_journal.h"
 
 namespace chepiao::app {
@@ -11,11 +10,11 @@ namespace chepiao::app {
 events_module::events_module(module_environment const& env,
                              pipeline& sales,
                              outbound::caller& calls)
-    : folder_{env.config.folder}, cursors_{folder_} {
+    : cursors_{env.config.folder} {
   auto const events_of = [&catalog = env.catalog](journal::row const& row) {
     return event_stream::public_events_of(row, catalog.current()->schedule());
   };
-  for (auto& each : event_destinations(env.config.events, calls, env.time)) {
+  for (auto& each : event_destinations(env.config.arguments.events, calls, env.time)) {
     relays_.push_back(std::make_unique<event_stream::relay>(
         std::move(each),
         event_stream::relay::dependencies{cursors_, journal_of(sales), events_of, env.time}));
@@ -32,10 +31,6 @@ void events_module::stop() {
   for (auto const& each : relays_) {
     each->stop();
   }
-}
-
-void events_module::backup(std::filesystem::path const& folder) {
-  copy_database(folder_ / event_stream::kCursorFile, folder / event_stream::kCursorFile);
 }
 
 std::vector<event_stream::relay_metrics> events_module::metrics() const {

@@ -3,6 +3,7 @@
 #include "identity/accounts/account_desk.h"
 #include "identity/accounts/guest_checkouts.h"
 #include "identity/accounts/key_keeper.h"
+#include "notify/outbox/letter_rows.h"
 #include "retail/order_notices/guest_link.h"
 
 namespace chepiao::app {
@@ -12,10 +13,10 @@ notify_module::notify_module(module_environment const& env,
                              outbound::dialer& mail_client,
                              outbound::caller& push_client,
                              service_failures& failures)
-    : post{env.config.mail,
+    : post{env.config.arguments.mail,
            {.folder = env.config.folder,
             .operator_name = env.config.facts.operator_name,
-            .key = accounts.outbox_key(),
+            .key = outbound::outbox_store().key(accounts.keys().at_start()),
             .key_rotations = accounts.keys().rotations_at_start(),
             .way = mail_client,
             .strangers = push_client,

@@ -2,11 +2,12 @@
 
 #include <cstddef>
 #include <exception>
-#include <future>
+#include <utility>
 
 #include <spdlog/spdlog.h>
 
 #include "identity/accounts/customer_directory.h"
+#include "platform/base/await_result.h"
 #include "retail/order_notices/watch_letter.h"
 #include "retail/payment/bill_check.h"
 #include "retail/waiting_room/sale_gate.h"
@@ -84,11 +85,10 @@ bool watch_module::notify(timetable const& schedule, News const& news, outbound:
   try {
     auto all_stored = true;
     for (auto const& to : notify_.recipients(news.account, kind)) {
-      auto stored = std::promise<bool>{};
-      notify_.post.box().post(letter_about(schedule, news, to), [&](result<void> const& done) {
-        stored.set_value(done || done.error().code == refusal_code::invalid_field);
+      auto const stored = await_result<void>([&](auto done) {
+        notify_.post.box().post(letter_about(schedule, news, to), std::move(done));
       });
-      all_stored = stored.get_future().get() && all_stored;
+      all_stored = (stored || stored.error().code == refusal_code::invalid_field) && all_stored;
     }
     return all_stored;
   } catch (std::exception const& e) {  // the account's settings cannot be read
@@ -120,8 +120,8 @@ void payments_module::start() {
   using sandbox = api::payment_counter::sandbox;
   auto const play = env_.config.sandbox ? sandbox::open : sandbox::shut;
   counter = api::payment_counter{play};
-  if (auto const& settings = env_.config.payment_providers) {
-    providers_ = std::make_unique<payment_office>(*settings, env_.config.trusted_certificates,
+  if (auto const& settings = env_.config.arguments.payments) {
+    providers_ = std::make_unique<payment_office>(*settings, env_.config.arguments.trusted,
                                                   failures_, sales_, top_ups_.get(), env_.files,
                                                   env_.time, env_.random);
     counter = {providers_->providers(), providers_->cashier(), play};

@@ -3,29 +3,9 @@
 #include <utility>
 
 #include "platform/base/check.h"
-#include "platform/http_server/talk.h"
+#include "server/middleware/route.h"
 
 namespace chepiao::app {
-namespace {
-
-// A responder that keeps something alive.
-class pinning_responder final : public http::responder {
- public:
-  pinning_responder(std::shared_ptr<void const> pinned, std::unique_ptr<http::responder> inner)
-      : pinned_{std::move(pinned)}, inner_{std::move(inner)} {}
-
-  void respond(http::response answer) override { inner_->respond(std::move(answer)); }
-  std::shared_ptr<http::event_stream> stream() override { return inner_->stream(); }
-  void converse(http::request const& asked, http::talk with) override {
-    inner_->converse(asked, std::move(with));
-  }
-
- private:
-  std::shared_ptr<void const> pinned_;
-  std::unique_ptr<http::responder> inner_;
-};
-
-}  // namespace
 
 struct route_generations::route_set {
   std::shared_ptr<catalog_resources> version;
@@ -78,9 +58,7 @@ std::vector<http::route> route_generations::add(route_builder builder) {
     stable.push_back({.method = each.method,
                       .pattern = each.pattern,
                       .handle = forwarder(set, stable.size()),
-                      .body_max = each.body_max,
-                      .admit = each.admit,
-                      .admits_only_staff = each.admits_only_staff});
+                      .body_max = each.body_max});
   }
   return stable;
 }
@@ -125,7 +103,7 @@ http::handler route_generations::forwarder(std::size_t set, std::size_t route) c
       return current_->sets[set];
     }();
     pinned->routes[route].handle(std::move(request),
-                                 std::make_unique<pinning_responder>(pinned, std::move(reply)));
+                                 api::keeping_alive(pinned, std::move(reply)));
   };
 }
 

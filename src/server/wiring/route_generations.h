@@ -13,14 +13,13 @@
 
 namespace chepiao::app {
 
-// HTTP routes whose handlers are rebuilt for each catalog version. A request is served by the
-// generation that was current when it arrived, and its responder keeps that generation alive. So a
-// handler may refer to the version until it has answered or handed the responder on. Any thread.
+// The resources of the current catalog version, and the routes of the 12306 interface, which are
+// built again for each version. A request's responder keeps its generation alive, so a handler may
+// refer to the version until it has answered or handed the responder on. Any thread.
 class route_generations {
  public:
   using resource_maker = std::function<std::unique_ptr<catalog_resources>(shared_catalog const&)>;
-  // Must return the same methods and patterns, in the same order, for every version. A
-  // route's `admit` is taken once, so it must not refer to the version.
+  // Must return the same methods and patterns, in the same order, for every version.
   using route_builder = std::function<std::vector<http::route>(catalog_resources&)>;
 
   // No version may be in preparation. Both callbacks run on the thread that prepares a version, one

@@ -65,8 +65,8 @@ server::server(server_config settings, server_overrides overrides)
       accounts{env},
       external_client{
           {.rules = {.ports = config.callback_ports, .networks = config.callback_networks},
-           .trusted = config.trusted_certificates}},
-      trusted_client{{.rules = {.anywhere = true}, .trusted = config.trusted_certificates}},
+           .trusted = config.arguments.trusted}},
+      trusted_client{{.rules = {.anywhere = true}, .trusted = config.arguments.trusted}},
       notify{env, accounts.service, trusted_client.dialer,
              override_or(overrides_.external_calls, external_client.dialer), failures},
       sales{env, journal_},
@@ -154,16 +154,15 @@ void server::stop() {
   }
 }
 
-// The journal comes first, so that everybody whom it names is in the later copy of the accounts.
-// Only the outbox, the event cursors and the back office are earlier: they must not refer to an
-// order or a journal position that the copy lacks.
+// `sales` is the first module, so that everybody whom the journal names is in the later copy of the
+// accounts.
 void server::copy_to(std::filesystem::path const& folder) {
   create_private_folder(folder);
-  copy_database(config.folder / "outbox.db", folder / "outbox.db");
-  for (auto* const each :
-       module_list{&events, &back_office, &sales, &accounts, &waiting_rooms, &watch, &agencies}) {
+  copy_databases(config.folder, folder, backup_phase::before_journal);
+  for (auto* const each : module_list{&sales, &accounts, &waiting_rooms, &watch, &agencies}) {
     each->backup(folder);
   }
+  copy_databases(config.folder, folder, backup_phase::after_journal);
   copy_plain_files(config.folder, folder);
   journal::verify_copy(folder);
   if (agencies.service() != nullptr) {
@@ -211,8 +210,7 @@ std::vector<job> server::list_daily_jobs() {
   return daily_jobs(
       {.catalog = catalog,
        .time = env.time,
-       .backups = config.backups,
-       .backups_kept = config.backups_kept,
+       .arguments = config.arguments,
        .back_up = [this](std::filesystem::path const& target) { backup_to(target); },
        .checkpoint = [this] { return accounts.audit_log.checkpoint(); },
        .tidy_agencies =

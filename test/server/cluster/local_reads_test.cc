@@ -52,7 +52,7 @@ struct follower_search {
                          {},
                          random};
   http::route route = reads.build(
-      {"GET", "/search", {.access = api::kPublic, .rate_limit = errand::browse}, answering(200)});
+      {api::contract::operation_named("findJourneys"), answering(200)});
 };
 
 TEST(local_reads, are_limited_by_address) {

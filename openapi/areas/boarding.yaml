@@ -1,0 +1,84 @@
+defaults:
+  tag: staff
+  priority: money
+  pool: none
+
+operations:
+  getBoarding:
+    route: GET /api/v1/admin/departures/{id}/boarding
+    summary: Get the boarding list of a departure
+    description: "For a gate that may go offline: with this list and the public key it can validate tickets itself, and report the check-ins later."
+    permission: {zh: 下载乘车名单, en: Download a boarding list, roles: [dispatcher, gate, auditor]}
+    parameters: [DepartureId]
+    responses:
+      200: {description: By coach and seat., schema: Boarding}
+    errors: [Unauthenticated, Forbidden, NotFound, Unavailable]
+
+  checkIn:
+    route: POST /api/v1/checkins
+    summary: Check in a ticket
+    description: "Once: the second time it is refused as `already_checked_in`. From 24 hours before getting on until six hours after the run's
+      last arrival. Such a ticket is not refunded or changed any more."
+    permission: {zh: 检票, en: Check tickets in, roles: [gate]}
+    parameters: [IdempotencyKey]
+    body: CheckIn
+    responses:
+      200: {description: They may board., schema: BoardingTicket}
+    errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
+
+schemas:
+  CheckIn:
+    type: object
+    required: [barcode]
+    properties:
+      barcode:
+        type: string
+        description: "What the code says: `CP1...`; of a `U2` code its bytes in base64url."
+        minLength: 1
+        maxLength: 1024
+      departure_id:
+        type: string
+        description: "The run that the gate serves, if it is one only: tickets for others are refused as `other_departure`."
+        maxLength: 64
+      seen_at: {type: string, format: date-time, description: "When the gate saw the ticket, if it could not tell at once."}
+
+  BoardingTicket:
+    type: object
+    required: [ticket_id, passenger_type, departure_id, service, class, name, name_en, place, coach, seat, checked_in]
+    properties:
+      test:
+        type: boolean
+        const: true
+        description: "Present on a test ticket: one that was paid through the sandbox, or changed from such a ticket."
+      ticket_id: {type: string, description: "`<order>-<n>`, n from 1."}
+      passenger_type:
+        type: string
+        enum: [adult, child, student, disabled]
+        description: Reduced tickets are looked at with a document.
+      departure_id: {type: string, description: Which run.}
+      service: {type: string, description: Train number as shown.}
+      departs_at:
+        type: string
+        format: date-time
+        description: When the passenger gets on, by the present schedule. Absent like `from` and `to` if the route is unknown.
+      from: {$ref: StationRef}
+      to: {$ref: StationRef}
+      class: {type: string, description: Class code.}
+      name: {type: string, description: Class in Chinese.}
+      name_en: {type: string, description: Class in English.}
+      place:
+        type: string
+        enum: [seat, standing, lap, none]
+        description: "What it gives a right to. Coach and seat are empty unless it is a seat (or berth). `none`: other coaches are run, without a
+          place for it; it is about to be moved or refunded."
+      coach: {type: string, description: Coach number.}
+      seat: {type: string, description: Seat label.}
+      checked_in: {type: boolean, description: The ticket has been checked in.}
+      arrives_at: {type: string, format: date-time, description: "When the passenger gets off, likewise."}
+
+  Boarding:
+    type: object
+    required: [departure_id, tickets]
+    properties:
+      departure_id: {type: string, description: The departure.}
+      tickets: {type: array, description: By coach and seat., items: {$ref: BoardingTicket}}

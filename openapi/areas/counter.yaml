@@ -1,0 +1,603 @@
+defaults:
+  tag: staff
+  pool: none
+
+operations:
+  createCounterOrder:
+    route: POST /api/v1/admin/counter/orders
+    summary: Hold seats for a walk-in
+    description: The order belongs to a new guest account and has the sales channel `counter`. Take the money with `POST
+      /api/v1/admin/orders/{id}/payments`. During a sale with a waiting room the caller needs an admission of their own.
+    permission: {zh: 窗口售票, en: Sell tickets at the counter, roles: [clerk]}
+    priority: hold
+    audit: without_bodies
+    parameters: [IdempotencyKey, Admission]
+    body: NewCounterOrder
+    responses:
+      201:
+        description: Seats are held until `hold_expires_at`. Names are masked.
+        headers:
+          Idempotency-Replayed:
+            description: true when this is a replay of the first response
+            schema: {type: string, enum: ["true"]}
+          X-Data-Seq:
+            description: The journal position that this response reflects; a later one on a replay.
+            schema: {type: string, pattern: "^[0-9]+$"}
+        schema: Order
+    errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
+
+  cancelCounterOrder:
+    route: POST /api/v1/admin/counter/orders/{id}/cancel
+    summary: Cancel an unpaid counter sale or change
+    description: "Any other order is refused as `not_counter_order`. Refused for the caller's own order: `own_order`."
+    permission: {zh: 取消未支付的窗口订单, en: Cancel an unpaid counter sale, roles: [clerk]}
+    priority: money
+    audit: status_only
+    parameters: [OrderId, IdempotencyKey]
+    body: {required: false, schema: Empty}
+    responses:
+      200:
+        description: The order, CANCELLED.
+        headers:
+          Idempotency-Replayed:
+            description: true when this is a replay of the first response
+            schema: {type: string, enum: ["true"]}
+          X-Data-Seq:
+            description: The journal position that this response reflects; a later one on a replay.
+            schema: {type: string, pattern: "^[0-9]+$"}
+        schema: Order
+    errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
+
+  quoteAnyRefund:
+    route: POST /api/v1/admin/counter/orders/{id}/refund-quotes
+    summary: Quote a refund of any order
+    description: "The quote is valid only for the caller. Refused for the caller's own order: `own_order`."
+    permission: {zh: 查询任何订单的退票费, en: Quote a refund of any order, roles: [clerk, support]}
+    priority: order_read
+    audit: status_only
+    askedAgain: same
+    parameters: [OrderId]
+    body: {required: false, schema: NewRefund}
+    responses:
+      200: {description: What it costs now., schema: Quote}
+    errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
+
+  refundAnyOrder:
+    route: POST /api/v1/admin/counter/orders/{id}/refunds
+    summary: Refund tickets of any order, with the fee of its rules
+    description: "Cash that is due back is paid out in the same step; other payments go back the way they came. After `cash_not_up_to_date` the
+      tickets may already be gone: repeat the request with the same key to get the amount. Refused for the caller's own order: `own_order`."
+    permission: {zh: 为任何订单办理退票, en: Refund any order, roles: [clerk, support]}
+    priority: money
+    audit: status_only
+    parameters:
+      - OrderId
+      - IdempotencyKey
+      - name: pay_out
+        in: query
+        required: false
+        description: "`false` leaves cash that is due back for a later `payouts`. So does a caller without the permission `payOutCash`."
+        schema: {type: boolean, default: true}
+    body: {required: false, schema: NewRefund}
+    responses:
+      200:
+        description: The order, and the cash to hand over.
+        headers:
+          Idempotency-Replayed:
+            description: true when this is a replay of the first response
+            schema: {type: string, enum: ["true"]}
+          X-Data-Seq:
+            description: The journal position that this response reflects; a later one on a replay.
+            schema: {type: string, pattern: "^[0-9]+$"}
+        schema: CounterResult
+    errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
+
+  quoteAnyChange:
+    route: POST /api/v1/admin/counter/orders/{id}/change-quotes
+    summary: Quote a change of any order
+    description: "The quote is valid only for the caller. Refused for the caller's own order: `own_order`."
+    permission: {zh: 查询任何订单的改签费, en: Quote a change of any order, roles: [clerk]}
+    priority: order_read
+    audit: status_only
+    askedAgain: same
+    parameters: [OrderId]
+    body: NewChange
+    responses:
+      200: {description: What it costs now., schema: Quote}
+    errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
+
+  changeAnyOrder:
+    route: POST /api/v1/admin/counter/orders/{id}/changes
+    summary: Change tickets of any order
+    description: "If the change costs more, the new order is RESERVED until its `due` is paid, and the old tickets stay valid until then. Cash
+      that is due back is paid out in the same step; other payments go back the way they came. After `cash_not_up_to_date` the tickets may
+      already be gone: repeat the request with the same key to get the amount. Refused for the caller's own order: `own_order`."
+    permission: {zh: 为任何订单办理改签, en: Change any order, roles: [clerk]}
+    priority: money
+    audit: status_only
+    parameters:
+      - OrderId
+      - IdempotencyKey
+      - Admission
+      - name: pay_out
+        in: query
+        required: false
+        description: "`false` leaves cash that is due back for a later `payouts`. So does a caller without the permission `payOutCash`."
+        schema: {type: boolean, default: true}
+    body: NewChange
+    responses:
+      201:
+        description: The new order, and the cash to hand over.
+        headers:
+          Idempotency-Replayed:
+            description: true when this is a replay of the first response
+            schema: {type: string, enum: ["true"]}
+          X-Data-Seq:
+            description: The journal position that this response reflects; a later one on a replay.
+            schema: {type: string, pattern: "^[0-9]+$"}
+        schema: CounterResult
+    errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
+
+  payOutCash:
+    route: POST /api/v1/admin/counter/orders/{id}/payouts
+    summary: Pay out the cash that is due back for an order
+    description: "Settles every payout of a cash payment for this order and for those that it replaces. Each is paid once: the same key gets the
+      same amount again, and another key gets 0. Refused for the caller's own order: `own_order`. Needs a shift that the caller opened:
+      `shift_required`."
+    permission: {zh: 退还现金, en: Pay out cash that is due back, roles: [clerk]}
+    priority: money
+    audit: status_only
+    parameters: [OrderId, IdempotencyKey]
+    body: {required: false, schema: Empty}
+    responses:
+      200: {description: "The order, and the cash to hand over.", schema: CounterResult}
+    errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
+
+  getOrderCash:
+    route: GET /api/v1/admin/counter/orders/{id}/cash
+    summary: Get the cash taken, paid out and due for an order
+    permission: {zh: 查看订单的现金收支, en: See the cash of an order, roles: [clerk, support, finance, auditor]}
+    priority: order_read
+    audit: status_only
+    parameters: [OrderId]
+    responses:
+      200: {description: The cash of the order., schema: OrderCash}
+    errors: [Unauthenticated, Forbidden, NotFound, Unavailable]
+
+  printTickets:
+    route: GET /api/v1/admin/counter/orders/{id}/tickets.pdf
+    summary: Print the tickets and cash receipt of any order
+    description: An order with neither a usable ticket nor cash is refused as `unknown_ticket`.
+    permission: {zh: 打印任何订单的车票和收据, en: Print the tickets and receipt of any order, roles: [clerk, support]}
+    priority: order_read
+    audit: status_only
+    parameters:
+      - OrderId
+      - name: paper
+        in: query
+        required: false
+        description: A4 sheets, or an 80 mm roll.
+        schema: {type: string, enum: [a4, roll], default: a4}
+      - name: lang
+        in: query
+        required: false
+        description: Language of the document.
+        schema: {type: string, enum: [zh, en], default: zh}
+      - name: format
+        in: query
+        required: false
+        description: "How the barcode is written, see docs/reference/barcode-format.md: `CP1`, or `U2` for gates that read the codes of European
+          railways."
+        schema: {type: string, enum: [CP1, U2], default: CP1}
+      - name: tendered
+        in: query
+        required: false
+        description: The cash that the buyer handed over, in minor units. It is printed with the change, and not stored.
+        schema: {type: integer, format: int64, minimum: 0}
+    responses:
+      200:
+        description: The PDF. On a roll each ticket and the receipt has its own page.
+        content: {application/pdf: {schema: {type: string, format: binary}}}
+    errors: [Unauthenticated, Forbidden, NotFound, Unprocessable, Unavailable]
+
+  openShift:
+    route: POST /api/v1/admin/shifts
+    summary: Open a cash shift
+    description: From now on the cash that the caller takes or pays out belongs to it. A second open shift is refused as `shift_already_open`.
+    permission: {zh: 开班, en: Open a cash shift, roles: [clerk]}
+    priority: money
+    audit: without_bodies
+    parameters: [IdempotencyKey]
+    body: NewShift
+    responses:
+      201: {description: The shift., schema: Shift}
+    errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
+
+  closeShift:
+    route: POST /api/v1/admin/shifts/{id}/close
+    summary: Close the caller's cash shift
+    description: Refused as `cash_not_up_to_date` while the reporting store is behind the journal.
+    permission: {zh: 为自己结账, en: Close one's own cash shift, roles: [clerk]}
+    priority: money
+    audit: without_bodies
+    parameters: [ShiftId, IdempotencyKey]
+    body: ShiftClosing
+    responses:
+      200: {description: "The shift, with its difference.", schema: Shift}
+    errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
+
+  closeAnyShift:
+    route: POST /api/v1/admin/shifts/{id}/force-close
+    summary: Close anybody's cash shift
+    description: For a shift that its clerk left open. Refused as `cash_not_up_to_date` while the reporting store is behind the journal.
+    permission: {zh: 为任何售票员结账, en: Close anybody's cash shift, roles: [finance]}
+    priority: money
+    audit: without_bodies
+    parameters: [ShiftId, IdempotencyKey]
+    body: ShiftClosing
+    responses:
+      200: {description: "The shift, with its difference.", schema: Shift}
+    errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
+
+  listOwnShifts:
+    route: GET /api/v1/admin/counter/shifts
+    summary: List the caller's cash shifts
+    permission: {zh: 查看自己的当班记录, en: List one's own cash shifts, roles: [clerk, finance, auditor]}
+    priority: order_read
+    audit: status_only
+    parameters:
+      - name: status
+        in: query
+        required: false
+        description: Only open or only closed shifts.
+        schema: {type: string, enum: [open, closed]}
+      - name: from
+        in: query
+        required: false
+        description: Opened on or after this day.
+        schema: {type: string, format: date}
+      - name: until
+        in: query
+        required: false
+        description: Opened on or before this day.
+        schema: {type: string, format: date}
+      - name: sort
+        in: query
+        required: false
+        description: Order of the list.
+        schema: {type: string, enum: [opened_at, -opened_at], default: -opened_at}
+      - name: limit
+        in: query
+        required: false
+        description: Page size.
+        schema: {type: integer, minimum: 1, maximum: 200, default: 50}
+      - name: cursor
+        in: query
+        required: false
+        description: "`next_cursor` of the page before."
+        schema: {type: string}
+    responses:
+      200: {description: A page of shifts., schema: Shifts}
+    errors: [Unauthenticated, Forbidden, Unprocessable, Unavailable]
+
+  listShifts:
+    route: GET /api/v1/admin/shifts
+    summary: List everybody's cash shifts
+    permission: {zh: 查看所有人的当班记录, en: See everybody's cash shifts, roles: [finance, auditor]}
+    priority: order_read
+    audit: status_only
+    parameters:
+      - name: clerk
+        in: query
+        required: false
+        description: Only the shifts of this account id.
+        schema: {type: string}
+      - name: status
+        in: query
+        required: false
+        description: Only open or only closed shifts.
+        schema: {type: string, enum: [open, closed]}
+      - name: from
+        in: query
+        required: false
+        description: Opened on or after this day.
+        schema: {type: string, format: date}
+      - name: until
+        in: query
+        required: false
+        description: Opened on or before this day.
+        schema: {type: string, format: date}
+      - name: sort
+        in: query
+        required: false
+        description: Order of the list.
+        schema: {type: string, enum: [opened_at, -opened_at], default: -opened_at}
+      - name: limit
+        in: query
+        required: false
+        description: Page size.
+        schema: {type: integer, minimum: 1, maximum: 200, default: 50}
+      - name: cursor
+        in: query
+        required: false
+        description: "`next_cursor` of the page before."
+        schema: {type: string}
+    responses:
+      200: {description: A page of shifts., schema: Shifts}
+    errors: [Unauthenticated, Forbidden, Unprocessable, Unavailable]
+
+  getShift:
+    route: GET /api/v1/admin/shifts/{id}
+    summary: Get a cash shift with its running total
+    description: Another clerk's shift also needs the permission `listShifts`.
+    permission: {zh: 查看当班记录详情, en: See a cash shift, roles: [clerk, finance, auditor]}
+    priority: order_read
+    audit: status_only
+    parameters: [ShiftId]
+    responses:
+      200: {description: The shift., schema: Shift}
+    errors: [Unauthenticated, Forbidden, NotFound, Unavailable]
+
+  listShiftMovements:
+    route: GET /api/v1/admin/shifts/{id}/movements
+    summary: List the cash movements of a shift
+    description: Another clerk's shift also needs the permission `listShifts`.
+    permission: {zh: 查看当班收支明细, en: List the cash movements of a shift, roles: [clerk, finance, auditor]}
+    priority: order_read
+    audit: status_only
+    parameters:
+      - ShiftId
+      - name: limit
+        in: query
+        required: false
+        description: Page size.
+        schema: {type: integer, minimum: 1, maximum: 200, default: 50}
+      - name: cursor
+        in: query
+        required: false
+        description: "`next_cursor` of the page before."
+        schema: {type: string}
+    responses:
+      200: {description: "A page of movements, newest first.", schema: CashMovements}
+    errors: [Unauthenticated, Forbidden, NotFound, Unprocessable, Unavailable]
+
+  printShiftReport:
+    route: GET /api/v1/admin/shifts/{id}/report.pdf
+    summary: Print a shift report
+    description: On A4 it also lists the last 2,000 movements. Another clerk's shift also needs the permission `listShifts`.
+    permission: {zh: 打印结账单, en: Print a shift report, roles: [clerk, finance, auditor]}
+    priority: order_read
+    audit: status_only
+    parameters:
+      - ShiftId
+      - name: paper
+        in: query
+        required: false
+        description: A4 sheets, or an 80 mm roll.
+        schema: {type: string, enum: [a4, roll], default: a4}
+      - name: lang
+        in: query
+        required: false
+        description: Language of the document.
+        schema: {type: string, enum: [zh, en], default: zh}
+    responses:
+      200: {description: The PDF., content: {application/pdf: {schema: {type: string, format: binary}}}}
+    errors: [Unauthenticated, Forbidden, NotFound, Unprocessable, Unavailable]
+
+  getCashReconciliation:
+    route: GET /api/v1/admin/cash-reconciliation
+    summary: Reconcile the ledger's cash with the shifts, by day
+    description: Covers at most 366 days.
+    permission: {zh: 查看现金对账, en: Reconcile cash with the ledger, roles: [finance, auditor]}
+    priority: order_read
+    audit: status_only
+    parameters:
+      - name: from
+        in: query
+        required: false
+        description: The first day; by default 30 days before `until`.
+        schema: {type: string, format: date}
+      - name: until
+        in: query
+        required: false
+        description: The last day; by default today.
+        schema: {type: string, format: date}
+    responses:
+      200: {description: "The days on which cash moved, latest first.", schema: CashReconciliation}
+    errors: [Unauthenticated, Forbidden, Unprocessable, Unavailable]
+
+schemas:
+  NewCounterOrder:
+    type: object
+    required: [legs, passengers]
+    properties:
+      legs: {type: array, items: {$ref: NewLeg}, minItems: 1, description: In order of travel.}
+      passengers: {type: array, items: {$ref: NewPassenger}, minItems: 1}
+      email: {type: string, description: Receives the emails about the order.}
+      phone: {type: string}
+      language: {type: string, enum: [zh, en], description: Of the emails; `zh` if absent.}
+    additionalProperties: false
+
+  CounterResult:
+    type: object
+    required: [order, cash_paid_out, cash_due]
+    properties:
+      order: {$ref: Order}
+      cash_paid_out:
+        $ref: Money
+        description: "What this request paid out: hand it to the buyer. A repeated request names the same amount, and pays nothing more."
+      cash_due: {$ref: Money, description: Cash that is still due back.}
+
+  CashMovement:
+    type: object
+    required: [movement_id, at, kind, amount, order_id, reference]
+    properties:
+      movement_id: {type: string}
+      at: {type: string, format: date-time}
+      kind:
+        type: string
+        enum: [payment, payout, manual_refund, balance]
+        description: "`manual_refund`: a provider's payment that was refunded by hand. `balance`: a change of an account's balance."
+      amount:
+        oneOf: [{$ref: Money}, {type: "null"}]
+        description: Negative if it was paid out. Null in an open shift's list, unless the caller has `listShifts`.
+      order_id: {type: [string, "null"]}
+      reference: {type: [string, "null"], description: Of the order.}
+
+  CashMovements:
+    type: object
+    required: [movements, next_cursor, up_to_date]
+    properties:
+      movements: {type: array, items: {$ref: CashMovement}}
+      next_cursor: {type: [string, "null"]}
+      up_to_date:
+        type: boolean
+        description: "False while the reporting store is behind the journal: the latest movements may be missing."
+
+  OrderCash:
+    type: object
+    required: [taken, paid_out, due, movements, up_to_date]
+    properties:
+      taken: {$ref: Money}
+      paid_out: {$ref: Money}
+      due: {$ref: Money, description: "Due back in cash, for this order and those that it replaces."}
+      movements: {type: array, items: {$ref: CashMovement}}
+      up_to_date:
+        type: boolean
+        description: "False while the reporting store is behind the journal: the latest movements may be missing."
+
+  CashHandler:
+    type: object
+    required: [account_id, username]
+    properties:
+      account_id: {type: string}
+      username: {type: [string, "null"], description: Null if the account was erased.}
+    description: A member of staff.
+
+  NewShift:
+    type: object
+    required: [opening_float]
+    properties:
+      opening_float:
+        type: integer
+        format: int64
+        minimum: 0
+        maximum: 1000000000000
+        description: The cash in the drawer, in minor units.
+    additionalProperties: false
+
+  ShiftClosing:
+    type: object
+    required: [counted]
+    properties:
+      counted:
+        type: integer
+        format: int64
+        minimum: 0
+        maximum: 1000000000000
+        description: The cash in the drawer, float included, in minor units.
+      note: {type: string, maxLength: 500}
+    additionalProperties: false
+
+  Shift:
+    type: object
+    required:
+      [
+        shift_id,
+        status,
+        clerk,
+        opened_at,
+        opening_float,
+        taken,
+        paid_out,
+        movements,
+        expected,
+        up_to_date,
+        closed_at,
+        closed_by,
+        counted,
+        difference,
+        note,
+        automatic
+      ]
+    properties:
+      shift_id: {type: string}
+      status: {type: string, enum: [open, closed]}
+      clerk: {$ref: CashHandler}
+      opened_at: {type: string, format: date-time}
+      opening_float: {$ref: Money}
+      taken:
+        oneOf: [{$ref: Money}, {type: "null"}]
+        description: Null while the shift is open, unless the caller has `listShifts`.
+      paid_out:
+        oneOf: [{$ref: Money}, {type: "null"}]
+        description: Null while the shift is open, unless the caller has `listShifts`.
+      movements: {type: integer}
+      expected:
+        oneOf: [{$ref: Money}, {type: "null"}]
+        description: The float, plus `taken`, less `paid_out`. Null while the shift is open, unless the caller has `listShifts`.
+      up_to_date:
+        type: boolean
+        description: "False while the reporting store is behind the journal: the latest movements may be missing."
+      closed_at: {type: [string, "null"], format: date-time}
+      closed_by: {oneOf: [{$ref: CashHandler}, {type: "null"}]}
+      counted: {oneOf: [{$ref: Money}, {type: "null"}]}
+      difference:
+        oneOf: [{$ref: Money}, {type: "null"}]
+        description: "`counted` less `expected`: negative if cash is missing."
+      note: {type: string}
+      automatic:
+        type: boolean
+        description: The server opened it for cash taken outside a shift. Nothing is paid out of it. Opening a shift takes it over.
+
+  Shifts:
+    type: object
+    required: [shifts, next_cursor]
+    properties:
+      shifts: {type: array, items: {$ref: Shift}}
+      next_cursor: {type: [string, "null"]}
+
+  CashDay:
+    type: object
+    required: [day, closed, ledger, in_shifts, outside_shifts, outside_by_staff, agency_fares, shortage, surplus, differences]
+    properties:
+      day: {type: string, format: date}
+      closed: {type: boolean, description: Whether the day's ledger is closed.}
+      ledger:
+        $ref: Money
+        description: "Net cash in: the change of the closed ledger's `counter` account, with the opposite sign. Until the day is closed, the sum of
+          its movements."
+      in_shifts: {$ref: Money}
+      outside_shifts: {$ref: Money}
+      outside_by_staff:
+        type: array
+        items:
+          type: object
+          required: [staff, amount]
+          properties:
+            staff: {$ref: CashHandler}
+            amount: {$ref: Money}
+      agency_fares:
+        $ref: Money
+        description: Fares prepaid for agency tasks, less those credited back. The ledger books them as cash, but they pass through no drawer.
+      shortage: {$ref: Money, description: The cash that was missing in the shifts closed on this day.}
+      surplus: {$ref: Money, description: The cash that they had over.}
+      differences:
+        type: array
+        description: Those shifts.
+        items:
+          type: object
+          required: [shift_id, clerk, difference]
+          properties:
+            shift_id: {type: string}
+            clerk: {$ref: CashHandler}
+            difference: {$ref: Money}
+
+  CashReconciliation:
+    type: object
+    required: [days, up_to_date]
+    properties:
+      days: {type: array, items: {$ref: CashDay}}
+      up_to_date:
+        type: boolean
+        description: "False while the reporting store is behind the journal: the latest movements may be missing."

@@ -1,0 +1,353 @@
+defaults:
+  tag: staff
+  priority: money
+  pool: none
+
+operations:
+  getRun:
+    route: GET /api/v1/admin/departures/{id}
+    summary: Get a departure's operating status
+    permission:
+      zh: 查看列车开行情况
+      en: View a departure's operating status
+      roles: [dispatcher, clerk, gate, support, auditor]
+    parameters: [DepartureId]
+    responses:
+      200: {description: As it is now., schema: DepartureRun}
+    errors: [Unauthenticated, Forbidden, NotFound, Unavailable]
+
+  cancelRun:
+    route: POST /api/v1/admin/departures/{id}/cancel
+    summary: Cancel a departure
+    description: Passengers are moved or refunded in full, and all are notified. A repeated request is refused as `already_cancelled`.
+    permission: {zh: 停运列车, en: Cancel a departure, roles: [dispatcher]}
+    audit: with_response
+    askedAgain: same
+    parameters: [DepartureId]
+    body: {required: false, schema: CancelRun}
+    responses:
+      200: {description: As it is now; passengers are moved or refunded next., schema: DepartureRun}
+    errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
+
+  shortenRun:
+    route: POST /api/v1/admin/departures/{id}/shorten
+    summary: Shorten a departure's route
+    description: Passengers booked beyond the new ends are moved or refunded in full.
+    permission: {zh: 变更列车运行区间, en: Shorten a departure, roles: [dispatcher]}
+    audit: with_response
+    askedAgain: same
+    parameters: [DepartureId]
+    body: ShortenRun
+    responses:
+      200: {description: As it is now; passengers are moved or refunded next., schema: DepartureRun}
+    errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
+
+  restockRun:
+    route: POST /api/v1/admin/departures/{id}/restock
+    summary: Change a departure's formation
+    description: Passengers keep their seat if it exists in the new formation. Others get another seat in the same class, with each party
+      together. Anyone left without a seat is moved or refunded in full.
+    permission: {zh: 更换编组, en: Change the formation of a departure, roles: [dispatcher]}
+    audit: with_response
+    askedAgain: same
+    parameters: [DepartureId]
+    body: RestockRun
+    responses:
+      200: {description: As it is now; passengers are moved or refunded next., schema: DepartureRun}
+    errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
+
+  delayRun:
+    route: POST /api/v1/admin/departures/{id}/delay
+    summary: Announce a delay
+    description: Passengers are notified from 5 minutes on, and again only when the delay changes substantially. Those who will miss a
+      connection are offered another train. See docs/operations/delays-and-disruptions.md.
+    permission: {zh: 发布列车晚点, en: Announce a delay, roles: [dispatcher]}
+    audit: with_response
+    askedAgain: same
+    parameters: [DepartureId]
+    body: DelayRun
+    responses:
+      200: {description: As it is now. Repeating the request changes nothing., schema: DepartureRun}
+    errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
+
+  copyRun:
+    route: POST /api/v1/admin/departures/{id}/copy
+    summary: Add an extra departure
+    description: A copy of this departure at another time, on sale at once. Imports keep it. A second one with the same number and times is
+      refused as `departure_exists`.
+    permission: {zh: 加开班次, en: Add an extra departure, roles: [dispatcher]}
+    audit: with_response
+    askedAgain: same
+    parameters: [DepartureId]
+    body:
+      required: true
+      schema:
+        type: object
+        required: [departs_at]
+        additionalProperties: false
+        properties:
+          departs_at:
+            type: string
+            format: date-time
+            description: When it leaves its first stop. All other times move as far.
+          number: {type: string, maxLength: 40, description: "Default: that of this departure."}
+          formation: {type: string, description: "Default: the one that is planned for this departure."}
+    responses:
+      200: {description: It is in force., schema: SingleDeparture}
+    errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
+
+  shiftRun:
+    route: POST /api/v1/admin/departures/{id}/shift
+    summary: Shift the times of a departure
+    description: By up to six hours, before it leaves. Passengers keep their seats and are notified. The departure may get another id. Imports
+      keep the change.
+    permission: {zh: 调整单个班次的时刻, en: Shift the times of a departure, roles: [dispatcher]}
+    audit: with_response
+    askedAgain: same
+    parameters: [DepartureId]
+    body:
+      required: true
+      schema:
+        type: object
+        required: [departs_at]
+        additionalProperties: false
+        properties:
+          departs_at:
+            type: string
+            format: date-time
+            description: When it leaves its first stop. All other times move as far.
+    responses:
+      200: {description: It is in force., schema: SingleDeparture}
+    errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
+
+  setPlatform:
+    route: POST /api/v1/admin/departures/{id}/platform
+    summary: Announce the platform at a station
+    description: Passengers who board there are notified when it replaces another one.
+    permission: {zh: 发布站台, en: Announce a platform, roles: [dispatcher]}
+    audit: with_response
+    askedAgain: same
+    parameters: [DepartureId]
+    body: SetPlatform
+    responses:
+      200: {description: As it is now. Repeating the request changes nothing., schema: DepartureRun}
+    errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
+
+  blockSeats:
+    route: POST /api/v1/admin/departures/{id}/block
+    summary: Withhold seats from sale
+    description: A named seat that is held or sold is refused with `seat_taken`, and nothing is blocked. Of a whole coach, what is free is
+      blocked and tickets stay valid.
+    permission: {zh: 封锁席位, en: Block seats, roles: [dispatcher]}
+    audit: with_response
+    askedAgain: same
+    parameters: [DepartureId]
+    body: BlockSeats
+    responses:
+      200: {description: As it is now. Repeating the request changes nothing., schema: DepartureRun}
+    errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
+
+  releaseSeats:
+    route: POST /api/v1/admin/departures/{id}/release
+    summary: Put blocked seats on sale again
+    description: The waitlist is served first.
+    permission: {zh: 解除席位封锁, en: Release blocked seats, roles: [dispatcher]}
+    audit: with_response
+    askedAgain: same
+    parameters: [DepartureId]
+    body: BlockSeats
+    responses:
+      200: {description: As it is now. Repeating the request changes nothing., schema: DepartureRun}
+    errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
+
+  closeRunSales:
+    route: POST /api/v1/admin/departures/{id}/close
+    summary: Stop selling a departure
+    description: Tickets and holds stay valid.
+    permission: {zh: 暂停车次售票, en: Close sales for a departure, roles: [dispatcher]}
+    audit: with_response
+    askedAgain: same
+    parameters: [DepartureId]
+    body: {required: false, schema: Empty}
+    responses:
+      200: {description: As it is now. Repeating the request changes nothing., schema: DepartureRun}
+    errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
+
+  openRunSales:
+    route: POST /api/v1/admin/departures/{id}/open
+    summary: Sell a departure again
+    description: The waitlist is served first.
+    permission: {zh: 恢复车次售票, en: Reopen sales for a departure, roles: [dispatcher]}
+    audit: with_response
+    askedAgain: same
+    parameters: [DepartureId]
+    body: {required: false, schema: Empty}
+    responses:
+      200: {description: As it is now. Repeating the request changes nothing., schema: DepartureRun}
+    errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
+
+  listFormations:
+    route: GET /api/v1/admin/formations
+    summary: List formations
+    permission: {zh: 查看编组, en: List formations, roles: [dispatcher, auditor]}
+    responses:
+      200: {description: Those of the timetable., schema: Formations}
+    errors: [Unauthenticated, Forbidden]
+
+schemas:
+  DepartureRun:
+    type: object
+    description: A departure's operating status and the bookings that depend on it.
+    required:
+      [
+        departure_id,
+        service,
+        numbers,
+        kind,
+        status,
+        runs_from,
+        runs_to,
+        formation,
+        tickets,
+        waiting,
+        settled,
+        sales_closed,
+        stops,
+        blocked
+      ]
+    properties:
+      departure_id: {type: string}
+      service: {type: string}
+      numbers: {type: array, items: {type: string}}
+      kind: {type: string}
+      status: {type: string, enum: [runs, shortened, cancelled, over]}
+      runs_from: {$ref: StationRef}
+      runs_to: {$ref: StationRef}
+      formation: {type: string, description: The coaches.}
+      tickets: {type: integer, minimum: 0, description: "Held or sold, and not given back."}
+      waiting: {type: integer, minimum: 0, description: Orders that wait for seats.}
+      settled: {type: boolean, description: Every passenger affected by a change has been moved or refunded.}
+      sales_closed:
+        type: boolean
+        description: "The operator has stopped selling it for now: seats are still counted, but orders and waitlist requests are refused with
+          `sales_closed`."
+      stops:
+        type: array
+        items:
+          type: object
+          required: [station, delay_minutes]
+          properties:
+            station: {$ref: StationRef}
+            delay_minutes: {type: integer, minimum: 0}
+            platform: {type: string, description: Only where it is known.}
+            skipped: {type: boolean, description: Present if a realtime feed says that the train does not stop here.}
+      blocked:
+        type: array
+        items:
+          type: object
+          required: [coach, from, to, seats]
+          properties:
+            coach: {type: string}
+            from: {$ref: StationRef}
+            to: {$ref: StationRef}
+            seats: {type: array, items: {type: string}}
+        description: Seats withheld from sale, by coach and stretch.
+
+  CancelRun:
+    type: object
+    required: []
+    properties:
+      move_to:
+        type: array
+        maxItems: 16
+        items: {type: string}
+        description: Departures to move passengers to, in order of preference. Anyone left without a seat is refunded in full.
+    additionalProperties: false
+
+  ShortenRun:
+    type: object
+    required: [from, to]
+    properties:
+      from: {type: string, description: "The first station it still calls at, by code or name."}
+      to: {type: string, description: The last one.}
+      move_to:
+        type: array
+        maxItems: 16
+        items: {type: string}
+        description: Departures to move passengers to, in order of preference. Anyone left without a seat is refunded in full.
+    additionalProperties: false
+
+  RestockRun:
+    type: object
+    required: [formation]
+    properties:
+      formation: {type: string, maxLength: 64, description: "The name of other coaches, one of `formations`."}
+      move_to:
+        type: array
+        maxItems: 16
+        items: {type: string}
+        description: Departures to move passengers to, in order of preference. Anyone left without a seat is refunded in full.
+    additionalProperties: false
+
+  Formations:
+    type: object
+    required: [formations]
+    properties:
+      formations:
+        type: array
+        items:
+          type: object
+          required: [name, seats]
+          properties:
+            name: {type: string}
+            seats: {type: integer, minimum: 0}
+
+  DelayRun:
+    type: object
+    required: [minutes]
+    properties:
+      from:
+        type: string
+        description: "The station from which on the delay applies, by code or name; default: the first. Earlier stops keep their delays."
+      minutes: {type: integer, minimum: 0, maximum: 2880, description: 0 clears the delay.}
+    additionalProperties: false
+
+  SetPlatform:
+    type: object
+    required: [station, platform]
+    properties:
+      station: {type: string, description: By code or name.}
+      platform:
+        type: [string, "null"]
+        maxLength: 32
+        description: At most 32 bytes; null or empty clears it.
+        examples: [7A]
+    additionalProperties: false
+
+  BlockSeats:
+    type: object
+    required: [seats]
+    properties:
+      seats:
+        type: array
+        items:
+          type: object
+          required: [coach]
+          properties:
+            coach: {type: string, description: As printed., maxLength: 16, examples: ["05"]}
+            seat: {type: string, description: "As printed; left out: the whole coach.", maxLength: 16, examples: [12F]}
+          additionalProperties: false
+        minItems: 1
+        maxItems: 256
+      from: {type: string, description: "Station; default: the first."}
+      to: {type: string, description: "Station; default: the last."}
+    additionalProperties: false
+
+  SingleDeparture:
+    type: object
+    required: [departure_id, version, impact]
+    additionalProperties: false
+    properties:
+      departure_id: {type: string, description: Of the new or shifted departure.}
+      version: {type: integer, description: The catalog version that has it.}
+      impact: {$ref: CatalogImpact}

@@ -1,0 +1,219 @@
+defaults:
+  pool: none
+
+operations:
+  getTicketKeys:
+    route: GET /api/v1/ticket-keys
+    tag: sale
+    summary: Get the public keys that verify ticket barcodes
+    access: public
+    parameters: []
+    responses:
+      200:
+        description: The keys in use, the newest first.
+        headers: {ETag: {description: The ETag of the response., schema: {type: string}}}
+        schema: TicketKeys
+      304: {description: Not changed since the ETag in If-None-Match.}
+
+  getTicketQr:
+    route: GET /api/v1/orders/{id}/tickets/{n}/qr.svg
+    tag: order
+    summary: Get a ticket's signed barcode as a QR code
+    access: guest
+    permission: {zh: 查看车票二维码, en: View a ticket's QR code, roles: [customer]}
+    priority: order_read
+    parameters:
+      - OrderId
+      - name: n
+        in: path
+        required: true
+        description: Which ticket, from 1.
+        schema: {type: integer, minimum: 1, maximum: 64}
+    responses:
+      200:
+        description: "What a gate reads, see docs/reference/barcode-format.md: ticket, journey and seat, nothing about the person."
+        content: {image/svg+xml: {schema: {type: string}}}
+    errors: [Unauthenticated, NotFound, Unavailable]
+
+  getTicketAztec:
+    route: GET /api/v1/orders/{id}/tickets/{n}/aztec.svg
+    tag: order
+    summary: Get a ticket's signed barcode as an Aztec code
+    access: guest
+    permission: {zh: 查看车票条码, en: View a ticket's barcode, roles: [customer]}
+    priority: order_read
+    parameters:
+      - OrderId
+      - name: n
+        in: path
+        required: true
+        description: Which ticket, from 1.
+        schema: {type: integer, minimum: 1, maximum: 64}
+      - name: format
+        in: query
+        required: false
+        description: "How the barcode is written, see docs/reference/barcode-format.md: `CP1`, or `U2` for gates that read the codes of European
+          railways."
+        schema: {type: string, enum: [CP1, U2], default: CP1}
+    responses:
+      200:
+        description: "What a gate reads, see docs/reference/barcode-format.md: ticket, journey and seat, nothing about the person."
+        content: {image/svg+xml: {schema: {type: string}}}
+    errors: [Unauthenticated, NotFound, Unprocessable, Unavailable]
+
+  getTicketsPdf:
+    route: GET /api/v1/orders/{id}/tickets.pdf
+    tag: order
+    summary: Download an order's tickets as a PDF
+    access: guest
+    permission: {zh: 下载车票, en: Print tickets, roles: [customer]}
+    priority: order_read
+    parameters:
+      - OrderId
+      - name: lang
+        in: query
+        required: false
+        description: Language of the page.
+        schema: {type: string, enum: [zh, en], default: zh}
+      - name: format
+        in: query
+        required: false
+        description: "How the barcode is written, see docs/reference/barcode-format.md: `CP1`, or `U2` for gates that read the codes of European
+          railways."
+        schema: {type: string, enum: [CP1, U2], default: CP1}
+    responses:
+      200:
+        description: A4, three tickets to a page, each with its barcode.
+        content: {application/pdf: {schema: {type: string, format: binary}}}
+    errors: [Unauthenticated, NotFound, Unprocessable, Unavailable]
+
+  getJourneyCalendar:
+    route: GET /api/v1/orders/{id}/journey.ics
+    tag: order
+    summary: Download an order's journeys as a calendar file
+    access: guest
+    permission: {zh: 下载行程日历, en: Download a calendar file, roles: [customer]}
+    priority: order_read
+    parameters:
+      - OrderId
+      - name: lang
+        in: query
+        required: false
+        description: Language of the page.
+        schema: {type: string, enum: [zh, en], default: zh}
+    responses:
+      200: {description: "iCalendar (RFC 5545), one event a journey.", content: {text/calendar: {schema: {type: string}}}}
+    errors: [Unauthenticated, NotFound, Unprocessable, Unavailable]
+
+  makeOutInvoice:
+    route: PUT /api/v1/orders/{id}/invoice
+    tag: order
+    summary: Issue an invoice for an order
+    description: The same buyer gets the same invoice again. For a different buyer, the old invoice is cancelled with a credit note. Numbers
+      have no gaps within a year.
+    access: guest
+    permission: {zh: 开具发票, en: Request an invoice, roles: [customer]}
+    priority: order_read
+    parameters: [OrderId]
+    body: InvoiceBuyer
+    responses:
+      200: {description: "All invoices and credit notes of the order, oldest first.", schema: Invoices}
+    errors: [BadRequest, Unauthenticated, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
+
+  getInvoices:
+    route: GET /api/v1/orders/{id}/invoice
+    tag: order
+    summary: List an order's invoices
+    access: guest
+    permission: {zh: 查看发票, en: List own invoices, roles: [customer]}
+    priority: order_read
+    parameters: [OrderId]
+    responses:
+      200: {description: "After a refund, the list includes a credit note.", schema: Invoices}
+    errors: [Unauthenticated, NotFound, Unavailable]
+
+  getInvoicePdf:
+    route: GET /api/v1/orders/{id}/invoice.pdf
+    tag: order
+    summary: Download an order's invoices as a PDF
+    access: guest
+    permission: {zh: 下载发票, en: Download an invoice as PDF, roles: [customer]}
+    priority: order_read
+    parameters: [OrderId]
+    responses:
+      200:
+        description: A4, each on pages of its own.
+        content: {application/pdf: {schema: {type: string, format: binary}}}
+    errors: [Unauthenticated, NotFound, Unavailable]
+
+  getInvoiceData:
+    route: GET /api/v1/orders/{id}/invoice.xml
+    tag: order
+    summary: Download an invoice as XML
+    access: guest
+    permission: {zh: 下载发票数据, en: Download an invoice as XML, roles: [customer]}
+    priority: order_read
+    parameters:
+      - OrderId
+      - name: number
+        in: query
+        required: false
+        description: Which one; without it the last invoice.
+        schema: {type: string}
+    responses:
+      200:
+        description: "EN 16931 in UBL 2.1: an Invoice or a CreditNote."
+        content: {application/xml: {schema: {type: string}}}
+    errors: [Unauthenticated, NotFound, Unavailable]
+
+schemas:
+  TicketKeys:
+    type: object
+    required: [keys]
+    properties:
+      keys:
+        type: array
+        description: One or more.
+        items:
+          type: object
+          required: [algorithm, format, public_key]
+          properties:
+            algorithm: {type: string, enum: [Ed25519, ES256], description: RFC 8032; ECDSA with SHA-256 on P-256.}
+            format:
+              type: string
+              enum: [CP1, U2]
+              description: What the barcodes are written in, see docs/reference/barcode-format.md.
+            public_key:
+              type: string
+              description: "In base64url: the 32 bytes of Ed25519, SubjectPublicKeyInfo in DER of ES256."
+
+  InvoiceBuyer:
+    type: object
+    required: [name]
+    properties:
+      name: {type: string, description: As printed on the invoice., minLength: 1, maxLength: 200}
+      tax_number:
+        type: string
+        description: Letters, digits, hyphens and dots. Spaces, full-width forms and case do not matter.
+        maxLength: 32
+      address: {type: string, maxLength: 200}
+      country: {type: string, description: "ISO 3166-1, two letters.", default: CN, pattern: "^[A-Za-z]{2}$"}
+
+  Invoices:
+    type: object
+    required: [invoices]
+    properties:
+      invoices:
+        type: array
+        items:
+          type: object
+          required: [number, kind, date, corrects, buyer, tax_number, total, tax]
+          properties:
+            number: {type: string, description: "Year, then one after the other.", examples: [2026-000012]}
+            kind: {type: string, enum: [invoice, credit_note]}
+            date: {type: string, format: date}
+            corrects: {type: [string, "null"], description: "Of a credit note: number of its invoice."}
+            buyer: {type: string}
+            tax_number: {type: string, description: Empty where none was given.}
+            total: {$ref: Money}
+            tax: {$ref: Money}

@@ -1,0 +1,126 @@
+#include <algorithm>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "contract/promo_codes.h"
+#include "platform/base/await_result.h"
+#include "sales/command/promo_refusals.h"
+#include "server/console/endpoints.h"
+#include "server/contract/money.h"
+#include "server/endpoint/endpoint_table.h"
+#include "server/endpoint/paging.h"
+#include "server/v1/promo_claim.h"
+
+namespace chepiao::api::console {
+namespace {
+
+std::string_view promo_status(promo_code_view const& code, instant now) {
+  auto const& terms = code.definition.terms;
+  if (!code.definition.enabled) return "disabled";
+  if (now >= terms.valid_until.value_or(instant::max())) return "expired";
+  if (code.uses >= terms.use_limit()) return "used_up";
+  return now < terms.valid_from.value_or(instant::min()) ? "scheduled" : "active";
+}
+
+// Terms that are not set are left out, as they are in requests.
+contract::PromoCode promo_code_json(promo_code_view const& code, instant now) {
+  auto const& terms = code.definition.terms;
+  auto const number = [](std::uint32_t value) { return contract::only_if(value > 0, value); };
+  auto const amount = [&](minor_units value) {
+    return contract::only_if(value > minor_units{}, contract::money(value, terms.money));
+  };
+  auto const time = [](instant at) { return contract::timestamp{at, seconds{0}}; };
+  return {.code = code.definition.code,
+          .status = promo_status(code, now),
+          .percent_off = number(terms.percent_off),
+          .amount_off = amount(terms.amount_off),
+          .valid_from = terms.valid_from.transform(time),
+          .valid_until = terms.valid_until.transform(time),
+          .first_travel_date = terms.first_travel_day,
+          .last_travel_date = terms.last_travel_day,
+          .minimum_total = amount(terms.minimum_total),
+          .max_uses = number(terms.max_uses),
+          .max_uses_per_account = number(terms.max_uses_per_account),
+          .uses = code.uses,
+          .unpaid_uses = code.unpaid,
+          .created_at = time(code.created_at)};
+}
+
+promo_terms promo_terms_of(request_context const& c, auto const& body) {
+  auto const time = [](contract::timestamp const& given) { return given.at; };
+  auto terms = promo_terms{.money = c.schedule.money};
+  terms.percent_off = static_cast<std::uint8_t>(body.percent_off.value_or(0));
+  terms.amount_off = minor_units{std::int64_t{body.amount_off.value_or(0)}};
+  terms.valid_from = body.valid_from.transform(time);
+  terms.valid_until = body.valid_until.transform(time);
+  terms.first_travel_day = body.first_travel_date;
+  terms.last_travel_day = body.last_travel_date;
+  terms.minimum_total = minor_units{std::int64_t{body.minimum_total.value_or(0)}};
+  terms.max_uses = static_cast<std::uint32_t>(body.max_uses.value_or(0));
+  terms.max_uses_per_account = static_cast<std::uint32_t>(body.max_uses_per_account.value_or(0));
+  return terms;
+}
+
+result<std::vector<promo_code_view>> fetch_promo_codes(request_context const& c,
+                                                       std::optional<std::string> const& code) {
+  return await_result<std::vector<promo_code_view>>(
+      [&](auto done) { c.sales.find_promo_codes(code, std::move(done)); });
+}
+
+result<contract::PromoCode> find_promo_code(request_context const& c, std::string const& code) {
+  auto const found = TRY(fetch_promo_codes(c, code));
+  if (found.empty()) return refuse(refusal_code::unknown_promo_code);
+  return promo_code_json(found.front(), c.time.now());
+}
+
+// Answers with the code as it is afterwards.
+result<contract::PromoCode> submit_promo(request_context const& c, auto const& change) {
+  TRY(await_result<void>([&](auto done) { c.sales.submit_operation(change, std::move(done)); }));
+  return find_promo_code(c, change.code);
+}
+
+result<contract::PromoCodePage> list_promo_codes(request_context const& c,
+                                                 contract::ListPromoCodesQuery const& query) {
+  auto const search = v1::normalized_promo_code(query.q.value_or(""));
+  auto codes = TRY(fetch_promo_codes(c, std::nullopt));
+  std::erase_if(codes, [&](auto const& each) { return !each.definition.code.contains(search); });
+  std::ranges::stable_sort(codes, std::greater{}, &promo_code_view::created_at);
+  auto page = paginate(codes, {query.limit, query.offset}, [now = c.time.now()](auto const& each) {
+    return promo_code_json(each, now);
+  });
+  return contract::PromoCodePage{.promo_codes = std::move(page.items), .total = codes.size()};
+}
+
+result<contract::PromoCode> create_promo(request_context const& c,
+                                         contract::NewPromoCode const& body) {
+  return submit_promo(
+      c, create_promo_code{v1::normalized_promo_code(body.code), promo_terms_of(c, body)});
+}
+
+result<contract::PromoCode> edit_promo(request_context const& c, contract::PromoTerms const& body) {
+  return submit_promo(
+      c, edit_promo_code{v1::normalized_promo_code(c.path()), promo_terms_of(c, body)});
+}
+
+template <bool Enabled>
+result<contract::PromoCode> switch_promo(request_context const& c) {
+  return submit_promo(c, enable_promo_code{v1::normalized_promo_code(c.path()), Enabled});
+}
+
+std::string promo_snapshot(request_context const& c) {
+  auto const found = find_promo_code(c, v1::normalized_promo_code(c.path()));
+  return found ? contract::to_json(*found) : "";
+}
+
+}  // namespace
+
+void add_promo_code_endpoints(endpoint_table& table) {
+  table.add<op::listPromoCodes>(list_promo_codes);
+  table.add<op::createPromoCode>(create_promo);
+  table.add<op::editPromoCode>(edit_promo, {promo_snapshot});
+  table.add<op::disablePromoCode>(switch_promo<false>, {promo_snapshot});
+  table.add<op::enablePromoCode>(switch_promo<true>, {promo_snapshot});
+}
+
+}  // namespace chepiao::api::console
