@@ -1,150 +1,160 @@
 #pragma once
 
 #include <algorithm>
+#include <array>
+#include <cstddef>
 #include <cstdint>
-#include <limits>
 #include <string_view>
 #include <type_traits>
 #include <utility>
 
-#include "platform/base/instant.h"
-#include "platform/base/money.h"
-#include "platform/base/service_day.h"
-#include "sales/event/wire.h"
-#include "sales/event/wire_read.h"
+#include "sales/event/scalar_formats.h"
 
-// Table-driven decoding of protobuf messages: read_message() takes one entry for each field, which
-// names its number, its wire type and where its value goes. It accepts exactly what protobuf's own
-// parser does, less unknown fields and repeats of a single message. Everything throws
-// corrupt_bytes.
+// Table-driven encoding and decoding of protobuf messages. Each message has an overload of
+// list_fields(codec, value), which calls the codec with one entry for each field. The encoder
+// writes the bytes that protobuf would. The decoder accepts exactly what protobuf's own parser
+// does, less unknown fields and repeats of a single message, and throws corrupt_bytes.
 
 namespace chepiao::field {
 
-// A scalar or a string. The last occurrence counts, so `store` runs at the end of the message; it
-// gets zero if the field is absent.
-template <std::uint32_t Tag, auto Read, typename Store>
-struct scalar_entry {
-  static constexpr bool matches(std::uint32_t tag) { return tag == Tag; }
-  void read(wire_reader& in) { value = (in.*Read)(); }
-  void finish() { store(value); }
+// The value is const for the encoder, and not for the decoder.
+template <typename Value, typename Type>
+concept is = std::is_same_v<Value const, Type const>;
 
-  Store store;
-  std::invoke_result_t<decltype(Read), wire_reader&> value{};
+// Both codecs are inlined, so that the entries become plain local variables.
+struct encoder {
+  template <typename... Entries>
+  [[gnu::always_inline]] void operator()(Entries const&... entries) const {
+    static_assert(std::ranges::is_sorted(std::array{0U, Entries::kTag...}),
+                  "list the fields in the order of their numbers");
+    (entries.write(out), ...);
+  }
+
+  wire_writer& out;
 };
 
-template <std::uint32_t Tag, auto Read, typename Store>
-auto scalar(Store store) {
-  return scalar_entry<Tag, Read, Store>{store};
+struct decoder {
+  template <typename... Entries>
+  [[gnu::always_inline]] void operator()(Entries&&... entries) const {
+    for (auto in = wire_reader{bytes}; in.more();) {
+      [[maybe_unused]] auto const tag = in.tag();
+      if (!((tag == entries.kTag && (entries.read(in), true)) || ...)) {
+        throw_corrupt(if_unknown);
+      }
+    }
+    (entries.finish(), ...);
+  }
+
+  std::string_view bytes;
+  char const* if_unknown = wire_reader::kUnknownField;
+};
+
+// A number or a string. The last occurrence counts, so it is converted at the end of the message;
+// an absent one is zero.
+template <int Number, typename Format, typename Value>
+struct scalar_entry {
+  static constexpr auto kTag = short_tag<Number, Format::kType>();
+  void write(wire_writer& out) const { Format::write(out, Number, Format::encode(value)); }
+  [[gnu::always_inline]] void read(wire_reader& in) { last = Format::read(in); }
+  void finish() const { Format::decode(last, value); }
+
+  Value& value;
+  typename Format::raw last{};
+};
+
+template <int Number, typename Value>
+scalar_entry<Number, as_varint, Value> varint(Value& value) {
+  return {value};
+}
+template <int Number, typename Value>
+scalar_entry<Number, as_negation, Value> negated(Value& value) {
+  return {value};
+}
+template <int Number, auto Last, typename Value>
+scalar_entry<Number, as_required_enum<Last>, Value> required_enum(Value& value) {
+  return {value};
+}
+template <int Number, auto Last, typename Value>
+scalar_entry<Number, as_enum_or_first<Last>, Value> enum_or_first(Value& value) {
+  return {value};
+}
+template <int Number, typename Value>
+scalar_entry<Number, as_fixed64, Value> fixed64(Value& value) {
+  return {value};
+}
+template <int Number, std::size_t Half, typename Value>
+scalar_entry<Number, as_half<Half>, Value> half(Value& value) {
+  return {value};
+}
+template <int Number, typename Value>
+scalar_entry<Number, as_text, Value> text(Value& value) {
+  return {value};
 }
 
-// A nested message, whose bytes go to `use`.
-template <int Number, typename Use>
+// A nested message that occurs at most once. `list` calls a codec with its fields.
+template <int Number, typename List>
 struct message_entry {
-  static constexpr bool matches(std::uint32_t tag) { return tag == length_tag<Number>; }
-  void read(wire_reader& in) {
-    require(!std::exchange(is_seen, true) || repeats, "event: a message twice");
-    use(in.bytes());
+  static constexpr auto kTag = short_tag<Number, wire_format::WIRETYPE_LENGTH_DELIMITED>();
+  void write(wire_writer& out) const {
+    if (is_written) {
+      out.message(Number, [&] { list(encoder{out}); });
+    }
+  }
+  [[gnu::always_inline]] void read(wire_reader& in) {
+    require(!std::exchange(is_seen, true), "event: a message twice");
+    list(decoder{in.bytes()});
   }
   void finish() const { require(is_seen || if_missing == nullptr, if_missing); }
 
-  Use use;
-  bool repeats = false;
+  List list;
+  bool is_written = true;
   char const* if_missing = nullptr;  // the error, if the field is required
   bool is_seen = false;
 };
 
-// The last entry of a message that is a choice between kinds of event.
-struct other_kinds {
-  static constexpr auto kError = "event: a kind that this release does not know";
-  static constexpr bool matches(std::uint32_t /*tag*/) { return true; }
-  [[noreturn]] static void read(wire_reader& /*in*/) { throw corrupt_bytes{kError}; }
-  static void finish() {}
-};
-
-// Inlined, so that the entries become plain local variables.
-template <typename... Entries>
-[[gnu::always_inline]] inline void read_message(std::string_view bytes, Entries&&... entries) {
-  for (auto in = wire_reader{bytes}; in.more();) {
-    auto const tag = in.tag();
-    if (!((entries.matches(tag) && (entries.read(in), true)) || ...)) {
-      wire_reader::refuse_field();
-    }
-  }
-  (entries.finish(), ...);
-}
-
-template <int Number, typename Value>
-auto varint(Value& out) {
-  constexpr auto kTag = varint_tag<Number>;
-  if constexpr (std::is_same_v<Value, service_day>) {
-    return scalar<kTag, &wire_reader::sint32>([&out](auto days) { out = Value{days}; });
-  } else if constexpr (std::is_same_v<Value, instant>) {
-    return scalar<kTag, &wire_reader::int64>([&out](auto ms) { out = Value{milliseconds{ms}}; });
-  } else if constexpr (sizeof(Value) == sizeof(std::int64_t)) {
-    using raw = std::conditional_t<std::is_unsigned_v<Value>, std::uint64_t, std::int64_t>;
-    return scalar<kTag, &wire_reader::uint64>(
-        [&out](auto value) { out = Value{static_cast<raw>(value)}; });
-  } else {  // a bool, a small unsigned integer, or an id made of one
-    using raw = typename std::conditional_t<std::is_enum_v<Value>, std::underlying_type<Value>,
-                                            std::type_identity<Value>>::type;
-    return scalar<kTag, &wire_reader::uint32>([&out](std::uint64_t value) {
-      require(value <= std::uint64_t{std::numeric_limits<raw>::max()},
-              "event: a number out of range");
-      out = static_cast<Value>(value);
-    });
-  }
+template <int Number, typename List>
+message_entry<Number, List> nested(List list,
+                                   bool is_written = true,
+                                   char const* if_missing = nullptr) {
+  return {list, is_written, if_missing};
 }
 
 template <int Number>
-auto sint32(std::int32_t& out) {
-  return scalar<varint_tag<Number>, &wire_reader::sint32>([&out](auto value) { out = value; });
+auto required(auto& value, char const* if_missing) {
+  return nested<Number>([&value](auto const& codec) { list_fields(codec, value); }, true,
+                        if_missing);
 }
 
-template <int Number, typename Value>
-auto fixed64(Value& out) {
-  return scalar<fixed64_tag<Number>, &wire_reader::fixed64>([&out](auto v) { out = Value{v}; });
-}
-
-template <int Number, typename Enum>
-auto required_enum(Enum& out, Enum last) {
-  return scalar<varint_tag<Number>, &wire_reader::uint32>(
-      [&out, last](auto value) { out = from_wire(value, last); });
-}
-
-template <int Number, typename Enum>
-auto enum_or_first(Enum& out, Enum last) {
-  return scalar<varint_tag<Number>, &wire_reader::uint32>(
-      [&out, last](auto value) { out = from_wire_or_first(value, last); });
-}
-
-// Into a string, a vector of bytes or a currency.
-template <int Number, typename Value>
-auto text(Value& out) {
-  return scalar<length_tag<Number>, &wire_reader::bytes>([&out](std::string_view bytes) {
-    if constexpr (std::is_same_v<Value, currency>) {
-      require(bytes.size() == out.code.size(), "event: a currency is three letters");
-      std::ranges::copy(bytes, out.code.begin());
-    } else {
-      out.assign(bytes.begin(), bytes.end());
+template <int Number, typename Optional>
+auto if_present(Optional& value) {
+  auto const list = [&value](auto const& codec) {
+    if constexpr (!std::is_const_v<Optional>) {
+      value.emplace();
     }
-  });
+    list_fields(codec, *value);
+  };
+  return nested<Number>(list, value.has_value());
 }
 
-template <int Number, typename Use>
-auto nested(Use use, bool repeats = false) {
-  return message_entry<Number, Use>{.use = use, .repeats = repeats};
-}
+template <int Number, typename List>
+struct repeated_entry {
+  static constexpr auto kTag = short_tag<Number, wire_format::WIRETYPE_LENGTH_DELIMITED>();
+  void write(wire_writer& out) const {
+    for (auto const& item : items) {
+      out.message(Number, [&] { list_fields(encoder{out}, item); });
+    }
+  }
+  [[gnu::always_inline]] void read(wire_reader& in) const {
+    list_fields(decoder{in.bytes()}, items.emplace_back());
+  }
+  static void finish() {}
 
-template <int Number, auto Decode, typename Value>
-auto single(Value& out, char const* if_missing = nullptr) {
-  auto const use = [&out](std::string_view bytes) { out = Decode(bytes); };
-  return message_entry<Number, decltype(use)>{.use = use, .if_missing = if_missing};
-}
+  List& items;
+};
 
-template <int Number, auto Decode, typename List>
-auto repeated(List& out) {
-  auto const use = [&out](std::string_view bytes) { out.emplace_back(Decode(bytes)); };
-  return message_entry<Number, decltype(use)>{.use = use, .repeats = true};
+template <int Number, typename List>
+repeated_entry<Number, List> repeated(List& items) {
+  return {items};
 }
 
 }  // namespace chepiao::field

@@ -15,12 +15,6 @@ namespace wire = events::v1;
 
 constexpr auto kFormatVersion = std::byte{1};
 
-// A 128-bit hash as proto/event.proto carries it.
-struct wire_halves {
-  std::uint64_t first = 0;
-  std::uint64_t last = 0;
-};
-
 // Enumerators are numbered from 0 here and from 1 on the wire, where 0 means that the field is
 // missing.
 template <typename Domain>

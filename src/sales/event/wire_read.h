@@ -32,21 +32,13 @@ consteval std::uint32_t short_tag() {
   return tag;
 }
 
-template <int Field>
-constexpr auto varint_tag =
-    short_tag<Field, google::protobuf::internal::WireFormatLite::WIRETYPE_VARINT>();
-template <int Field>
-constexpr auto fixed64_tag =
-    short_tag<Field, google::protobuf::internal::WireFormatLite::WIRETYPE_FIXED64>();
-template <int Field>
-constexpr auto length_tag =
-    short_tag<Field, google::protobuf::internal::WireFormatLite::WIRETYPE_LENGTH_DELIMITED>();
-
 // Reads the fields of one message in the order in which they come. Everything throws corrupt_bytes
 // for bytes that end too early and for tags and lengths that are not in their shortest form.
 // Private to this room; borrows the bytes; one thread.
 class wire_reader {
  public:
+  static constexpr auto kUnknownField = "event: a field that this release does not know";
+
   explicit wire_reader(std::string_view in) : at_{in.data()}, end_{in.data() + in.size()} {}
 
   bool more() const { return at_ != end_; }
@@ -61,7 +53,6 @@ class wire_reader {
     require(second != 0 && second < 0x80, kUnknownField);
     return (first & 0x7FU) | second << 7U;
   }
-  [[noreturn]] static void refuse_field() { throw corrupt_bytes{kUnknownField}; }
 
   // As in protobuf, a varint has at most ten bytes, and the bits that do not fit are dropped.
   [[gnu::always_inline]] std::uint64_t uint64() {
@@ -75,11 +66,6 @@ class wire_reader {
       }
     }
   }
-  std::uint32_t uint32() { return static_cast<std::uint32_t>(uint64()); }
-  std::int32_t sint32() {
-    return google::protobuf::internal::WireFormatLite::ZigZagDecode32(uint32());
-  }
-  std::int64_t int64() { return static_cast<std::int64_t>(uint64()); }
   std::uint64_t fixed64() {
     auto out = std::uint64_t{};
     google::protobuf::io::CodedInputStream::ReadLittleEndian64FromArray(
@@ -96,7 +82,6 @@ class wire_reader {
   }
 
  private:
-  static constexpr auto kUnknownField = "event: a field that this release does not know";
   static constexpr auto kTooShort = "event: damaged batch";
 
   std::uint32_t next_byte() { return static_cast<std::uint8_t>(*at_++); }

@@ -33,15 +33,6 @@ class wire_writer {
     make_room(1);
     *at_++ = std::to_integer<std::uint8_t>(value);
   }
-  void uint32(int field, std::uint32_t value) {
-    put(field, value, [](auto... it) { return format::WriteUInt32ToArray(it...); });
-  }
-  void sint32(int field, std::int32_t value) {
-    put(field, value, [](auto... it) { return format::WriteSInt32ToArray(it...); });
-  }
-  void int64(int field, std::int64_t value) {
-    put(field, value, [](auto... it) { return format::WriteInt64ToArray(it...); });
-  }
   void uint64(int field, std::uint64_t value) {
     put(field, value, [](auto... it) { return format::WriteUInt64ToArray(it...); });
   }

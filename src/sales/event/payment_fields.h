@@ -1,0 +1,68 @@
+#pragma once
+
+#include "sales/event/common_fields.h"
+
+// Fields of the events of payments, payouts and balances.
+
+namespace chepiao::field {
+
+void list_fields(auto const& codec, is<payment_begun> auto& v) {
+  using w = wire::PaymentBegun;
+  codec(payment<w::kPaymentFieldNumber>(v.payment), order<w::kOrderFieldNumber>(v.order),
+        fixed64<w::kAccountFieldNumber>(v.account),
+        required_enum<w::kMethodFieldNumber, payment_method::balance>(v.method),
+        text<w::kCurrencyFieldNumber>(v.money), varint<w::kAmountFieldNumber>(v.amount),
+        fixed64<w::kStaffFieldNumber>(v.staff));
+}
+
+void list_fields(auto const& codec, is<payment_received> auto& v) {
+  using w = wire::PaymentReceived;
+  codec(payment<w::kPaymentFieldNumber>(v.payment), if_present<w::kPaysForFieldNumber>(v.pays_for),
+        text<w::kReferenceFieldNumber>(v.reference));
+}
+
+void list_fields(auto const& codec, is<payment_ended> auto& v) {
+  list_fields(codec, v.payment);
+}
+
+void list_fields(auto const& codec, is<payout_settled> auto& v) {
+  using w = wire::PayoutSettled;
+  codec(payment<w::kPaymentFieldNumber>(v.payment), varint<w::kNumberFieldNumber>(v.number),
+        varint<w::kAmountFieldNumber>(v.amount), text<w::kReferenceFieldNumber>(v.reference),
+        fixed64<w::kStaffFieldNumber>(v.staff), varint<w::kCoveredFieldNumber>(v.covered),
+        varint<w::kOutsideProviderFieldNumber>(v.outside_provider));
+}
+
+void list_fields(auto const& codec, is<reversal_recorded> auto& v) {
+  using w = wire::ReversalRecorded;
+  auto& what = v.what;
+  codec(payment<w::kPaymentFieldNumber>(v.payment),
+        required_enum<w::kKindFieldNumber, reversal_kind::dispute>(what.kind),
+        required_enum<w::kStateFieldNumber, reversal_state::cancelled>(what.state),
+        text<w::kReferenceFieldNumber>(what.reference), varint<w::kAmountFieldNumber>(what.amount),
+        text<w::kReasonFieldNumber>(what.reason), varint<w::kAsOfMsFieldNumber>(what.as_of),
+        varint<w::kPayoutFieldNumber>(what.payout), varint<w::kReopensFieldNumber>(v.reopens));
+}
+
+void list_fields(auto const& codec, is<payments_forgotten> auto& v) {
+  codec(repeated<wire::PaymentsForgotten::kPaymentsFieldNumber>(v.payments));
+}
+
+void list_fields(auto const& codec, is<balance_changed> auto& v) {
+  using w = wire::BalanceChanged;
+  codec(fixed64<w::kAccountFieldNumber>(v.account), text<w::kCurrencyFieldNumber>(v.money),
+        varint<w::kAmountFieldNumber>(v.amount), fixed64<w::kStaffFieldNumber>(v.staff));
+}
+
+void list_fields(auto const& codec, is<day_closed::line> auto& v) {
+  using w = wire::BookBalance;
+  codec(text<w::kCurrencyFieldNumber>(v.money), varint<w::kAccountFieldNumber>(v.account),
+        varint<w::kBalanceFieldNumber>(v.balance));
+}
+
+void list_fields(auto const& codec, is<day_closed> auto& v) {
+  using w = wire::DayClosed;
+  codec(varint<w::kDayFieldNumber>(v.day), repeated<w::kBalancesFieldNumber>(v.balances));
+}
+
+}  // namespace chepiao::field
