@@ -240,8 +240,4 @@ reporting_store::read_transaction::~read_transaction() {
   }
 }
 
-std::uint64_t reported_seq(sql::connection& db) {
-  return reported_position(db).seq;
-}
-
 }  // namespace chepiao

@@ -76,7 +76,4 @@ class reporting_store {
   std::unique_ptr<impl> impl_;
 };
 
-// The last journal row that a read of the store reflects.
-std::uint64_t reported_seq(sql::connection&);
-
 }  // namespace chepiao

@@ -135,11 +135,6 @@ std::string srgb_color::text() const {
   return fmt::format("#{:02x}{:02x}{:02x}", red, green, blue);
 }
 
-double contrast_ratio(srgb_color one, srgb_color other) {
-  auto const ratio = (luminance(one) + 0.05) / (luminance(other) + 0.05);
-  return std::max(ratio, 1 / ratio);
-}
-
 shop_palette light_palette(srgb_color brand) {
   auto const rail = darkened(brand, kLightRailMax);
   auto const is_bright = luminance(brand) >= kBlackTextHeaderMin;

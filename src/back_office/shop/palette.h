@@ -24,9 +24,6 @@ struct srgb_color {
 // The header's colour until the operator sets one.
 inline constexpr auto kDefaultShopColor = srgb_color{0x17, 0x3F, 0x35};
 
-// As WCAG 2 defines it: from 1 to 21.
-double contrast_ratio(srgb_color, srgb_color);
-
 // The values of the style sheet's tokens in one mode.
 struct shop_palette {
   srgb_color rail;       // links and filled buttons

@@ -19,7 +19,7 @@ constexpr auto kTokenMax = std::size_t{256};
 }  // namespace
 
 challenge_desk::challenge_desk(kinds all, digest256 const& key, rng& chance)
-    : kinds_{std::move(all)}, key_{key}, chance_{chance}, counters_(kinds_.size()) {
+    : kinds_{std::move(all)}, key_{key}, chance_{chance} {
   CHECK(!kinds_.empty() && kinds_.size() < 256);
 }
 
@@ -44,7 +44,6 @@ void challenge_desk::ask(std::string_view name,
                   }
                   CHECK(drawn->memo.size() <= challenge_kind::kMemoMax);
                   made.asked.memo = std::move(drawn->memo);
-                  counters_[made.kind].asked.fetch_add(1, std::memory_order_relaxed);
                   tell(issued{.token = sign(made, who),
                               .kind = kinds_[made.kind]->name(),
                               .strength = made.asked.strength,
@@ -64,10 +63,8 @@ void challenge_desk::check(std::string_view given,
       token->asked.strength < least || !spent_.spend(token->asked.number, now)) {
     return tell(refuse(refusal_code::challenge_failed));
   }
-  auto& count = counters_[token->kind];
   kinds_[token->kind]->check(
-      token->asked, given.substr(space + 1), [&count, tell = std::move(tell)](bool solved) mutable {
-        (solved ? count.solved : count.failed).fetch_add(1, std::memory_order_relaxed);
+      token->asked, given.substr(space + 1), [tell = std::move(tell)](bool solved) mutable {
         tell(solved ? result<void>{} : refuse(refusal_code::challenge_failed));
       });
 }
@@ -114,18 +111,6 @@ digest128 challenge_desk::seal_of(std::span<std::byte const> bytes, std::uint64_
   message.put(who);
   message.put_bytes(bytes);
   return first_half(hmac_sha256(key_, message.bytes()));
-}
-
-std::vector<challenge_desk::figures> challenge_desk::counted() const {
-  auto all = std::vector<figures>{};
-  for (auto i = std::size_t{0}; i < kinds_.size(); ++i) {
-    constexpr auto kRelaxed = std::memory_order_relaxed;
-    all.push_back({.kind = kinds_[i]->name(),
-                   .asked = counters_[i].asked.load(kRelaxed),
-                   .solved = counters_[i].solved.load(kRelaxed),
-                   .failed = counters_[i].failed.load(kRelaxed)});
-  }
-  return all;
 }
 
 }  // namespace chepiao

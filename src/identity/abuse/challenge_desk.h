@@ -1,7 +1,6 @@
 #pragma once
 
 #include <array>
-#include <atomic>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -53,20 +52,7 @@ class challenge_desk {
              instant now,
              std::move_only_function<void(result<void>)>);
 
-  struct figures {
-    std::string_view kind;
-    std::uint64_t asked = 0;
-    std::uint64_t solved = 0;
-    std::uint64_t failed = 0;  // a wrong answer, not one that is too late or forged
-  };
-  std::vector<figures> counted() const;
-
  private:
-  struct counter {
-    std::atomic<std::uint64_t> asked{0};
-    std::atomic<std::uint64_t> solved{0};
-    std::atomic<std::uint64_t> failed{0};
-  };
   struct told {
     std::size_t kind = 0;
     instant expires_at{};
@@ -81,7 +67,6 @@ class challenge_desk {
   digest256 const key_;
   rng& chance_;
   spent_numbers spent_{kLifetime, 262'144};
-  std::vector<counter> counters_;
 };
 
 }  // namespace chepiao

@@ -5,14 +5,6 @@
 #include <utility>
 
 namespace chepiao {
-namespace {
-
-template <typename Enum>
-constexpr std::size_t index_of(Enum value) {
-  return static_cast<std::size_t>(value);
-}
-
-}  // namespace
 
 guard_rules no_rules() {
   constexpr auto kNever = std::numeric_limits<std::uint16_t>::max();
@@ -34,12 +26,8 @@ void sentry::note(account_id who, instant now, Change change) {
 
 std::optional<limit_reached> sentry::count(asker const& who, errand e, instant now) {
   auto const reached = rates_.count(who, e, now);
-  if (reached) {
-    limited_[index_of(e)][index_of(reached->by)].fetch_add(1, std::memory_order_relaxed);
-    if (reached->by == limited_by::account) {
-      note(*who.account, now,
-           [&](conduct& c) { c.blame(risks_, risk_reason::limit_reached, now); });
-    }
+  if (reached && reached->by == limited_by::account) {
+    note(*who.account, now, [&](conduct& c) { c.blame(risks_, risk_reason::limit_reached, now); });
   }
   return reached;
 }
@@ -105,10 +93,8 @@ void sentry::solved_challenge(account_id who, instant now) {
 }
 
 risk_verdict sentry::judge(account_id who, instant now) {
-  auto const verdict = accounts_.with(std::to_underlying(who), now,
-                                      [&](conduct const& c) { return c.verdict(risks_, now); });
-  judged_[index_of(verdict.grade)][index_of(verdict.why)].fetch_add(1, std::memory_order_relaxed);
-  return verdict;
+  return accounts_.with(std::to_underlying(who), now,
+                        [&](conduct const& c) { return c.verdict(risks_, now); });
 }
 
 risk_verdict sentry::foresee(account_id who, instant now) {
@@ -134,14 +120,6 @@ std::vector<demoted_account> sentry::demoted(instant now, std::size_t most) cons
 
 void sentry::excuse(account_id who, instant until, instant now) {
   note(who, now, [&](conduct& c) { c.excuse(until); });
-}
-
-std::uint64_t sentry::limited(errand e, limited_by by) const {
-  return limited_[index_of(e)][index_of(by)].load(std::memory_order_relaxed);
-}
-
-std::uint64_t sentry::judged(risk_grade g, risk_reason why) const {
-  return judged_[index_of(g)][index_of(why)].load(std::memory_order_relaxed);
 }
 
 }  // namespace chepiao

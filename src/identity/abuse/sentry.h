@@ -1,7 +1,5 @@
 #pragma once
 
-#include <array>
-#include <atomic>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -66,10 +64,6 @@ class sentry {
   // Staff knows better: served like others until then, with a clean sheet.
   void excuse(account_id, instant until, instant now);
 
-  // So often since the start.
-  std::uint64_t limited(errand, limited_by) const;
-  std::uint64_t judged(risk_grade, risk_reason) const;
-
  private:
   template <typename Change>
   void note(account_id, instant now, Change);
@@ -78,8 +72,6 @@ class sentry {
   rate_limits rates_;
   crowd_table<conduct> accounts_;
   seat_circles circles_;
-  std::array<std::array<std::atomic<std::uint64_t>, kLimits>, kErrands> limited_{};
-  std::array<std::array<std::atomic<std::uint64_t>, kRiskReasons>, kRiskGrades> judged_{};
 };
 
 }  // namespace chepiao

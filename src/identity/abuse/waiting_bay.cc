@@ -46,12 +46,4 @@ std::vector<waiting_bay::job> waiting_bay::take_all() {
   return all;
 }
 
-std::optional<instant> waiting_bay::next_look() const {
-  auto const first = delayed_.empty() ? std::nullopt : std::optional{delayed_.begin()->first};
-  if (slow_lane_.empty()) {
-    return first;
-  }
-  return first ? std::min(*first, moves_at_) : moves_at_;
-}
-
 }  // namespace chepiao

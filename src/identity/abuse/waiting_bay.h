@@ -4,7 +4,6 @@
 #include <deque>
 #include <functional>
 #include <map>
-#include <optional>
 #include <vector>
 
 #include "platform/base/instant.h"
@@ -31,8 +30,6 @@ class waiting_bay {
   // Those whose time has come. `is_quiet`: may the slow lane move?
   std::vector<job> take_due(instant now, bool is_quiet);
   std::vector<job> take_all();
-  // When to look again; nothing: there is no need to.
-  std::optional<instant> next_look() const;
   std::size_t size() const { return delayed_.size() + slow_lane_.size(); }
 
  private:

@@ -27,16 +27,4 @@ bool allows(egress_rules const& rules, std::vector<ip_address> const& addresses)
                              [&](ip_address const& address) { return allows(rules, address); });
 }
 
-result<void> check_address(std::string const& url, egress_rules const& rules, resolver& names) {
-  auto const to = destination_in(url);
-  if (!to || !allows(rules, *to)) {
-    return refuse(refusal_code::address_not_allowed);
-  }
-  auto const addresses = names.addresses_of(to->host);
-  if (addresses.empty() || !allows(rules, addresses)) {
-    return refuse(refusal_code::address_not_allowed);
-  }
-  return {};
-}
-
 }  // namespace chepiao::outbound

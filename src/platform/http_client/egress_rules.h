@@ -24,9 +24,4 @@ bool allows(egress_rules const&, ip_address const&);
 // None may be forbidden: a name that also leads inside was made for that.
 bool allows(egress_rules const&, std::vector<ip_address> const&);
 
-// For the moment when somebody gives an address that will be called later; it is checked again with
-// each call. Refusal: address_not_allowed, also when there is no such name. Blocks as the resolver
-// does.
-result<void> check_address(std::string const& url, egress_rules const&, resolver&);
-
 }  // namespace chepiao::outbound

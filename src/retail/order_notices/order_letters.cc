@@ -246,11 +246,6 @@ void order_letters::has_started() {
   impl_->has_started = true;
 }
 
-bool order_letters::has_given_up() const {
-  auto const guard = std::lock_guard{impl_->mutex};
-  return impl_->has_given_up;
-}
-
 void order_letters::stop() {
   auto lock = std::unique_lock{impl_->mutex};
   if (std::exchange(impl_->is_stopping, true)) {

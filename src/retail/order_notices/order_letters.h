@@ -60,7 +60,6 @@ class order_letters final : public durable_listener {
   void has_started();
   // Before the outbox stops. What is not written yet is at the next start.
   void stop();
-  bool has_given_up() const;
 
  private:
   struct impl;

@@ -61,9 +61,4 @@ bool stripe_signature_holds(std::string_view header,
   });
 }
 
-std::string stripe_signature(std::string_view body, std::string_view secret, instant at) {
-  auto const time = std::to_string(seconds_of(at));
-  return "t=" + time + ",v1=" + mac_of(time, body, secret);
-}
-
 }  // namespace chepiao::payment

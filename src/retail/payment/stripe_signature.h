@@ -13,6 +13,5 @@ bool stripe_signature_holds(std::string_view header,
                             std::string_view body,
                             std::string_view secret,
                             instant now);
-std::string stripe_signature(std::string_view body, std::string_view secret, instant at);
 
 }  // namespace chepiao::payment

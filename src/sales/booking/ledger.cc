@@ -25,15 +25,6 @@ minor_units ledger::balance(currency money, ledger_account account) const {
   return minor_units{found == balances_.end() ? 0 : found->second};
 }
 
-minor_units ledger::sum(currency money) const {
-  auto total = std::int64_t{0};
-  auto const begin = balances_.lower_bound({money, ledger_account{}});
-  for (auto at = begin; at != balances_.end() && at->first.first == money; ++at) {
-    CHECK(!__builtin_add_overflow(total, at->second, &total));
-  }
-  return minor_units{total};
-}
-
 void ledger::save(byte_writer& out) const {
   out.put(static_cast<std::uint32_t>(balances_.size()));
   for (auto const& [key, balance] : balances_) {

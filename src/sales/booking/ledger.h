@@ -35,7 +35,6 @@ class ledger {
   void transfer(currency, ledger_account from, ledger_account to, minor_units amount);
 
   minor_units balance(currency, ledger_account) const;  // 0 for an account never used
-  minor_units sum(currency) const;                      // 0, always
   // Transfers of something since this object was made.
   std::uint64_t transfers() const { return transfers_; }
   // Calls visit(currency, account, balance) for every account that was ever used, in order.

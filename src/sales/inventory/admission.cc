@@ -1,25 +1,11 @@
 #include "sales/inventory/admission.h"
 
-#include "sales/inventory/refusals.h"
-
 namespace chepiao {
 
 std::uint16_t first_come::admitted(free_view const& seats,
                                    place_class_id,
                                    sale_request const& asked) const {
   return seats.free(asked.stops);
-}
-
-result<void> admit(admission_policy const& policy,
-                   free_view const& seats,
-                   place_class_id place_class,
-                   sale_request const& asked,
-                   std::size_t people) {
-  if (seats.free(asked.stops) < people) return refuse(refusal_code::sold_out);
-  if (policy.admitted(seats, place_class, asked) < people) {
-    return refuse(refusal_code::not_admitted);
-  }
-  return {};
 }
 
 std::uint16_t admitted_count(admission_policy const& policy,

@@ -40,14 +40,6 @@ class first_come final : public admission_policy {
   std::uint16_t admitted(free_view const&, place_class_id, sale_request const&) const override;
 };
 
-// Refuses sold_out when fewer seats than people are free; not_admitted when they are kept for
-// others.
-result<void> admit(admission_policy const&,
-                   free_view const&,
-                   place_class_id,
-                   sale_request const&,
-                   std::size_t people);
-
 // The policy's answer on the writer's own bits.
 std::uint16_t admitted_count(admission_policy const&,
                              departure_stock const&,

@@ -8,6 +8,7 @@
 
 #include <gtest/gtest.h>
 
+#include "back_office/reporting/reporting_file.h"
 #include "platform/db/values.h"
 #include "platform/journal/memory_log.h"
 #include "test/support/temporary_folder.h"
@@ -102,7 +103,7 @@ TEST_F(reporting, folds_the_past_and_then_what_is_new) {
   EXPECT_EQ(total(), "1");
   record_change(10);
   EXPECT_EQ(total(), "11");
-  EXPECT_EQ(store->read(reported_seq), log->end().seq);
+  EXPECT_EQ(store->read(reported_position).seq, log->end().seq);
   EXPECT_EQ(store->lag_rows(), 0U);
 }
 

@@ -1,5 +1,7 @@
 #include "back_office/shop/palette.h"
 
+#include <algorithm>
+#include <cmath>
 #include <cstdint>
 #include <fstream>
 #include <iterator>
@@ -15,6 +17,20 @@ constexpr auto kAa = 4.5;
 
 srgb_color hex(std::string_view text) {
   return srgb_color::parse(text).value();
+}
+
+double wcag_luminance(srgb_color color) {
+  auto const linear = [](std::uint8_t channel) {
+    auto const value = channel / 255.0;
+    return value <= 0.04045 ? value / 12.92 : std::pow((value + 0.055) / 1.055, 2.4);
+  };
+  return 0.2126 * linear(color.red) + 0.7152 * linear(color.green) + 0.0722 * linear(color.blue);
+}
+
+// As WCAG 2 defines it: from 1 to 21.
+double contrast_ratio(srgb_color one, srgb_color other) {
+  auto const ratio = (wcag_luminance(one) + 0.05) / (wcag_luminance(other) + 0.05);
+  return std::max(ratio, 1 / ratio);
 }
 
 // Tokens as the shop's own style sheet has them.

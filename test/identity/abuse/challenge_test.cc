@@ -92,9 +92,6 @@ TEST_F(desk_test, takes_work_once_from_whom_it_was_asked) {
   EXPECT_FALSE(is_taken(given)) << "twice";
   auto const firm = ask("work", proof::firm);
   EXPECT_TRUE(is_taken(firm->token + " " + solved(firm->puzzle, 3, 9), proof::firm));
-  auto const counted = desk.counted();
-  EXPECT_EQ(counted[0].asked, 2U);
-  EXPECT_EQ(counted[0].solved, 2U);
 }
 
 TEST_F(desk_test, takes_no_work_that_was_not_done) {

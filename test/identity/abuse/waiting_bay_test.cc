@@ -28,11 +28,9 @@ class bay : public testing::Test {
 TEST_F(bay, lets_go_when_the_time_has_come) {
   auto a = saying('a');
   auto b = saying('b');
-  EXPECT_EQ(waits.next_look(), std::nullopt);
   EXPECT_TRUE(waits.delay(a, time.now() + seconds{3}));
   EXPECT_TRUE(waits.delay(b, time.now() + seconds{2}));
   EXPECT_EQ(look(), "");
-  EXPECT_EQ(waits.next_look(), time.now() + seconds{2});
   time.advance(seconds{2});
   EXPECT_EQ(look(), "b");
   time.advance(seconds{2});

@@ -135,7 +135,8 @@ TEST(alipay_answer, has_its_signed_part_found_as_it_stands) {
 
 TEST(stripe_signature, is_good_for_five_minutes) {
   auto const at = instant{seconds{1'800'000'000}};
-  auto const good = stripe_signature("{}", "whsec", at);
+  auto const good = std::string{"t=1800000000,v1="} +
+                    "77b7eef0d31630eb2979f9c5a7773983688ccf849f9d5a79d0a01c0a8bbaffa0";
   EXPECT_TRUE(stripe_signature_holds(good, "{}", "whsec", at));
   EXPECT_TRUE(stripe_signature_holds(good, "{}", "whsec", at + seconds{300}));
   EXPECT_FALSE(stripe_signature_holds(good, "{}", "whsec", at + seconds{301}));

@@ -1,6 +1,7 @@
 #include <gtest/gtest.h>
 
 #include "sales/booking/book.h"
+#include "test/sales/booking/ledger_sum.h"
 
 namespace chepiao {
 namespace {
@@ -74,7 +75,7 @@ TEST(fold, refunds_return_money_and_keep_the_fee) {
   EXPECT_EQ(b.money_ledger().balance(kYuan, ledger_account::sandbox), minor_units{-1'100});
   EXPECT_EQ(b.money_ledger().balance(kYuan, ledger_account::revenue), minor_units{1'000});
   EXPECT_EQ(b.money_ledger().balance(kYuan, ledger_account::fees), minor_units{100});
-  EXPECT_EQ(b.money_ledger().sum(kYuan), minor_units{0});
+  EXPECT_EQ(test::ledger_sum(b.money_ledger(), kYuan), minor_units{0});
   b.apply(tickets_refunded{kOrder, {0}, minor_units{1'000}, minor_units{0}}, kAt);
   EXPECT_EQ(b.order(0).status, order_status::refunded);
   EXPECT_EQ(b.live_tickets(), 0U);

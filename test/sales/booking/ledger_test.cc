@@ -4,6 +4,8 @@
 
 #include <gtest/gtest.h>
 
+#include "test/sales/booking/ledger_sum.h"
+
 namespace chepiao {
 namespace {
 
@@ -23,7 +25,7 @@ TEST(ledger, a_purchase_and_its_refund_end_where_they_began) {
   EXPECT_EQ(books.balance(kLedgerYuan, sandbox), minor_units{-1'000});
   EXPECT_EQ(books.balance(kLedgerYuan, revenue), minor_units{0});
   EXPECT_EQ(books.balance(kLedgerYuan, fees), minor_units{1'000});
-  EXPECT_EQ(books.sum(kLedgerYuan), minor_units{0});
+  EXPECT_EQ(test::ledger_sum(books, kLedgerYuan), minor_units{0});
 }
 
 TEST(ledger, currencies_do_not_mix) {
@@ -32,8 +34,8 @@ TEST(ledger, currencies_do_not_mix) {
   books.transfer(kEuro, sandbox, customer_funds, minor_units{2});
   EXPECT_EQ(books.balance(kLedgerYuan, sandbox), minor_units{-1});
   EXPECT_EQ(books.balance(kEuro, sandbox), minor_units{-2});
-  EXPECT_EQ(books.sum(kLedgerYuan), minor_units{0});
-  EXPECT_EQ(books.sum(kEuro), minor_units{0});
+  EXPECT_EQ(test::ledger_sum(books, kLedgerYuan), minor_units{0});
+  EXPECT_EQ(test::ledger_sum(books, kEuro), minor_units{0});
 }
 
 TEST(ledger, comes_back_as_it_was_saved) {

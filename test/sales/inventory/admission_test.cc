@@ -8,7 +8,6 @@
 #include <gtest/gtest.h>
 
 #include "sales/inventory/quota_plan.h"
-#include "sales/inventory/refusals.h"
 
 namespace chepiao::admission_tests {
 namespace {
@@ -67,13 +66,8 @@ TEST(static_quota, keeps_seats_from_short_journeys_while_long_ones_have_them) {
 TEST(static_quota, says_apart_what_is_sold_and_what_is_kept) {
   auto stock = train(2, 3);
   auto const quota = one_rule({.segments_min = 2, .seats = 2});
-  auto const ask = [&](int people) {
-    return admit(quota, stock_view{stock, 0}, kClass, asks(way(0, 1)),
-                 static_cast<std::size_t>(people));
-  };
-  EXPECT_TRUE(ask(1).has_value());
-  EXPECT_EQ(ask(2).error().code, refusal_code::not_admitted);
-  EXPECT_EQ(ask(4).error().code, refusal_code::sold_out);
+  EXPECT_EQ(admitted_count(quota, stock, 0, asks(way(0, 1))), 1);
+  EXPECT_EQ(admitted_count(first_come{}, stock, 0, asks(way(0, 1))), 3);
 }
 
 TEST(static_quota, releases_in_steps_before_the_departure) {
