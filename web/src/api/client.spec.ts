@@ -1,10 +1,12 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { connectChallenges, connectSession, get, post, url } from './client'
+import { connectChallenges, connectSession, get, post, remove, url } from './client'
 import { ApiError, asProblem } from './problem'
 
 const fetched = vi.fn<typeof fetch>()
 const renewed = vi.fn<(rejected: string) => Promise<boolean>>()
 let token = 'token-1'
+const newOrder = { body: { legs: [], passengers: [] }, key: 'key-1' }
+const signIn = { body: { username: 'wei', password: 'wrong' } }
 const answer = (status: number, body: unknown = {}) => new Response(JSON.stringify(body), { status })
 
 beforeEach(() => {
@@ -32,17 +34,19 @@ async function problemOf(call: Promise<unknown>) {
 }
 
 it('builds addresses and leaves out what is not given', () => {
-  expect(url('/stations', { q: '北京', limit: 8, cursor: undefined })).toBe('/api/v1/stations?q=%E5%8C%97%E4%BA%AC&limit=8')
+  expect(url('/stations', { query: { q: '北京', limit: 8 } })).toBe('/api/v1/stations?q=%E5%8C%97%E4%BA%AC&limit=8')
+  expect(url('/trips', { query: { when: undefined, cursor: '', limit: 0 } })).toBe('/api/v1/trips?limit=0')
+  expect(url('/departures/{id}/seats', { path: { id: 'a/b c' }, query: { class: 'a b' } })).toBe('/api/v1/departures/a%2Fb%20c/seats?class=a+b')
   expect(url('/settings')).toBe('/api/v1/settings')
 })
 
 it('sends token, key and body', async () => {
   fetched.mockResolvedValue(answer(201, { order_id: 'a' }))
-  await expect(post('/orders', { legs: [] }, 'key-1')).resolves.toEqual({ order_id: 'a' })
+  await expect(post('/orders', newOrder)).resolves.toEqual({ order_id: 'a' })
   expect(headersOf(0)).toMatchObject({
     authorization: 'Bearer token-1', 'idempotency-key': 'key-1', 'content-type': 'application/json',
   })
-  expect(fetched.mock.calls[0]?.[1]?.body).toBe('{"legs":[]}')
+  expect(fetched.mock.calls[0]?.[1]?.body).toBe('{"legs":[],"passengers":[]}')
 })
 
 describe('errors', () => {
@@ -50,7 +54,7 @@ describe('errors', () => {
     fetched.mockResolvedValue(
       answer(422, { code: 'invalid_field', status: 422, detail_zh: '字段', detail: 'A field', field: 'passengers[0].name' }),
     )
-    expect(await problemOf(post('/orders', {}, 'k'))).toEqual({
+    expect(await problemOf(post('/orders', newOrder))).toEqual({
       code: 'invalid_field', status: 422, text: { zh: '字段', en: 'A field' }, field: 'passengers[0].name',
     })
     expect(fetched).toHaveBeenCalledTimes(1)
@@ -79,7 +83,7 @@ describe('errors', () => {
       token = 'token-2'
       return true
     })
-    const order = post('/orders', {}, 'key-1')
+    const order = post('/orders', newOrder)
     await vi.runAllTimersAsync()
     await expect(order).resolves.toEqual({ order_id: 'a' })
     expect(headersOf(1)).toMatchObject({ authorization: 'Bearer token-2', 'idempotency-key': 'key-1' })
@@ -87,7 +91,7 @@ describe('errors', () => {
 
   it('of a wrong password do not', async () => {
     fetched.mockResolvedValue(answer(401, { code: 'wrong_credentials' }))
-    await problemOf(post('/sessions', {}))
+    await problemOf(post('/sessions', signIn))
     expect(renewed).not.toHaveBeenCalled()
   })
 })
@@ -95,7 +99,7 @@ describe('errors', () => {
 describe('a lost connection', () => {
   it('is tried again with the same key', async () => {
     fetched.mockRejectedValueOnce(new TypeError('failed')).mockResolvedValueOnce(answer(201, { order_id: 'a' }))
-    const order = post('/orders', {}, 'key-1')
+    const order = post('/orders', newOrder)
     await vi.runAllTimersAsync()
     await expect(order).resolves.toEqual({ order_id: 'a' })
     expect([headersOf(0)['idempotency-key'], headersOf(1)['idempotency-key']]).toEqual(['key-1', 'key-1'])
@@ -107,9 +111,16 @@ describe('a lost connection', () => {
     expect(fetched).toHaveBeenCalledTimes(3)
   })
 
+  it.each(['"1"', undefined])('is not tried again for a change on condition of the ETag %s', async (ifMatch) => {
+    fetched.mockRejectedValue(new TypeError('failed'))
+    await problemOf(remove('/admin/shop/pages/{name}', { path: { name: 'terms' }, ifMatch }))
+    expect(fetched).toHaveBeenCalledOnce()
+    expect(headersOf(0)['if-match']).toBe(ifMatch)
+  })
+
   it('is not tried again without a key', async () => {
     fetched.mockRejectedValue(new TypeError('failed'))
-    await problemOf(post('/sessions', {}))
+    await problemOf(post('/sessions', signIn))
     expect(fetched).toHaveBeenCalledTimes(1)
   })
 })
@@ -128,7 +139,7 @@ it('solves a challenge and asks again with the answer', async () => {
     .mockResolvedValueOnce(new Response('{"ok":true}', { status: 201 }))
   vi.stubGlobal('fetch', asked)
   connectChallenges(async () => 'TOKEN 1.2')
-  await expect(post('/orders', {}, 'key-1')).resolves.toEqual({ ok: true })
+  await expect(post('/orders', newOrder)).resolves.toEqual({ ok: true })
   const [, again] = asked.mock.calls.map(([, init]) => (init as RequestInit).headers as Record<string, string>)
   expect(again).toMatchObject({ 'challenge-answer': 'TOKEN 1.2', 'idempotency-key': 'key-1' })
 })

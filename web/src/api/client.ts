@@ -1,18 +1,26 @@
+// The API client: get('/orders/{id}', { path: { id } }). A call returns the response's body or throws an ApiError.
+// openapi-fetch types the calls and fills in the paths. Its createClient is not used, because it accepts misspelt optional fields.
+import { createFinalURL, defaultPathSerializer } from 'openapi-fetch'
 import { noteServerDate } from './clock'
+import type { Method, OptionsArgument, Path, RequestOptions, Result, StreamPath, UrlOptions } from './contract'
 import { ApiError, networkProblem, problemOf, unexpectedProblem } from './problem'
 
-type Query = Record<string, string | number | undefined>
-
-interface Call {
-  query?: Query
-  body?: unknown
+interface SendOptions {
   // Present on everything that changes something; it makes sending again safe.
   key?: string
   // For who is signed in or not: the session stays out of it.
   anonymous?: boolean
   signal?: AbortSignal
-  answer?: string // to a challenge
+  // The change takes effect only while the resource has this ETag. With this option, even undefined, it is
+  // never sent twice, because a repeat of a change that arrived would be refused as a conflict.
   ifMatch?: string
+}
+
+interface Call extends SendOptions {
+  path?: Record<string, unknown>
+  query?: Record<string, unknown>
+  body?: unknown
+  answer?: string // to a challenge
 }
 
 const root = '/api/v1'
@@ -61,7 +69,7 @@ const deviceKey = 'chepiao.device'
 
 export async function nameDevice(): Promise<void> {
   if (localStorage.getItem(deviceKey)) return
-  const named = await post<{ device_id: string }>('/devices', undefined).catch(() => undefined)
+  const named = await post('/devices').catch(() => undefined)
   if (named) localStorage.setItem(deviceKey, named.device_id)
 }
 
@@ -70,58 +78,50 @@ export function connectAdmission(read: () => string | undefined) {
   admission = read
 }
 
-export const get = <Result>(path: string, query?: Query, signal?: AbortSignal) =>
-  json<Result>('GET', path, { query, signal })
-
-export const post = <Result>(path: string, body: unknown, key?: string, signal?: AbortSignal) =>
-  json<Result>('POST', path, { body, key, signal })
-
-// Sent twice it changes nothing more.
-export const put = <Result>(path: string, body: unknown) => json<Result>('PUT', path, { body })
-
-// To get a session, not by one.
-export const postAnonymously = <Result>(path: string, body?: unknown) => json<Result>('POST', path, { body, anonymous: true })
-
-export const patch = <Result>(path: string, body: unknown) => json<Result>('PATCH', path, { body })
-
-export async function getText(path: string): Promise<string> {
-  return read((await send('GET', path, {})).text())
+function jsonMethod<M extends Method>(method: M) {
+  return async <P extends Path<M>>(path: P, ...[options]: OptionsArgument<RequestOptions<P, M> & SendOptions>): Promise<Result<P, M>> => {
+    const response = await send(method.toUpperCase(), path, options)
+    return read(response.status === 204 ? Promise.resolve() : response.json(), options?.signal)
+  }
 }
 
-export async function getBlob(path: string, query?: Query): Promise<Blob> {
-  return read((await send('GET', path, { query })).blob())
+export const get = jsonMethod('get')
+export const post = jsonMethod('post')
+export const put = jsonMethod('put')
+export const patch = jsonMethod('patch')
+export const remove = jsonMethod('delete')
+
+export async function getText<P extends Path>(path: P, ...[options]: OptionsArgument<UrlOptions<P>>): Promise<string> {
+  return read((await send('GET', path, options)).text())
+}
+
+export async function getBlob<P extends Path>(path: P, ...[options]: OptionsArgument<UrlOptions<P>>): Promise<Blob> {
+  return read((await send('GET', path, options)).blob())
 }
 
 // The body of a response that goes on, such as an event stream.
-export async function getStream(path: string, signal: AbortSignal): Promise<ReadableStream<Uint8Array>> {
+export async function getStream(path: StreamPath, signal: AbortSignal): Promise<ReadableStream<Uint8Array>> {
   const { body } = await send('GET', path, { signal })
   if (!body) throw new ApiError(unexpectedProblem)
   return body
 }
 
 // One page of a file, and the cursor of the next page if there is one.
-export async function getTextPage(path: string, query?: Query) {
-  const response = await send('GET', path, { query })
+export async function getTextPage<P extends Path>(path: P, ...[options]: OptionsArgument<UrlOptions<P>>) {
+  const response = await send('GET', path, options)
   return { text: await read(response.text()), next: response.headers.get('next-cursor') ?? undefined }
 }
 
-export const remove = <Result = undefined>(path: string) => json<Result>('DELETE', path, {})
-
-// A change that takes effect only while the resource has this ETag. It is never sent twice, because
-// a repeat of a change that arrived would be refused as a conflict.
-export const changeIfMatch = <Result>(method: string, path: string, ifMatch: string | undefined, call: Pick<Call, 'query' | 'body'> = {}) =>
-  json<Result>(method, path, { ...call, ifMatch })
-
-interface Upload extends Pick<Call, 'query' | 'ifMatch' | 'signal'> {
+interface Upload extends Pick<SendOptions, 'ifMatch' | 'signal'> {
   onProgress: (fraction: number) => void
 }
 
 // Sends a file with PUT. fetch cannot report how much of a body has been sent.
-export async function putFile<Result>(path: string, file: Blob, upload: Upload, isSecondTry = false): Promise<Result> {
+export async function putFile<P extends Path<'put'>>(path: P, file: Blob, upload: UrlOptions<P, 'put'> & Upload, isSecondTry = false): Promise<Result<P, 'put'>> {
   const bearer = await session.token()
   const response = await new Promise<Response>((resolve, reject) => {
     const xhr = new XMLHttpRequest()
-    xhr.open('PUT', url(path, upload.query))
+    xhr.open('PUT', urlOf(path, upload))
     const headers = { ...headersOf(upload, bearer), 'content-type': file.type || 'application/octet-stream' }
     for (const [name, value] of Object.entries(headers)) xhr.setRequestHeader(name, value)
     xhr.upload.onprogress = ({ loaded, total }) => upload.onProgress(total ? loaded / total : 0)
@@ -131,23 +131,24 @@ export async function putFile<Result>(path: string, file: Blob, upload: Upload, 
     upload.signal?.addEventListener('abort', () => xhr.abort())
     xhr.send(file)
   })
-  if (response.ok) return read(response.json() as Promise<Result>)
+  if (response.ok) return read(response.json())
   const problem = await problemOf(response)
   const wasRejected = problem.code === 'unauthenticated' && bearer !== undefined
-  if (wasRejected && (await session.renewed(bearer)) && !isSecondTry) return putFile(path, file, upload, true)
+  if (wasRejected && (await session.renewed(bearer)) && !isSecondTry) return putFile<P>(path, file, upload, true)
   throw new ApiError(problem)
 }
 
-export function url(path: string, query: Query = {}): string {
-  const given = Object.entries(query).filter((pair): pair is [string, string | number] => pair[1] !== undefined && pair[1] !== '')
-  const search = new URLSearchParams(given.map(([name, value]) => [name, String(value)]))
-  return root + path + (given.length ? `?${search}` : '')
+// For what the browser requests itself: links, images and EventSource.
+export const url = <P extends Path>(path: P, ...[options]: OptionsArgument<UrlOptions<P>>): string => urlOf(path, options)
+
+function urlOf(template: string, params: Call = {}): string {
+  return createFinalURL(template, { baseUrl: root, params, querySerializer })
 }
 
-async function json<Result>(method: string, path: string, call: Call): Promise<Result> {
-  const response = await send(method, path, call)
-  if (response.status === 204) return undefined as Result
-  return read(response.json() as Promise<Result>, call.signal)
+// An empty value means "not given".
+function querySerializer(query: Record<string, unknown>): string {
+  const given = Object.entries(query).filter(([, value]) => value !== undefined && value !== '')
+  return new URLSearchParams(given.map(([name, value]) => [name, String(value)])).toString()
 }
 
 // A body can break off, or be no JSON, after good headers.
@@ -160,11 +161,12 @@ async function read<Body>(body: Promise<Body>, signal?: AbortSignal): Promise<Bo
   }
 }
 
-async function send(method: string, path: string, call: Call, isSecondTry = false): Promise<Response> {
+async function send(method: string, template: string, call: Call = {}, isSecondTry = false): Promise<Response> {
+  const path = defaultPathSerializer(template, call.path ?? {})
   const guest = path === '/challenges' ? challengedGuest : guests?.tokenFor(method, path)
   const bearer = call.anonymous ? undefined : (guest ?? (await session.token()))
   const repeatable = !('ifMatch' in call) && (method !== 'POST' || call.key !== undefined)
-  const response = await reach(url(path, call.query), request(method, call, bearer), repeatable)
+  const response = await reach(urlOf(template, call), request(method, call, bearer), repeatable)
   noteServerDate(response.headers.get('date'))
   const created = response.headers.get('location')?.match(/\/orders\/([^/]+)$/)?.[1]
   if (guest && created) guests?.created(guest, created)
@@ -173,11 +175,11 @@ async function send(method: string, path: string, call: Call, isSecondTry = fals
   const wasRejected = problem.code === 'unauthenticated' && bearer !== undefined
   if (wasRejected && guest) guests?.rejected(guest, path)
   // It was not done, so it may be asked again.
-  else if (wasRejected && (await session.renewed(bearer)) && !isSecondTry) return send(method, path, call, true)
+  else if (wasRejected && (await session.renewed(bearer)) && !isSecondTry) return send(method, template, call, true)
   if (problem.code === 'challenge_required' && !call.answer) {
     challengedGuest = guest
     const answer = await solveChallenge().finally(() => (challengedGuest = undefined))
-    if (answer) return send(method, path, { ...call, answer })
+    if (answer) return send(method, template, { ...call, answer })
   }
   throw new ApiError(problem)
 }

@@ -1,4 +1,5 @@
 import { getStream } from './client'
+import type { StreamPath } from './contract'
 
 export interface ServerEvent {
   name: string
@@ -9,7 +10,7 @@ export interface ServerEvent {
 const silenceMs = 40_000
 
 // Reads server-sent events until the stream ends. EventSource cannot send the bearer token.
-export async function readEvents(path: string, signal: AbortSignal, onEvent: (event: ServerEvent) => void): Promise<void> {
+export async function readEvents(path: StreamPath, signal: AbortSignal, onEvent: (event: ServerEvent) => void): Promise<void> {
   const reader = (await getStream(path, signal)).getReader()
   const read = (): ReturnType<typeof reader.read> => {
     const timer = setTimeout(() => void reader.cancel(), silenceMs)

@@ -1,13 +1,11 @@
+import type { Query } from './contract'
 import type { components } from './schema'
 
-type Schemas = components['schemas']
+export type Schemas = components['schemas']
 
 export type Alert = Schemas['Alert']
-export type AskingDevice = Schemas['AskingDevice']
 export type AvailabilityEvent = Schemas['AvailabilityEvent']
 export type BoardingTicket = Schemas['BoardingTicket']
-export type Challenge = Schemas['Challenge']
-export type ChannelReceipt = Schemas['ChannelReceipt']
 export type CheapestClasses = Schemas['CheapestClasses']
 export type ClassOffer = Schemas['ClassOffer']
 export type Departure = Schemas['Departure']
@@ -17,21 +15,12 @@ export type EmailWish = Schemas['EmailWish']
 export type FactorEnrolment = Schemas['FactorEnrolment']
 export type FactorSecret = Schemas['FactorSecret']
 export type Farewell = Schemas['Farewell']
-export type InvoiceBuyer = Pick<Schemas['InvoiceBuyer'], 'name'> & Partial<Schemas['InvoiceBuyer']>
+export type InvoiceBuyer = Schemas['InvoiceBuyer']
 export type Invoices = Schemas['Invoices']
 export type Job = Schemas['Job']
 export type Journey = Schemas['Journey']
 export type LowestFare = Schemas['LowestFare']
-export interface JourneyQuery {
-  from: string
-  to: string
-  date: string
-  passengers?: number
-  changes?: number
-  depart_after?: string
-  arrive_by?: string
-  not_before?: string
-}
+export type JourneyQuery = Query<'/journeys'>
 export type KnownTraveller = Schemas['KnownTraveller']
 export type Leg = Schemas['Leg']
 export type Letter = Schemas['Letter']
@@ -47,13 +36,9 @@ export type NewOrder = Schemas['NewOrder']
 export type NewPassenger = Schemas['NewPassenger'] & Required<Pick<Schemas['NewPassenger'], 'type' | 'document_type' | 'document_number'>>
 export type NewWaiting = Schemas['NewWaiting']
 export type NewWatchJob = Schemas['NewWatchJob']
-export type NotificationChannel = Schemas['NotificationChannel']
-export type NotificationChannels = Schemas['NotificationChannels']
 export type WatchJob = Schemas['WatchJob']
 export type NewSession = Schemas['NewSession']
 export type Notice = Schemas['Notice']
-export type Notices = Schemas['Notices']
-export type OpenSession = Schemas['OpenSession']
 export type Order = Schemas['Order']
 export type OrderLeg = Schemas['OrderLeg']
 export type OrderQuote = Schemas['OrderQuote']
@@ -62,8 +47,6 @@ export type Payment = Schemas['Payment']
 export type PaymentMethod = Schemas['PaymentMethod']
 export type PassengerType = Schemas['PassengerType']
 export type Passengers = Schemas['Passengers']
-export type Permissions = Schemas['Permissions']
-export type Phone = Schemas['Phone']
 export type PlaceMatch = Schemas['PlaceMatch']
 export type Quote = Schemas['Quote']
 export type Receipt = Schemas['Receipt']
@@ -71,7 +54,6 @@ export type Sale = Schemas['Sale']
 export type SaleEntry = Schemas['Entry']
 export type Seat = Schemas['Seat']
 export type SeatChoice = Schemas['SeatChoice']
-export type SeatMap = Schemas['SeatMap']
 export type SeatMapCoach = Schemas['SeatMapCoach']
 export type SeatPosition = Schemas['SeatPosition']
 export type Session = Schemas['Session']
@@ -85,5 +67,3 @@ export type TicketTerms = Schemas['TicketTerms']
 export type Waiting = Schemas['Waiting']
 export type Waiver = Schemas['Waiver']
 export type ProviderReturn = Schemas['ProviderReturn']
-export type ProviderSession = Schemas['ProviderSession']
-export type ProviderSignIn = Schemas['ProviderSignIn']

@@ -16,7 +16,7 @@ const device = {
 
 beforeEach(() => {
   vi.spyOn(api, 'askingDevice').mockResolvedValue(device)
-  vi.spyOn(api, 'answerDevice').mockResolvedValue()
+  vi.spyOn(api, 'answerDevice').mockResolvedValue(undefined)
 })
 
 async function shown(hash = '#asked') {

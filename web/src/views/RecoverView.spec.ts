@@ -24,7 +24,7 @@ async function shown(hash = '') {
 
 it('sets a password with the code of the letter', async () => {
   vi.spyOn(api, 'askRecovery').mockResolvedValue(receipt)
-  vi.spyOn(api, 'resetPassword').mockResolvedValue()
+  vi.spyOn(api, 'resetPassword').mockResolvedValue(undefined)
   const { view, send } = await shown()
   await send({ 'Username': ' wei ' })
   expect(api.askRecovery).toHaveBeenCalledWith('wei')
@@ -37,7 +37,7 @@ it('sets a password with the code of the letter', async () => {
 })
 
 it('takes the link of the letter and forgets it once it is used', async () => {
-  vi.spyOn(api, 'resetPassword').mockResolvedValue()
+  vi.spyOn(api, 'resetPassword').mockResolvedValue(undefined)
   const { view, router, send } = await shown('#of-the-letter')
   expect(view.text()).not.toContain('Code from the email')
   await send({ 'New password': 'a new horse' })

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { url } from '@/api/client'
 import { api } from '@/api/endpoints'
 import { useLoad } from '@/composables/useLoad'
 import EntryCard from '@/features/sale/EntryCard.vue'
@@ -58,7 +59,7 @@ const mayEnter = computed(() => !entry.value || entry.value.status === 'passed')
       <details v-if="entry" class="px-1 text-muted">
         <summary class="flex min-h-11 cursor-pointer items-center text-rail">{{ $t('sale.fair') }}</summary>
         <p>{{ $t('sale.fairText', { person: entry.person }) }}</p>
-        <a :href="`/api/v1/sales/${id}/record`" class="inline-flex min-h-11 items-center text-rail underline underline-offset-4">
+        <a :href="url('/sales/{id}/record', { path: { id } })" class="inline-flex min-h-11 items-center text-rail underline underline-offset-4">
           {{ $t('sale.record') }}
         </a>
       </details>

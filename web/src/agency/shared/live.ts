@@ -1,6 +1,7 @@
 // Live changes of tasks, terminals, the balance and the inbox.
 import { computed, onScopeDispose, reactive, watchEffect } from 'vue'
 import { createSharedComposable, useDocumentVisibility } from '@vueuse/core'
+import type { StreamPath } from '@/api/contract'
 import { readEvents } from '@/api/eventStream'
 import { useAccessStore } from '@/stores/access'
 import type { TaskState } from './tasks'
@@ -25,7 +26,7 @@ export const useChanges = createSharedComposable(() => {
   const broken = reactive(new Set<string>())
   const isStaff = computed(() => access.may('watchAgencyTasks'))
 
-  async function follow(path: string, signal: AbortSignal): Promise<void> {
+  async function follow(path: StreamPath, signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
       await readEvents(path, signal, ({ name, data }) => {
         broken.delete(path)
@@ -38,7 +39,7 @@ export const useChanges = createSharedComposable(() => {
     }
   }
 
-  function keepOpen(path: string, isWanted: () => boolean): void {
+  function keepOpen(path: StreamPath, isWanted: () => boolean): void {
     watchEffect((onCleanup) => {
       if (visibility.value !== 'visible' || !isWanted()) return
       const controller = new AbortController()

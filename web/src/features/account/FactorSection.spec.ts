@@ -22,7 +22,7 @@ it('turns on with a code of the authenticator and shows the codes for paper', as
 })
 
 it('turns off with a code and the password', async () => {
-  vi.spyOn(api, 'removeFactor').mockResolvedValue()
+  vi.spyOn(api, 'removeFactor').mockResolvedValue(undefined)
   const section = mount(FactorSection, { props: { me: sampleMe({ second_factor: true }) } })
   await section.get('button').trigger('click')
   const [code, password] = section.findAll('input')

@@ -1,10 +1,8 @@
-import { postAnonymously } from '@/api/client'
-import type { components } from '@/api/schema'
-
-type Schemas = components['schemas']
+import { post } from '@/api/client'
+import type { Schemas } from '@/api/types'
 
 export const guestApi = {
-  begin: (guest: Schemas['NewGuest']): Promise<Schemas['GuestSession']> => postAnonymously('/guest-sessions', guest),
-  orders: (token: string): Promise<Schemas['GuestOrders']> => postAnonymously('/guest-orders', { token }),
-  resendLink: (lost: Schemas['LostGuestLink']): Promise<void> => postAnonymously('/guest-links', lost),
+  begin: (guest: Schemas['NewGuest']) => post('/guest-sessions', { body: guest, anonymous: true }),
+  orders: (token: string) => post('/guest-orders', { body: { token }, anonymous: true }),
+  resendLink: (lost: Schemas['LostGuestLink']) => post('/guest-links', { body: lost, anonymous: true }),
 }

@@ -1,7 +1,5 @@
 import { get } from '@/api/client'
-import type { components } from '@/api/schema'
-
-type Schemas = components['schemas']
+import type { Schemas } from '@/api/types'
 
 export type Shop = Schemas['Shop']
 export type ShopImage = Schemas['ShopImage']
@@ -10,6 +8,6 @@ export type ShopPageSummary = Schemas['ShopPageSummary']
 export type ShopText = Schemas['ShopText']
 
 export const shopApi = {
-  get: (signal?: AbortSignal): Promise<Shop> => get('/shop', undefined, signal),
-  page: (slug: string, signal?: AbortSignal): Promise<ShopPage> => get(`/shop/pages/${encodeURIComponent(slug)}`, undefined, signal),
+  get: (signal?: AbortSignal) => get('/shop', { signal }),
+  page: (slug: string, signal?: AbortSignal) => get('/shop/pages/{name}', { path: { name: slug }, signal }),
 }

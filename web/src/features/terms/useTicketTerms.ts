@@ -1,5 +1,6 @@
 import { watch } from 'vue'
 import { get } from '@/api/client'
+import type { Query } from '@/api/contract'
 import type { StationRef, TicketTerms } from '@/api/types'
 import { useLoad } from '@/composables/useLoad'
 
@@ -14,12 +15,11 @@ export interface TermsLeg {
 }
 
 export function useTicketTerms(leg: () => TermsLeg): ReturnType<typeof useLoad<TicketTerms>> {
-  const path = (): string => `/departures/${encodeURIComponent(leg().departure_id)}/terms`
-  const query = (): Record<string, string | undefined> => {
+  const query = (): Query<'/departures/{id}/terms'> => {
     const { from, to, prices, soldAt } = leg()
     return { from: from.code, to: to.code, prices: prices?.join(), sold_at: soldAt }
   }
-  const terms = useLoad((signal) => get<TicketTerms>(path(), query(), signal))
-  watch(() => path() + JSON.stringify(query()), terms.load, { immediate: true })
+  const terms = useLoad((signal) => get('/departures/{id}/terms', { path: { id: leg().departure_id }, query: query(), signal }))
+  watch(() => leg().departure_id + JSON.stringify(query()), terms.load, { immediate: true })
   return terms
 }

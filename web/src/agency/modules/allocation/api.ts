@@ -1,8 +1,7 @@
 import { get } from '@/api/client'
 import { serverNow } from '@/api/clock'
-import type { components } from '@/api/schema'
+import type { Schemas } from '@/api/types'
 
-type Schemas = components['schemas']
 type Terminal = Schemas['AgencyTerminal']
 
 export interface TerminalShare extends Terminal {
@@ -15,8 +14,8 @@ export interface TerminalShare extends Terminal {
 export async function loadSpread(hours: number, signal: AbortSignal): Promise<TerminalShare[]> {
   const from = new Date(serverNow() - hours * 3_600_000).toISOString().replace(/:.*/, ':00:00Z')
   const [{ terminals }, { rows }] = await Promise.all([
-    get<Schemas['AgencyTerminals']>('/admin/agency/terminals', undefined, signal),
-    get<Schemas['AgencyStatistics']>('/admin/agency/statistics', { by: 'terminal', from }, signal),
+    get('/admin/agency/terminals', { signal }),
+    get('/admin/agency/statistics', { query: { by: 'terminal', from }, signal }),
   ])
   const sums = new Map(rows.map((row) => [row.terminal_id, row]))
   return terminals

@@ -1,7 +1,8 @@
 import { get } from '@/api/client'
-import type { components } from '@/api/schema'
+import type { Schemas } from '@/api/types'
+import type { Scope } from '../../shared/useScope'
 
-export type Summary = components['schemas']['AgencyDashboard']
+export type Summary = Schemas['AgencyDashboard']
 export type TaskFigures = NonNullable<Summary['tasks']>
 
-export const getSummary = (root: string, signal: AbortSignal) => get<Summary>(`${root}/summary`, undefined, signal)
+export const getSummary = (root: Scope['root'], signal: AbortSignal) => get(`${root}/summary`, { signal })

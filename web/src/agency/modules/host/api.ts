@@ -1,8 +1,8 @@
 import { post } from '@/api/client'
-import type { components } from '@/api/schema'
+import type { Schemas } from '@/api/types'
 
-export type Screen = components['schemas']['HostScreen']
+export type Screen = Schemas['HostScreen']
 
 // The host books, tickets and refunds once per key.
-export const sendCommand = (workplace: string, text: string, key: string): Promise<Screen> =>
-  post(`/host/sessions/${workplace}/commands`, { text, idempotencyKey: key })
+export const sendCommand = (workplace: string, text: string, key: string) =>
+  post('/host/sessions/{name}/commands', { path: { name: workplace }, body: { text, idempotencyKey: key } })

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, shallowRef } from 'vue'
 import { useI18n } from 'vue-i18n'
+import type { Query } from '@/api/contract'
 import { useList } from '@/console/composables/useList'
 import type { Column } from '@/console/ui/column'
 import DataTable from '@/console/ui/DataTable.vue'
@@ -21,7 +22,7 @@ import { timeWithSeconds } from './period'
 const { t } = useI18n()
 const scope = useScope('listMemberCalls')
 const list = useList({
-  filters: { user: '', key: '', operation: '', outcome: '', request_id: '', from: '', until: '' },
+  filters: { user: '', key: '', operation: '', outcome: '', request_id: '', from: '', until: '' } satisfies Query<'/admin/agency/calls'>,
   load: (query, signal) => listCalls(scope, query, signal),
 })
 const open = shallowRef<Call>()

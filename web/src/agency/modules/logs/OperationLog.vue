@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
+import type { Query } from '@/api/contract'
 import { useList } from '@/console/composables/useList'
 import type { Column } from '@/console/ui/column'
 import DataTable from '@/console/ui/DataTable.vue'
@@ -15,7 +16,10 @@ import { timeWithSeconds } from './period'
 
 const { t } = useI18n()
 const scope = useScope('listAgencyOperations')
-const list = useList({ filters: { user: '', outcome: '', from: '', until: '' }, load: (query, signal) => listOperations(scope, query, signal) })
+const list = useList({
+  filters: { user: '', outcome: '', from: '', until: '' } satisfies Query<'/admin/agency/operations'>,
+  load: (query, signal) => listOperations(scope, query, signal),
+})
 
 // Enrolment is the one entry that needs no permission, and so has no title.
 const titleOf = (row: Operation): string => serverText<'title', string | null>(row, 'title') ?? (row.path.endsWith('/enrol') ? t('a.logs.operations.enrolment') : `${row.method} ${row.path}`)

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
+import type { Query } from '@/api/contract'
 import { useList } from '@/console/composables/useList'
 import type { Column } from '@/console/ui/column'
 import DataTable from '@/console/ui/DataTable.vue'
@@ -20,7 +21,7 @@ const { t, te } = useI18n()
 const scope = useScope('listTerminalEvents')
 const mayOpen = useAccessStore().may('getTerminal')
 const list = useList({
-  filters: { office: '', terminal: '', what: '', from: '', until: '' },
+  filters: { office: '', terminal: '', what: '', from: '', until: '' } satisfies Query<'/admin/agency/terminal-events'>,
   async load(query, signal) {
     // An office number that is still being typed matches nothing.
     const office = query.office.normalize('NFKC').trim().toUpperCase()

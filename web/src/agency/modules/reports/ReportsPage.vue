@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useRoute, type RouteLocationRaw } from 'vue-router'
+import type { Query } from '@/api/contract'
 import { useResource } from '@/console/composables/useResource'
 import { useUrlState } from '@/console/composables/useUrlState'
 import RangeFields from '@/console/modules/reports/RangeFields.vue'
@@ -38,7 +39,7 @@ const name = computed({
 const kind = computed((): ReportKind => reportKinds[name.value])
 const by = computed({ get: () => (!kind.value.isRanking && groupings.find((each) => each === state.by)) || kind.value.by, set: (chosen) => (state.by = chosen) })
 const range = computed(() => (isDay(state.from) && isDay(state.until) ? { from: state.from, until: state.until } : presets[0][1]))
-const query = computed(() => ({ ...instants(range.value), zone, type: state.type, terminal: state.terminal, user: isStaff ? state.user : '', by: `${by.value},outcome` }))
+const query = computed((): Query<'/admin/agency/statistics'> => ({ ...instants(range.value), zone, type: state.type, terminal: state.terminal, user: isStaff ? state.user : '', by: `${by.value},outcome` }))
 
 const report = useResource(async (signal) => {
   const asked = { by: by.value, days: range.value }

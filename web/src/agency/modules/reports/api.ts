@@ -1,7 +1,9 @@
 import { get } from '@/api/client'
-import type { components } from '@/api/schema'
+import type { Query } from '@/api/contract'
+import type { Schemas } from '@/api/types'
+import type { Scope } from '../../shared/useScope'
 
-export type Statistics = components['schemas']['AgencyStatistics']
+export type Statistics = Schemas['AgencyStatistics']
 
-export const getStatistics = (root: string, query: Record<string, string | undefined>, signal?: AbortSignal): Promise<Statistics> =>
-  get(`${root}/statistics`, query, signal)
+export const getStatistics = (root: Scope['root'], query: Query<'/admin/agency/statistics'>, signal?: AbortSignal) =>
+  get(`${root}/statistics`, { query, signal })

@@ -1,25 +1,22 @@
 import { get, put, remove } from '@/api/client'
 import { api } from '@/api/endpoints'
-import type { components } from '@/api/schema'
+import type { Schemas } from '@/api/types'
 
-type Schemas = components['schemas']
 export type Setting = Schemas['AgencySetting']
 
 export const everywhere = '/'
 
-const pathOf = (key: string, scope: string): string => `/admin/agency/settings/${encodeURIComponent(key)}?${new URLSearchParams({ scope })}`
-
 export const settingsApi = {
-  list: async (scope: string, signal?: AbortSignal) => (await get<Schemas['AgencySettings']>('/admin/agency/settings', { scope }, signal)).settings,
-  set: (key: string, scope: string, value: string) => put<Setting>(pathOf(key, scope), { value }),
-  reset: (key: string, scope: string) => remove(pathOf(key, scope)),
+  list: async (scope: string, signal?: AbortSignal) => (await get('/admin/agency/settings', { query: { scope }, signal })).settings,
+  set: (key: string, scope: string, value: string) => put('/admin/agency/settings/{name}', { path: { name: key }, query: { scope }, body: { value } }),
+  reset: (key: string, scope: string) => remove('/admin/agency/settings/{name}', { path: { name: key }, query: { scope } }),
 }
 
 // The scopes whose settings the user may see, widest first: those of their grants, and of the offices within.
 export async function loadScopes(signal: AbortSignal): Promise<string[]> {
   const [{ grants }, offices] = await Promise.all([
     api.permissions(),
-    get<Schemas['AgencyOffices']>('/admin/agency/offices', undefined, signal).then(({ offices }) => offices, () => []),
+    get('/admin/agency/offices', { signal }).then(({ offices }) => offices, () => []),
   ])
   const granted = [...new Set(grants.filter(({ role }) => role !== 'customer').map(({ scope }) => scope))]
   // Only the server knows which of several roles includes the permission.

@@ -1,9 +1,9 @@
 import { post } from '@/api/client'
-import type { components } from '@/api/schema'
+import type { Schemas } from '@/api/types'
 import type { PastedRequest } from './pastedRequest'
 
-export type SignatureCheck = components['schemas']['SignatureCheck']
+export type SignatureCheck = Schemas['SignatureCheck']
 
 // `text` is what the caller's program signed.
-export const checkSignature = ({ body, ...request }: PastedRequest, text: string): Promise<SignatureCheck> =>
-  post('/agency/signature-checks', { ...request, body: body || undefined, text: text || undefined })
+export const checkSignature = ({ body, ...request }: PastedRequest, text: string) =>
+  post('/agency/signature-checks', { body: { ...request, body: body || undefined, text: text || undefined } })

@@ -1,33 +1,31 @@
 import { get, post } from '@/api/client'
+import type { Query } from '@/api/contract'
 import { asProblem } from '@/api/problem'
-import type { components } from '@/api/schema'
+import type { Schemas } from '@/api/types'
 import { download } from '@/console/ui/download'
 import { locale } from '@/i18n'
 import { listOwnTerminals, listTerminals, type OwnTerminal } from '../terminals/api'
 
-type Schemas = components['schemas']
 export type TaskDetail = Schemas['AgencyTaskDetail']
 export type Batch = Schemas['AgencyTaskBatch']
 export type BatchResult = Schemas['AgencyTaskBatchResults']['results'][number]
 export type Settlement = Schemas['AgencySettling']
-export type TaskQuery = Record<string, string | number | undefined>
+export type TaskQuery = Query<'/admin/agency/tasks'>
 export type TerminalChoice = Pick<OwnTerminal, 'terminal_id' | 'office' | 'pid' | 'name' | 'mode' | 'online'>
 
-const root = (isStaff: boolean): string => (isStaff ? '/admin/agency' : '/agency')
-const tasksPath = (isStaff: boolean): string => (isStaff ? '/admin/agency/tasks' : '/tasks')
-const taskPath = (id: string, isStaff: boolean): string => `${tasksPath(isStaff)}/${encodeURIComponent(id)}`
+const root = (isStaff: boolean) => (isStaff ? '/admin/agency' : '/agency')
 
-export const listTasks = (query: TaskQuery, isStaff: boolean, signal?: AbortSignal) => get<Schemas['AgencyTasks']>(tasksPath(isStaff), query, signal)
-export const getTask = (id: string, isStaff: boolean, signal?: AbortSignal) => get<TaskDetail>(taskPath(id, isStaff), undefined, signal)
-export const cancelTask = (id: string, isStaff: boolean) => post<undefined>(`${taskPath(id, isStaff)}/cancel`, undefined)
-export const retryOwnTask = (id: string) => post<Schemas['AgencyTaskName']>(`${taskPath(id, false)}/retry`, undefined)
+export const listTasks = (query: TaskQuery, isStaff: boolean, signal?: AbortSignal) => get(isStaff ? '/admin/agency/tasks' : '/tasks', { query, signal })
+export const getTask = (id: string, isStaff: boolean, signal?: AbortSignal) => get(isStaff ? '/admin/agency/tasks/{id}' : '/tasks/{id}', { path: { id }, signal })
+export const cancelTask = (id: string, isStaff: boolean) => post(isStaff ? '/admin/agency/tasks/{id}/cancel' : '/tasks/{id}/cancel', { path: { id } })
+export const retryOwnTask = (id: string) => post('/tasks/{id}/retry', { path: { id } })
 // A task in review runs again itself, and then the answer is empty.
-export const retryTask = (id: string, reason: string) => post<Schemas['AgencyTaskName'] | undefined>(`${taskPath(id, true)}/retry`, { reason })
-export const settleTask = (id: string, settlement: Settlement) => post<undefined>(`${taskPath(id, true)}/settle`, settlement)
+export const retryTask = (id: string, reason: string) => post('/admin/agency/tasks/{id}/retry', { path: { id }, body: { reason } })
+export const settleTask = (id: string, settlement: Settlement) => post('/admin/agency/tasks/{id}/settle', { path: { id }, body: settlement })
 export const runBatch = async (batch: Batch, isStaff: boolean): Promise<BatchResult[]> =>
-  (await post<Schemas['AgencyTaskBatchResults']>(`${root(isStaff)}/task-batches`, batch)).results
-export const exportTasks = (query: TaskQuery, format: 'xlsx' | 'csv', isStaff: boolean): Promise<void> =>
-  download(`${root(isStaff)}/exports/tasks`, `tasks.${format}`, { ...query, format, lang: locale.value })
+  (await post(`${root(isStaff)}/task-batches`, { body: batch })).results
+export const exportTasks = (query: Partial<Query<'/admin/agency/exports/{name}'>>, format: 'xlsx' | 'csv', isStaff: boolean) =>
+  download(`${root(isStaff)}/exports/{name}`, `tasks.${format}`, { path: { name: 'tasks' }, query: { ...query, format, lang: locale.value } })
 export const listTerminalChoices = async (isStaff: boolean, signal: AbortSignal): Promise<TerminalChoice[]> =>
   isStaff ? (await listTerminals({}, signal)).terminals : listOwnTerminals(signal)
 
@@ -45,7 +43,7 @@ export async function findTask(id: string, mayBeStaff: boolean, signal?: AbortSi
 export async function getWholeResult(id: string, isStaff: boolean): Promise<Blob> {
   const parts: BlobPart[] = []
   for (let offset: number | null = 0; offset !== null; ) {
-    const { part, next }: Schemas['AgencyResultPart'] = await get(`${taskPath(id, isStaff)}/result`, { offset })
+    const { part, next }: Schemas['AgencyResultPart'] = await get(isStaff ? '/admin/agency/tasks/{id}/result' : '/tasks/{id}/result', { path: { id }, query: { offset } })
     parts.push(Uint8Array.from(atob(part), (byte) => byte.charCodeAt(0)))
     offset = next
   }

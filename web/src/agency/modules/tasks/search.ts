@@ -1,6 +1,6 @@
 import { asProblem } from '@/api/problem'
 import type { Task } from '../../shared/tasks'
-import { findTask, listTasks } from './api'
+import { findTask, listTasks, type TaskQuery } from './api'
 import { typedCode } from './filters'
 
 export const matchesShown = 8
@@ -14,7 +14,7 @@ export function searchKeys(text: string): { id?: string; pnr?: string; requestId
 
 export async function searchTasks(text: string, isStaff: boolean, signal: AbortSignal): Promise<Task[]> {
   const { id, pnr, requestId } = searchKeys(text)
-  const list = async (query: Record<string, string>) => (await listTasks({ ...query, limit: matchesShown }, isStaff, signal)).tasks
+  const list = async (query: TaskQuery) => (await listTasks({ ...query, limit: matchesShown }, isStaff, signal)).tasks
   const byId = (taskId: string) =>
     findTask(taskId, isStaff, signal).then(({ task }) => [task], (error: unknown) => {
       if (signal.aborted || asProblem(error).code !== 'unknown_job') throw error

@@ -1,7 +1,7 @@
 import { get, getBlob, post, put, remove } from '@/api/client'
-import type { components, operations } from '@/api/schema'
+import type { Query } from '@/api/contract'
+import type { Schemas } from '@/api/types'
 
-type Schemas = components['schemas']
 export type Terminal = Schemas['AgencyTerminal']
 export type TerminalDetail = Schemas['AgencyTerminalDetail']
 export type TerminalFields = Partial<Schemas['AgencyTerminalWish']>
@@ -10,32 +10,28 @@ export type Status = Terminal['status']
 export type PnrKind = 'produced' | 'ticketed'
 export type Screen = Schemas['AgencyScreens']['screens'][number] | Schemas['AgencyScreens']['images'][number]
 
-type ListQuery = Partial<Record<keyof NonNullable<operations['listTerminals']['parameters']['query']>, string | number>>
-
-const root = '/admin/agency/terminals'
-const pathOf = (id: string): string => `${root}/${encodeURIComponent(id)}`
 const limit = 25
 
-export const listTerminals = (query: ListQuery, signal?: AbortSignal): Promise<Schemas['AgencyTerminals']> => get(root, query, signal)
-export const listOwnTerminals = async (signal?: AbortSignal): Promise<OwnTerminal[]> => (await get<Schemas['AgencyOwnTerminals']>('/terminals', undefined, signal)).terminals
-export const getTerminal = (id: string, signal?: AbortSignal): Promise<TerminalDetail> => get(pathOf(id), { deleted: 'true' }, signal)
-export const addTerminal = (fields: TerminalFields): Promise<Terminal> => post(root, fields)
-export const changeTerminal = (id: string, fields: TerminalFields): Promise<Terminal> => put(pathOf(id), fields)
-export const deleteTerminal = (id: string): Promise<undefined> => remove(pathOf(id))
+export const listTerminals = (query: Query<'/admin/agency/terminals'>, signal?: AbortSignal) => get('/admin/agency/terminals', { query, signal })
+export const listOwnTerminals = async (signal?: AbortSignal): Promise<OwnTerminal[]> => (await get('/terminals', { signal })).terminals
+export const getTerminal = (id: string, signal?: AbortSignal) => get('/admin/agency/terminals/{id}', { path: { id }, query: { deleted: 'true' }, signal })
+export const addTerminal = (fields: TerminalFields) => post('/admin/agency/terminals', { body: fields })
+export const changeTerminal = (id: string, fields: TerminalFields) => put('/admin/agency/terminals/{id}', { path: { id }, body: fields })
+export const deleteTerminal = (id: string) => remove('/admin/agency/terminals/{id}', { path: { id } })
 
-export const createCode = (id: string): Promise<Schemas['AgencyInvitation']> => post(`${pathOf(id)}/invitation`, undefined)
-export const createSecret = (id: string): Promise<Schemas['AgencyTerminalSecret']> => post(`${pathOf(id)}/secret`, undefined)
+export const createCode = (id: string) => post('/admin/agency/terminals/{id}/invitation', { path: { id } })
+export const createSecret = (id: string) => post('/admin/agency/terminals/{id}/secret', { path: { id } })
 
-export const listPnrs = (id: string, kind: PnrKind, before: string, signal?: AbortSignal): Promise<Schemas['AgencyTerminalPnrs']> =>
-  get(`${pathOf(id)}/pnrs`, { kind, before, limit }, signal)
-export const listStatusChanges = (id: string, before: string, signal?: AbortSignal): Promise<Schemas['AgencyTerminalHistory']> =>
-  get(`${pathOf(id)}/history`, { before, limit }, signal)
+export const listPnrs = (id: string, kind: PnrKind, before: string, signal?: AbortSignal) =>
+  get('/admin/agency/terminals/{id}/pnrs', { path: { id }, query: { kind, before, limit }, signal })
+export const listStatusChanges = (id: string, before: string, signal?: AbortSignal) =>
+  get('/admin/agency/terminals/{id}/history', { path: { id }, query: { before, limit }, signal })
 
-export const requestScreen = (id: string): Promise<undefined> => post(`${pathOf(id)}/screens`, undefined)
-export const getScreenImage = (id: string, image: string): Promise<Blob> => getBlob(`${pathOf(id)}/screens/${encodeURIComponent(image)}`)
+export const requestScreen = (id: string) => post('/admin/agency/terminals/{id}/screens', { path: { id } })
+export const getScreenImage = (id: string, image: string) => getBlob('/admin/agency/terminals/{id}/screens/{name}', { path: { id, name: image } })
 
 // Texts and pictures together, newest first.
 export async function listScreens(id: string, signal?: AbortSignal): Promise<Screen[]> {
-  const { screens, images } = await get<Schemas['AgencyScreens']>(`${pathOf(id)}/screens`, undefined, signal)
+  const { screens, images } = await get('/admin/agency/terminals/{id}/screens', { path: { id }, signal })
   return [...images, ...screens].sort((a, b) => Date.parse(b.at) - Date.parse(a.at))
 }

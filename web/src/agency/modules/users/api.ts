@@ -1,23 +1,20 @@
 import { get, post, put, remove } from '@/api/client'
-import type { components } from '@/api/schema'
+import type { Query } from '@/api/contract'
+import type { Schemas } from '@/api/types'
 
-type Schemas = components['schemas']
 export type Member = Schemas['AgencyMembership']
 export type MemberDetail = Schemas['AgencyMemberDetail']
 export type PasswordReset = Schemas['AgencyPasswordReset']
-export type MemberQuery = Partial<Record<'q' | 'status' | 'role' | 'scope' | 'before', string>> & { limit?: number }
 
-const members = '/admin/agency/members'
-const member = (name: string): string => `${members}/${encodeURIComponent(name)}`
+export const listMembers = (query: Query<'/admin/agency/members'>, signal?: AbortSignal) => get('/admin/agency/members', { query, signal })
+export const getMember = (name: string, signal?: AbortSignal) => get('/admin/agency/members/{name}', { path: { name }, signal })
+export const addMember = (user: Schemas['NewAgencyMember']) => post('/admin/agency/members', { body: user })
+export const changeMember = (name: string, changes: Schemas['AgencyMemberWish']) => put('/admin/agency/members/{name}', { path: { name }, body: changes })
+export const approveMember = (name: string, rights: Schemas['AgencyMemberApproval']) =>
+  post('/admin/agency/members/{name}/approval', { path: { name }, body: rights })
+export const setMemberStatus = (name: string, status: 'active' | 'disabled') => put('/admin/agency/members/{name}/status', { path: { name }, body: { status } })
+export const resetMemberPassword = (name: string) => post('/admin/agency/members/{name}/password-reset', { path: { name } })
+export const deleteMember = (name: string) => remove('/admin/agency/members/{name}', { path: { name } })
+export const applyForMembership = (scope: string) => post('/agency/me', { body: { scope } })
 
-export const listMembers = (query: MemberQuery, signal?: AbortSignal) => get<Schemas['AgencyMembers']>(members, query, signal)
-export const getMember = (name: string, signal?: AbortSignal) => get<MemberDetail>(member(name), undefined, signal)
-export const addMember = (user: Schemas['NewAgencyMember']) => post<Member>(members, user)
-export const changeMember = (name: string, changes: Schemas['AgencyMemberWish']) => put<Member>(member(name), changes)
-export const approveMember = (name: string, rights: Schemas['AgencyMemberApproval']) => post<Member>(`${member(name)}/approval`, rights)
-export const setMemberStatus = (name: string, status: 'active' | 'disabled') => put<Member>(`${member(name)}/status`, { status })
-export const resetMemberPassword = (name: string) => post<PasswordReset>(`${member(name)}/password-reset`, undefined)
-export const deleteMember = (name: string) => remove(member(name))
-export const applyForMembership = (scope: string) => post<Member>('/agency/me', { scope })
-
-export const listMemberKeys = (name: string, signal?: AbortSignal) => get<Schemas['AgencyKeys']>(`${member(name)}/keys`, undefined, signal)
+export const listMemberKeys = (name: string, signal?: AbortSignal) => get('/admin/agency/members/{name}/keys', { path: { name }, signal })

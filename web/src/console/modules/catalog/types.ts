@@ -1,8 +1,7 @@
-import type { components } from '@/api/schema'
+import type { Body, Query, Result } from '@/api/contract'
+import type { Schemas } from '@/api/types'
 
 // The types of the catalog's drafts and versions.
-
-type Schemas = components['schemas']
 
 export type Draft = Schemas['Draft']
 export type DraftChange = Schemas['DraftChange']
@@ -10,7 +9,6 @@ export type Version = Schemas['CatalogVersion']
 export type Activation = Schemas['CatalogActivation']
 export type Difference = Schemas['CatalogDifference']
 export type Impact = Schemas['CatalogImpact']
-export type CatalogProblem = Schemas['CatalogProblem']
 export type ConflictPolicy = Schemas['ConflictPolicy']
 export type ImportRisk = Schemas['ImportRisk']
 export type Unsellable = Schemas['Unsellable']
@@ -60,30 +58,12 @@ export interface Page<Item> {
   next_cursor: string | null
 }
 
-export type ListQuery = {
-  q?: string
-  // A field such as `name`, or `-name` for descending order.
-  sort?: string
-  // `field:value`, such as `stops.station:LIS`.
-  where?: string
-  // Only what the draft has edited.
-  edited?: 'true'
-  limit?: number
-  offset?: number
-  cursor?: string
-}
+export type ListQuery = Query<'/admin/catalog/drafts/{draft}/{collection}'>
 
 // One edit of a batch. A null value deletes. An entity that exists needs the `etag` it was read with.
 export type Edit = { [C in Collection]: { collection: C; key?: string; value: Values[C] | null; etag?: string } }[Collection]
 
 // What a review was based on. An activation is refused if either has changed.
-export interface Reviewed {
-  revision: number
-  parent: number
-}
+export type Reviewed = Pick<Result<'/admin/catalog/drafts/{draft}/impact'>, 'revision' | 'parent'>
 
-export interface ActivationOptions {
-  on_conflict?: ConflictPolicy
-  accept?: ImportRisk['kind'][]
-  comment?: string
-}
+export type ActivationOptions = Pick<Body<'/admin/catalog/drafts/{draft}/activation'>, 'on_conflict' | 'accept' | 'comment'>

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { get } from '@/api/client'
-import type { components } from '@/api/schema'
+import type { Schemas } from '@/api/types'
 import { useFormat } from '../../composables/useFormat'
 import { useList } from '../../composables/useList'
 import type { Column } from '../../ui/column'
@@ -12,8 +12,7 @@ import EmptyState from '../../ui/EmptyState.vue'
 import StatTile from '../../ui/StatTile.vue'
 import StatusTag from '../../ui/StatusTag.vue'
 
-type ClusterStatus = components['schemas']['ClusterStatus']
-type ClusterNode = components['schemas']['ClusterNode']
+type ClusterNode = Schemas['ClusterNode']
 
 const { t } = useI18n()
 const format = useFormat()
@@ -21,7 +20,7 @@ const format = useFormat()
 const list = useList({
   refreshMs: 2000,
   load: async (_, signal) => {
-    const status = await get<ClusterStatus>('/admin/cluster', undefined, signal)
+    const status = await get('/admin/cluster', { signal })
     return { ...status, rows: status.nodes }
   },
 })

@@ -2,6 +2,7 @@
 // Everybody's shifts for those who may see them, else the user's own.
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
+import type { Query } from '@/api/contract'
 import { money } from '@/i18n/format'
 import { useAccessStore } from '@/stores/access'
 import UiNotice from '@/ui/UiNotice.vue'
@@ -21,7 +22,7 @@ const format = useFormat()
 const access = useAccessStore()
 
 const list = useList({
-  filters: { status: '', from: '', until: '' },
+  filters: { status: '', from: '', until: '' } satisfies Query<'/admin/shifts'>,
   sort: '-opened_at',
   async load(query, signal) {
     const { shifts, next_cursor } = await counterApi.shifts(access.may('listShifts') ? 'all' : 'own', query, signal)

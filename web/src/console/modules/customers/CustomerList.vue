@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
+import type { Query } from '@/api/contract'
 import { useAsyncAction } from '@/composables/useAsyncAction'
 import { useAccessStore } from '@/stores/access'
 import UiButton from '@/ui/UiButton.vue'
@@ -22,7 +23,7 @@ const access = useAccessStore()
 const { columns, linkOf } = useCustomerColumns()
 
 const list = useList({
-  filters: { kind: '', status: '', from: '', until: '' },
+  filters: { kind: '', status: '', from: '', until: '' } satisfies Query<'/admin/customers'>,
   sort: '-created_at',
   load: (query, signal) => listCustomers(query, signal).then(({ customers, next_cursor }) => ({ rows: customers, next: next_cursor })),
 })

@@ -1,12 +1,11 @@
 import { get } from '@/api/client'
-import type { components } from '@/api/schema'
+import type { Schemas } from '@/api/types'
 
-type Schemas = components['schemas']
 export type Dashboard = Schemas['Dashboard']
 export type Health = Schemas['DashboardHealth']
 export type BoundedCount = Schemas['BoundedCount']
 export type BoardDeparture = Schemas['BoardDeparture']
 
 export const dashboardApi = {
-  read: (signal?: AbortSignal) => get<Dashboard>('/admin/dashboard', undefined, signal),
+  read: (signal?: AbortSignal) => get('/admin/dashboard', { signal }),
 }

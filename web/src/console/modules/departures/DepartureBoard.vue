@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
+import type { Query } from '@/api/contract'
 import { useFormat } from '@/console/composables/useFormat'
 import { useList } from '@/console/composables/useList'
 import CheckField from '@/console/ui/CheckField.vue'
@@ -20,7 +21,7 @@ const { t } = useI18n()
 const format = useFormat()
 
 const list = useList({
-  filters: { date: '', until: '', station: '', train: '', state: '', upcoming: '' },
+  filters: { date: '', until: '', station: '', train: '', state: '', upcoming: '' } satisfies Query<'/admin/departures'>,
   sort: 'time',
   refreshMs: 30_000,
   async load(query, signal) {

@@ -6,7 +6,7 @@ import FormDialog from '@/console/ui/FormDialog.vue'
 import { locale } from '@/i18n'
 import { useAccessStore } from '@/stores/access'
 import UiSelect from '@/ui/UiSelect.vue'
-import { type BoardDeparture, departurePath } from './api'
+import type { BoardDeparture } from './api'
 
 const formats = ['pdf', 'xlsx', 'csv'].map((value) => ({ value, text: value.toUpperCase() }))
 const languages = [{ value: 'zh', text: '中文' }, { value: 'en', text: 'English' }]
@@ -18,7 +18,7 @@ const access = useAccessStore()
 const form = useForm({ format: 'pdf', lang: locale.value as string, names: false }, {
   async submit({ format, lang, names }) {
     const name = `manifest-${departure.service.replace(/[^\p{L}\p{N}]+/gu, '-')}-${departure.date}.${format}`
-    await download(`${departurePath(departure.departure_id)}/manifest`, name, { format, lang, names: String(names) })
+    await download('/admin/departures/{id}/manifest', name, { path: { id: departure.departure_id }, query: { format, lang, names } })
     emit('close')
   },
 })

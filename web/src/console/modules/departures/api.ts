@@ -1,7 +1,6 @@
 import { get, post } from '@/api/client'
-import type { components } from '@/api/schema'
-
-type Schemas = components['schemas']
+import type { Body, Query } from '@/api/contract'
+import type { Schemas } from '@/api/types'
 
 export type BoardDeparture = Schemas['BoardDeparture']
 export type BoardStop = Schemas['BoardStop']
@@ -18,28 +17,26 @@ export type ChangeKind = 'cancel' | 'shorten' | 'restock'
 // As many as one request may name.
 const seatsPerRequest = 256
 
-export const departurePath = (id: string) => `/admin/departures/${encodeURIComponent(id)}`
-const operate = (id: string, operation: string, body: object) => post<Schemas['DepartureRun']>(`${departurePath(id)}/${operation}`, body)
-
 export const departuresApi = {
-  board: (query: Record<string, string>, signal: AbortSignal) => get<Schemas['DepartureBoard']>('/admin/departures', query, signal),
-  chart: (id: string, signal: AbortSignal) => get<Chart>(`${departurePath(id)}/chart`, {}, signal),
-  impact: (id: string, change: Change, signal: AbortSignal) => get<Schemas['DepartureImpact']>(`${departurePath(id)}/impact`, change, signal),
-  formations: () => get<Schemas['Formations']>('/admin/formations').then(({ formations }) => formations),
+  board: (query: Query<'/admin/departures'>, signal: AbortSignal) => get('/admin/departures', { query, signal }),
+  chart: (id: string, signal: AbortSignal) => get('/admin/departures/{id}/chart', { path: { id }, signal }),
+  impact: (id: string, change: Change, signal: AbortSignal) => get('/admin/departures/{id}/impact', { path: { id }, query: change, signal }),
+  formations: () => get('/admin/formations').then(({ formations }) => formations),
   async names(id: string): Promise<PassengerNames> {
-    const { passengers } = await get<Schemas['DeparturePassengers']>(`${departurePath(id)}/passengers`)
+    const { passengers } = await get('/admin/departures/{id}/passengers', { path: { id } })
     return new Map(passengers.map((each) => [each.ticket_id, each]))
   },
 
-  delay: (id: string, from: string, minutes: number) => operate(id, 'delay', { from, minutes }),
-  setPlatform: (id: string, station: string, platform: string) => operate(id, 'platform', { station, platform }),
-  switchSales: (id: string, how: 'close' | 'open') => operate(id, how, {}),
-  copy: (id: string, body: { departs_at: string; number: string; formation?: string }) => post<Schemas['SingleDeparture']>(`${departurePath(id)}/copy`, body),
-  shift: (id: string, departs_at: string) => post<Schemas['SingleDeparture']>(`${departurePath(id)}/shift`, { departs_at }),
-  change: (id: string, kind: ChangeKind, change: Change, moveTo: string[]) => operate(id, kind, { ...change, move_to: moveTo }),
+  delay: (id: string, from: string, minutes: number) => post('/admin/departures/{id}/delay', { path: { id }, body: { from, minutes } }),
+  setPlatform: (id: string, station: string, platform: string) => post('/admin/departures/{id}/platform', { path: { id }, body: { station, platform } }),
+  switchSales: (id: string, how: 'close' | 'open') => post(`/admin/departures/{id}/${how}`, { path: { id }, body: {} }),
+  copy: (id: string, body: Body<'/admin/departures/{id}/copy'>) => post('/admin/departures/{id}/copy', { path: { id }, body }),
+  shift: (id: string, departs_at: string) => post('/admin/departures/{id}/shift', { path: { id }, body: { departs_at } }),
+  change: (id: string, kind: ChangeKind, change: Change, moveTo: string[]) =>
+    post(`/admin/departures/{id}/${kind}`, { path: { id }, body: { ...change, move_to: moveTo } }),
   async setBlocked(id: string, how: 'block' | 'release', { seats, ...stops }: SeatSelection) {
     for (let first = 0; first < seats.length; first += seatsPerRequest) {
-      await operate(id, how, { seats: seats.slice(first, first + seatsPerRequest), ...stops })
+      await post(`/admin/departures/{id}/${how}`, { path: { id }, body: { seats: seats.slice(first, first + seatsPerRequest), ...stops } })
     }
   },
 }

@@ -27,7 +27,7 @@ async function payoutsShownTo(...permissions: string[]) {
 }
 
 it('shows why a refund failed, and retries it', async () => {
-  const retry = vi.spyOn(financeApi, 'retryPayout').mockResolvedValue()
+  const retry = vi.spyOn(financeApi, 'retryPayout').mockResolvedValue(undefined)
   const { rows, button, press } = await payoutsShownTo('retryPayout')
   expect(rows()[0]).toMatch(/¥553.*Failed, retrying.*3 attempts.*15:00.*balance not enough/)
   expect(button('Record as paid')).toBeUndefined()
@@ -36,7 +36,7 @@ it('shows why a refund failed, and retries it', async () => {
 })
 
 it('records a manual refund only with a reference', async () => {
-  const settle = vi.spyOn(financeApi, 'settlePayout').mockResolvedValue()
+  const settle = vi.spyOn(financeApi, 'settlePayout').mockResolvedValue(undefined)
   const { view, press, submit } = await payoutsShownTo('settlePayout')
   await press('Record as paid')
   await submit()

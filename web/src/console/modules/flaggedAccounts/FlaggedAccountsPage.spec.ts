@@ -9,7 +9,7 @@ const bot: FlaggedAccount = { account_id: '2a', username: 'bot', grade: 'refused
 it('shows who is flagged and why, and clears a flag', async () => {
   await signInWith('listWatched', 'excuseAccount')
   vi.spyOn(flaggedApi, 'list').mockResolvedValueOnce({ accounts: [bot], more: false }).mockResolvedValue({ accounts: [], more: false })
-  const clear = vi.spyOn(flaggedApi, 'clear').mockResolvedValue()
+  const clear = vi.spyOn(flaggedApi, 'clear').mockResolvedValue(undefined)
   const { view, rows, press } = await mountPage(FlaggedAccountsPage)
   expect(rows()[0]).toMatch(/^bot \| Blocked \| Orders right after signing in \| 150 \| 18 Dec.*09:30/)
   await press('Clear flag')

@@ -1,10 +1,10 @@
 import { get, post } from '@/api/client'
-import type { components } from '@/api/schema'
+import type { Schemas } from '@/api/types'
 
-type FlaggedAccounts = components['schemas']['WatchedAccounts']
+type FlaggedAccounts = Schemas['WatchedAccounts']
 export type FlaggedAccount = FlaggedAccounts['accounts'][number]
 
 export const flaggedApi = {
-  list: (signal?: AbortSignal) => get<FlaggedAccounts>('/admin/watched', undefined, signal),
-  clear: (id: string) => post<void>(`/admin/watched/${encodeURIComponent(id)}/excuse`, undefined),
+  list: (signal?: AbortSignal) => get('/admin/watched', { signal }),
+  clear: (id: string) => post('/admin/watched/{id}/excuse', { path: { id } }),
 }

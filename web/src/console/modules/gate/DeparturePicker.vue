@@ -1,6 +1,7 @@
 <script setup lang="ts">
 // A dialog to choose a departure. Without a network it offers the downloaded ones.
 import { computed, ref } from 'vue'
+import type { Query } from '@/api/contract'
 import { refDebounced } from '@vueuse/core'
 import { addDays } from '@/i18n/format'
 import { useSettingsStore } from '@/stores/settings'
@@ -23,7 +24,7 @@ const date = ref('')
 const today = useSettingsStore().settings?.today
 // A train that is asked for by number may be under way: gates at later stops need it too.
 const query = refDebounced(
-  computed(() => {
+  computed((): Query<'/admin/departures'> => {
     const number = train.value.trim()
     const days = date.value ? { date: date.value } : { until: today && addDays(today, 1), upcoming: String(!number) }
     // By time, the longer numbers that start with this one could fill the list.

@@ -1,14 +1,14 @@
 import { get, post } from '@/api/client'
-import type { components } from '@/api/schema'
+import type { Query } from '@/api/contract'
+import type { Schemas } from '@/api/types'
 
-type Schemas = components['schemas']
 export type BoardingTicket = Schemas['BoardingTicket']
 export type TicketKey = Schemas['TicketKeys']['keys'][number]
 
 export const gateApi = {
-  checkIn: (scan: Schemas['CheckIn'], key: string) => post<BoardingTicket>('/checkins', scan, key),
-  boarding: (id: string) => get<Schemas['Boarding']>(`/admin/departures/${encodeURIComponent(id)}/boarding`),
-  ticketKeys: () => get<Schemas['TicketKeys']>('/ticket-keys'),
-  departures: (query: Partial<Record<'train' | 'date' | 'until' | 'upcoming' | 'sort', string>>, signal?: AbortSignal) =>
-    get<Schemas['DepartureBoard']>('/admin/departures', { ...query, limit: 20 }, signal),
+  checkIn: (scan: Schemas['CheckIn'], key: string) => post('/checkins', { body: scan, key }),
+  boarding: (id: string) => get('/admin/departures/{id}/boarding', { path: { id } }),
+  ticketKeys: () => get('/ticket-keys'),
+  departures: (query: Query<'/admin/departures'>, signal?: AbortSignal) =>
+    get('/admin/departures', { query: { ...query, limit: 20 }, signal }),
 }

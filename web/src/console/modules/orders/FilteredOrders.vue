@@ -3,6 +3,7 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { X } from 'lucide-vue-next'
+import type { Query } from '@/api/contract'
 import UiButton from '@/ui/UiButton.vue'
 import UiNotice from '@/ui/UiNotice.vue'
 import UiSelect from '@/ui/UiSelect.vue'
@@ -14,7 +15,11 @@ import OrderTable from './OrderTable.vue'
 import { statusTones } from './orderText'
 
 const { t } = useI18n()
-const list = useList({ filters: { status: '', channel: '', from: '', until: '', departure: '', customer: '' }, sort: '-created_at', load: listOrders })
+const list = useList({
+  filters: { status: '', channel: '', from: '', until: '', departure: '', customer: '' } satisfies Query<'/admin/orders'>,
+  sort: '-created_at',
+  load: listOrders,
+})
 
 const all = computed(() => ({ value: '', text: t('c.ui.all') }))
 const statusText = (status: string) => (status in statusTones ? t(`c.orders.statuses.${status}`) : status)

@@ -1,10 +1,9 @@
 import { get } from '@/api/client'
-import type { FareMatrix, PriceTest } from './types'
-
-const drafts = '/admin/catalog/drafts'
+import type { Query } from '@/api/contract'
 
 export const pricingApi = {
-  matrix: (draft: string, service: string, query: { class?: string; kind?: string }, signal?: AbortSignal) =>
-    get<FareMatrix>(`${drafts}/${draft}/services/${encodeURIComponent(service)}/fares`, query, signal),
-  test: (draft: string, query: Record<string, string | number | undefined>, signal?: AbortSignal) => get<PriceTest>(`${drafts}/${draft}/price-test`, query, signal),
+  matrix: (draft: string, service: string, query: Query<'/admin/catalog/drafts/{draft}/services/{key}/fares'>, signal?: AbortSignal) =>
+    get('/admin/catalog/drafts/{draft}/services/{key}/fares', { path: { draft, key: service }, query, signal }),
+  test: (draft: string, query: Query<'/admin/catalog/drafts/{draft}/price-test'>, signal?: AbortSignal) =>
+    get('/admin/catalog/drafts/{draft}/price-test', { path: { draft }, query, signal }),
 }

@@ -16,7 +16,7 @@ import ActionMenu from '../../ui/ActionMenu.vue'
 import ConsolePage from '../../ui/ConsolePage.vue'
 import FilterBar from '../../ui/FilterBar.vue'
 import LinkButton from '../../ui/LinkButton.vue'
-import { fileFormats, reportsApi } from './api'
+import { fileFormats, reportsApi, type ReportQuery } from './api'
 import RangeFields from './RangeFields.vue'
 import { presetRanges } from './ranges'
 import ReportChart from './ReportChart.vue'
@@ -43,7 +43,7 @@ const defaults = {
   channel: '', method: '', class: '', origin: '', destination: '', train: '',
 }
 
-function queryOf(state: typeof defaults) {
+function queryOf(state: typeof defaults): ReportQuery {
   const { from, until, period, by, currency, departure } = state
   return { from, until, period, by, currency, departure, ...Object.fromEntries(filtersOf(name, by, departure).map((filter) => [filter, state[filter]])) }
 }

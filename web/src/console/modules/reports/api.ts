@@ -1,23 +1,21 @@
 import { get, post, put, remove } from '@/api/client'
+import type { Query } from '@/api/contract'
 import { newKey } from '@/api/key'
-import type { components } from '@/api/schema'
+import type { Schemas } from '@/api/types'
 import { download } from '../../ui/download'
-import type { Report, ReportName } from './reportKinds'
+import type { ReportName } from './reportKinds'
 
-type Schemas = components['schemas']
-type Query = Record<string, string | undefined>
+export type ReportQuery = Query<`/admin/reports/${ReportName}`>
 export type Schedule = Schemas['ReportSchedule']
 export type NewSchedule = Schemas['NewReportSchedule']
 
 export const fileFormats = ['xlsx', 'csv', 'pdf'] as const
 
-const schedule = (id: string) => `/admin/report-schedules/${encodeURIComponent(id)}`
-
 export const reportsApi = {
-  report: (name: ReportName, query: Query, signal?: AbortSignal) => get<Report>(`/admin/reports/${name}`, query, signal),
-  save: (name: ReportName, query: Query) => download(`/admin/reports/${name}`, `${name}_${query['from']}_${query['until']}.${query['format']}`, query),
-  schedules: (signal?: AbortSignal) => get<Schemas['ReportSchedules']>('/admin/report-schedules', undefined, signal),
-  putSchedule: (id: string, body: NewSchedule) => put<Schedule>(schedule(id), body),
-  deleteSchedule: (id: string) => remove(schedule(id)),
-  sendNow: (id: string) => post<Schemas['ReportDays']>(`${schedule(id)}/send`, undefined, newKey()),
+  report: (name: ReportName, query: ReportQuery, signal?: AbortSignal) => get(`/admin/reports/${name}`, { query, signal }),
+  save: (name: ReportName, query: ReportQuery) => download(`/admin/reports/${name}`, `${name}_${query.from}_${query.until}.${query.format}`, { query }),
+  schedules: (signal?: AbortSignal) => get('/admin/report-schedules', { signal }),
+  putSchedule: (id: string, body: NewSchedule) => put('/admin/report-schedules/{id}', { path: { id }, body }),
+  deleteSchedule: (id: string) => remove('/admin/report-schedules/{id}', { path: { id } }),
+  sendNow: (id: string) => post('/admin/report-schedules/{id}/send', { path: { id }, key: newKey() }),
 }

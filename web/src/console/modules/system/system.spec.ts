@@ -61,7 +61,7 @@ describe('emails', () => {
   })
 
   it('resends or discards one, and loads the list again', async () => {
-    const control = vi.spyOn(systemApi, 'controlEmail').mockResolvedValue()
+    const control = vi.spyOn(systemApi, 'controlEmail').mockResolvedValue(undefined)
     const { emails, press } = await shown()
     await press('Send again')
     await press('Discard')

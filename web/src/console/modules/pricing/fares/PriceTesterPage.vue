@@ -3,6 +3,7 @@
 import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { refDebounced } from '@vueuse/core'
+import type { Query } from '@/api/contract'
 import { useUrlState } from '@/console/composables/useUrlState'
 import AsyncContent from '@/console/ui/AsyncContent.vue'
 import FormField from '@/console/ui/FormField.vue'
@@ -52,11 +53,12 @@ const tenths = (name: 'load' | 'hours') =>
 const load = tenths('load')
 const hours = tenths('hours')
 
-const question = computed(() => {
-  const isComplete = line.data && url.date && (load.value ?? 0) <= 1000 && (hours.value ?? 0) <= hoursMax * 10
+const question = computed((): Query<'/admin/catalog/drafts/{draft}/price-test'> | undefined => {
+  const isComplete = url.date && (load.value ?? 0) <= 1000 && (hours.value ?? 0) <= hoursMax * 10
   const minutes = hours.value === undefined ? undefined : hours.value * (url.when === 'after' ? -6 : 6)
   const { type, date, berth, sold_on, change_date } = url
-  return isComplete && { service: line.data?.service, from: from.value, to: to.value, class: placeClass.value, type, date, berth, sold_on, change_date, load_permille: load.value, minutes_before: minutes }
+  if (!line.data || !isComplete) return undefined
+  return { service: line.data.service, from: from.value, to: to.value, class: placeClass.value, type, date, berth, sold_on, change_date, load_permille: load.value, minutes_before: minutes }
 })
 const settled = refDebounced(question, 200)
 const isSettled = computed(() => JSON.stringify(question.value) === JSON.stringify(settled.value))
