@@ -32,10 +32,10 @@ operations:
         type: object
         required: [token, username, password, email]
         properties:
-          token: {type: string, description: What follows `#token=` in the link.}
-          username: {type: string, minLength: 3, maxLength: 64, pattern: "^[A-Za-z0-9._-]+$"}
-          password: {type: string, minLength: 8, maxLength: 128}
-          email: {type: string, maxLength: 254}
+          token: {type: string, x-unchecked: [required, type], description: What follows `#token=` in the link.}
+          username: {type: string, x-unchecked: [required, type], minLength: 3, maxLength: 64, pattern: "^[A-Za-z0-9._-]+$"}
+          password: {type: string, x-unchecked: [required, type], minLength: 8, maxLength: 128}
+          email: {type: string, x-unchecked: [required, type], maxLength: 254}
           language: {type: string, enum: [zh, en]}
         additionalProperties: false
     responses:
@@ -82,6 +82,8 @@ operations:
     summary: List role grants
     permission: {zh: 查看员工权限, en: List staff and their roles, roles: [auditor], scoped: true}
     priority: money
+    pool: readers
+    queuePriority: order_read
     responses:
       200: {description: Those in the parts of the operator that one may see., schema: Grants}
     errors: [Unauthenticated, Forbidden, Unavailable]
@@ -93,6 +95,7 @@ operations:
     permission: {zh: 授予角色, en: Grant a role, roles: [], scoped: true}
     priority: money
     audit: with_response
+    queuePriority: order_read
     body: NewGrant
     responses:
       200: {description: It applies from their next request., schema: Grant}
@@ -188,7 +191,7 @@ schemas:
     type: object
     required: [title, permissions]
     properties:
-      title: {type: string, minLength: 1, maxLength: 64}
+      title: {type: string, x-max-bytes: 256, minLength: 1, maxLength: 64}
       permissions: {type: array, description: "Operations, by their `operationId`.", items: {type: string}}
 
   Grant:
@@ -213,12 +216,13 @@ schemas:
     type: object
     required: [username, role]
     properties:
-      username: {type: string}
-      role: {type: string}
+      username: {type: string, x-max-bytes: 64}
+      role: {type: string, x-max-bytes: 64}
       scope:
         type: string
         description: "`/` is the whole operator, `/acme` an agency that sells for it, `/acme/beijing` an office of that agency."
         default: /
+        x-max-bytes: 160
       until: {type: string, format: date-time}
 
   ApiClient:
@@ -240,7 +244,7 @@ schemas:
     required: [title]
     additionalProperties: false
     properties:
-      title: {type: string, description: "What it is, or whose.", minLength: 1, maxLength: 64}
+      title: {type: string, x-max-bytes: 256, description: "What it is, or whose.", minLength: 1, maxLength: 64}
 
   ClientSecret:
     type: object

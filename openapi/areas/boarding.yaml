@@ -9,6 +9,7 @@ operations:
     summary: Get the boarding list of a departure
     description: "For a gate that may go offline: with this list and the public key it can validate tickets itself, and report the check-ins later."
     permission: {zh: 下载乘车名单, en: Download a boarding list, roles: [dispatcher, gate, auditor]}
+    queuePriority: order_read
     parameters: [DepartureId]
     responses:
       200: {description: By coach and seat., schema: Boarding}
@@ -20,6 +21,7 @@ operations:
     description: "Once: the second time it is refused as `already_checked_in`. From 24 hours before getting on until six hours after the run's
       last arrival. Such a ticket is not refunded or changed any more."
     permission: {zh: 检票, en: Check tickets in, roles: [gate]}
+    queuePriority: order_read
     parameters: [IdempotencyKey]
     body: CheckIn
     responses:
@@ -36,20 +38,18 @@ schemas:
         description: "What the code says: `CP1...`; of a `U2` code its bytes in base64url."
         minLength: 1
         maxLength: 1024
+        x-max-bytes: 1024
       departure_id:
         type: string
         description: "The run that the gate serves, if it is one only: tickets for others are refused as `other_departure`."
         maxLength: 64
+        x-max-bytes: 64
       seen_at: {type: string, format: date-time, description: "When the gate saw the ticket, if it could not tell at once."}
 
   BoardingTicket:
     type: object
     required: [ticket_id, passenger_type, departure_id, service, class, name, name_en, place, coach, seat, checked_in]
     properties:
-      test:
-        type: boolean
-        const: true
-        description: "Present on a test ticket: one that was paid through the sandbox, or changed from such a ticket."
       ticket_id: {type: string, description: "`<order>-<n>`, n from 1."}
       passenger_type:
         type: string
@@ -57,12 +57,13 @@ schemas:
         description: Reduced tickets are looked at with a document.
       departure_id: {type: string, description: Which run.}
       service: {type: string, description: Train number as shown.}
+      from: {$ref: StationRef}
+      to: {$ref: StationRef}
       departs_at:
         type: string
         format: date-time
         description: When the passenger gets on, by the present schedule. Absent like `from` and `to` if the route is unknown.
-      from: {$ref: StationRef}
-      to: {$ref: StationRef}
+      arrives_at: {type: string, format: date-time, description: "When the passenger gets off, likewise."}
       class: {type: string, description: Class code.}
       name: {type: string, description: Class in Chinese.}
       name_en: {type: string, description: Class in English.}
@@ -73,8 +74,11 @@ schemas:
           place for it; it is about to be moved or refunded."
       coach: {type: string, description: Coach number.}
       seat: {type: string, description: Seat label.}
+      test:
+        type: boolean
+        const: true
+        description: "Present on a test ticket: one that was paid through the sandbox, or changed from such a ticket."
       checked_in: {type: boolean, description: The ticket has been checked in.}
-      arrives_at: {type: string, format: date-time, description: "When the passenger gets off, likewise."}
 
   Boarding:
     type: object

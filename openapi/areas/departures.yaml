@@ -37,7 +37,7 @@ operations:
     audit: with_response
     askedAgain: same
     parameters: [DepartureId]
-    body: ShortenRun
+    body: {required: true, x-unchecked: [required], schema: ShortenRun}
     responses:
       200: {description: As it is now; passengers are moved or refunded next., schema: DepartureRun}
     errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
@@ -51,7 +51,7 @@ operations:
     audit: with_response
     askedAgain: same
     parameters: [DepartureId]
-    body: RestockRun
+    body: {required: true, x-unchecked: [required], schema: RestockRun}
     responses:
       200: {description: As it is now; passengers are moved or refunded next., schema: DepartureRun}
     errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
@@ -65,7 +65,7 @@ operations:
     audit: with_response
     askedAgain: same
     parameters: [DepartureId]
-    body: DelayRun
+    body: {required: true, x-unchecked: [required], schema: DelayRun}
     responses:
       200: {description: As it is now. Repeating the request changes nothing., schema: DepartureRun}
     errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
@@ -77,21 +77,23 @@ operations:
       refused as `departure_exists`.
     permission: {zh: 加开班次, en: Add an extra departure, roles: [dispatcher]}
     audit: with_response
+    pool: catalog
     askedAgain: same
     parameters: [DepartureId]
     body:
-      required: true
+      required: false
       schema:
         type: object
         required: [departs_at]
         additionalProperties: false
         properties:
           departs_at:
+            x-max-bytes: 40
             type: string
             format: date-time
             description: When it leaves its first stop. All other times move as far.
-          number: {type: string, maxLength: 40, description: "Default: that of this departure."}
-          formation: {type: string, description: "Default: the one that is planned for this departure."}
+          number: {x-max-bytes: 40, type: string, maxLength: 40, description: "Default: that of this departure."}
+          formation: {x-max-bytes: 200, type: string, description: "Default: the one that is planned for this departure."}
     responses:
       200: {description: It is in force., schema: SingleDeparture}
     errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
@@ -103,16 +105,18 @@ operations:
       keep the change.
     permission: {zh: 调整单个班次的时刻, en: Shift the times of a departure, roles: [dispatcher]}
     audit: with_response
+    pool: catalog
     askedAgain: same
     parameters: [DepartureId]
     body:
-      required: true
+      required: false
       schema:
         type: object
         required: [departs_at]
         additionalProperties: false
         properties:
           departs_at:
+            x-max-bytes: 40
             type: string
             format: date-time
             description: When it leaves its first stop. All other times move as far.
@@ -128,7 +132,7 @@ operations:
     audit: with_response
     askedAgain: same
     parameters: [DepartureId]
-    body: SetPlatform
+    body: {required: true, x-unchecked: [required], schema: SetPlatform}
     responses:
       200: {description: As it is now. Repeating the request changes nothing., schema: DepartureRun}
     errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
@@ -142,7 +146,7 @@ operations:
     audit: with_response
     askedAgain: same
     parameters: [DepartureId]
-    body: BlockSeats
+    body: {required: true, x-unchecked: [required], schema: BlockSeats}
     responses:
       200: {description: As it is now. Repeating the request changes nothing., schema: DepartureRun}
     errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
@@ -155,7 +159,7 @@ operations:
     audit: with_response
     askedAgain: same
     parameters: [DepartureId]
-    body: BlockSeats
+    body: {required: true, x-unchecked: [required], schema: BlockSeats}
     responses:
       200: {description: As it is now. Repeating the request changes nothing., schema: DepartureRun}
     errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Conflict, BodyTooLarge, UnsupportedMediaType, Unprocessable, Unavailable]
@@ -239,8 +243,8 @@ schemas:
           properties:
             station: {$ref: StationRef}
             delay_minutes: {type: integer, minimum: 0}
-            platform: {type: string, description: Only where it is known.}
             skipped: {type: boolean, description: Present if a realtime feed says that the train does not stop here.}
+            platform: {type: string, description: Only where it is known.}
       blocked:
         type: array
         items:
@@ -257,10 +261,10 @@ schemas:
     type: object
     required: []
     properties:
-      move_to:
+      move_to: &move_to
         type: array
         maxItems: 16
-        items: {type: string}
+        items: {type: string, x-unchecked: [type]}
         description: Departures to move passengers to, in order of preference. Anyone left without a seat is refunded in full.
     additionalProperties: false
 
@@ -268,25 +272,17 @@ schemas:
     type: object
     required: [from, to]
     properties:
-      from: {type: string, description: "The first station it still calls at, by code or name."}
-      to: {type: string, description: The last one.}
-      move_to:
-        type: array
-        maxItems: 16
-        items: {type: string}
-        description: Departures to move passengers to, in order of preference. Anyone left without a seat is refunded in full.
+      from: {type: string, x-max-bytes: 256, description: "The first station it still calls at, by code or name."}
+      to: {type: string, x-max-bytes: 256, description: The last one.}
+      move_to: *move_to
     additionalProperties: false
 
   RestockRun:
     type: object
     required: [formation]
     properties:
-      formation: {type: string, maxLength: 64, description: "The name of other coaches, one of `formations`."}
-      move_to:
-        type: array
-        maxItems: 16
-        items: {type: string}
-        description: Departures to move passengers to, in order of preference. Anyone left without a seat is refunded in full.
+      formation: {type: string, x-max-bytes: 64, maxLength: 64, description: "The name of other coaches, one of `formations`."}
+      move_to: *move_to
     additionalProperties: false
 
   Formations:
@@ -306,22 +302,25 @@ schemas:
     type: object
     required: [minutes]
     properties:
+      minutes: {type: integer, minimum: 0, maximum: 2880, description: 0 clears the delay.}
       from:
         type: string
         description: "The station from which on the delay applies, by code or name; default: the first. Earlier stops keep their delays."
-      minutes: {type: integer, minimum: 0, maximum: 2880, description: 0 clears the delay.}
+        x-max-bytes: 256
     additionalProperties: false
 
   SetPlatform:
     type: object
     required: [station, platform]
     properties:
-      station: {type: string, description: By code or name.}
+      station: {type: string, x-max-bytes: 256, description: By code or name.}
       platform:
         type: [string, "null"]
         maxLength: 32
         description: At most 32 bytes; null or empty clears it.
         examples: [7A]
+        x-max-bytes: 32
+        x-empty: allowed
     additionalProperties: false
 
   BlockSeats:
@@ -334,13 +333,13 @@ schemas:
           type: object
           required: [coach]
           properties:
-            coach: {type: string, description: As printed., maxLength: 16, examples: ["05"]}
-            seat: {type: string, description: "As printed; left out: the whole coach.", maxLength: 16, examples: [12F]}
+            coach: {type: string, x-max-bytes: 16, description: As printed., maxLength: 16, examples: ["05"]}
+            seat: {type: string, x-max-bytes: 16, description: "As printed; left out: the whole coach.", maxLength: 16, examples: [12F]}
           additionalProperties: false
         minItems: 1
         maxItems: 256
-      from: {type: string, description: "Station; default: the first."}
-      to: {type: string, description: "Station; default: the last."}
+      from: {type: string, x-max-bytes: 256, description: "Station; default: the first."}
+      to: {type: string, x-max-bytes: 256, description: "Station; default: the last."}
     additionalProperties: false
 
   SingleDeparture:

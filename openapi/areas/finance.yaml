@@ -10,8 +10,16 @@ operations:
     description: "`method` is `counter`. Not for the clerk's own orders. A clerk without an open shift gets an automatic one."
     permission: {zh: 窗口收款, en: Take cash for an order, roles: [clerk]}
     audit: status_only
+    pool: counter
     parameters: [OrderId, IdempotencyKey]
-    body: NewPayment
+    body:
+      required: true
+      schema:
+        type: object
+        required: [method]
+        properties:
+          method: {$ref: PaymentMethod, x-unchecked: [enum], x-max-bytes: 64}
+        additionalProperties: false
     responses:
       200:
         description: The order, paid.
@@ -29,6 +37,8 @@ operations:
     route: GET /api/v1/admin/balances/{name}
     summary: Get an account's balance
     permission: {zh: 查看任何余额, en: View any customer's balance, roles: [clerk, support, finance, auditor]}
+    pool: readers
+    queuePriority: order_read
     parameters: [{name: name, in: path, required: true, description: A username., schema: {type: string}}]
     responses:
       200: {description: The balance., schema: Balance}
@@ -40,6 +50,7 @@ operations:
     description: Refused with `quote_outdated` if the balance has changed since it was read. Not allowed for the caller's own account.
     permission: {zh: 调整余额, en: Change a customer's balance, roles: [finance]}
     audit: with_response
+    pool: signers
     parameters: [{name: name, in: path, required: true, description: A username., schema: {type: string}}]
     body:
       required: true
@@ -47,8 +58,8 @@ operations:
         type: object
         required: [balance, was]
         properties:
-          balance: {type: integer, format: int64, minimum: 0, description: "The new balance, in minor units."}
-          was: {type: integer, format: int64, minimum: 0, description: The balance that you read.}
+          balance: {type: integer, format: int64, minimum: 0, maximum: 100000000000, description: "The new balance, in minor units."}
+          was: {type: integer, format: int64, minimum: 0, maximum: 100000000000, description: The balance that you read.}
         additionalProperties: false
     responses:
       200: {description: The balance as it is now., schema: Balance}
@@ -101,7 +112,7 @@ operations:
         type: object
         required: [reference]
         properties:
-          reference: {type: string, minLength: 1, maxLength: 64, description: Of the receipt or the transfer.}
+          reference: {type: string, x-max-bytes: 64, minLength: 1, maxLength: 64, description: Of the receipt or the transfer.}
           checked_at_provider:
             type: boolean
             description: The caller has seen in the provider's dashboard that it has no such refund. Needed while `provider_state` is `unknown`.
@@ -115,7 +126,10 @@ operations:
     summary: List the ledger's daily closing balances, latest first
     description: "Double entry: each day's balances sum to zero. Days without transactions are left out."
     permission: {zh: 查看日结账目, en: View daily accounts, roles: [finance, auditor]}
-    parameters:
+    pool: readers
+    queuePriority: order_read
+    queryName: ClosedDaysQuery
+    parameters: &closed_days
       - name: cursor
         in: query
         required: false
@@ -134,17 +148,10 @@ operations:
     route: GET /api/v1/admin/closed-days.csv
     summary: Export the daily closing balances as CSV
     permission: {zh: 导出日结账目, en: Export daily accounts, roles: [finance, auditor]}
-    parameters:
-      - name: cursor
-        in: query
-        required: false
-        description: "`next_cursor` of the page before."
-        schema: {type: string, format: date}
-      - name: limit
-        in: query
-        required: false
-        description: The maximum number of days.
-        schema: {type: integer, minimum: 1, maximum: 366, default: 31}
+    pool: readers
+    queuePriority: order_read
+    queryName: ClosedDaysQuery
+    parameters: *closed_days
     responses:
       200:
         description: With a header line; amounts in minor units.
@@ -189,6 +196,9 @@ schemas:
       method: {$ref: PaymentMethod}
       total: {$ref: Money}
       since: {type: string, format: date-time}
+      provider_state:
+        oneOf: [{type: string, enum: [unknown, under_way, refused]}, {type: "null"}]
+        description: "By the provider's last answer: it may have the refund, it has it, or it has none that it could still pay. Null for cash."
       trouble:
         type: [object, "null"]
         description: Why it has not been paid out.
@@ -198,9 +208,6 @@ schemas:
           next_try_at: {type: string, format: date-time}
           tries: {type: integer}
           said: {type: string, description: "By the provider, where it said something."}
-      provider_state:
-        oneOf: [{type: string, enum: [unknown, under_way, refused]}, {type: "null"}]
-        description: "By the provider's last answer: it may have the refund, it has it, or it has none that it could still pay. Null for cash."
 
   Payouts:
     type: object

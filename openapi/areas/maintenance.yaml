@@ -8,6 +8,8 @@ operations:
     route: GET /api/v1/admin/watched
     summary: List accounts flagged as automated
     permission: {zh: 查看风控名单, en: List flagged accounts, roles: [support, auditor]}
+    pool: readers
+    queuePriority: order_read
     responses:
       200: {description: "The highest risk scores first, at most 100.", schema: WatchedAccounts}
     errors: [Unauthenticated, Forbidden, Unavailable]
@@ -18,6 +20,7 @@ operations:
     permission: {zh: 解除风控, en: Clear an account's flag, roles: [support]}
     audit: with_response
     askedAgain: same
+    pool: readers
     parameters: [{name: id, in: path, required: true, description: "`account_id` of the list.", schema: {type: string}}]
     responses:
       204: {description: The flag is cleared.}
@@ -93,6 +96,8 @@ operations:
     description: An email is retried for three days until the mail server accepts it, or until the code in it expires. Addresses are masked, and
       the content is never shown.
     permission: {zh: 查看邮件发送情况, en: List emails, roles: [support, auditor, technician]}
+    pool: readers
+    queuePriority: order_read
     parameters:
       - name: status
         in: query
@@ -141,6 +146,8 @@ operations:
     description: "Every change that staff made or attempted, over HTTP or the command line. Each has two entries: one before it (status 0) with
       the previous state, and one with the result. Entries are hash-chained; `chepiao verify` detects any that were changed or removed."
     permission: {zh: 查看操作日志, en: Read the audit log, roles: [auditor]}
+    pool: readers
+    queuePriority: order_read
     parameters:
       - name: cursor
         in: query
@@ -162,6 +169,8 @@ operations:
     description: Store it elsewhere. `chepiao verify --checkpoint` later detects whether any entry up to it was changed or removed, even by
       someone who has all the keys.
     permission: {zh: 生成日志校验点, en: Create an audit log checkpoint, roles: [auditor]}
+    pool: readers
+    queuePriority: order_read
     responses:
       200: {description: "The checkpoint, as one line of text.", schema: LogbookCheckpoint}
     errors: [Unauthenticated, Forbidden, Unavailable]
@@ -325,6 +334,7 @@ schemas:
 
   ClusterStatus:
     type: object
+    x-rendered: true  # by platform/cluster, which the command line uses too
     required: [mode, nodes]
     additionalProperties: false
     properties:

@@ -45,29 +45,29 @@ schemas:
     type: object
     required: [name, first_date, last_date, doors_at, opens_at, ends_at]
     properties:
-      name: {type: string, minLength: 1, maxLength: 120}
+      name: {type: string, x-max-bytes: 120, minLength: 1, maxLength: 120}
       first_date: {type: string, format: date}
       last_date: {type: string, format: date}
       services:
         type: array
         minItems: 1
         maxItems: 200
-        items: {type: string}
+        items: {type: string, x-empty: allowed}
         description: "numbers; neither these nor stations: all"
       stations:
         type: array
         minItems: 1
         maxItems: 200
-        items: {type: string}
+        items: {type: string, x-empty: allowed}
         description: "codes: services on which people get on there"
       doors_at: {type: string, format: date-time}
       opens_at: {type: string, format: date-time}
       ends_at: {type: string, format: date-time}
       at_once: {type: integer, minimum: 1, maximum: 1000000, default: 100}
       per_minute: {type: integer, minimum: 0, maximum: 1000000, default: 600}
-      admission_seconds: {type: integer, minimum: 30, maximum: 3600, default: 300}
-      account_age_hours: {type: integer, minimum: 0, default: 0}
       entries_max: {type: integer, minimum: 1, maximum: 2000000, default: 200000}
+      admission_seconds: {type: integer, minimum: 30, maximum: 3600, default: 300}
+      account_age_hours: {type: integer, minimum: 0, maximum: 8760, default: 0}
     additionalProperties: false
 
   SalePace:

@@ -21,6 +21,8 @@ operations:
     permission: {zh: 查看乘车人姓名和证件, en: View passengers' names and documents, roles: [support]}
     priority: money
     audit: status_only
+    pool: readers
+    queuePriority: order_read
     parameters: [OrderId]
     responses:
       200: {description: The access is written to the audit log., schema: Passengers}
@@ -57,6 +59,7 @@ operations:
     permission: {zh: 搜索订单, en: Search orders, roles: [clerk, support]}
     priority: order_read
     audit: without_bodies
+    pool: console
     askedAgain: same
     body: OrderSearch
     responses:
@@ -71,6 +74,7 @@ operations:
     permission: {zh: 搜索车次, en: Search trains by number, roles: [dispatcher, clerk, gate, support, finance, auditor]}
     priority: order_read
     audit: without_bodies
+    pool: console
     askedAgain: same
     body: TrainSearch
     responses:
@@ -84,44 +88,45 @@ operations:
     permission: {zh: 查看全部订单列表, en: List all orders, roles: [clerk, support, finance, auditor]}
     priority: order_read
     audit: without_bodies
+    pool: console
     parameters:
       - name: status
         in: query
         required: false
         description: One order status, or several separated by commas.
-        schema: {type: string}
-      - {name: channel, in: query, required: false, description: Where the order was sold., schema: {$ref: OrderChannel}}
-      - name: from
-        in: query
-        required: false
-        description: The first day of sale, in the operator's time zone.
-        schema: {type: string, format: date}
-      - name: until
-        in: query
-        required: false
-        description: The last day of sale, inclusive.
-        schema: {type: string, format: date}
+        schema: {type: string, x-empty: absent}
+      - {name: channel, in: query, required: false, description: Where the order was sold., schema: {$ref: OrderChannel, x-empty: absent}}
       - name: departure
         in: query
         required: false
         description: Orders that have or had a ticket for this departure, or waited for one.
-        schema: {type: string}
-      - {name: customer, in: query, required: false, description: A `customer_id`., schema: {type: string}}
-      - name: sort
-        in: query
-        required: false
-        description: A leading `-` sorts downwards.
-        schema: {type: string, enum: [created_at, -created_at, total, -total], default: -created_at}
+        schema: {type: string, x-empty: absent}
+      - {name: customer, in: query, required: false, description: A `customer_id`., schema: {type: string, x-empty: absent}}
       - name: cursor
         in: query
         required: false
         description: "`next_cursor` of the previous page, with the same filters and sort."
-        schema: {type: string}
+        schema: {type: string, x-empty: absent}
       - name: limit
         in: query
         required: false
         description: The page size.
         schema: {type: integer, minimum: 1, maximum: 100, default: 50}
+      - name: sort
+        in: query
+        required: false
+        description: A leading `-` sorts downwards.
+        schema: {type: string, enum: [created_at, -created_at, total, -total], default: -created_at, x-empty: absent}
+      - name: from
+        in: query
+        required: false
+        description: The first day of sale, in the operator's time zone.
+        schema: {type: string, format: date, x-empty: absent}
+      - name: until
+        in: query
+        required: false
+        description: The last day of sale, inclusive.
+        schema: {type: string, format: date, x-empty: absent}
     responses:
       200: {description: A page of orders. Passenger names are masked., schema: StaffOrdersPage}
     errors: [Unauthenticated, Forbidden, Unprocessable, Unavailable]
@@ -134,6 +139,7 @@ operations:
     permission: {zh: 查看订单动态, en: See the timeline of an order, roles: [clerk, support, finance, auditor]}
     priority: order_read
     audit: without_bodies
+    pool: console
     parameters: [OrderId]
     responses:
       200: {description: The timeline., schema: OrderTimeline}
@@ -146,6 +152,7 @@ operations:
     permission: {zh: 查看订单备注, en: Read order notes, roles: [clerk, support]}
     priority: order_read
     audit: without_bodies
+    pool: console
     parameters: [OrderId]
     responses:
       200: {description: "The notes, oldest first.", schema: OrderNotes}
@@ -158,6 +165,7 @@ operations:
     permission: {zh: 添加订单备注, en: Add order notes, roles: [clerk, support]}
     priority: order_read
     audit: without_bodies
+    pool: console
     parameters: [OrderId, IdempotencyKey]
     body: NewOrderNote
     responses:
@@ -171,6 +179,7 @@ operations:
     permission: {zh: 删除订单备注, en: Delete order notes, roles: [support]}
     priority: order_read
     audit: without_bodies
+    pool: console
     parameters:
       - OrderId
       - {name: n, in: path, required: true, description: A `note_id`., schema: {type: integer, minimum: 1}}
@@ -186,6 +195,7 @@ operations:
     permission: {zh: 重发确认邮件, en: Resend the confirmation email, roles: [clerk, support]}
     priority: order_read
     audit: without_bodies
+    pool: console
     parameters: [OrderId, IdempotencyKey]
     responses:
       204: {description: The email is queued.}
@@ -196,11 +206,6 @@ schemas:
     type: object
     required: [reason]
     properties:
-      ticket_ids:
-        type: array
-        items: {type: string}
-        maxItems: 64
-        description: "Tickets of this order; left out or empty: all that are left."
       reason:
         type: string
         enum:
@@ -221,6 +226,11 @@ schemas:
             other
           ]
         description: Kept with the refund.
+      ticket_ids:
+        type: array
+        items: {type: string, x-empty: allowed}
+        maxItems: 64
+        description: "Tickets of this order; left out or empty: all that are left."
     additionalProperties: false
 
   Passengers:
@@ -255,6 +265,7 @@ schemas:
         description: The text as it was typed or scanned; a binary barcode in base64url.
         minLength: 1
         maxLength: 2048
+        x-max-bytes: 2048  # a railway barcode in base64url fits
       limit: {type: integer, minimum: 1, maximum: 50, description: 50 unless given.}
 
   OrderSearchResult:
@@ -370,7 +381,7 @@ schemas:
     additionalProperties: false
     required: [text]
     properties:
-      text: {type: string, minLength: 1, maxLength: 2000}
+      text: {type: string, minLength: 1, maxLength: 2000, x-unchecked: [maxLength]}
 
   OrderNote:
     type: object
@@ -392,7 +403,7 @@ schemas:
     additionalProperties: false
     required: [q]
     properties:
-      q: {type: string, minLength: 1, maxLength: 2048}
+      q: {type: string, minLength: 1, maxLength: 2048, x-max-bytes: 2048}
 
   TrainSearchResult:
     type: object

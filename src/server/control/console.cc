@@ -11,8 +11,7 @@
 #include "identity/accounts/access_control.h"
 #include "identity/accounts/form.h"
 #include "platform/text/utf8.h"
-#include "server/console/departure_routes.h"
-#include "server/console/operations_routes.h"
+#include "server/console/audit_snapshots.h"
 #include "server/control/catalog_control.h"
 #include "server/control/event_control.h"
 #include "server/control/operations.h"
@@ -51,15 +50,12 @@ std::string seen(server& s, std::string_view line) {
   if (order.ends_with("-staff")) {
     return roles_of(s.accounts.service, thing);
   }
-  auto const version = s.handlers.generations.current();
-  auto const& schedule = version->catalog->schedule();
-  auto about = http::request{};
-  about.captures.emplace_back(thing);
+  auto const version = s.catalog.current();
   if (order.ends_with("-departure")) {
-    return api::admin::departure_snapshot({schedule, version->names, s.sales.writer}, about);
+    return api::console::departure_snapshot(version->schedule(), s.sales.writer, thing);
   }
   if (order.ends_with("-job")) {
-    return api::admin::seen_job({schedule, s.jobs.board(), s.env.time}, about);
+    return api::console::job_snapshot(version->schedule(), s.jobs.board(), thing);
   }
   return "";
 }

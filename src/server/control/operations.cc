@@ -13,7 +13,8 @@
 #include "identity/accounts/key_keeper.h"
 #include "platform/base/await_result.h"
 #include "server/common/json_body.h"
-#include "server/console/departure_operations.h"
+#include "server/console/departures/day_commands.h"
+#include "server/contract/reader.h"
 
 namespace chepiao::app {
 namespace {
@@ -128,9 +129,10 @@ std::string restock(operations const& with, words asked) {
                                                  .replacements = *others});
 }
 
-using api::admin::day_operation;
-
-result<command_body> day_command(timetable const& schedule, day_operation operation, words asked) {
+template <typename Body>
+result<command_body> day_command(timetable const& schedule,
+                                 api::console::departure_command<Body>* make,
+                                 words asked) {
   if (asked.size() < 2) return refuse(refusal_code::invalid_field, "departure");
   auto const departure = TRY(api::departure_of(schedule, asked[0], std::string{asked[0]}));
   // The words are views into one line, so this is its rest with the blanks kept.
@@ -138,12 +140,14 @@ result<command_body> day_command(timetable const& schedule, day_operation operat
   auto error = boost::system::error_code{};
   auto const body = boost::json::parse(text, error);
   if (error || !body.is_object()) return refuse(refusal_code::malformed_json);
-  return api::admin::read_day_operation(schedule, departure, operation, body.get_object());
+  auto input = Body();
+  TRY(api::contract::reader::read(body, input));
+  return make(schedule, departure, input);
 }
 
-template <day_operation Operation>
+template <auto Make>
 std::string operate(operations const& with, words asked) {
-  auto command = day_command(with.schedule, Operation, asked);
+  auto command = day_command(with.schedule, Make, asked);
   return command ? submitted(with.sales, *std::move(command))
                  : failed(command.error().code, command.error().field);
 }
@@ -234,12 +238,12 @@ constexpr auto kOrders = std::to_array<order>({
     {"cancel-departure", cancel},
     {"shorten-departure", shorten},
     {"restock-departure", restock},
-    {"delay-departure", operate<day_operation::delay>},
-    {"platform-departure", operate<day_operation::platform>},
-    {"block-departure", operate<day_operation::block>},
-    {"release-departure", operate<day_operation::release>},
-    {"close-departure", operate<day_operation::close>},
-    {"open-departure", operate<day_operation::open>},
+    {"delay-departure", operate<api::console::delay_command>},
+    {"platform-departure", operate<api::console::platform_command>},
+    {"block-departure", operate<api::console::block_seats_command>},
+    {"release-departure", operate<api::console::release_seats_command>},
+    {"close-departure", operate<api::console::close_sales_command>},
+    {"open-departure", operate<api::console::open_sales_command>},
     {"appoint-staff", appoint},
     {"dismiss-staff", dismiss_from_all},
     {"staff", list_staff},

@@ -1,0 +1,180 @@
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <limits>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "contract/finance.h"
+#include "platform/text/scan.h"
+#include "retail/payment/payment_counter.h"
+#include "retail/payment/refusals.h"
+#include "retail/payment/reversal_names.h"
+#include "server/common/payment_names.h"
+#include "server/console/endpoints.h"
+#include "server/contract/money.h"
+#include "server/endpoint/endpoint_table.h"
+#include "server/endpoint/order_access.h"
+#include "server/endpoint/paging.h"
+
+namespace chepiao::api::console {
+namespace {
+
+constexpr auto kPaymentsPerPayoutPage = std::size_t{100};  // most owe nothing or one payout
+constexpr auto kReversalsPerPage = std::size_t{50};
+
+struct payout_reference {
+  payment_id payment;
+  std::uint16_t number = 0;
+};
+
+// "<payment>-<number>"
+result<payout_reference> parse_payout_reference(std::string_view text) {
+  auto const dash = text.find('-');
+  if (dash == std::string_view::npos) return refuse(refusal_code::unknown_payout);
+  auto const paid = parse_payment_id(text.substr(0, dash));
+  auto const number = parse_integer<std::uint16_t>(text.substr(dash + 1));
+  if (!paid || !number || *number == 0) return refuse(refusal_code::unknown_payout);
+  return payout_reference{*paid, *number};
+}
+
+async_result<money_under_way> fetch_payouts(request_context const& c,
+                                            payment_id from,
+                                            std::size_t payments_max) {
+  return async_result<money_under_way>::from(
+      [&](auto done) { c.sales.find_money(from, payments_max, std::move(done)); });
+}
+
+payout_view const* find_due_payout(money_under_way const& found, payout_reference const& id) {
+  auto const due = std::ranges::find_if(found.due, [&](payout_view const& each) {
+    return each.payment == id.payment && each.number == id.number;
+  });
+  return due == found.due.end() ? nullptr : &*due;
+}
+
+contract::Payout due_payout_json(request_context const& c,
+                                 payout_view const& due,
+                                 std::vector<payment::worry> const& failures) {
+  auto out = contract::Payout{.payout_id = to_text(due.payment) + "-" + std::to_string(due.number),
+                              .order_id = to_text(due.order),
+                              .method = name_of(due.method),
+                              .total = contract::money(due.amount, due.money),
+                              .since = c.local(due.since)};
+  if (brand_of(due.method)) {
+    auto const* const guard = c.payments.guard();
+    out.provider_state = name_of(guard == nullptr ? payment::payout_state::unknown
+                                                  : guard->state_of({due.payment, due.number}));
+  }
+  auto const failure = std::ranges::find_if(failures, [&](payment::worry const& each) {
+    return each.payment == due.payment && each.payout == due.number;
+  });
+  if (failure != failures.end()) {
+    out.trouble = contract::PayoutTrouble{.since = c.local(failure->since),
+                                          .next_try_at = c.local(failure->next),
+                                          .tries = failure->tries,
+                                          .said = failure->said};
+  }
+  return out;
+}
+
+contract::Reversal stored_reversal_json(request_context const& c, stored_reversal const& row) {
+  return {.reference = row.what.reference,
+          .kind = payment::reversal_name(row.what.kind),
+          .status = payment::reversal_name(row.what.state),
+          .reason = row.what.reason,
+          .payment_id = to_text(row.payment),
+          .order_id = to_text(row.order),
+          .method = name_of(row.method),
+          .total = contract::money(row.what.amount, row.money),
+          .updated_at = c.local(row.what.as_of)};
+}
+
+result<contract::Payouts> payouts_page(request_context const& c,
+                                       money_under_way const& found,
+                                       std::int64_t reversals_before) {
+  (void)order_history(c).catch_up();  // a read model that lags must not hide the payouts
+  auto const failures = c.payments.worries();
+  auto reversals = paginate(
+      c.orders.reversals(reversals_before, kReversalsPerPage + 1), {kReversalsPerPage},
+      [&](auto const& each) { return stored_reversal_json(c, each); },
+      [](auto const& last) { return std::to_string(last.number); });
+  return contract::Payouts{
+      .payouts = contract::list_of(
+          found.due, [&](auto const& each) { return due_payout_json(c, each, failures); }),
+      .next_cursor = found.next.transform([](payment_id id) { return to_text(id); }),
+      .reversals = std::move(reversals.items),
+      .next_reversals_cursor = reversals.next};
+}
+
+async_result<contract::Payouts> list_due_payouts(request_context const& c,
+                                                 contract::ListPayoutsQuery const& query) {
+  auto const from = query.cursor ? parse_payment_id(*query.cursor) : payment_id{};
+  if (!from) return refuse(refusal_code::invalid_field, "cursor");
+  auto const before = query.reversals_cursor
+                          ? parse_integer<std::int64_t>(*query.reversals_cursor).value_or(0)
+                          : std::numeric_limits<std::int64_t>::max();
+  if (before < 1) return refuse(refusal_code::invalid_field, "reversals_cursor");
+  return fetch_payouts(c, *from, kPaymentsPerPayoutPage).then([&c, before](money_under_way found) {
+    return c.run_on(pool_name::readers,
+                    [&c, before, due = std::move(found)] { return payouts_page(c, due, before); });
+  });
+}
+
+async_result<void> retry_payout(request_context const& c) {
+  auto const id = TRY(parse_payout_reference(c.path()));
+  return fetch_payouts(c, id.payment, 1).then([&c, id](auto const& found) -> result<void> {
+    if (find_due_payout(found, id) == nullptr) return refuse(refusal_code::unknown_payout);
+    c.payments.hurry(id.payment, id.number);
+    return {};
+  });
+}
+
+// The guard to release after the settlement; null if no provider can pay meanwhile.
+result<payment::payout_guard*> claim_payout(request_context const& c,
+                                            payout_view const* due,
+                                            bool is_checked) {
+  if (due == nullptr) return nullptr;
+  if (due->account == c.caller) return refuse(refusal_code::own_order);
+  if (!brand_of(due->method)) return nullptr;
+  auto* const guard = c.payments.guard();
+  if (guard != nullptr) {
+    TRY(guard->begin_manual({due->payment, due->number}, is_checked));
+  } else if (!is_checked) {
+    return refuse(refusal_code::refund_outcome_unknown);
+  }
+  return guard;
+}
+
+async_result<void> settle_payout_manually(request_context const& c,
+                                          result<contract::SettlePayoutBody> const& input) {
+  auto const id = TRY(parse_payout_reference(c.path()));
+  auto const body = TRY(input);
+  auto const settle = [&c, id, body](money_under_way const& found) -> async_result<void> {
+    auto const* const due = find_due_payout(found, id);
+    auto const change = settle_payout{.payment = id.payment,
+                                      .number = id.number,
+                                      .reference = body.reference,
+                                      .staff = c.caller,
+                                      .is_repeat_only = due == nullptr};
+    auto* const guard = TRY(claim_payout(c, due, body.checked_at_provider.value_or(false)));
+    return async_result<void>::from([&](auto const& done) {
+      c.sales.submit_operation(change, [guard, id, done](result<void> const& outcome) {
+        if (guard != nullptr) guard->end_manual({id.payment, id.number});
+        done(outcome);
+      });
+    });
+  };
+  return fetch_payouts(c, id.payment, 1).then(settle);
+}
+
+}  // namespace
+
+void add_payout_endpoints(endpoint_table& table) {
+  table.add<op::listPayouts>(list_due_payouts);
+  table.add<op::retryPayout>(retry_payout);
+  table.add<op::settlePayout>(settle_payout_manually);
+}
+
+}  // namespace chepiao::api::console

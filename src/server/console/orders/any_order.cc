@@ -1,0 +1,92 @@
+#include <algorithm>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "contract/staff_orders.h"
+#include "identity/accounts/personal_data.h"
+#include "platform/base/await_result.h"
+#include "server/common/caller.h"
+#include "server/common/json_body.h"
+#include "server/common/waiver_names.h"
+#include "server/console/audit_snapshots.h"
+#include "server/console/endpoints.h"
+#include "server/endpoint/endpoint_table.h"
+#include "server/endpoint/order_access.h"
+#include "server/v1/after_sale.h"
+
+namespace chepiao::api::console {
+namespace {
+
+async_result<contract::rendered_json> get_any_order(request_context const& c) {
+  auto const id = TRY(order_id_in_path(c));
+  return find_order(c, id, std::nullopt).then([&c](order_view order) {
+    return render_order(c, std::move(order), passenger_names::masked);
+  });
+}
+
+result<contract::Passengers> get_unmasked_passengers(request_context const& c) {
+  auto const id = TRY(order_id_in_path(c));
+  auto const order = TRY(find_stored_order(c, id, std::nullopt));
+  auto out = contract::Passengers{};
+  for (auto const& each : order.tickets) {
+    auto const index = static_cast<std::uint8_t>(out.passengers.size());
+    auto const who = c.accounts.personal().traveller_of(each.passenger);
+    auto const document = who ? who->document : document_type::none;
+    out.passengers.push_back({.ticket_id = to_text(ticket_id{.order = id, .index = index}),
+                              .name = who ? who->name : "",
+                              .document_type = contract::only_if(document != document_type::none,
+                                                                 api::text_of(document)),
+                              .document_number = who ? who->document_number : ""});
+  }
+  return out;
+}
+
+async_result<order_response> refund_without_fee(request_context const& c,
+                                                result<contract::Waiver> const& input) {
+  auto const id = TRY(order_id_in_path(c));
+  auto const key = TRY(idempotency_key(c.request));
+  auto const body = TRY(input);
+  auto const* const reason = std::ranges::find_if(
+      kWaiverReasons, [&](auto const& each) { return each.first == body.reason; });
+  if (reason == kWaiverReasons.end()) return refuse(refusal_code::invalid_field, "reason");
+  auto const tickets = TRY(v1::ticket_positions(body.ticket_ids, id));
+  auto const meaning = canonical_text(TRY(request_input(c, contract::reader::source::body)));
+  auto const refund = command{
+      .identity = sales::identify(sales::order_source::api, c.caller,
+                                  request_key_of(key, c.request, meaning)),
+      .body = refund_tickets{.order = id,
+                             .account = {},
+                             .tickets = tickets,
+                             .quoted = {},
+                             .waived = fee_waiver{.staff = c.caller, .reason = reason->second}}};
+  // An order's owner never changes, so it can be checked beforehand.
+  return find_live_order(c, id, std::nullopt)
+      .then([&c, refund](std::optional<order_view> const& order) -> async_result<reply> {
+        if (order && order->account == c.caller) return refuse(refusal_code::own_order);
+        return async_result<reply>::from(
+            [&](auto done) { c.sales.submit(refund, std::move(done)); });
+      })
+      .then([&c](reply decided) {
+        return decided_order(c, std::move(decided), passenger_names::masked);
+      });
+}
+
+}  // namespace
+
+std::string order_snapshot(request_context const& c) {
+  auto const id = order_id_in_path(c);
+  if (!id) return "";
+  auto const found =
+      await_result<order_view>([&](auto done) { c.sales.find_order(*id, std::move(done)); });
+  return found ? state_text(*found) : "";
+}
+
+void add_any_order_endpoints(endpoint_table& table) {
+  table.add<op::getAnyOrder>(get_any_order);
+  table.add<op::getPassengers>(get_unmasked_passengers, {order_snapshot});
+  table.add<op::waiveFee>(refund_without_fee, {order_snapshot});
+}
+
+}  // namespace chepiao::api::console
