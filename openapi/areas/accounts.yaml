@@ -41,7 +41,7 @@ operations:
     description: A refresh token can be used once; repeating it within 30 seconds gets the same response. Later reuse is treated as theft and
       ends the session (`session_reused`).
     access: public
-    priority: money
+    priority: money # a buyer who is paying must not be signed out by overload
     askedAgain: same
     body: Refresh
     responses:
@@ -220,6 +220,8 @@ operations:
     access: person
     permission: {zh: 查看登录设备, en: List own sessions, roles: [customer]}
     priority: hold
+    pool: readers
+    queuePriority: order_read
     responses:
       200: {description: The newest first., schema: Sessions}
     errors: [Unauthenticated, Unavailable]
@@ -256,6 +258,8 @@ operations:
     access: person
     permission: {zh: 查看自己的账号, en: View own account, roles: [customer]}
     priority: hold
+    pool: readers
+    queuePriority: order_read
     responses:
       200: {description: Its profile., schema: Me}
     errors: [Unauthenticated, Unavailable]
@@ -266,6 +270,7 @@ operations:
     access: person
     permission: {zh: 设置邮件语言, en: Set the email language, roles: [customer]}
     priority: hold
+    queuePriority: order_read
     body: MeChange
     responses:
       200: {description: The profile as it is now., schema: Me}
@@ -302,6 +307,8 @@ operations:
     access: person
     permission: {zh: 准备两步验证, en: Set up two-step verification, roles: [customer]}
     priority: hold
+    pool: readers
+    queuePriority: order_read
     responses:
       200: {description: "The secret is not stored: send it back to enrol it.", schema: FactorSecret}
     errors: [Unauthenticated, Unavailable]
@@ -390,12 +397,14 @@ schemas:
         minLength: 3
         maxLength: 64
         pattern: ^[A-Za-z0-9._-]+$
-      password: {type: string, description: 8 to 128 characters., minLength: 8, maxLength: 128}
+        x-unchecked: [required, type]
+      password: {type: string, description: 8 to 128 characters., minLength: 8, maxLength: 128, x-unchecked: [required, type]}
       email:
         type: string
         description: Email address. Full-width forms are converted, and an international domain is stored as Punycode. An impossible address is
           refused with the reason.
         maxLength: 254
+        x-unchecked: [required, type]
       language: {type: string, enum: [zh, en], description: The language of emails to the account., default: zh}
     additionalProperties: false
 
@@ -410,10 +419,10 @@ schemas:
     type: object
     required: [username, password]
     properties:
-      username: {type: string, description: Username., maxLength: 64}
-      password: {type: string, description: Password., maxLength: 128}
+      username: {type: string, description: Username., maxLength: 64, x-max-bytes: 64}
+      password: {type: string, description: Password., maxLength: 128, x-max-bytes: 1024}
+      code: {type: string, description: "Of the second factor, when the answer was `second_factor_required`.", maxLength: 16, x-max-bytes: 16}
       renewable: {type: boolean, default: false, description: Tokens that are refreshed instead of one for half a day.}
-      code: {type: string, description: "Of the second factor, when the answer was `second_factor_required`.", maxLength: 16}
     additionalProperties: false
 
   Session:
@@ -430,7 +439,7 @@ schemas:
     type: object
     required: [refresh_token]
     properties:
-      refresh_token: {type: string, maxLength: 256}
+      refresh_token: {type: string, maxLength: 256, x-max-bytes: 256}
 
   Sessions:
     type: object
@@ -473,16 +482,16 @@ schemas:
     type: object
     required: [old_password, password]
     properties:
-      old_password: {type: string, description: The present one., maxLength: 128}
-      password: {type: string, description: At least 8 characters., maxLength: 128}
+      old_password: {type: string, description: The present one., maxLength: 128, x-max-bytes: 1024}
+      password: {type: string, description: At least 8 characters., maxLength: 128, x-unchecked: [required, type]}
     additionalProperties: false
 
   EmailWish:
     type: object
     required: []
     properties:
-      email: {type: string, description: Another address., maxLength: 254}
-      password: {type: string, description: Needed with another address., maxLength: 128}
+      email: {type: string, description: Another address., maxLength: 254, x-unchecked: [type]}
+      password: {type: string, description: Needed with another address., maxLength: 128, x-unchecked: [type]}
     additionalProperties: false
 
   Receipt:
@@ -496,26 +505,26 @@ schemas:
     type: object
     required: []
     properties:
-      token: {type: string, description: The part of the email's link after `#`., maxLength: 64}
-      receipt: {type: string, description: "Without a token: what the asking device was given,", maxLength: 64}
-      code: {type: string, description: and the code from the email., maxLength: 16}
+      token: {type: string, description: The part of the email's link after `#`., maxLength: 64, x-max-bytes: 64}
+      receipt: {type: string, description: "Without a token: what the asking device was given,", maxLength: 64, x-unchecked: [type]}
+      code: {type: string, description: and the code from the email., maxLength: 16, x-unchecked: [type]}
     additionalProperties: false
 
   Recovery:
     type: object
     required: [account]
     properties:
-      account: {type: string, description: Username or email address., maxLength: 254}
+      account: {type: string, description: Username or email address., maxLength: 254, x-max-bytes: 1024}
     additionalProperties: false
 
   PasswordReset:
     type: object
     required: [password]
     properties:
-      token: {type: string, description: The part of the email's link after `#`., maxLength: 64}
-      receipt: {type: string, description: "Without a token: what the asking device was given,", maxLength: 64}
-      code: {type: string, description: and the code from the email., maxLength: 16}
-      password: {type: string, description: At least 8 characters., maxLength: 128}
+      token: {type: string, description: The part of the email's link after `#`., maxLength: 64, x-max-bytes: 64}
+      receipt: {type: string, description: "Without a token: what the asking device was given,", maxLength: 64, x-unchecked: [type]}
+      code: {type: string, description: and the code from the email., maxLength: 16, x-unchecked: [type]}
+      password: {type: string, description: At least 8 characters., maxLength: 128, x-unchecked: [required, type]}
     additionalProperties: false
 
   FactorSecret:
@@ -530,18 +539,18 @@ schemas:
     type: object
     required: [password, secret, code]
     properties:
-      password: {type: string, description: Password., maxLength: 128}
-      secret: {type: string, description: As it was drawn., maxLength: 64}
-      code: {type: string, description: What the authenticator shows now., maxLength: 16}
-      present_code: {type: string, description: Of the authenticator that this one replaces., maxLength: 16}
+      password: {type: string, description: Password., maxLength: 128, x-max-bytes: 1024}
+      secret: {type: string, description: As it was drawn., maxLength: 64, x-max-bytes: 64}
+      code: {type: string, description: What the authenticator shows now., maxLength: 16, x-max-bytes: 16}
+      present_code: {type: string, description: Of the authenticator that this one replaces., maxLength: 16, x-max-bytes: 16}
     additionalProperties: false
 
   FactorRemoval:
     type: object
     required: [password, code]
     properties:
-      password: {type: string, description: Password., maxLength: 128}
-      code: {type: string, description: "Of the authenticator, or a recovery code.", maxLength: 16}
+      password: {type: string, description: Password., maxLength: 128, x-max-bytes: 1024}
+      code: {type: string, description: "Of the authenticator, or a recovery code.", maxLength: 16, x-max-bytes: 16}
     additionalProperties: false
 
   RecoveryCodes:
@@ -568,23 +577,23 @@ schemas:
       device: {type: string, description: What it says of itself (`User-Agent`).}
       address: {type: string, description: From where it asks.}
       same_address: {type: boolean, description: It asks from where this request comes from.}
+      number: {type: integer, description: "Only with a `code`: what the device would show if it could."}
       asked_at: {type: string, format: date-time, description: When it asked.}
       expires_at: {type: string, format: date-time, description: Until when it can be answered.}
-      number: {type: integer, description: "Only with a `code`: what the device would show if it could."}
 
   DeviceAnswer:
     type: object
     required: [accept]
     properties:
       accept: {type: boolean, description: Sign it in?}
-      number: {type: integer, minimum: 10, maximum: 99, description: "With yes: what the other device shows."}
+      number: {type: integer, minimum: 10, maximum: 99, description: "With yes: what the other device shows.", x-unchecked: [type]}
     additionalProperties: false
 
   DeviceSecret:
     type: object
     required: [secret]
     properties:
-      secret: {type: string, description: Of the device that asked., maxLength: 64}
+      secret: {type: string, description: Of the device that asked., maxLength: 64, x-max-bytes: 64}
     additionalProperties: false
 
   NotAnswered:
@@ -598,7 +607,7 @@ schemas:
     type: object
     required: [kind]
     properties:
-      kind: {type: string, description: work or picture, maxLength: 16}
+      kind: {type: string, description: work or picture, maxLength: 16, x-max-bytes: 16}
     additionalProperties: false
 
   Challenge:
@@ -626,11 +635,11 @@ schemas:
     required: [permissions, grants]
     properties:
       permissions: {type: array, description: "Operations, by their `operationId`.", items: {type: string}}
-      grants: {type: array, items: {$ref: HeldGrant}}
       effective:
         type: array
         description: "`permissions` without those that need the whole operator and are held only within a part."
         items: {type: string}
+      grants: {type: array, items: {$ref: HeldGrant}}
 
   ClientToken:
     type: object
@@ -654,14 +663,15 @@ schemas:
     required: [state, secret]
     additionalProperties: false
     properties:
+      state: {type: string, description: From the address., minLength: 1, maxLength: 64, x-max-bytes: 64}
       error:
         type: string
         description: From the address, instead of `code`, if the provider refused.
         minLength: 1
         maxLength: 256
-      state: {type: string, description: From the address., minLength: 1, maxLength: 64}
-      code: {type: string, description: From the address., minLength: 1, maxLength: 12288}
-      secret: {type: string, minLength: 1, maxLength: 64}
+        x-max-bytes: 256
+      code: {type: string, description: From the address., minLength: 1, maxLength: 12288, x-unchecked: [type]}
+      secret: {type: string, minLength: 1, maxLength: 64, x-max-bytes: 64, x-unchecked: [required]}
 
   ProviderSession:
     type: object
@@ -669,7 +679,7 @@ schemas:
     properties:
       token: {type: string}
       expires_at: {type: string, format: date-time}
-      username: {type: string, description: Of the account here.}
       refresh_token:
         type: string
         description: "Of a renewable session: for `POST /api/v1/sessions/refresh` when the token has expired. Keep it where only you read it."
+      username: {type: string, description: Of the account here.}

@@ -9,6 +9,7 @@ operations:
     summary: Export my personal data
     access: person
     permission: {zh: 下载个人数据, en: Export own personal data, roles: [customer]}
+    pool: readers
     parameters: []
     responses:
       200: {description: Names and documents are unmasked., schema: PersonalData}
@@ -19,6 +20,7 @@ operations:
     summary: List my saved travellers
     access: person
     permission: {zh: 查看常用乘车人, en: List saved travellers, roles: [customer]}
+    pool: readers
     parameters: []
     responses:
       200: {description: "Everyone the account has saved or booked for, each listed once.", schema: Travellers}
@@ -51,6 +53,7 @@ operations:
     summary: Get my phone number
     access: person
     permission: {zh: 查看手机号, en: View own phone number, roles: [customer]}
+    pool: readers
     parameters: []
     responses:
       200: {description: Null where there is none., schema: Phone}
@@ -83,6 +86,8 @@ operations:
     description: "Refused as `journeys_ahead` while something is open: an unpaid or waiting order, or a journey that is not over."
     access: person
     permission: {zh: 注销账号, en: Delete own account, roles: [customer]}
+    pool: readers
+    queuePriority: money
     askedAgain: same
     parameters: []
     body: Farewell
@@ -121,6 +126,7 @@ schemas:
         minLength: 1
         maxLength: 40
         examples: [+86 138 0013 8000]
+        x-unchecked: [required, type]
 
   Phone:
     type: object
@@ -132,8 +138,8 @@ schemas:
     type: object
     required: [username, password]
     properties:
-      username: {type: string, description: Typed once more., minLength: 1, maxLength: 64}
-      password: {type: string, minLength: 1, maxLength: 1024}
+      username: {type: string, description: Typed once more., minLength: 1, maxLength: 64, x-max-bytes: 64}
+      password: {type: string, minLength: 1, maxLength: 1024, x-max-bytes: 1024}
 
   PersonalData:
     type: object

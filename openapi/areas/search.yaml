@@ -2,6 +2,7 @@ defaults:
   pool: none
 
 operations:
+  # The first two cost no more than a refusal, so they are never shed.
   getSettings:
     route: GET /api/v1/settings
     tag: sale
@@ -15,13 +16,14 @@ operations:
     tag: search
     summary: Search stations by name, English name, pinyin, initials, code or city
     access: public
+    cache: shared
     parameters:
       - name: q
         in: query
         required: false
         description: "What was typed; empty: the busiest stations. Case, width, accents, punctuation, traditional characters and endings such as 站
           make no difference."
-        schema: {type: string, maxLength: 64}
+        schema: {type: string, maxLength: 64, x-max-bytes: 256}
       - name: limit
         in: query
         required: false
@@ -287,7 +289,7 @@ operations:
         in: query
         required: false
         description: "The `created_at` of an existing order, whose rules are those of that day. Default: now."
-        schema: {type: string, format: date-time}
+        schema: {type: string, format: date-time, x-unchecked: [format]}
     responses:
       200: {description: The terms from now on., schema: TicketTerms}
     errors: [NotFound, Conflict, Unprocessable, TooManyAttempts, Unavailable]
@@ -352,6 +354,7 @@ operations:
     access: public
     priority: browse
     rateLimit: browse
+    pool: readers
     parameters:
       - name: from
         in: query
@@ -380,7 +383,8 @@ operations:
     access: public
     priority: browse
     rateLimit: browse
-    scoresRisk: false
+    scoresRisk: false # its readers are programs, which cannot answer a challenge
+    pool: readers
     responses:
       200:
         description: A FeedMessage of GTFS Realtime 2.0.
@@ -577,9 +581,6 @@ schemas:
         examples: [Beijing]
       arrives_at: {type: [string, "null"], format: date-time, description: Null at the first stop.}
       departs_at: {type: [string, "null"], format: date-time, description: Null at the last stop.}
-      distance_km: {type: [integer, "null"], description: From the first stop.}
-      boards: {type: boolean, description: Passengers may get on.}
-      alights: {type: boolean, description: Passengers may get off.}
       status: {$ref: LegStatus}
       expected_arrives_at:
         type: [string, "null"]
@@ -590,6 +591,9 @@ schemas:
         format: date-time
         description: With the announced delay; null at the last stop.
       platform: {type: string, description: Only where it is known.}
+      distance_km: {type: [integer, "null"], description: From the first stop.}
+      boards: {type: boolean, description: Passengers may get on.}
+      alights: {type: boolean, description: Passengers may get off.}
 
   Coach:
     type: object
@@ -635,6 +639,11 @@ schemas:
       numbers: {type: array, items: {type: string}}
       kind: {type: string, description: Kind of service.}
       formation: {type: string, description: Name of the formation., examples: [CR400AF]}
+      status: {$ref: LegStatus}
+      sales_closed:
+        type: boolean
+        description: "The operator has stopped selling it for now: seats are still counted, but orders and waitlist requests are refused with
+          `sales_closed`."
       stops: {type: array, items: {$ref: Stop}, minItems: 2}
       classes: {type: array, items: {$ref: DepartureClass}}
       coaches: {type: array, items: {$ref: Coach}}
@@ -644,11 +653,6 @@ schemas:
       formation_assumed: {type: boolean, description: See Journey.}
       fares_assumed: {type: boolean, description: See Journey.}
       number_assumed: {type: boolean, description: The feed has no train numbers.}
-      status: {$ref: LegStatus}
-      sales_closed:
-        type: boolean
-        description: "The operator has stopped selling it for now: seats are still counted, but orders and waitlist requests are refused with
-          `sales_closed`."
 
   Seat:
     type: object
@@ -765,11 +769,6 @@ schemas:
       hold_seconds: {type: integer, description: Time to pay., minimum: 1}
       passengers_max: {type: integer, description: Passengers in one order., minimum: 1}
       legs_max: {type: integer, description: Legs in one order., minimum: 1}
-      place_classes: {type: array, items: {$ref: PlaceClass}}
-      sample_data: {type: boolean, description: "The timetable is sample data, not an operator's."}
-      fares_assumed: {type: boolean, description: See Journey.}
-      demo: {type: boolean, description: Started with --demo.}
-      demo_accounts: {type: array, items: {$ref: DemoAccount}, description: Empty unless `demo`.}
       waitlist:
         type: object
         required: [pay_seconds, wishes_max, dates_max, services_max, requests_max, passengers_max, cut_off_minutes]
@@ -785,6 +784,17 @@ schemas:
             items: {type: integer, minimum: 1}
             description: How long before getting on a request may end.
       payment_methods: {type: array, items: {$ref: PaymentMethod}, description: "How buyers can pay, the first one first."}
+      place_classes: {type: array, items: {$ref: PlaceClass}}
+      has_trains: {type: boolean, description: "False while the timetable has no trains, so nothing is on sale."}
+      sample_data: {type: boolean, description: "The timetable is sample data, not an operator's."}
+      fares_assumed: {type: boolean, description: See Journey.}
+      demo: {type: boolean, description: Started with --demo.}
+      agency_only:
+        type: boolean
+        description: "The server runs with --agency-only: it dispatches agencies' tasks and needs no timetable."
+      documents_required: {type: boolean, description: "False: adults and children need only a name."}
+      guest_checkout: {type: boolean, description: People can buy without an account.}
+      demo_accounts: {type: array, items: {$ref: DemoAccount}, description: Empty unless `demo`.}
       sign_in_provider:
         type: [object, "null"]
         description: The single sign-on provider; null if there is none.
@@ -792,12 +802,6 @@ schemas:
         properties:
           title_zh: {type: string}
           title_en: {type: string}
-      has_trains: {type: boolean, description: "False while the timetable has no trains, so nothing is on sale."}
-      agency_only:
-        type: boolean
-        description: "The server runs with --agency-only: it dispatches agencies' tasks and needs no timetable."
-      documents_required: {type: boolean, description: "False: adults and children need only a name."}
-      guest_checkout: {type: boolean, description: People can buy without an account.}
 
   Translation:
     type: object

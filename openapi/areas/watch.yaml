@@ -35,6 +35,8 @@ operations:
     tag: order
     summary: List my watch jobs and their events
     permission: {zh: 查看抢票任务, en: List own watch jobs, roles: [customer]}
+    pool: readers
+    queuePriority: browse
     responses:
       200: {description: The jobs., schema: WatchJobs}
     errors: [Unauthenticated, Unavailable]
@@ -44,6 +46,7 @@ operations:
     tag: order
     summary: Stop a watch job; its order is not affected
     permission: {zh: 停止抢票任务, en: Stop a watch job, roles: [customer]}
+    pool: readers
     parameters: [{name: id, in: path, required: true, description: A watch_id., schema: {type: string}}]
     responses:
       204: {description: The job has stopped.}
@@ -55,6 +58,8 @@ operations:
     summary: List my notification channels
     access: person
     permission: {zh: 查看自己的通知渠道, en: List own notification channels, roles: [customer]}
+    pool: readers
+    queuePriority: order_read
     responses:
       200: {description: "The channels without their keys, and what kinds there are.", schema: NotificationChannels}
     errors: [Unauthenticated, Unavailable]
@@ -90,7 +95,9 @@ operations:
     summary: Send a test notification
     access: person
     permission: {zh: 测试通知渠道, en: Test a notification channel, roles: [customer]}
-    rateLimit: hold
+    rateLimit: hold # it sends a message to somebody else
+    pool: readers
+    queuePriority: order_read
     askedAgain: another
     parameters: [{name: id, in: path, required: true, schema: {type: string, pattern: "^[0-9]{1,16}$"}}]
     responses:
@@ -104,33 +111,38 @@ schemas:
     properties:
       dates:
         type: array
+        maxItems: 60
         items: {type: string, format: date}
         minItems: 1
         description: On which to get on; any of them.
       ways:
         type: array
+        maxItems: 10
         minItems: 1
         items:
           type: object
           required: [from, to]
           additionalProperties: false
           properties:
-            from: {type: string, minLength: 1, description: "A station's code or name, or a city: all its stations."}
-            to: {type: string, minLength: 1}
+            from: {type: string, minLength: 1, x-max-bytes: 256, description: "A station's code or name, or a city: all its stations."}
+            to: {type: string, minLength: 1, x-max-bytes: 256}
         description: Any of them.
       classes:
         type: array
-        items: {type: string, minLength: 1}
+        maxItems: 16
+        items: {type: string, minLength: 1, x-max-bytes: 256}
         minItems: 1
         description: Codes or Chinese names, best first.
       services:
         type: array
-        items: {type: string, minLength: 1}
+        maxItems: 100
+        items: {type: string, minLength: 1, x-max-bytes: 256}
         description: "Only these trains, best first; they rank before classes. Case, width and spaces are ignored, any number of a run matches, and
           `*` stands for any text: `G*`. Left out: any train."
       not_services:
         type: array
-        items: {type: string, minLength: 1}
+        maxItems: 100
+        items: {type: string, minLength: 1, x-max-bytes: 256}
         description: None of these trains, matched like `services`.
       standing: {type: boolean, description: Accept standing tickets for passengers without a seat.}
       only_tell: {type: boolean, description: "Notify when seats are available, but do not order."}
@@ -151,25 +163,26 @@ schemas:
       dry:
         type: boolean
         description: "Dry run: do everything except place the order, once. The job then ends as `TOLD`, with `tried` in `news`."
-      seats:
-        type: string
-        minLength: 1
-        maxLength: 256
-        description: "Seat or berth preference, in the syntax of `wish` in an order's leg: `window`, `lower=2`, `1A 1B strictly`."
       group:
         type: string
         minLength: 1
         maxLength: 40
         description: A group name. Once one job in the group has ordered or notified, the others stop.
-      begins_at: {type: string, format: date-time, description: Do not search before this time.}
+      seats:
+        type: string
+        x-max-bytes: 256
+        minLength: 1
+        maxLength: 256
+        description: "Seat or berth preference, in the syntax of `wish` in an order's leg: `window`, `lower=2`, `1A 1B strictly`."
+      begins_at: {type: string, x-max-bytes: 256, format: date-time, description: Do not search before this time.}
       leaves_from: {type: string, pattern: "^[0-2][0-9]:[0-5][0-9]$", description: In the local time of the boarding station.}
       leaves_until:
         type: string
         pattern: ^[0-2][0-9]:[0-5][0-9]$
         description: If earlier than `leaves_from`, the window ends on the morning after each date.
-      duration_max_minutes: {type: integer, minimum: 1, description: Of the journey.}
-      price_max: {type: integer, minimum: 1, description: "Of an adult's ticket, in the currency's minor unit"}
-      passengers: {type: array, items: {$ref: NewPassenger}, minItems: 1, description: Lap children are not allowed.}
+      duration_max_minutes: {type: integer, maximum: 20160, minimum: 1, description: Of the journey.}
+      price_max: {type: integer, maximum: 10000000000, minimum: 1, description: "Of an adult's ticket, in the currency's minor unit"}
+      passengers: {type: array, maxItems: 60, items: {$ref: NewPassenger, x-unchecked: [type]}, minItems: 1, description: Lap children are not allowed.}
       fewest:
         type: integer
         minimum: 1
@@ -189,6 +202,15 @@ schemas:
       created_at: {type: string, format: date-time}
       order_id: {type: [string, "null"]}
       waitlist_order_id: {type: [string, "null"], description: "What it has on the waitlist: to be paid, or in the queue."}
+      order_status: {$ref: OrderStatus, description: The present status of `order_id`. Only in the list of jobs.}
+      waitlist_order_status:
+        $ref: OrderStatus
+        description: The present status of `waitlist_order_id`. Only in the list of jobs.
+      unmatched_services:
+        type: array
+        items: {type: string}
+        description: The entries of `services` that matched no train when the job was created, and those of `not_services` that are no train numbers
+          and matched none.
       wish:
         type: object
         required:
@@ -232,8 +254,8 @@ schemas:
                 from: {type: string, minLength: 1, description: "A station's code or name, or a city: all its stations."}
                 to: {type: string, minLength: 1}
                 from_name: {type: string, description: For people.}
-                to_name: {type: string}
                 from_name_en: {type: string, description: The same in English.}
+                to_name: {type: string}
                 to_name_en: {type: string}
             description: Any of them.
           classes:
@@ -266,11 +288,6 @@ schemas:
           passengers: {type: integer, minimum: 1}
           fewest: {type: integer, minimum: 0, description: "0: only for all"}
         additionalProperties: false
-      unmatched_services:
-        type: array
-        items: {type: string}
-        description: The entries of `services` that matched no train when the job was created, and those of `not_services` that are no train numbers
-          and matched none.
       news:
         type: array
         description: The latest, the newest last.
@@ -297,10 +314,6 @@ schemas:
             service: {type: string}
             date: {type: string, description: Of the train's first stop; empty where no train is meant.}
             class: {type: string}
-      order_status: {$ref: OrderStatus, description: The present status of `order_id`. Only in the list of jobs.}
-      waitlist_order_status:
-        $ref: OrderStatus
-        description: The present status of `waitlist_order_id`. Only in the list of jobs.
 
   WatchJobs:
     type: object
@@ -324,17 +337,17 @@ schemas:
     required: [name, kind, settings]
     additionalProperties: false
     properties:
-      name: {type: string, minLength: 1, maxLength: 60}
-      kind: {type: string, description: One of `kinds`.}
+      name: {type: string, minLength: 1, maxLength: 60, x-max-bytes: 60}
+      kind: {type: string, description: One of `kinds`., x-max-bytes: 60}
       language: {type: string, enum: [zh, en]}
       events:
         type: array
         maxItems: 8
-        items: {type: string, enum: [ordered, waiting, seats_seen, over, trip_changed]}
+        items: {type: string, enum: [ordered, waiting, seats_seen, over, trip_changed], x-unchecked: [type]}
         description: "Only these; none: all of them."
       settings:
         type: object
-        additionalProperties: {type: string, maxLength: 2000}
+        additionalProperties: {type: string, maxLength: 2000, x-max-bytes: 2000}
         description: "What this kind needs: docs/guide/notifications.md."
 
   NotificationChannels:

@@ -1,5 +1,7 @@
 #pragma once
 
+#include <optional>
+#include <string>
 #include <string_view>
 
 #include "identity/accounts/field_reasons.h"
@@ -14,6 +16,15 @@ inline result<std::string_view> personal_text(json_fields const& fields, std::st
     return *text;
   }
   return refuse_field(field_reason::text_missing, fields.path_of(name));
+}
+
+// The same for a field that the contract's reader left unchecked.
+inline result<std::string_view> personal_text(std::optional<boost::json::value> const& value,
+                                              std::string_view name) {
+  if (value && value->is_string() && !value->get_string().empty()) {
+    return std::string_view{value->get_string()};
+  }
+  return refuse_field(field_reason::text_missing, std::string{name});
 }
 
 }  // namespace chepiao::api

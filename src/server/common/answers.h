@@ -75,13 +75,6 @@ void respond_from(worker_pool& pool, urgency u, std::unique_ptr<http::responder>
   }
 }
 
-// A callback that answers 204, or with the refusal.
-inline auto told_when_done(std::unique_ptr<http::responder> reply) {
-  return [reply = std::move(reply)](result<void> const& done) {
-    reply->respond(done ? no_content() : refused(done.error()));
-  };
-}
-
 inline http::response answer_of(result<http::response> outcome) {
   return outcome ? std::move(*outcome) : refused(outcome.error());
 }

@@ -7,9 +7,8 @@
 #include "catalog/timetable/place_index.h"
 #include "catalog/timetable/timetable.h"
 #include "platform/base/result.h"
-#include "platform/http_server/server.h"
 
-// Stations and cities in requests and responses.
+// Stations and cities in requests.
 
 namespace chepiao::api {
 
@@ -18,13 +17,5 @@ namespace chepiao::api {
 result<std::vector<station_id>> stations_named(timetable const&,
                                                std::string_view text,
                                                std::string field);
-
-// Problem details. The two refusals above also get `suggestions` for the text that was refused.
-http::response refused_with_suggestions(timetable const&, refusal const&, std::string_view text);
-
-// {"code":"北京","name":"北京","name_en":"Beijing","kind":"city"}
-void append_place(std::string&, place_match const&);
-// A JSON array of the places to offer for a text that does not resolve.
-void append_suggestions(std::string&, timetable const&, std::string_view text);
 
 }  // namespace chepiao::api

@@ -40,6 +40,7 @@ class admission_seal;
 class payment_counter;
 class worker_pool;
 struct agency_cloud;
+struct erasure_hooks;
 
 // What every node has, a follower too.
 struct node_services {
@@ -57,6 +58,7 @@ struct leader_services {
   order_store& orders;
   worker_pool& readers;  // for the callbacks of holds and payments
   identity& accounts;
+  erasure_hooks const& erasure;
   logbook& audit_log;
   abuse_filter& abuse;
   outbound::outbox* mail;  // null without a mail server

@@ -1,13 +1,15 @@
+#include <string>
 #include <utility>
 
+#include "contract/search.h"
 #include "platform/text/json_text.h"
 #include "sales/availability/coaches_run.h"
 #include "sales/availability/live_places.h"
-#include "server/common/answers.h"
 #include "server/common/leg_text.h"
 #include "server/common/place_counts_text.h"
 #include "server/common/stretch.h"
-#include "server/v1/search_routes.h"
+#include "server/endpoint/endpoint_table.h"
+#include "server/v1/endpoints.h"
 
 namespace chepiao::api::v1 {
 namespace {
@@ -17,7 +19,7 @@ struct watched {
   stretch_of_stops stretch;
 };
 
-result<watched> read(timetable const& schedule, http::request const& request) {
+result<watched> read_watched(timetable const& schedule, http::request const& request) {
   auto const departure = TRY(departure_of(schedule, request.captures.at(0), "id"));
   auto const stretch = TRY(stretch_between(schedule, *departure.run, request.query_value("from"),
                                            request.query_value("to"), ""));
@@ -40,23 +42,27 @@ void append_stretch_status(std::string& out,
                      schedule.utc_offset(run->calls[std::to_underlying(to)].at, way.arrives));
 }
 
-std::string counts_text(watch_availability const& with, watched const& what) {
+std::string counts_text(app::catalog_resources const& version,
+                        node_services const& node,
+                        watched const& what) {
+  auto const& catalog = *version.catalog;
+  auto const& schedule = catalog.schedule();
   auto const& run = *what.departure.run;
-  auto const* counts = with.sales.seats().find(what.departure.id);
+  auto const* counts = node.inventory.seats().find(what.departure.id);
   auto out = std::string{"{\"departure_id\":\""};
   out += to_text(what.departure.id);
   out += "\",\"from\":";
-  out += with.names.station(run.calls[std::to_underlying(what.stretch.from)].at);
+  out += version.names.station(run.calls[std::to_underlying(what.stretch.from)].at);
   out += ",\"to\":";
-  out += with.names.station(run.calls[std::to_underlying(what.stretch.to)].at);
-  append_stretch_status(out, with.schedule, what, counts);
+  out += version.names.station(run.calls[std::to_underlying(what.stretch.to)].at);
+  append_stretch_status(out, schedule, what, counts);
   out += ",\"classes\":[";
-  auto const now = with.time.now();
-  auto const places =
-      live_places{with.schedule, with.limits, with.quotas, now}.of(run, what.departure.id, counts);
-  for (auto const& each : coaches_run(with.schedule, run, counts).classes) {
+  auto const now = node.time.now();
+  auto const places = live_places{schedule, catalog.limits, catalog.quotas.get(), now}.of(
+      run, what.departure.id, counts);
+  for (auto const& each : coaches_run(schedule, run, counts).classes) {
     out += out.back() == '[' ? "{\"class\":" : ",{\"class\":";
-    append_quoted(out, with.schedule.place_classes[std::to_underlying(each.place_class)].code);
+    append_quoted(out, schedule.place_classes[std::to_underlying(each.place_class)].code);
     out += ',';
     append_places(out, places, run, each, what.stretch.from, what.stretch.to);
     out += '}';
@@ -65,22 +71,23 @@ std::string counts_text(watch_availability const& with, watched const& what) {
   return out;
 }
 
+void watch_availability(public_context const& c, reply_to const& reply) {
+  auto const found = read_watched(c.schedule, c.request);
+  if (!found) return reply->respond(refused(found.error()));
+  auto const stream = reply->stream();
+  if (!stream) return;
+  // The stream outlives the context, but not the version.
+  node_services const& node = c;
+  auto const render = [&version = c.version, node, what = *found] {
+    return counts_text(version, node, what);
+  };
+  if (!c.version.live.follow(found->departure.id, stream, render)) stream->close();
+}
+
 }  // namespace
 
-void watch_availability::operator()(http::request request, reply_to reply) const {
-  auto const what = read(schedule, request);
-  if (!what) {
-    return reply->respond(refused(what.error()));
-  }
-  auto stream = reply->stream();
-  if (!stream) {
-    return;
-  }
-  auto const followed = live.follow(
-      what->departure.id, stream, [with = *this, what = *what] { return counts_text(with, what); });
-  if (!followed) {
-    stream->close();
-  }
+void add_availability_endpoints(endpoint_table& table) {
+  table.add_callback<op::watchAvailability>(watch_availability);
 }
 
 }  // namespace chepiao::api::v1

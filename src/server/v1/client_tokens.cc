@@ -3,14 +3,16 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
+#include "contract/accounts.h"
 #include "identity/accounts/api_clients.h"
 #include "identity/accounts/customer_refusals.h"
+#include "identity/accounts/identity.h"
 #include "platform/http_server/target.h"
 #include "platform/text/base64url.h"
-#include "platform/text/json_text.h"
-#include "server/common/answers.h"
-#include "server/v1/session_routes.h"
+#include "server/endpoint/endpoint_table.h"
+#include "server/v1/endpoints.h"
 
 namespace chepiao::api::v1 {
 namespace {
@@ -45,8 +47,8 @@ std::optional<client_credentials> in_header(std::string_view value) {
 }
 
 // Each field once; nothing else counts.
-result<std::string> field(std::vector<std::pair<std::string, std::string>> const& form,
-                          std::string_view name) {
+result<std::string> token_form_field(std::vector<std::pair<std::string, std::string>> const& form,
+                                     std::string_view name) {
   auto const is_meant = [&](auto const& each) { return each.first == name; };
   if (std::ranges::count_if(form, is_meant) != 1) {
     return refuse(refusal_code::invalid_field, std::string{name});
@@ -59,28 +61,30 @@ result<client_credentials> read_credentials(http::request const& request) {
     return refuse(refusal_code::unsupported_media_type);
   }
   auto const form = TRY(http::parse_form(request.body));
-  if (TRY(field(form, "grant_type")) != kGrant) {
+  if (TRY(token_form_field(form, "grant_type")) != kGrant) {
     return refuse(refusal_code::invalid_field, "grant_type");
   }
   if (auto const header = request.header("authorization")) {
     auto const known = in_header(*header);
     return known ? result<client_credentials>{*known} : refuse(refusal_code::wrong_credentials);
   }
-  return client_credentials{.name = TRY(field(form, "client_id")),
-                            .secret = TRY(field(form, "client_secret"))};
+  return client_credentials{.name = TRY(token_form_field(form, "client_id")),
+                            .secret = TRY(token_form_field(form, "client_secret"))};
+}
+
+// RFC 6749, 4.4.
+result<contract::ClientToken> issue_client_token(request_context const& c) {
+  auto const client = TRY(read_credentials(c.request));
+  auto const token = TRY(c.accounts.clients().token_for(client.name, client.secret));
+  if (!c.accounts.account_of(token.text)) return refuse(refusal_code::account_disabled);
+  return contract::ClientToken{
+      .access_token = token.text, .token_type = "Bearer", .expires_in = token.lasts.count()};
 }
 
 }  // namespace
 
-outcome issue_client_token::operator()(http::request const& request) const {
-  auto const who = TRY(read_credentials(request));
-  auto const token = TRY(people.clients().token_for(who.name, who.secret));
-  if (!people.account_of(token.text)) return refuse(refusal_code::account_disabled);
-  auto out = std::string{"{\"access_token\":"};
-  append_quoted(out, token.text);
-  out += ",\"token_type\":\"Bearer\",\"expires_in\":";
-  append_number(out, token.lasts.count());
-  return private_json(200, out + '}');
+void add_client_token_endpoints(endpoint_table& table) {
+  table.add<op::issueClientToken>(issue_client_token);
 }
 
 }  // namespace chepiao::api::v1

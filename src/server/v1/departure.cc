@@ -1,14 +1,23 @@
 #include <algorithm>
+#include <bit>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <utility>
 
 #include "catalog/timetable/english_name.h"
-#include "platform/text/json_text.h"
+#include "contract/search.h"
 #include "sales/availability/coaches_run.h"
 #include "sales/availability/live_status.h"
 #include "sales/availability/sale_start.h"
-#include "server/common/answers.h"
+#include "sales/event/itinerary.h"
+#include "sales/live_catalog/ride.h"
 #include "server/common/leg_status_text.h"
 #include "server/common/stretch.h"
-#include "server/v1/search_routes.h"
+#include "server/endpoint/endpoint_table.h"
+#include "server/v1/endpoints.h"
+
+// A departure with its stops and coaches, and its seat maps.
 
 namespace chepiao::api::v1 {
 namespace {
@@ -38,146 +47,169 @@ departure_state state_of(free_counts const* counts, service const& run) {
   return {.announced = status ? *status : departure_status{}, .runs = running_part(counts, run)};
 }
 
-void append_status(std::string& out, bool is_served, bool is_late) {
-  out += ",\"status\":";
-  append_quoted(out, status_name(!is_served, is_late));
+contract::Stop departure_stop_json(timetable const& schedule,
+                                   known_departure const& departure,
+                                   departure_state const& state,
+                                   std::size_t index) {
+  auto const& run = *departure.run;
+  auto const& here = run.calls[index];
+  auto const& at = *schedule.find(here.at);
+  auto const stop = stop_index{static_cast<std::uint16_t>(index)};
+  auto const has_arrival = index > 0 && here.arrives_s != kNoTime;
+  auto const has_departure = index + 1 < run.calls.size() && here.departs_s != kNoTime;
+  auto const arrives = schedule.arrives_at(run, departure.id.day, stop);
+  auto const departs = schedule.departs_at(run, departure.id.day, stop);
+  auto const is_served = state.serves(stop);
+  auto const delay = is_served ? state.announced.delay_at(stop) : seconds{0};
+  auto const arrival_delay = is_served ? state.announced.arrival_delay_at(stop) : seconds{0};
+  auto const local = [&](bool exists, instant when) -> std::optional<contract::timestamp> {
+    if (!exists) return std::nullopt;
+    return contract::timestamp{when, schedule.utc_offset(here.at, when)};
+  };
+  return {.code = at.code,
+          .name = at.name,
+          .name_en = english_name(at),
+          .arrives_at = local(has_arrival, arrives),
+          .departs_at = local(has_departure, departs),
+          .status = status_name(!is_served, std::max(delay, arrival_delay) > seconds{0}),
+          .expected_arrives_at = local(has_arrival, arrives + arrival_delay),
+          .expected_departs_at = local(has_departure, departs + delay),
+          .platform = contract::unless_empty(state.announced.platform_at(stop)),
+          .distance_km = contract::only_if(run.distance_usable && here.distance_m != kNoDistance,
+                                           (std::int64_t{here.distance_m} + 500) / 1000),
+          .boards = here.boards,
+          .alights = here.alights};
 }
 
-void append_stops(std::string& out,
-                  timetable const& schedule,
-                  known_departure const& departure,
-                  departure_state const& state) {
-  auto const& calls = departure.run->calls;
-  for (auto i = std::size_t{0}; i < calls.size(); ++i) {
-    auto const& at = *schedule.find(calls[i].at);
-    auto const stop = stop_index{static_cast<std::uint16_t>(i)};
-    auto const arrives_s = i == 0 ? kNoTime : calls[i].arrives_s;
-    auto const departs_s = i + 1 == calls.size() ? kNoTime : calls[i].departs_s;
-    auto const arrives = schedule.arrives_at(*departure.run, departure.id.day, stop);
-    auto const departs = schedule.departs_at(*departure.run, departure.id.day, stop);
-    auto const append_when = [&](std::int32_t known_s, instant when) {
-      if (known_s == kNoTime) {
-        out += "null";
-      } else {
-        append_time(out, when, schedule.utc_offset(calls[i].at, when));
-      }
-    };
-    out += i == 0 ? "{\"code\":" : ",{\"code\":";
-    append_quoted(out, at.code);
-    out += ",\"name\":";
-    append_quoted(out, at.name);
-    out += ",\"name_en\":";
-    append_quoted(out, english_name(at));
-    out += ",\"arrives_at\":";
-    append_when(arrives_s, arrives);
-    out += ",\"departs_at\":";
-    append_when(departs_s, departs);
-    auto const delay = state.serves(stop) ? state.announced.delay_at(stop) : seconds{0};
-    auto const arrival_delay =
-        state.serves(stop) ? state.announced.arrival_delay_at(stop) : seconds{0};
-    append_status(out, state.serves(stop), std::max(delay, arrival_delay) > seconds{0});
-    out += ",\"expected_arrives_at\":";
-    append_when(arrives_s, arrives + arrival_delay);
-    out += ",\"expected_departs_at\":";
-    append_when(departs_s, departs + delay);
-    if (auto const platform = state.announced.platform_at(stop); !platform.empty()) {
-      out += ",\"platform\":";
-      append_quoted(out, platform);
-    }
-    out += ",\"distance_km\":";
-    if (departure.run->distance_usable && calls[i].distance_m != kNoDistance) {
-      append_number(out, (calls[i].distance_m + 500) / 1000);
-    } else {
-      out += "null";
-    }
-    out += ",\"boards\":";
-    out += json_bool(calls[i].boards);
-    out += ",\"alights\":";
-    out += json_bool(calls[i].alights);
-    out += '}';
+void describe_formation(contract::Departure& out,
+                        timetable const& schedule,
+                        formation const& train) {
+  for (auto const& each : train.coaches) {
+    out.coaches.push_back({.number = each.number, .type = each.type_name, .classes = {}});
   }
-}
-
-void append_classes(std::string& out, wire_names const& names, formation const& coaches) {
-  for (auto const& each : coaches.classes) {
-    out += &each == coaches.classes.data() ? "{" : ",{";
-    out += names.place_class(each.place_class);
-    out += ",\"seats\":";
-    append_number(out, each.seats.size());
-    out += '}';
-  }
-}
-
-bool has_seats_in(class_seats const& of, std::size_t coach_position) {
-  for (auto const& seat : of.seats) {
-    if (seat.coach == coach_position) {
-      return true;
-    }
-  }
-  return false;
-}
-
-void append_coaches(std::string& out, timetable const& schedule, formation const& of) {
-  for (auto i = std::size_t{0}; i < of.coaches.size(); ++i) {
-    out += i == 0 ? "{\"number\":" : ",{\"number\":";
-    append_quoted(out, of.coaches[i].number);
-    out += ",\"type\":";
-    append_quoted(out, of.coaches[i].type_name);
-    out += ",\"classes\":[";
-    for (auto const& each : of.classes) {
-      if (has_seats_in(each, i)) {
-        out += out.back() == '[' ? "" : ",";
-        append_quoted(out, schedule.place_classes[std::to_underlying(each.place_class)].code);
+  for (auto const& each : train.classes) {
+    auto const& named = schedule.place_classes[std::to_underlying(each.place_class)];
+    out.classes.push_back({.class_ = named.code,
+                           .name = named.name_zh,
+                           .name_en = named.name_en,
+                           .seats = each.seats.size()});
+    for (auto i = std::size_t{0}; i < out.coaches.size(); ++i) {
+      if (std::ranges::any_of(each.seats, [i](seat const& one) { return one.coach == i; })) {
+        out.coaches[i].classes.emplace_back(named.code);
       }
     }
-    out += "]}";
   }
+}
+
+result<contract::Departure> get_departure(public_context const& c) {
+  auto const departure = TRY(departure_of(c.schedule, c.path(), "id"));
+  auto const& [id, run] = departure;
+  auto const* const counts = c.inventory.seats().find(id);
+  auto const& train = coaches_run(c.schedule, *run, counts);
+  auto const state = state_of(counts, *run);
+  auto const is_reported_cancelled = state.announced.skips_all(run->calls.size());
+  auto const runs = state.runs.from < state.runs.to && !is_reported_cancelled;
+  auto const now = c.time.now();
+  auto const start = sale_start{c.schedule, c.catalog.limits, now};
+  auto const on_sale =
+      runs && !state.announced.sales_closed && id.day <= start.last_day() &&
+      !start(*run, id, stop_index{0}) &&
+      c.schedule.departs_at(*run, id.day, stop_index{0}) + state.announced.delay_at({}) > now;
+  auto out =
+      contract::Departure{.departure_id = to_text(id),
+                          .date = id.day,
+                          .service = run->numbers.empty() ? run->key : train_title(run->numbers),
+                          .numbers = contract::list_of(run->numbers),
+                          .kind = run->kind,
+                          .formation = train.name,
+                          .status = status_name(!runs, state.is_late()),
+                          .sales_closed = state.announced.sales_closed || is_reported_cancelled,
+                          .stops = {},
+                          .classes = {},
+                          .coaches = {},
+                          .on_sale = on_sale,
+                          .formation_assumed = train.assumed,
+                          .fares_assumed = c.catalog.prices().assumed,
+                          .number_assumed = run->number_assumed};
+  for (auto i = std::size_t{0}; i < run->calls.size(); ++i) {
+    out.stops.push_back(departure_stop_json(c.schedule, departure, state, i));
+  }
+  describe_formation(out, c.schedule, train);
+  return out;
+}
+
+struct seat_map_request {
+  known_departure departure;
+  stretch_of_stops stops;
+  formation const& train;
+  class_seats const& places;
+};
+
+result<contract::SeatMap> seat_map_json(timetable const& schedule,
+                                        seat_map_request const& request,
+                                        seat_map_view const& map) {
+  auto const station_at = [&](stop_index stop) {
+    auto const& at = *schedule.find(request.departure.run->calls[std::to_underlying(stop)].at);
+    return contract::StationRef{.code = at.code, .name = at.name, .name_en = english_name(at)};
+  };
+  auto taken = std::size_t{0};
+  for (auto const word : map.taken) {
+    taken += static_cast<std::size_t>(std::popcount(word));
+  }
+  auto out = contract::SeatMap{
+      .departure_id = to_text(request.departure.id),
+      .from = station_at(request.stops.from),
+      .to = station_at(request.stops.to),
+      .class_ = schedule.place_classes[std::to_underlying(request.places.place_class)].code,
+      .seats = map.seats,
+      .free = map.seats - taken,
+      .waiting = map.waiting,
+      .coaches = {}};
+  auto const& seats = request.places.seats;  // in order of coach
+  for (auto i = std::size_t{0}; i < seats.size(); ++i) {
+    auto const& each = seats[i];
+    if (i == 0 || seats[i - 1].coach != each.coach) {
+      auto const& next = request.train.coaches[each.coach];
+      out.coaches.push_back({.number = next.number, .type = next.type_name, .seats = {}});
+    }
+    auto const is_taken = i / 64 < map.taken.size() && (map.taken[i / 64] >> i % 64 & 1U) != 0;
+    out.coaches.back().seats.push_back({.label = each.label,
+                                        .row = each.row,
+                                        .column = each.column,
+                                        .position = api::text_of(each.position),
+                                        .status = is_taken ? "taken" : "free"});
+  }
+  return out;
+}
+
+async_result<contract::SeatMap> get_seats(public_context const& c,
+                                          result<contract::GetSeatsQuery> const& input) {
+  auto const departure = TRY(departure_of(c.schedule, c.path(), "id"));
+  auto const& run = *departure.run;
+  auto const query = TRY(input);
+  auto const wanted = TRY(class_called(c.schedule, query.class_, "class"));
+  auto const& train = coaches_run(c.schedule, run, c.inventory.seats().find(departure.id));
+  auto const* const places = train.find(wanted);
+  if (places == nullptr) return refuse(refusal_code::unknown_class, "class");
+  auto const stops = TRY(stretch_between(c.schedule, run, query.from, query.to, ""));
+  auto const request = seat_map_request{departure, stops, train, *places};
+  auto const start = [&](auto done) {
+    c.inventory.seat_map(departure.id, wanted, stops.from, stops.to, std::move(done),
+                         stations_of(run, stops.from, stops.to));
+  };
+  return async_result<seat_map_view>::from(start).then([&c, request](seat_map_view found) {
+    // A long train is 100 kB of text: the thread that decides has seats to sell.
+    return c.run_on(pool_name::readers, [&c, request, map = std::move(found)] {
+      return seat_map_json(c.schedule, request, map);
+    });
+  });
 }
 
 }  // namespace
 
-outcome get_departure::operator()(http::request const& request) const {
-  auto const departure = TRY(departure_of(schedule, request.captures.at(0), "id"));
-  auto const* const counts = sales.seats().find(departure.id);
-  auto const& coaches = coaches_run(schedule, *departure.run, counts);
-  auto const state = state_of(counts, *departure.run);
-  auto const is_reported_cancelled = state.announced.skips_all(departure.run->calls.size());
-  auto const runs = state.runs.from < state.runs.to && !is_reported_cancelled;
-  auto const now = time.now();
-  auto const start = sale_start{schedule, limits, now};
-  auto const on_sale = runs && !state.announced.sales_closed &&
-                       departure.id.day <= start.last_day() &&
-                       !start(*departure.run, departure.id, stop_index{0}) &&
-                       schedule.departs_at(*departure.run, departure.id.day, stop_index{0}) +
-                               state.announced.delay_at({}) >
-                           now;
-  auto out = std::string{"{\"departure_id\":\""};
-  out += to_text(departure.id);
-  out += "\",\"date\":\"";
-  out += to_text(departure.id.day);
-  out += "\",";
-  out += names.service(departure.run->id);
-  out += ",\"formation\":";
-  append_quoted(out, coaches.name);
-  append_status(out, runs, state.is_late());
-  out += ",\"sales_closed\":";
-  out += json_bool(state.announced.sales_closed || is_reported_cancelled);
-  out += ",\"stops\":[";
-  append_stops(out, schedule, departure, state);
-  out += "],\"classes\":[";
-  append_classes(out, names, coaches);
-  out += "],\"coaches\":[";
-  append_coaches(out, schedule, coaches);
-  out += "],\"on_sale\":";
-  out += json_bool(on_sale);
-  out += ",\"formation_assumed\":";
-  out += json_bool(coaches.assumed);
-  out += ",\"fares_assumed\":";
-  out += json_bool(prices.assumed);
-  out += ",\"number_assumed\":";
-  out += json_bool(departure.run->number_assumed);
-  out += '}';
-  return private_json(200, std::move(out));
+void add_departure_endpoints(endpoint_table& table) {
+  table.add<op::getDeparture>(get_departure);
+  table.add<op::getSeats>(get_seats);
 }
 
 }  // namespace chepiao::api::v1

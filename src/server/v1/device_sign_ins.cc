@@ -1,18 +1,16 @@
-#include <memory>
+#include <cstddef>
 #include <optional>
 #include <string>
-#include <string_view>
 #include <utility>
 
+#include "contract/accounts.h"
 #include "identity/accounts/device_sign_ins.h"
 #include "platform/render/qr_code.h"
-#include "platform/text/json_text.h"
-#include "server/common/answers.h"
 #include "server/common/caller.h"
-#include "server/common/json_body.h"
 #include "server/common/sign_in_code.h"
-#include "server/v1/account_routes.h"
-#include "server/v1/session_text.h"
+#include "server/endpoint/endpoint_table.h"
+#include "server/v1/endpoints.h"
+#include "server/v1/session_json.h"
 
 // One device asks and shows a code; another one, signed in already, scans it and says yes or no.
 
@@ -20,7 +18,6 @@ namespace chepiao::api::v1 {
 namespace {
 
 constexpr int kSignInCodeSide = 240;
-constexpr std::size_t kDeviceSecretMax = 64;
 constexpr std::size_t kHostBytesMax = 255;
 
 // Where the device that asks found this service, so that the other one finds it, too. It may only
@@ -33,133 +30,71 @@ std::string origin_of(http::request const& request) {
   return "http://" + std::string{request.header("host").value_or("").substr(0, kHostBytesMax)};
 }
 
-http::response told(http::request const& request, device_sign_ins::asked const& asked) {
-  auto const link = origin_of(request) + "/confirm-sign-in#" + asked.id;
-  auto out = std::string{"{\"sign_in_id\":"};
-  append_quoted(out, asked.id);
-  out += ",\"secret\":";
-  append_quoted(out, asked.secret);
-  out += ",\"number\":";
-  append_number(out, asked.number);
-  out += ",\"expires_at\":";
-  append_time(out, asked.expires_at, seconds{0});
-  out += ",\"link\":";
-  append_quoted(out, link);
-  out += ",\"qr_svg\":";
-  append_quoted(out, qr_svg(link, kSignInCodeSide));
-  out += '}';
-  return private_json(201, std::move(out));
+result<contract::DeviceSignIn> begin_device_sign_in(request_context const& c) {
+  auto const begun = TRY(c.accounts.devices().begin(visitor_of(c.request)));
+  auto const link = origin_of(c.request) + "/confirm-sign-in#" + begun.id;
+  return contract::DeviceSignIn{.sign_in_id = begun.id,
+                                .secret = begun.secret,
+                                .number = begun.number,
+                                .expires_at = {begun.expires_at, seconds{0}},
+                                .link = link,
+                                .qr_svg = qr_svg(link, kSignInCodeSide)};
 }
 
-http::response told(http::request const& request,
-                    device_sign_ins::view const& seen,
-                    std::optional<int> number) {
-  auto out = std::string{"{\"device\":"};
-  append_quoted(out, seen.from.device);
-  out += ",\"address\":";
-  append_quoted(out, seen.from.peer);
-  out += ",\"same_address\":";
-  out += json_bool(seen.from.peer == request.peer);
-  if (number) {
-    out += ",\"number\":";
-    append_number(out, *number);
+void watch_device_sign_in(request_context const& c, reply_to const& reply) {
+  if (!c.accounts.devices().find(c.path())) {
+    return reply->respond(refused(refusal_code::unknown_sign_in));
   }
-  out += ",\"asked_at\":";
-  append_time(out, seen.asked_at, seconds{0});
-  out += ",\"expires_at\":";
-  append_time(out, seen.expires_at, seconds{0});
-  out += '}';
-  return private_json(200, std::move(out));
+  auto const stream = reply->stream();
+  if (!stream) return;
+  auto const is_there = c.accounts.devices().watch(c.path(), [stream] {
+    stream->send("answered", "{}", "1");
+    stream->close();
+  });
+  if (!is_there) stream->close();
 }
 
-result<std::string> secret_in(http::request const& request) {
-  auto memory = json_memory{};
-  auto const body = TRY(parse_body(request, memory));
-  auto const fields = json_fields{body, ""};
-  TRY(fields.only({"secret"}));
-  return std::string{TRY(fields.text("secret", kDeviceSecretMax))};
+async_result<http::response> claim_device_sign_in(request_context const& c,
+                                                  contract::DeviceSecret const& body) {
+  auto const seen = c.accounts.devices().is_seen(c.path());
+  return async_result<std::optional<session>>::from(
+             [&](auto done) { c.accounts.devices().claim(c.path(), body.secret, std::move(done)); })
+      .then([seen](std::optional<session> const& opened) -> result<http::response> {
+        return opened ? json_response(session_json(*opened), 201)
+                      : json_response(contract::NotAnswered{.answered = false, .seen = seen}, 202);
+      });
 }
 
-// Nothing: the answer is no.
-result<std::optional<std::int64_t>> number_in(http::request const& request) {
-  auto memory = json_memory{};
-  auto const body = TRY(parse_body(request, memory));
-  auto const fields = json_fields{body, ""};
-  TRY(fields.only({"accept", "number"}));
-  if (!TRY(fields.flag("accept"))) {
-    return std::nullopt;
+result<contract::AskingDevice> get_device_sign_in(request_context const& c,
+                                                  contract::GetDeviceSignInQuery const& query) {
+  auto const found = TRY(c.accounts.devices().find(c.path()));
+  return contract::AskingDevice{
+      .device = found.from.device,
+      .address = found.from.peer,
+      .same_address = found.from.peer == c.request.peer,
+      .number = number_in_code(c.accounts.signature(), c.path(), query.code.value_or("")),
+      .asked_at = {found.asked_at, seconds{0}},
+      .expires_at = {found.expires_at, seconds{0}}};
+}
+
+result<void> answer_device_sign_in(request_context const& c, contract::DeviceAnswer const& body) {
+  auto const current = TRY(session_of(c.accounts, c.request));
+  if (!body.accept) return c.accounts.devices().refuse_it(c.path());
+  auto const* const number = body.number ? body.number->if_int64() : nullptr;
+  if (number == nullptr || *number < 10 || *number > 99) {
+    return refuse(refusal_code::invalid_field, "number");
   }
-  return TRY(fields.number("number", 10, 99));
+  return c.accounts.devices().confirm(c.path(), current, *number);
 }
 
 }  // namespace
 
-void begin_device_sign_in::operator()(http::request request, reply_to reply) const {
-  auto const asked = people.devices().begin(visitor_of(request));
-  reply->respond(asked ? told(request, *asked) : refused(asked.error()));
-}
-
-void watch_device_sign_in::operator()(http::request request, reply_to reply) const {
-  auto const& id = request.captures.at(0);
-  if (!people.devices().find(id)) {
-    return reply->respond(refused(refusal_code::unknown_sign_in));
-  }
-  auto stream = reply->stream();
-  if (!stream) {
-    return;
-  }
-  auto const is_there = people.devices().watch(id, [stream] {
-    stream->send("answered", "{}", "1");
-    stream->close();
-  });
-  if (!is_there) {
-    stream->close();
-  }
-}
-
-void claim_device_sign_in::operator()(http::request request, reply_to reply) const {
-  auto const secret = secret_in(request);
-  if (!secret) {
-    return reply->respond(refused(secret.error()));
-  }
-  auto const& id = request.captures.at(0);
-  people.devices().claim(
-      id, *secret,
-      [seen = people.devices().is_seen(id),
-       reply = std::move(reply)](result<std::optional<session>> const& had) {
-        if (had && !*had) {
-          return reply->respond(private_json(202, seen ? R"({"answered":false,"seen":true})"
-                                                       : R"({"answered":false,"seen":false})"));
-        }
-        reply->respond(told_session(had ? result<session>{**had} : std::unexpected{had.error()}));
-      });
-}
-
-void get_device_sign_in::operator()(http::request request, reply_to reply) const {
-  auto const who = account_of(people, request);
-  if (!who) {
-    return reply->respond(refused(who.error()));
-  }
-  auto const& id = request.captures.at(0);
-  auto const number =
-      number_in_code(people.signature(), id, request.query_value("code").value_or(""));
-  auto const seen = people.devices().find(id);
-  reply->respond(seen ? told(request, *seen, number) : refused(seen.error()));
-}
-
-void answer_device_sign_in::operator()(http::request request, reply_to reply) const {
-  auto const asking = session_of(people, request);
-  if (!asking) {
-    return reply->respond(refused(asking.error()));
-  }
-  auto const number = number_in(request);
-  if (!number) {
-    return reply->respond(refused(number.error()));
-  }
-  auto const& id = request.captures.at(0);
-  auto const done =
-      *number ? people.devices().confirm(id, *asking, **number) : people.devices().refuse_it(id);
-  reply->respond(done ? no_content() : refused(done.error()));
+void add_device_sign_in_endpoints(endpoint_table& table) {
+  table.add_callback<op::watchDeviceSignIn>(watch_device_sign_in);
+  table.add<op::beginDeviceSignIn>(begin_device_sign_in);
+  table.add<op::claimDeviceSignIn>(claim_device_sign_in);
+  table.add<op::getDeviceSignIn>(get_device_sign_in);
+  table.add<op::answerDeviceSignIn>(answer_device_sign_in);
 }
 
 }  // namespace chepiao::api::v1

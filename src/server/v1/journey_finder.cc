@@ -13,17 +13,17 @@
 namespace chepiao::api::v1 {
 namespace {
 
-leg_filter leg_filter_of(plan_journeys const& deps,
+leg_filter leg_filter_of(public_context const& c,
                          journey_wish const& criteria,
                          sale_start const& start,
                          live_places const& places) {
-  auto const on_sale = legs_on_sale{.schedule = deps.schedule, .last_day = start.last_day()};
+  auto const on_sale = legs_on_sale{.schedule = c.schedule, .last_day = start.last_day()};
   if (!criteria.only_available) {
     return on_sale;
   }
   return bookable_legs{.on_sale = on_sale,
-                       .prices = deps.prices,
-                       .seats = deps.sales.seats(),
+                       .prices = c.catalog.prices(),
+                       .seats = c.inventory.seats(),
                        .passengers = criteria.passengers,
                        .start = &start,
                        .places = places.quotas == nullptr ? nullptr : &places};
@@ -45,15 +45,15 @@ std::vector<planned_journey> without_beaten_journeys(std::vector<planned_journey
 
 }  // namespace
 
-journey_finder::journey_finder(plan_journeys const& deps, journey_wish const& criteria, instant now)
-    : deps_{deps},
+journey_finder::journey_finder(public_context const& c, journey_wish const& criteria, instant now)
+    : context_{c},
       criteria_{criteria},
       not_before_{std::max(criteria.not_before, now + milliseconds{1})},
-      first_day_{first_search_date(deps.schedule, now)},
-      start_{deps.schedule, deps.limits, now},
-      places_{deps.schedule, deps.limits, deps.quotas, now},
-      filter_{leg_filter_of(deps, criteria, start_, places_)},
-      offsets_{deps.schedule} {}
+      first_day_{first_search_date(c.schedule, now)},
+      start_{c.schedule, c.catalog.limits, now},
+      places_{c.schedule, c.catalog.limits, c.catalog.quotas.get(), now},
+      filter_{leg_filter_of(c, criteria, start_, places_)},
+      offsets_{c.schedule} {}
 
 std::vector<planned_journey> journey_finder::direct(service_day day) {
   return gather(day, direct_, &journey_finder::direct_leaving_on);
@@ -78,14 +78,15 @@ std::vector<planned_journey> journey_finder::best(service_day day) {
 }
 
 std::vector<journey_offer> journey_finder::offers(std::vector<planned_journey> journeys) const {
-  return offers_of(places_, deps_.prices, deps_.sales.seats(), std::move(journeys),
-                   criteria_.passengers);
+  return offers_of(places_, context_.catalog.prices(), context_.inventory.seats(),
+                   std::move(journeys), criteria_.passengers);
 }
 
 std::vector<planned_journey> journey_finder::gather(service_day day,
                                                     journeys_by_day& searched,
                                                     day_search search) {
-  auto const longest = std::chrono::ceil<std::chrono::days>(deps_.plan.rules().duration_max);
+  auto const longest =
+      std::chrono::ceil<std::chrono::days>(context_.version.plan.rules().duration_max);
   auto const days_before = criteria_.arrive_by ? static_cast<int>(longest.count()) : 0;
   auto out = std::vector<planned_journey>{};
   for (auto leaving = std::max(first_day_, day + -days_before); leaving <= day;
@@ -105,10 +106,10 @@ std::vector<planned_journey> journey_finder::direct_leaving_on(service_day day) 
   auto const& places = criteria_.places;
   auto out = std::vector<planned_journey>{};
   for (auto const& leg :
-       journeys_to_catch(deps_.schedule, places.from, places.to, day, places_.now)) {
+       journeys_to_catch(context_.schedule, places.from, places.to, day, places_.now)) {
     auto const leaves = leg.departs > places_.now
                             ? leg.departs
-                            : leg.departs + announced_delay(deps_.sales.seats(), leg);
+                            : leg.departs + announced_delay(context_.inventory.seats(), leg);
     if (leaves >= not_before_ && filter_(leg.departure, leg.from, leg.to)) {
       out.push_back({.legs = {leg}});
     }
@@ -117,14 +118,14 @@ std::vector<planned_journey> journey_finder::direct_leaving_on(service_day day) 
 }
 
 std::vector<planned_journey> journey_finder::planned_leaving_on(service_day day) const {
-  return deps_.plan({.from = criteria_.places.from,
-                     .to = criteria_.places.to,
-                     .date = day,
-                     .not_before = not_before_,
-                     .changes_max = criteria_.changes_max},
-                    [this](departure_id id, stop_index from, stop_index to) {
-                      return !is_leg_cancelled(id, from, to) && filter_(id, from, to);
-                    });
+  return context_.version.plan({.from = criteria_.places.from,
+                                .to = criteria_.places.to,
+                                .date = day,
+                                .not_before = not_before_,
+                                .changes_max = criteria_.changes_max},
+                               [this](departure_id id, stop_index from, stop_index to) {
+                                 return !is_leg_cancelled(id, from, to) && filter_(id, from, to);
+                               });
 }
 
 // Whatever beats a journey leaves no earlier and arrives no later, so filtering the planner's
@@ -148,12 +149,13 @@ bool journey_finder::is_in_time(planned_journey const& journey, service_day day)
 
 // What the station's clock shows, as if it were UTC.
 instant journey_finder::local_time(direct_journey const& leg, stop_index stop, instant at) {
-  auto const& run = *deps_.schedule.find(leg.departure.service);
+  auto const& run = *context_.schedule.find(leg.departure.service);
   return at + offsets_.at(run.calls[std::to_underlying(stop)].at, at);
 }
 
 bool journey_finder::is_leg_cancelled(departure_id id, stop_index from, stop_index to) const {
-  return is_cancelled(deps_.sales.seats().find(id), *deps_.schedule.find(id.service), from, to);
+  return is_cancelled(context_.inventory.seats().find(id), *context_.schedule.find(id.service),
+                      from, to);
 }
 
 }  // namespace chepiao::api::v1

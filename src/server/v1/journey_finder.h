@@ -8,8 +8,8 @@
 #include "sales/availability/live_places.h"
 #include "sales/availability/sale_start.h"
 #include "server/common/journey_offers.h"
+#include "server/endpoint/context.h"
 #include "server/v1/journey_wish.h"
-#include "server/v1/search_routes.h"
 
 namespace chepiao::api::v1 {
 
@@ -18,7 +18,7 @@ namespace chepiao::api::v1 {
 // however many days it contributes to. One thread; its arguments outlive it.
 class journey_finder {
  public:
-  journey_finder(plan_journeys const&, journey_wish const&, instant now);
+  journey_finder(public_context const&, journey_wish const&, instant now);
   journey_finder(journey_finder const&) = delete;
   journey_finder& operator=(journey_finder const&) = delete;
 
@@ -43,7 +43,7 @@ class journey_finder {
   instant local_time(direct_journey const&, stop_index, instant);
   bool is_leg_cancelled(departure_id, stop_index from, stop_index to) const;
 
-  plan_journeys const& deps_;
+  public_context const& context_;
   journey_wish const& criteria_;
   instant not_before_;
   service_day first_day_;

@@ -10,6 +10,7 @@
 #include "sales/command/refusals.h"
 #include "server/common/place_lookup.h"
 #include "server/common/query.h"
+#include "server/endpoint/place_suggestions.h"
 
 namespace chepiao::api::v1 {
 namespace {
@@ -76,48 +77,41 @@ result<instant> query_not_before(http::request const& request) {
 
 }  // namespace
 
-result<journey_places> read_places(timetable const& schedule,
-                                   sale_limits const& limits,
-                                   http::request const& request,
-                                   instant now) {
-  auto from = TRY(stations_at(schedule, request, "from"));
-  auto to = TRY(stations_at(schedule, request, "to"));
-  auto const day = TRY(query_day(request, "date"));
-  if (day < first_search_date(schedule, now)) {
+result<journey_places> read_journey_places(public_context const& c, instant now) {
+  auto from = TRY(stations_at(c.schedule, c.request, "from"));
+  auto to = TRY(stations_at(c.schedule, c.request, "to"));
+  auto const day = TRY(query_day(c.request, "date"));
+  if (day < first_search_date(c.schedule, now)) {
     return refuse(refusal_code::past_date, "date");
   }
-  if (day - schedule.today(now) >= limits.presale_days) {
+  if (day - c.schedule.today(now) >= c.catalog.limits.presale_days) {
     return refuse(refusal_code::not_on_sale, "date");
   }
   return journey_places{.from = std::move(from), .to = std::move(to), .day = day};
 }
 
-result<journey_wish> read_wish(timetable const& schedule,
-                               sale_limits const& limits,
-                               http::request const& request,
-                               instant now) {
+result<journey_wish> read_wish(public_context const& c, instant now) {
   auto out = journey_wish{};
   out.changes_max = TRY(
-      query_number(request, "changes", {.least = 0, .most = kJourneyChangesMax, .otherwise = 0}));
-  out.order = TRY(one_of(request, "sort", kOrders, journey_order::departure));
-  out.only_available = TRY(one_of(request, "only_available", kYesNo, false));
-  auto const most = static_cast<std::size_t>(std::max(limits.passengers_per_order_max, 1));
+      query_number(c.request, "changes", {.least = 0, .most = kJourneyChangesMax, .otherwise = 0}));
+  out.order = TRY(one_of(c.request, "sort", kOrders, journey_order::departure));
+  out.only_available = TRY(one_of(c.request, "only_available", kYesNo, false));
+  auto const most =
+      static_cast<std::size_t>(std::max(c.catalog.limits.passengers_per_order_max, 1));
   out.passengers = static_cast<std::uint16_t>(
-      TRY(query_number(request, "passengers", {.least = 1, .most = most, .otherwise = 1})));
-  out.depart_after = TRY(query_time_of_day(request, "depart_after"));
-  out.arrive_by = TRY(query_time_of_day(request, "arrive_by"));
+      TRY(query_number(c.request, "passengers", {.least = 1, .most = most, .otherwise = 1})));
+  out.depart_after = TRY(query_time_of_day(c.request, "depart_after"));
+  out.arrive_by = TRY(query_time_of_day(c.request, "arrive_by"));
   if (out.depart_after && out.arrive_by) {
     return refuse(refusal_code::invalid_field, "arrive_by");
   }
-  out.not_before = TRY(query_not_before(request));
-  out.places = TRY(read_places(schedule, limits, request, now));
+  out.not_before = TRY(query_not_before(c.request));
+  out.places = TRY(read_journey_places(c, now));
   return out;
 }
 
-http::response refused_search(timetable const& schedule,
-                              http::request const& request,
-                              refusal const& why) {
-  return refused_with_suggestions(schedule, why, request.query_value(why.field).value_or(""));
+api_error search_error(public_context const& c, refusal const& why) {
+  return with_suggestions(c.schedule, why, c.request.query_value(why.field).value_or(""));
 }
 
 bool wishes_more(http::request const& request) {

@@ -6,13 +6,12 @@
 #include <optional>
 #include <vector>
 
-#include "catalog/timetable/timetable.h"
 #include "platform/base/ids.h"
 #include "platform/base/instant.h"
 #include "platform/base/result.h"
 #include "platform/base/service_day.h"
 #include "platform/http_server/server.h"
-#include "sales/command/sale_limits.h"
+#include "server/endpoint/context.h"
 
 // What a search for journeys asks for.
 
@@ -42,17 +41,11 @@ struct journey_wish {
 constexpr std::size_t kJourneyChangesMax = 2;
 
 // Refusals: invalid_field, unknown_station, ambiguous_station, past_date, not_on_sale.
-result<journey_places> read_places(timetable const&,
-                                   sale_limits const&,
-                                   http::request const&,
-                                   instant now);
-result<journey_wish> read_wish(timetable const&,
-                               sale_limits const&,
-                               http::request const&,
-                               instant now);
+result<journey_places> read_journey_places(public_context const&, instant now);
+result<journey_wish> read_wish(public_context const&, instant now);
 
-// The response to a refused search, with suggestions for a place that did not resolve.
-http::response refused_search(timetable const&, http::request const&, refusal const&);
+// The refusal of a search, with suggestions for a place that did not resolve.
+api_error search_error(public_context const&, refusal const&);
 
 // Does it ask for more than what leaves from one place for another on a day?
 bool wishes_more(http::request const&);

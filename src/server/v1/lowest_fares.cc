@@ -1,5 +1,3 @@
-#include "server/v1/lowest_fares.h"
-
 #include <algorithm>
 #include <array>
 #include <chrono>
@@ -15,12 +13,17 @@
 
 #include <fmt/format.h>
 
+#include "contract/search.h"
 #include "platform/text/json_text.h"
-#include "server/common/answers.h"
 #include "server/common/dated_answer.h"
 #include "server/common/query.h"
+#include "server/endpoint/endpoint_table.h"
+#include "server/v1/endpoints.h"
 #include "server/v1/journey_finder.h"
 #include "server/v1/journey_wish.h"
+
+// The lowest bookable price on each day of a range, from the journeys that a search with the same
+// criteria finds.
 
 namespace chepiao::api::v1 {
 namespace {
@@ -98,11 +101,11 @@ journey_wish with_only_available(journey_wish criteria, bool only_available) {
 // Searches days for their lowest fare.
 class fare_search {
  public:
-  fare_search(plan_journeys const& deps, journey_wish const& criteria, instant now)
+  fare_search(public_context const& c, journey_wish const& criteria, instant now)
       : any_criteria_{with_only_available(criteria, false)},
         bookable_criteria_{with_only_available(criteria, true)},
-        any_{deps, any_criteria_, now},
-        bookable_{deps, bookable_criteria_, now} {}
+        any_{c, any_criteria_, now},
+        bookable_{c, bookable_criteria_, now} {}
 
   journey_places const& places() const { return any_criteria_.places; }
 
@@ -186,66 +189,66 @@ std::optional<std::string> fares_cache_key(journey_wish const& criteria, int day
 
 // A cache entry without its body. Make it first: versions must be read before counts.
 search_answer fares_cache_entry(
-    plan_journeys const& deps, fare_search& search, service_day first, int days, instant now) {
+    public_context const& c, fare_search& search, service_day first, int days, instant now) {
   auto trains = std::vector<direct_journey>{};
   for (auto i = 0; i < days; ++i) {
     for (auto const& each : search.direct_trains(first + i)) {
       trains.push_back(each.legs.front());
     }
   }
-  auto entry = dated_answer{deps.schedule, deps.limits, deps.sales.seats(), deps.quotas, now}.over(
-      trains, [](auto const&...) {});
+  auto entry =
+      dated_answer{c.schedule, c.catalog.limits, c.inventory.seats(), c.catalog.quotas.get(), now}
+          .over(trains, [](auto const&...) {});
   auto const& places = search.places();
-  for (auto const& way : journeys_to_catch(deps.schedule, places.from, places.to, first, now)) {
+  for (auto const& way : journeys_to_catch(c.schedule, places.from, places.to, first, now)) {
     if (way.departs <= now) {
-      entry.overdue.push_back({way, announced_delay(deps.sales.seats(), way)});
+      entry.overdue.push_back({way, announced_delay(c.inventory.seats(), way)});
     }
   }
   entry.from = now;  // the search has left out the trains that are gone
   return entry;
 }
 
-http::response lowest_fares_response(get_lowest_fares const& handler,
-                                     journey_wish const& criteria,
-                                     int days) {
-  auto const& deps = handler.deps;
-  auto const now = deps.time.now();
-  auto search = fare_search{deps, criteria, now};
+result<http::response> lowest_fares_response(public_context const& c,
+                                             journey_wish const& criteria,
+                                             int days) {
+  auto const now = c.time.now();
+  auto search = fare_search{c, criteria, now};
   auto key = fares_cache_key(criteria, days);
   if (!key) {
     return private_json(200,
-                        lowest_fares_text(search, criteria.places.day, days, deps.schedule.money));
+                        lowest_fares_text(search, criteria.places.day, days, c.schedule.money));
   }
-  auto entry = fares_cache_entry(deps, search, criteria.places.day, days, now);
-  auto body = lowest_fares_text(search, criteria.places.day, days, deps.schedule.money);
+  auto entry = fares_cache_entry(c, search, criteria.places.day, days, now);
+  auto body = lowest_fares_text(search, criteria.places.day, days, c.schedule.money);
   entry.body = std::make_shared<std::string const>(body);
-  handler.cache.keep(std::move(*key), std::move(entry));
+  c.version.searches.keep(std::move(*key), std::move(entry));
   return private_json(200, std::move(body));
+}
+
+void get_lowest_fares(public_context const& c, reply_to reply) {
+  auto const now = c.time.now();
+  auto criteria = read_wish(c, now);
+  if (!criteria) return reply->respond(search_error(c, criteria.error()).response());
+  auto const day_count =
+      query_number(c.request, "days", criteria->changes_max > 0 ? kFareDaysWithChanges : kFareDays);
+  if (!day_count) return reply->respond(refused(day_count.error()));
+  auto const days = static_cast<int>(*day_count);
+  if (auto const key = fares_cache_key(*criteria, days)) {
+    if (auto const cached = c.version.searches.find(*key, now, c.inventory.seats())) {
+      return reply->respond(private_json(200, *cached->body));
+    }
+  }
+  auto search = [&c, wanted = *std::move(criteria), days] {
+    return lowest_fares_response(c, wanted, days);
+  };
+  respond_when_done(c, c.run_on(pool_name::planners, std::move(search)), std::move(reply));
 }
 
 }  // namespace
 
-void get_lowest_fares::operator()(http::request const& request, reply_to reply) const {
-  auto const now = deps.time.now();
-  auto criteria = read_wish(deps.schedule, deps.limits, request, now);
-  if (!criteria) {
-    return reply->respond(refused_search(deps.schedule, request, criteria.error()));
-  }
-  auto const wanted =
-      query_number(request, "days", criteria->changes_max > 0 ? kFareDaysWithChanges : kFareDays);
-  if (!wanted) {
-    return reply->respond(refused(wanted.error()));
-  }
-  auto const days = static_cast<int>(*wanted);
-  if (auto const key = fares_cache_key(*criteria, days)) {
-    if (auto const cached = cache.find(*key, now, deps.sales.seats())) {
-      return reply->respond(private_json(200, *cached->body));
-    }
-  }
-  respond_from(deps.planners, urgency::browse, std::move(reply),
-               [handler = *this, criteria = std::move(*criteria), days] {
-                 return lowest_fares_response(handler, criteria, days);
-               });
+void add_lowest_fare_endpoints(endpoint_table& table) {
+  table.add_callback<op::getLowestFares>(get_lowest_fares);
 }
 
 }  // namespace chepiao::api::v1

@@ -1,42 +1,21 @@
+#include <cstddef>
 #include <string>
 #include <utility>
 
+#include "contract/accounts.h"
 #include "identity/accounts/linked_accounts.h"
 #include "identity/oidc/sign_on.h"
-#include "platform/text/json_text.h"
-#include "server/common/answers.h"
 #include "server/common/caller.h"
-#include "server/common/json_body.h"
-#include "server/v1/session_routes.h"
-#include "server/v1/session_text.h"
+#include "server/endpoint/endpoint_table.h"
+#include "server/v1/account_fields.h"
+#include "server/v1/endpoints.h"
+#include "server/v1/session_json.h"
 
 namespace chepiao::api::v1 {
 namespace {
 
-constexpr auto kStateBytesMax = std::size_t{64};
 // No standard limits a code, and Entra's run to several kilobytes.
 constexpr auto kProviderCodeMax = std::size_t{12'288};
-constexpr auto kProviderErrorMax = std::size_t{256};
-
-result<oidc::sign_on::return_ticket> read_return(http::request const& request) {
-  auto memory = json_memory{};
-  auto const body = TRY(parse_body(request, memory));
-  auto const fields = json_fields{body, ""};
-  TRY(fields.only({"state", "code", "secret", "error"}));
-  auto const state = TRY(fields.text("state", kStateBytesMax));
-  auto error = std::string_view{};
-  auto code = std::string_view{};
-  if (fields.has("error")) {
-    error = TRY(fields.text("error", kProviderErrorMax));
-  } else {
-    code = TRY(fields.text("code", kProviderCodeMax));
-  }
-  auto const secret = TRY(fields.text("secret", kStateBytesMax));
-  return oidc::sign_on::return_ticket{.state = std::string{state},
-                                      .code = std::string{code},
-                                      .secret = std::string{secret},
-                                      .error = std::string{error}};
-}
 
 vouched person_of(oidc::settings const& with, oidc::claims who) {
   auto out = vouched{.issuer = with.issuer,
@@ -51,51 +30,54 @@ vouched person_of(oidc::settings const& with, oidc::claims who) {
   return out;
 }
 
-http::response told(linked_session const& who) {
-  auto out = std::string{"{"};
-  append_session(out, who.opened);
-  out += ",\"username\":";
-  append_quoted(out, who.username);
-  return private_json(201, out + '}');
+result<contract::ProviderSession> provider_session_json(linked_session const& linked) {
+  auto const opened = session_json(linked.opened);
+  return contract::ProviderSession{.token = opened.token,
+                                   .expires_at = opened.expires_at,
+                                   .refresh_token = opened.refresh_token,
+                                   .username = linked.username};
+}
+
+async_result<contract::ProviderSignIn> begin_provider_sign_in(oidc::sign_on* provider) {
+  if (provider == nullptr) return refuse(refusal_code::unknown_sign_in);
+  return async_result<oidc::sign_on::beginning>::from(
+             [&](auto done) { provider->begin(std::move(done)); })
+      .then([](oidc::sign_on::beginning const& begun) -> result<contract::ProviderSignIn> {
+        return contract::ProviderSignIn{.url = begun.url, .secret = begun.secret};
+      });
+}
+
+async_result<contract::ProviderSession> finish_provider_sign_in(
+    request_context const& c,
+    oidc::sign_on* provider,
+    result<contract::ProviderReturn> const& input) {
+  if (provider == nullptr) return refuse(refusal_code::unknown_sign_in);
+  auto const body = TRY(input);
+  auto code = std::string{};
+  if (!body.error) code = TRY(dependent_text(body.code, "code", kProviderCodeMax));
+  if (!body.secret) return refuse(refusal_code::invalid_field, "secret");
+  auto const returned = oidc::sign_on::return_ticket{
+      .state = body.state, .code = code, .secret = *body.secret, .error = body.error.value_or("")};
+  return async_result<oidc::claims>::from(
+             [&](auto done) { provider->finish(returned, std::move(done)); })
+      .then([&c, &settings = provider->with()](oidc::claims const& who) {
+        return async_result<linked_session>::from([&](auto done) {
+          c.accounts.sign_in(person_of(settings, who), visitor_of(c.request), settings.may_sign_up,
+                             std::move(done));
+        });
+      })
+      .then(provider_session_json);
 }
 
 }  // namespace
 
-void begin_provider_sign_in::operator()(http::request const&, reply_to reply) const {
-  if (provider == nullptr) {
-    return reply->respond(refused(refusal_code::unknown_sign_in));
-  }
-  provider->begin([reply = std::move(reply)](result<oidc::sign_on::beginning> const& begun) {
-    if (!begun) {
-      return reply->respond(refused(begun.error()));
-    }
-    auto out = std::string{"{\"url\":"};
-    append_quoted(out, begun->url);
-    out += ",\"secret\":";
-    append_quoted(out, begun->secret);
-    reply->respond(private_json(201, out + '}'));
-  });
-}
-
-void finish_provider_sign_in::operator()(http::request const& request, reply_to reply) const {
-  if (provider == nullptr) {
-    return reply->respond(refused(refusal_code::unknown_sign_in));
-  }
-  auto back = read_return(request);
-  if (!back) {
-    return reply->respond(refused(back.error()));
-  }
-  provider->finish(std::move(*back), [with = *this, from = visitor_of(request),
-                                      reply = std::move(reply)](result<oidc::claims> who) mutable {
-    if (!who) {
-      return reply->respond(refused(who.error()));
-    }
-    auto const& settings = with.provider->with();
-    with.people.sign_in(person_of(settings, std::move(*who)), std::move(from), settings.may_sign_up,
-                        [reply = std::move(reply)](result<linked_session> const& opened) {
-                          reply->respond(opened ? told(*opened) : refused(opened.error()));
-                        });
-  });
+void add_provider_sign_in_endpoints(endpoint_table& table, oidc::sign_on* provider) {
+  table.add<op::beginProviderSignIn>(
+      [provider](request_context const&) { return begin_provider_sign_in(provider); });
+  table.add<op::finishProviderSignIn>(
+      [provider](request_context const& c, result<contract::ProviderReturn> const& input) {
+        return finish_provider_sign_in(c, provider, input);
+      });
 }
 
 }  // namespace chepiao::api::v1

@@ -1,165 +1,121 @@
-#include <charconv>
-#include <cstdint>
-#include <string>
+#include <cstddef>
 #include <utility>
-#include <vector>
 
+#include "contract/accounts.h"
+#include "identity/accounts/access_control.h"
 #include "identity/accounts/session_book.h"
-#include "platform/text/json_text.h"
-#include "server/common/answers.h"
 #include "server/common/caller.h"
-#include "server/common/json_body.h"
-#include "server/v1/credential_sizes.h"
-#include "server/v1/session_routes.h"
-#include "server/v1/session_text.h"
+#include "server/common/permissions_json.h"
+#include "server/endpoint/endpoint_table.h"
+#include "server/middleware/abuse_filter.h"
+#include "server/v1/account_fields.h"
+#include "server/v1/endpoints.h"
+#include "server/v1/session_json.h"
 
 namespace chepiao::api::v1 {
 namespace {
 
-constexpr std::size_t kTokenBytesMax = 256;
-
-struct session_wish {
-  credentials shown;
-  bool renewed = false;
-};
-
-result<session_wish> read_session(http::request const& request) {
-  auto memory = json_memory{};
-  auto const body = TRY(parse_body(request, memory));
-  auto const fields = json_fields{body, ""};
-  TRY(fields.only({"username", "password", "code", "renewable"}));
-  auto const username = TRY(fields.text("username", kUsernameBytesMax));
-  auto const password = TRY(fields.text("password", kPasswordBytesMax));
-  auto const code =
-      fields.has("code") ? TRY(fields.text("code", kCodeBytesMax)) : std::string_view{};
-  auto const renewed = fields.has("renewable") && TRY(fields.flag("renewable"));
-  return session_wish{.shown = {.username = std::string{username},
-                                .password = std::string{password},
-                                .code = std::string{code}},
-                      .renewed = renewed};
+async_result<contract::Session> sign_in_with_password(request_context const& c,
+                                                      contract::NewSession const& body) {
+  auto const start = [&](auto done) {
+    c.accounts.sign_in(
+        credentials{
+            .username = body.username, .password = body.password, .code = body.code.value_or("")},
+        visitor_of(c.request), body.renewable.value_or(false), std::move(done));
+  };
+  return async_result<session>::from(start).then(
+      [&c](session const& opened) -> result<contract::Session> {
+        c.abuse.signed_in(opened.account);
+        return session_json(opened);
+      });
 }
 
-result<std::string> refresh_token_in(http::request const& request) {
-  auto memory = json_memory{};
-  auto const body = TRY(parse_body(request, memory));
-  auto const fields = json_fields{body, ""};
-  TRY(fields.only({"refresh_token"}));
-  return std::string{TRY(fields.text("refresh_token", kTokenBytesMax))};
+async_result<contract::Session> refresh_session(request_context const& c,
+                                                contract::Refresh const& body) {
+  auto const start = [&](auto done) {
+    c.accounts.sessions().refresh(body.refresh_token, visitor_of(c.request), std::move(done));
+  };
+  return async_result<session>::from(start).then(
+      [](session const& opened) -> result<contract::Session> { return session_json(opened); });
 }
 
-void append_session(std::string& out, session_view const& each, bool is_this) {
-  out += "{\"session_id\":\"";
-  append_hex(out, std::to_underlying(each.id));
-  out += "\",\"device\":";
-  append_quoted(out, each.from.device);
-  out += ",\"address\":";
-  append_quoted(out, each.from.peer);
-  out += ",\"opened_at\":";
-  append_time(out, each.opened_at, seconds{0});
-  out += ",\"used_at\":";
-  append_time(out, each.used_at, seconds{0});
-  out += ",\"ends_at\":";
-  append_time(out, each.ends_at, seconds{0});
-  out += ",\"current\":";
-  out += json_bool(is_this);
-  out += '}';
-}
-
-http::response list_of(std::vector<session_view> const& all, session_id asking) {
-  auto out = std::string{"{\"sessions\":["};
-  for (auto const& each : all) {
-    out += out.back() == '[' ? "" : ",";
-    append_session(out, each, each.id == asking);
+result<contract::Sessions> list_sessions(request_context const& c) {
+  auto const current = TRY(session_of(c.accounts, c.request));
+  auto out = contract::Sessions{};
+  for (auto const& each : c.accounts.sessions().of(c.caller)) {
+    out.sessions.push_back({.session_id = to_hex_id(each.id),
+                            .device = each.from.device,
+                            .address = each.from.peer,
+                            .opened_at = {each.opened_at, seconds{0}},
+                            .used_at = {each.used_at, seconds{0}},
+                            .ends_at = {each.ends_at, seconds{0}},
+                            .current = each.id == current.session});
   }
-  out += "]}";
-  return private_json(200, std::move(out));
+  return out;
 }
 
-result<session_id> session_named_in(http::request const& request) {
-  constexpr auto kDigits = std::size_t{16};
-  auto const& text = request.captures.at(0);
-  auto id = std::uint64_t{0};
-  auto const [end, failed] = std::from_chars(text.data(), text.data() + text.size(), id, 16);
-  if (text.size() != kDigits || failed != std::errc{} || end != text.data() + text.size()) {
-    return refuse(refusal_code::unknown_session);
+async_result<void> end_current_session(request_context const& c) {
+  auto const current = TRY(session_of(c.accounts, c.request));
+  return async_result<void>::from([&](auto const& done) {
+    c.accounts.sessions().end(c.caller, current.session, [done](result<void> const& ended) {
+      // A session that was ended elsewhere meanwhile is signed out too.
+      done(ended || ended.error().code == refusal_code::unknown_session ? result<void>{} : ended);
+    });
+  });
+}
+
+async_result<void> end_session(request_context const& c) {
+  auto const id = TRY(from_hex_id<session_id>(c.path(), refusal_code::unknown_session));
+  return async_result<void>::from(
+      [&](auto done) { c.accounts.sessions().end(c.caller, id, std::move(done)); });
+}
+
+async_result<void> end_other_sessions(request_context const& c) {
+  auto const current = TRY(session_of(c.accounts, c.request));
+  return async_result<void>::from([&](auto done) {
+    c.accounts.sessions().end_others(c.caller, current.session, std::move(done));
+  });
+}
+
+// A role within a part also lists permissions that work only for the whole operator.
+permission_set effective_permissions(access_control const& access, account_id who) {
+  auto out = access.permissions_of(who);
+  auto const personal = permissions_of(standard_role::customer);
+  for (auto i = std::size_t{0}; i < permission_table().size(); ++i) {
+    if (out[i] && !personal[i] && permission_table()[i].over == permission_row::reach::whole) {
+      out[i] = access.may(who, static_cast<permission>(i));
+    }
   }
-  return session_id{id};
+  return out;
+}
+
+result<contract::Permissions> get_permissions(request_context const& c) {
+  auto const& access = c.accounts.access();
+  auto const book = access.book();
+  auto out =
+      contract::Permissions{.permissions = permissions_json(access.permissions_of(c.caller)),
+                            .effective = permissions_json(effective_permissions(access, c.caller)),
+                            .grants = {}};
+  for (auto const& each : book->grants()) {
+    if (each.holder != c.caller) continue;
+    out.grants.push_back({.grant_id = each.number,
+                          .role = each.role,
+                          .scope = each.where.text(),
+                          .until = c.local(each.until)});
+  }
+  return out;
 }
 
 }  // namespace
 
-void sign_in::operator()(http::request request, reply_to reply) const {
-  auto asked = read_session(request);
-  if (!asked) {
-    return reply->respond(refused(asked.error()));
-  }
-  people.sign_in(std::move(asked->shown), visitor_of(request), asked->renewed,
-                 [&guard = guard, reply = std::move(reply)](result<session> const& opened) {
-                   if (opened) {
-                     guard.signed_in(opened->account);
-                   }
-                   reply->respond(told_session(opened));
-                 });
-}
-
-void refresh_session::operator()(http::request request, reply_to reply) const {
-  auto const token = refresh_token_in(request);
-  if (!token) {
-    return reply->respond(refused(token.error()));
-  }
-  people.sessions().refresh(*token, visitor_of(request),
-                            [reply = std::move(reply)](result<session> const& opened) {
-                              reply->respond(told_session(opened));
-                            });
-}
-
-void list_sessions::operator()(http::request request, reply_to reply) const {
-  auto const asking = session_of(people, request);
-  if (!asking) {
-    return reply->respond(refused(asking.error()));
-  }
-  respond_from(readers, urgency::order_read, std::move(reply), [&people = people, who = *asking] {
-    return list_of(people.sessions().of(who.account), who.session);
-  });
-}
-
-void sign_out::operator()(http::request request, reply_to reply) const {
-  auto const asking = session_of(people, request);
-  if (!asking) {
-    return reply->respond(refused(asking.error()));
-  }
-  people.sessions().end(
-      asking->account, asking->session, [reply = std::move(reply)](result<void> const& done) {
-        // Ended by somebody else meanwhile: that was the wish.
-        auto const is_over = done || done.error().code == refusal_code::unknown_session;
-        reply->respond(is_over ? no_content() : refused(done.error()));
-      });
-}
-
-void end_session::operator()(http::request request, reply_to reply) const {
-  auto const asking = session_of(people, request);
-  if (!asking) {
-    return reply->respond(refused(asking.error()));
-  }
-  auto const which = session_named_in(request);
-  if (!which) {
-    return reply->respond(refused(which.error()));
-  }
-  people.sessions().end(asking->account, *which,
-                        [reply = std::move(reply)](result<void> const& done) {
-                          reply->respond(done ? no_content() : refused(done.error()));
-                        });
-}
-
-void end_other_sessions::operator()(http::request request, reply_to reply) const {
-  auto const asking = session_of(people, request);
-  if (!asking) {
-    return reply->respond(refused(asking.error()));
-  }
-  people.sessions().end_others(asking->account, asking->session,
-                               [reply = std::move(reply)](result<void> const& done) {
-                                 reply->respond(done ? no_content() : refused(done.error()));
-                               });
+void add_session_endpoints(endpoint_table& table) {
+  table.add<op::signIn>(sign_in_with_password);
+  table.add<op::refreshSession>(refresh_session);
+  table.add<op::listSessions>(list_sessions);
+  table.add<op::signOut>(end_current_session);
+  table.add<op::endSession>(end_session);
+  table.add<op::endOtherSessions>(end_other_sessions);
+  table.add<op::getPermissions>(get_permissions);
 }
 
 }  // namespace chepiao::api::v1

@@ -1,0 +1,30 @@
+#pragma once
+
+#include <functional>
+#include <string>
+
+#include "server/endpoint/context.h"
+
+// The erasure of an account, by its owner, by staff or by its agency.
+
+namespace chepiao::api {
+
+// What other domains do when an account is erased. Both block.
+struct erasure_hooks {
+  // Runs first, so that a crash leaves an account that can be erased again. `email` is empty if
+  // other accounts share it. May throw.
+  std::function<void(account_id, std::string email)> begin;
+  // Runs last, on the agencies' pool, if agencies are on. Reports its own failures.
+  std::function<void(account_id)> erase_agency_data;
+};
+
+namespace v1 {
+
+// Refusals: journeys_ahead, overloaded. Blocks.
+result<void> check_no_open_orders(request_context const&, account_id);
+
+// Erases an account that passed that check. Refusal: not_allowed if it has a role. Any thread.
+async_result<void> erase_account(request_context const&, account_id);
+
+}  // namespace v1
+}  // namespace chepiao::api

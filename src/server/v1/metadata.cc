@@ -1,0 +1,122 @@
+#include <algorithm>
+#include <chrono>
+#include <cstddef>
+#include <utility>
+
+#include "catalog/timetable/english_name.h"
+#include "catalog/timetable/local_dates.h"
+#include "catalog/timetable/place_index.h"
+#include "catalog/timetable/search.h"
+#include "contract/search.h"
+#include "platform/base/currency_digits.h"
+#include "retail/payment/payment_counter.h"
+#include "server/common/payment_names.h"
+#include "server/endpoint/endpoint_table.h"
+#include "server/endpoint/paging.h"
+#include "server/endpoint/place_suggestions.h"
+#include "server/v1/endpoints.h"
+
+// The public settings and the stations.
+
+namespace chepiao::api::v1 {
+namespace {
+
+contract::SettingsWaitlist waitlist_settings_json(waitlist_limits const& limits) {
+  auto const in_minutes = [](auto each) {
+    return std::chrono::duration_cast<std::chrono::minutes>(each).count();
+  };
+  return {.pay_seconds = limits.pay_within.count(),
+          .wishes_max = limits.wishes_per_request_max,
+          .dates_max = limits.dates_per_request_max,
+          .services_max = limits.services_per_request_max,
+          .requests_max = limits.requests_per_account_max,
+          .passengers_max = limits.passengers_max,
+          .cut_off_minutes = contract::list_of(limits.cut_offs, in_minutes)};
+}
+
+contract::PlaceClass settings_class_json(place_class const& each) {
+  return {.class_ = each.code, .name = each.name_zh, .name_en = each.name_en};
+}
+
+result<contract::Settings> get_settings(public_context const& c) {
+  auto const& facts = c.version.facts;
+  auto const& limits = c.catalog.limits;
+  auto const now = c.time.now();
+  auto const today = c.schedule.today(now);
+  auto out = contract::Settings{
+      .operator_name = facts.operator_name,
+      .timetable_name = c.schedule.name,
+      .version = facts.version,
+      .currency = c.schedule.money.text(),
+      .currency_exponent = minor_digits(c.schedule.money),
+      .zone = c.schedule.operator_zone,
+      .today = today,
+      .first_date = first_search_date(c.schedule, now),
+      .last_date = today + (limits.presale_days - 1),
+      .presale_days = limits.presale_days,
+      .hold_seconds = limits.hold_time.count(),
+      .passengers_max = limits.passengers_per_order_max,
+      .legs_max = limits.legs_per_order_max,
+      .waitlist = waitlist_settings_json(limits.waitlist),
+      .payment_methods = contract::list_of(c.offered_payments.methods(c.schedule.money),
+                                           [](payment_method each) { return api::name_of(each); }),
+      .place_classes = contract::list_of(c.schedule.place_classes, settings_class_json),
+      .has_trains = std::ranges::any_of(c.schedule.services,
+                                        [](service const& each) { return !each.calls.empty(); }),
+      .sample_data = facts.sample_data,
+      .fares_assumed = c.catalog.prices().assumed,
+      .demo = facts.demo,
+      .agency_only = facts.agency_only,
+      .documents_required = limits.identity_documents == sale_limits::identity_rule::required,
+      .guest_checkout = limits.guest_checkout == sale_limits::guest_rule::on && facts.has_mail,
+      .demo_accounts = {}};
+  if (facts.demo) {
+    for (auto const& each : facts.demo_accounts) {
+      out.demo_accounts.push_back({.username = each.username, .password = each.password});
+    }
+  }
+  if (!facts.provider_zh.empty()) {
+    out.sign_in_provider = contract::SettingsSignInProvider{.title_zh = facts.provider_zh,
+                                                            .title_en = facts.provider_en};
+  }
+  return out;
+}
+
+result<contract::Stations> search_stations(public_context const& c,
+                                           contract::FindStationsQuery const& query) {
+  auto const& places = place_index_of(c.schedule);
+  auto const text = query.q.value_or("");
+  auto const wanted = query.limit.as<std::size_t>() + 1;
+  auto const found =
+      text.empty() ? busiest_stations(c.schedule, wanted) : find_stations(c.schedule, text, wanted);
+  auto page = paginate(found, {query.limit}, [&](station_id id) {
+    auto const& each = *c.schedule.find(id);
+    return contract::Station{.code = each.code,
+                             .name = each.name,
+                             .name_en = english_name(each),
+                             .pinyin = each.pinyin,
+                             .initials = each.initials,
+                             .city = each.city,
+                             .city_en = places.city_en(id),
+                             .code_assumed = each.code_assumed};
+  });
+  auto const named = places.named(text);
+  auto out = contract::Stations{.stations = std::move(page.items),
+                                .more = page.next.has_value(),
+                                .ambiguous = named.size() > 1,
+                                .suggestions = {}};
+  if (named.size() == 1) out.match = place_match_json(named.front());
+  if (out.ambiguous || (named.empty() && found.empty())) {
+    out.suggestions = contract::list_of(places.suggest(text), place_match_json);
+  }
+  return out;
+}
+
+}  // namespace
+
+void add_metadata_endpoints(endpoint_table& table) {
+  table.add<op::getSettings>(get_settings);
+  table.add<op::findStations>(search_stations);
+}
+
+}  // namespace chepiao::api::v1

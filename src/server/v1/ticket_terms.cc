@@ -1,0 +1,146 @@
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "catalog/fare/after_sale_periods.h"
+#include "catalog/fare/rulebook.h"
+#include "catalog/timetable/boarding_day.h"
+#include "catalog/timetable/end_of_day.h"
+#include "contract/search.h"
+#include "platform/text/scan.h"
+#include "server/common/stretch.h"
+#include "server/contract/money.h"
+#include "server/endpoint/endpoint_table.h"
+#include "server/v1/endpoints.h"
+
+namespace chepiao::api::v1 {
+namespace {
+
+constexpr auto kTermsPricesMax = std::size_t{64};  // the tickets of one order
+constexpr auto kTermsPriceMax = std::int64_t{1'000'000'000'000};
+
+result<std::vector<minor_units>> read_terms_prices(std::string_view rest) {
+  auto out = std::vector<minor_units>{};
+  while (!rest.empty()) {
+    auto const price = parse_integer<std::int64_t>(take_field(rest, ','));
+    if (!price || *price < 0 || *price > kTermsPriceMax || out.size() == kTermsPricesMax) {
+      return refuse(refusal_code::invalid_field, "prices");
+    }
+    out.push_back(minor_units{*price});
+  }
+  return out;
+}
+
+// What the engine does with a ticket that has no rule set.
+after_sale_rules const& terms_without_rules() {
+  static auto const rules = [] {
+    auto out = after_sale_rules{};
+    out.refund.tiers.emplace_back();
+    out.change.times = ticket_change_rules::count::never;
+    return out;
+  }();
+  return rules;
+}
+
+contract::ChangeFeeRate change_rate_json(change_fee_rate const& rate) {
+  return {.percent = rate.percent,
+          .of = rate.base == fee_base::lower       ? "lower"
+                : rate.base == fee_base::old_price ? "old"
+                                                   : "difference"};
+}
+
+struct terms_renderer {
+  timetable const& schedule;
+  after_sale_rules const& rules;
+  ticket_terms ticket;
+  std::vector<minor_units> prices;
+
+  // 23:59:59.999 reads as "before 24:00".
+  contract::timestamp deadline(instant last) const {
+    auto const before = instant{std::chrono::ceil<seconds>(last)};
+    return {before, schedule.utc_offset(ticket.from, before)};
+  }
+
+  minor_units total_refund_fee(instant at) const {
+    auto total = minor_units{};
+    auto priced = ticket;
+    for (auto const price : prices) {
+      priced.price = price;
+      total += refund_fee(rules, priced, at).value_or(price);
+    }
+    return total;
+  }
+
+  std::string_view refund_after_change() const {
+    if (rules.refund.changed_tickets == refund_rules::after_change::refused) return "refused";
+    auto const can_rise =
+        (rules.change.stain_at_least && rules.refund.eight_day_stain_percent > 0) ||
+        (!rules.festival_periods.empty() && rules.refund.festival_stain_percent > 0);
+    return can_rise ? "fee_may_rise" : "allowed";
+  }
+
+  contract::TicketTerms json(instant now) const {
+    auto const periods = periods_of(rules, ticket, now);
+    auto out = contract::TicketTerms{
+        .refunds = {},
+        .minimum_refund_fee = contract::money(rules.refund.minimum, schedule.money),
+        .changes = {},
+        .one_change_only = rules.change.times == ticket_change_rules::count::once,
+        .origin_changeable = rules.change.boarding == ticket_change_rules::stations::free,
+        .destination_changeable_before =
+            periods.destination_until.transform([this](instant at) { return deadline(at); }),
+        .fee_on_cheaper_fare =
+            rules.change.cheaper == ticket_change_rules::difference::by_refund_tiers,
+        .refund_after_change = refund_after_change()};
+    for (auto const& each : periods.refunds) {
+      auto const fee = contract::money(total_refund_fee(each.until), schedule.money);
+      out.refunds.push_back({.before = deadline(each.until),
+                             .percent = each.percent,
+                             .fee = contract::only_if(!prices.empty(), fee)});
+    }
+    for (auto const& each : periods.changes) {
+      out.changes.push_back({.before = deadline(each.until),
+                             .not_later = each.not_later.transform(change_rate_json),
+                             .later = each.later.transform(change_rate_json)});
+    }
+    return out;
+  }
+};
+
+result<contract::TicketTerms> get_terms(public_context const& c,
+                                        contract::GetTermsQuery const& query) {
+  auto const& schedule = c.schedule;
+  auto const& catalog = c.catalog.content;
+  auto const now = c.time.now();
+  auto const departure = TRY(departure_of(schedule, c.path(), "id"));
+  auto const& run = *departure.run;
+  auto const stops = TRY(stretch_between(schedule, run, query.from, query.to, ""));
+  auto prices = TRY(read_terms_prices(query.prices.value_or("")));
+  auto const sold_at = query.sold_at ? parse_rfc3339(*query.sold_at) : now;
+  if (!sold_at) return refuse(refusal_code::invalid_field, "sold_at");
+  auto const from = run.calls[std::to_underlying(stops.from)].at;
+  auto const travel_day = boarding_day(run, departure.id, stops.from);
+  auto const ticket =
+      ticket_terms{.departs = schedule.departs_at(run, departure.id.day, stops.from),
+                   .travel_day_ends = end_of_day(schedule, from, travel_day),
+                   .travel_day = travel_day,
+                   .from = from,
+                   .to = run.calls[std::to_underlying(stops.to)].at,
+                   .marks = {}};
+  auto const& rules = catalog.rules ? catalog.rules->choose(run, ticket.from, ticket.to,
+                                                            schedule.today(*sold_at), schedule)
+                                    : terms_without_rules();
+  return terms_renderer{schedule, rules, ticket, std::move(prices)}.json(now);
+}
+
+}  // namespace
+
+void add_terms_endpoints(endpoint_table& table) {
+  table.add<op::getTerms>(get_terms);
+}
+
+}  // namespace chepiao::api::v1
