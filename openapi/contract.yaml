@@ -183,26 +183,26 @@ parameters:
     in: query
     required: false
     description: "The first day, in the operator's time zone. Default: 29 days before `until`; for segment-load, today."
-    schema: {type: string, format: date}
+    schema: {type: string, format: date, x-empty: absent}
   ReportUntil:
     name: until
     in: query
     required: false
     description: "The last day, inclusive. The range has at most 732 days. Default: today; for segment-load, 29 days after `from`."
-    schema: {type: string, format: date}
+    schema: {type: string, format: date, x-empty: absent}
   ReportPeriod:
     name: period
     in: query
     required: false
     description: The length of the periods. Weeks begin on Monday. The first and the last period are cut to the range.
-    schema: {type: string, enum: [day, week, month], default: day}
+    schema: {type: string, enum: [day, week, month], default: day, x-empty: absent}
   ReportCurrency:
     name: currency
     in: query
     required: false
     description: "The currency to report; currencies are never added up. Default: that of the catalog or, if only others were sold in the range,
       the first of `currencies`."
-    schema: {type: string, pattern: "^[A-Za-z]{3}$"}
+    schema: {type: string, pattern: "^[A-Za-z]{3}$", x-empty: absent}
   ReportChannel:
     name: channel
     in: query
@@ -220,19 +220,19 @@ parameters:
     in: query
     required: false
     description: The code of a class.
-    schema: {type: string}
+    schema: {type: string, x-empty: absent}
   ReportOrigin:
     name: origin
     in: query
     required: false
     description: A station or city, by code or name. With it, `series` is empty.
-    schema: {type: string}
+    schema: {type: string, x-empty: absent}
   ReportDestination:
     name: destination
     in: query
     required: false
     description: A station or city, by code or name. With it, `series` is empty.
-    schema: {type: string}
+    schema: {type: string, x-empty: absent}
   ReportCursor:
     name: cursor
     in: query
@@ -244,19 +244,19 @@ parameters:
     in: query
     required: false
     description: The most rows on a page.
-    schema: {type: integer, minimum: 1, maximum: 1000, default: 50}
+    schema: {type: integer, minimum: 1, maximum: 1000, default: 50, x-unchecked: [type]}  # a file ignores it
   ReportFormat:
     name: format
     in: query
     required: false
     description: A file has the first 10,000 rows, whatever `cursor` and `limit` are, and then one row for all others.
-    schema: {type: string, enum: [json, csv, xlsx, pdf], default: json}
+    schema: {type: string, enum: [json, csv, xlsx, pdf], default: json, x-empty: absent}
   ReportLanguage:
     name: lang
     in: query
     required: false
     description: The language of a file.
-    schema: {type: string, enum: [zh, en], default: zh}
+    schema: {type: string, enum: [zh, en], default: zh, x-empty: absent}
   ReportScheduleId:
     name: id
     in: path

@@ -1,6 +1,6 @@
 defaults:
   tag: staff
-  pool: none
+  pool: counter
 
 operations:
   createCounterOrder:
@@ -70,6 +70,7 @@ operations:
     permission: {zh: 为任何订单办理退票, en: Refund any order, roles: [clerk, support]}
     priority: money
     audit: status_only
+    queryName: PayOutQuery
     parameters:
       - OrderId
       - IdempotencyKey
@@ -115,6 +116,7 @@ operations:
     permission: {zh: 为任何订单办理改签, en: Change any order, roles: [clerk]}
     priority: money
     audit: status_only
+    queryName: PayOutQuery
     parameters:
       - OrderId
       - IdempotencyKey
@@ -171,18 +173,19 @@ operations:
     permission: {zh: 打印任何订单的车票和收据, en: Print the tickets and receipt of any order, roles: [clerk, support]}
     priority: order_read
     audit: status_only
+    pool: printers
     parameters:
       - OrderId
-      - name: paper
-        in: query
-        required: false
-        description: A4 sheets, or an 80 mm roll.
-        schema: {type: string, enum: [a4, roll], default: a4}
       - name: lang
         in: query
         required: false
         description: Language of the document.
         schema: {type: string, enum: [zh, en], default: zh}
+      - name: paper
+        in: query
+        required: false
+        description: A4 sheets, or an 80 mm roll.
+        schema: {type: string, enum: [a4, roll], default: a4}
       - name: format
         in: query
         required: false
@@ -193,7 +196,7 @@ operations:
         in: query
         required: false
         description: The cash that the buyer handed over, in minor units. It is printed with the change, and not stored.
-        schema: {type: integer, format: int64, minimum: 0}
+        schema: {type: integer, format: int64, minimum: 0, x-unchecked: [type]}
     responses:
       200:
         description: The PDF. On a roll each ticket and the receipt has its own page.
@@ -245,27 +248,8 @@ operations:
     permission: {zh: 查看自己的当班记录, en: List one's own cash shifts, roles: [clerk, finance, auditor]}
     priority: order_read
     audit: status_only
+    queryName: ShiftsQuery
     parameters:
-      - name: status
-        in: query
-        required: false
-        description: Only open or only closed shifts.
-        schema: {type: string, enum: [open, closed]}
-      - name: from
-        in: query
-        required: false
-        description: Opened on or after this day.
-        schema: {type: string, format: date}
-      - name: until
-        in: query
-        required: false
-        description: Opened on or before this day.
-        schema: {type: string, format: date}
-      - name: sort
-        in: query
-        required: false
-        description: Order of the list.
-        schema: {type: string, enum: [opened_at, -opened_at], default: -opened_at}
       - name: limit
         in: query
         required: false
@@ -276,6 +260,26 @@ operations:
         required: false
         description: "`next_cursor` of the page before."
         schema: {type: string}
+      - name: status
+        in: query
+        required: false
+        description: Only open or only closed shifts.
+        schema: {type: string, enum: [open, closed]}
+      - name: sort
+        in: query
+        required: false
+        description: Order of the list.
+        schema: {type: string, enum: [opened_at, -opened_at], default: -opened_at}
+      - name: from
+        in: query
+        required: false
+        description: Opened on or after this day.
+        schema: {type: string, format: date}
+      - name: until
+        in: query
+        required: false
+        description: Opened on or before this day.
+        schema: {type: string, format: date}
     responses:
       200: {description: A page of shifts., schema: Shifts}
     errors: [Unauthenticated, Forbidden, Unprocessable, Unavailable]
@@ -286,32 +290,13 @@ operations:
     permission: {zh: 查看所有人的当班记录, en: See everybody's cash shifts, roles: [finance, auditor]}
     priority: order_read
     audit: status_only
+    queryName: ShiftsQuery
     parameters:
       - name: clerk
         in: query
         required: false
         description: Only the shifts of this account id.
         schema: {type: string}
-      - name: status
-        in: query
-        required: false
-        description: Only open or only closed shifts.
-        schema: {type: string, enum: [open, closed]}
-      - name: from
-        in: query
-        required: false
-        description: Opened on or after this day.
-        schema: {type: string, format: date}
-      - name: until
-        in: query
-        required: false
-        description: Opened on or before this day.
-        schema: {type: string, format: date}
-      - name: sort
-        in: query
-        required: false
-        description: Order of the list.
-        schema: {type: string, enum: [opened_at, -opened_at], default: -opened_at}
       - name: limit
         in: query
         required: false
@@ -322,6 +307,26 @@ operations:
         required: false
         description: "`next_cursor` of the page before."
         schema: {type: string}
+      - name: status
+        in: query
+        required: false
+        description: Only open or only closed shifts.
+        schema: {type: string, enum: [open, closed]}
+      - name: sort
+        in: query
+        required: false
+        description: Order of the list.
+        schema: {type: string, enum: [opened_at, -opened_at], default: -opened_at}
+      - name: from
+        in: query
+        required: false
+        description: Opened on or after this day.
+        schema: {type: string, format: date}
+      - name: until
+        in: query
+        required: false
+        description: Opened on or before this day.
+        schema: {type: string, format: date}
     responses:
       200: {description: A page of shifts., schema: Shifts}
     errors: [Unauthenticated, Forbidden, Unprocessable, Unavailable]
@@ -368,18 +373,19 @@ operations:
     permission: {zh: 打印结账单, en: Print a shift report, roles: [clerk, finance, auditor]}
     priority: order_read
     audit: status_only
+    pool: printers
     parameters:
       - ShiftId
-      - name: paper
-        in: query
-        required: false
-        description: A4 sheets, or an 80 mm roll.
-        schema: {type: string, enum: [a4, roll], default: a4}
       - name: lang
         in: query
         required: false
         description: Language of the document.
         schema: {type: string, enum: [zh, en], default: zh}
+      - name: paper
+        in: query
+        required: false
+        description: A4 sheets, or an 80 mm roll.
+        schema: {type: string, enum: [a4, roll], default: a4}
     responses:
       200: {description: The PDF., content: {application/pdf: {schema: {type: string, format: binary}}}}
     errors: [Unauthenticated, Forbidden, NotFound, Unprocessable, Unavailable]
@@ -392,15 +398,15 @@ operations:
     priority: order_read
     audit: status_only
     parameters:
-      - name: from
-        in: query
-        required: false
-        description: The first day; by default 30 days before `until`.
-        schema: {type: string, format: date}
       - name: until
         in: query
         required: false
         description: The last day; by default today.
+        schema: {type: string, format: date}
+      - name: from
+        in: query
+        required: false
+        description: The first day; by default 30 days before `until`.
         schema: {type: string, format: date}
     responses:
       200: {description: "The days on which cash moved, latest first.", schema: CashReconciliation}
@@ -411,10 +417,10 @@ schemas:
     type: object
     required: [legs, passengers]
     properties:
-      legs: {type: array, items: {$ref: NewLeg}, minItems: 1, description: In order of travel.}
-      passengers: {type: array, items: {$ref: NewPassenger}, minItems: 1}
-      email: {type: string, description: Receives the emails about the order.}
-      phone: {type: string}
+      legs: {type: array, items: {$ref: NewLeg}, minItems: 1, x-unchecked: [type], description: In order of travel.}
+      passengers: {type: array, items: {$ref: NewPassenger}, minItems: 1, x-unchecked: [type]}
+      email: {type: string, x-unchecked: [type], description: Receives the emails about the order.}
+      phone: {type: string, x-unchecked: [type]}
       language: {type: string, enum: [zh, en], description: Of the emails; `zh` if absent.}
     additionalProperties: false
 
@@ -496,7 +502,7 @@ schemas:
         minimum: 0
         maximum: 1000000000000
         description: The cash in the drawer, float included, in minor units.
-      note: {type: string, maxLength: 500}
+      note: {type: string, maxLength: 500, x-empty: allowed}
     additionalProperties: false
 
   Shift:
@@ -539,6 +545,9 @@ schemas:
       up_to_date:
         type: boolean
         description: "False while the reporting store is behind the journal: the latest movements may be missing."
+      automatic:
+        type: boolean
+        description: The server opened it for cash taken outside a shift. Nothing is paid out of it. Opening a shift takes it over.
       closed_at: {type: [string, "null"], format: date-time}
       closed_by: {oneOf: [{$ref: CashHandler}, {type: "null"}]}
       counted: {oneOf: [{$ref: Money}, {type: "null"}]}
@@ -546,9 +555,6 @@ schemas:
         oneOf: [{$ref: Money}, {type: "null"}]
         description: "`counted` less `expected`: negative if cash is missing."
       note: {type: string}
-      automatic:
-        type: boolean
-        description: The server opened it for cash taken outside a shift. Nothing is paid out of it. Opening a shift takes it over.
 
   Shifts:
     type: object
@@ -568,6 +574,9 @@ schemas:
         description: "Net cash in: the change of the closed ledger's `counter` account, with the opposite sign. Until the day is closed, the sum of
           its movements."
       in_shifts: {$ref: Money}
+      agency_fares:
+        $ref: Money
+        description: Fares prepaid for agency tasks, less those credited back. The ledger books them as cash, but they pass through no drawer.
       outside_shifts: {$ref: Money}
       outside_by_staff:
         type: array
@@ -577,9 +586,6 @@ schemas:
           properties:
             staff: {$ref: CashHandler}
             amount: {$ref: Money}
-      agency_fares:
-        $ref: Money
-        description: Fares prepaid for agency tasks, less those credited back. The ledger books them as cash, but they pass through no drawer.
       shortage: {$ref: Money, description: The cash that was missing in the shifts closed on this day.}
       surplus: {$ref: Money, description: The cash that they had over.}
       differences:

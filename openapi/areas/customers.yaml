@@ -1,6 +1,6 @@
 defaults:
   tag: staff
-  pool: none
+  pool: console
 
 operations:
   listCustomers:
@@ -77,6 +77,7 @@ operations:
             description: Case, width, Latin accents, the order of names and a missing country code do not matter.
             minLength: 1
             maxLength: 512
+            x-max-bytes: 512
         additionalProperties: false
     responses:
       200:
@@ -113,6 +114,7 @@ operations:
     permission: {zh: 停用或启用客户账号, en: Disable or enable a customer, roles: [support]}
     priority: money
     audit: status_only
+    pool: none
     parameters: [{name: id, in: path, required: true, description: The customer's `account_id`., schema: {type: string}}]
     body:
       required: true
@@ -145,6 +147,7 @@ operations:
     permission: {zh: 导出客户列表, en: Export the customer list, roles: []}
     priority: order_read
     audit: without_bodies
+    pool: reports
     parameters:
       - name: kind
         in: query
@@ -207,7 +210,7 @@ schemas:
   Customer:
     type: object
     required: [account_id, kind, status, username, name, email, email_confirmed, phone, language, staff, created_at, disabled_at]
-    properties:
+    properties: &customer
       account_id: {type: string, pattern: "^[0-9a-f]{16}$"}
       kind:
         type: string
@@ -228,21 +231,7 @@ schemas:
     type: object
     required: [account_id, kind, status, username, name, email, email_confirmed, phone, language, staff, created_at, disabled_at, matched]
     properties:
-      account_id: {type: string, pattern: "^[0-9a-f]{16}$"}
-      kind:
-        type: string
-        description: A guest belongs to one counter sale and cannot sign in.
-        enum: [registered, guest, api_client]
-      status: {type: string, enum: [active, disabled]}
-      username: {type: string, description: "Of a guest: `guest:` and the id."}
-      name: {type: [string, "null"], description: The name of the account's first traveller.}
-      email: {type: [string, "null"], description: Null when there is none.}
-      email_confirmed: {type: boolean, description: Never true for a guest.}
-      phone: {type: [string, "null"], description: In E.164 form.}
-      language: {type: string, enum: [zh, en]}
-      staff: {type: boolean, description: The account has a role.}
-      created_at: {type: string, format: date-time}
-      disabled_at: {type: [string, "null"], description: Null while the account is active., format: date-time}
+      <<: *customer
       matched:
         type: string
         description: The field that matched.
@@ -268,21 +257,7 @@ schemas:
         travellers
       ]
     properties:
-      account_id: {type: string, pattern: "^[0-9a-f]{16}$"}
-      kind:
-        type: string
-        description: A guest belongs to one counter sale and cannot sign in.
-        enum: [registered, guest, api_client]
-      status: {type: string, enum: [active, disabled]}
-      username: {type: string, description: "Of a guest: `guest:` and the id."}
-      name: {type: [string, "null"], description: The name of the account's first traveller.}
-      email: {type: [string, "null"], description: Null when there is none.}
-      email_confirmed: {type: boolean, description: Never true for a guest.}
-      phone: {type: [string, "null"], description: In E.164 form.}
-      language: {type: string, enum: [zh, en]}
-      staff: {type: boolean, description: The account has a role.}
-      created_at: {type: string, format: date-time}
-      disabled_at: {type: [string, "null"], description: Null while the account is active., format: date-time}
+      <<: *customer
       travellers:
         type: array
         items:

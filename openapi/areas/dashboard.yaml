@@ -1,7 +1,8 @@
 defaults:
   tag: staff
   priority: money
-  pool: none
+  pool: console
+  queuePriority: order_read
 
 operations:
   getDashboard:
@@ -102,6 +103,10 @@ schemas:
         properties:
           free_bytes: {type: integer}
           total_bytes: {type: integer}
+      damaged_stores:
+        type: array
+        items: {type: string}
+        description: The files in the data folder in which the server has met damage since it started.
       failed_jobs: {type: array, items: {type: string}, description: The daily jobs whose last run failed.}
       backup:
         type: object
@@ -110,17 +115,13 @@ schemas:
         properties:
           status: {type: string, enum: [not_scheduled, never_ran, done, failed]}
           ended_at: {type: [string, "null"], format: date-time}
-      damaged_stores:
-        type: array
-        items: {type: string}
-        description: The files in the data folder in which the server has met damage since it started.
 
   Dashboard:
     type: object
     required: [as_of, up_to_date]
     properties:
-      as_of: {type: string, format: date-time}
       up_to_date: {type: boolean, description: "False: reporting.db is behind the journal, and the sums lack the latest sales."}
+      as_of: {type: string, format: date-time}
       sales:
         type: object
         description: Needs `getSalesReport`.
@@ -137,6 +138,7 @@ schemas:
           orders: {type: integer, description: Waitlist orders with a paid deposit.}
           passengers: {type: integer}
           departures: {type: array, items: {$ref: BoardDeparture}, description: The five with the most waiting passengers.}
+      unsellable: {$ref: Unsellable, x-unchecked: [type], description: Needs `listDrafts`.}
       payments:
         type: object
         description: Needs `listFailedPayments`.
@@ -167,7 +169,6 @@ schemas:
         properties:
           recent_errors: {type: integer, description: Entries of `listServiceFailures` that occurred in the last 24 hours.}
       health: {$ref: DashboardHealth}
-      unsellable: {$ref: Unsellable, description: Needs `listDrafts`.}
 
   FailedPayments:
     type: object
@@ -195,8 +196,8 @@ schemas:
           properties:
             payment_id: {type: string}
             method: {$ref: PaymentMethod}
-            total: {$ref: Money}
             attempts: {type: integer}
+            total: {$ref: Money}
             since: {type: string, format: date-time}
             next_attempt_at: {type: string, format: date-time}
             message: {type: string, description: The last error.}

@@ -1,7 +1,8 @@
 defaults:
   tag: staff
   priority: money
-  pool: none
+  pool: console
+  queuePriority: order_read
 
 operations:
   listDepartures:
@@ -19,28 +20,28 @@ operations:
         in: query
         required: false
         description: The service day; with `station`, the date at that station. Today by default.
-        schema: {type: string, format: date}
-      - name: until
-        in: query
-        required: false
-        description: The last day of a period of up to 31 days.
-        schema: {type: string, format: date}
+        schema: {type: string, format: date, x-empty: absent}
       - name: station
         in: query
         required: false
         description: A station or city, by code or name.
-        schema: {type: string}
-      - {name: train, in: query, required: false, description: The start of a train number., schema: {type: string}}
+        schema: {type: string, x-max-bytes: 256, x-empty: absent}
+      - {name: train, in: query, required: false, description: The start of a train number., schema: {type: string, x-max-bytes: 256, x-empty: absent}}
       - name: state
         in: query
         required: false
         description: Only departures in this state.
-        schema: {type: string, enum: [delayed, cancelled, shortened, sales_closed, waitlisted]}
+        schema: {type: string, enum: [delayed, cancelled, shortened, sales_closed, waitlisted], x-empty: absent}
+      - name: until
+        in: query
+        required: false
+        description: The last day of a period of up to 31 days.
+        schema: {type: string, format: date, x-empty: absent}
       - name: upcoming
         in: query
         required: false
         description: Only those that have not left their `stop` yet.
-        schema: {type: boolean}
+        schema: {type: boolean, x-empty: absent}
       - name: sort
         in: query
         required: false
@@ -49,6 +50,7 @@ operations:
           type: string
           enum: [time, train, sold, load, waiting, delay, -time, -train, -sold, -load, -waiting, -delay]
           default: time
+          x-empty: absent
       - name: limit
         in: query
         required: false
@@ -113,6 +115,7 @@ operations:
     description: Sold tickets by coach and seat. The PDF also lists who boards and leaves at each stop. The access is written to the audit log.
     permission: {zh: 下载乘务名单, en: Download a crew manifest, roles: [dispatcher, gate, support]}
     audit: status_only
+    pool: reports
     parameters:
       - DepartureId
       - name: format
@@ -147,14 +150,14 @@ schemas:
       station: {$ref: StationRef}
       arrives_at: {type: string, format: date-time, description: As scheduled. Absent at the first stop of the route.}
       departs_at: {type: string, format: date-time, description: As scheduled. Absent at the last stop of the route.}
-      platform: {type: string, description: Only where it is known.}
-      delay_minutes: {type: integer, minimum: 0}
-      served: {type: boolean, description: "False if the departure is cancelled, or shortened so that it does not call here."}
       skipped: {type: boolean, description: Present if a realtime feed says that the train does not stop here.}
       arrival_delay_minutes:
         type: integer
         minimum: 0
         description: Present if it differs from `delay_minutes`, which is that of the departure.
+      platform: {type: string, description: Only where it is known.}
+      delay_minutes: {type: integer, minimum: 0}
+      served: {type: boolean, description: "False if the departure is cancelled, or shortened so that it does not call here."}
 
   BoardDeparture:
     type: object
@@ -188,6 +191,10 @@ schemas:
       origin: {$ref: BoardStop}
       terminus: {$ref: BoardStop}
       stop: {$ref: BoardStop}
+      reported_cancelled:
+        type: boolean
+        description: A realtime feed has cancelled it. Its passengers are notified, and not yet refunded.
+      skipped_stops: {type: integer, description: How many stops a realtime feed skips.}
       status: {type: string, enum: [runs, shortened, cancelled]}
       phase:
         type: string
@@ -206,10 +213,6 @@ schemas:
       load_permille: {type: integer, minimum: 0, description: "The mean over all segments that run, likewise."}
       waiting_orders: {type: integer, minimum: 0, description: Paid orders on the waitlist.}
       waiting_passengers: {type: integer, minimum: 0}
-      reported_cancelled:
-        type: boolean
-        description: A realtime feed has cancelled it. Its passengers are notified, and not yet refunded.
-      skipped_stops: {type: integer, description: How many stops a realtime feed skips.}
     description: A departure with its state and load. `origin` and `terminus` are the ends of the part that runs. `stop` is the call at the
       station searched for, or else the origin.
 
@@ -320,12 +323,13 @@ schemas:
         type: object
         required: [name, bid_prices, protections]
         properties:
-          name: {type: string}
           bid_prices: {type: boolean}
+          name: {type: string}
           protections:
             type: array
             items:
               type: object
+              x-name: ChartProtection
               required: [from, to, segments_min, boards_at, channels, seats, releases]
               properties:
                 from: {type: integer, minimum: 0, description: Index into `stops`.}

@@ -1,7 +1,8 @@
 defaults:
   tag: staff
   priority: browse
-  pool: none
+  pool: reports
+  queuePriority: order_read
 
 operations:
   getSalesReport:
@@ -11,6 +12,7 @@ operations:
       takes no channel, method or class. Each request is written to the audit log."
     permission: {zh: 查看销售报表, en: See the sales report, roles: [finance, auditor]}
     audit: status_only
+    queryName: ReportQuery
     parameters:
       - ReportFrom
       - ReportUntil
@@ -19,7 +21,7 @@ operations:
         in: query
         required: false
         description: What a row stands for.
-        schema: {type: string, enum: [period, class, train, channel, method], default: period}
+        schema: {type: string, enum: [period, class, train, channel, method], default: period, x-unchecked: [enum, default], x-empty: absent}
       - ReportCurrency
       - ReportChannel
       - ReportMethod
@@ -50,6 +52,7 @@ operations:
       is written to the audit log."
     permission: {zh: 查看收入报表, en: See the revenue report, roles: [finance, auditor]}
     audit: status_only
+    queryName: ReportQuery
     parameters:
       - ReportFrom
       - ReportUntil
@@ -58,7 +61,7 @@ operations:
         in: query
         required: false
         description: What a row stands for.
-        schema: {type: string, enum: [period, class, channel, method], default: period}
+        schema: {type: string, enum: [period, class, channel, method], default: period, x-unchecked: [enum, default], x-empty: absent}
       - ReportCurrency
       - ReportChannel
       - ReportMethod
@@ -89,6 +92,7 @@ operations:
       is written to the audit log."
     permission: {zh: 查看退改报表, en: See the refunds report, roles: [finance, auditor]}
     audit: status_only
+    queryName: ReportQuery
     parameters:
       - ReportFrom
       - ReportUntil
@@ -97,7 +101,7 @@ operations:
         in: query
         required: false
         description: What a row stands for.
-        schema: {type: string, enum: [period, cause, class, channel, method], default: period}
+        schema: {type: string, enum: [period, cause, class, channel, method], default: period, x-unchecked: [enum, default], x-empty: absent}
       - ReportCurrency
       - ReportChannel
       - ReportMethod
@@ -127,6 +131,7 @@ operations:
     description: "`totals` has tickets, revenue, orders, gross, refunded and fees. Each request is written to the audit log."
     permission: {zh: 查看渠道报表, en: See the channels report, roles: [finance, auditor]}
     audit: status_only
+    queryName: ReportQuery
     parameters:
       - ReportFrom
       - ReportUntil
@@ -135,7 +140,7 @@ operations:
         in: query
         required: false
         description: What a row stands for.
-        schema: {type: string, enum: [channel, method], default: channel}
+        schema: {type: string, enum: [channel, method], default: channel, x-unchecked: [enum, default], x-empty: absent}
       - ReportCurrency
       - ReportChannel
       - ReportMethod
@@ -166,6 +171,7 @@ operations:
       to the audit log."
     permission: {zh: 查看税额报表, en: See the tax report, roles: [finance, auditor]}
     audit: status_only
+    queryName: ReportQuery
     parameters:
       - ReportFrom
       - ReportUntil
@@ -198,6 +204,7 @@ operations:
       is written to the audit log."
     permission: {zh: 查看起讫站报表, en: See the origin and destination report, roles: [finance, auditor]}
     audit: status_only
+    queryName: ReportQuery
     parameters:
       - ReportFrom
       - ReportUntil
@@ -232,6 +239,7 @@ operations:
       Each request is written to the audit log."
     permission: {zh: 查看区间客座率报表, en: See the load report, roles: [dispatcher, finance, auditor]}
     audit: status_only
+    queryName: ReportQuery
     parameters:
       - ReportFrom
       - ReportUntil
@@ -240,14 +248,14 @@ operations:
         in: query
         required: false
         description: What a row stands for.
-        schema: {type: string, enum: [departure, period], default: departure}
-      - {name: train, in: query, required: false, description: A train number., schema: {type: string}}
-      - {name: departure, in: query, required: false, description: The id of a departure., schema: {type: string}}
+        schema: {type: string, enum: [departure, period], default: departure, x-unchecked: [enum, default], x-empty: absent}
+      - {name: train, in: query, required: false, description: A train number., schema: {type: string, x-max-bytes: 64}}
+      - {name: departure, in: query, required: false, description: The id of a departure., schema: {type: string, x-empty: absent}}
       - name: class
         in: query
         required: false
         description: "With `departure`: the code of a class."
-        schema: {type: string}
+        schema: {type: string, x-empty: absent}
       - name: sort
         in: query
         required: false
@@ -276,6 +284,7 @@ operations:
       request is written to the audit log.
     permission: {zh: 查看未满足需求报表, en: See the unmet demand report, roles: [dispatcher, finance, auditor]}
     audit: status_only
+    queryName: ReportQuery
     parameters:
       - ReportFrom
       - ReportUntil
@@ -284,7 +293,7 @@ operations:
         in: query
         required: false
         description: What a row stands for.
-        schema: {type: string, enum: [pair, period], default: pair}
+        schema: {type: string, enum: [pair, period], default: pair, x-unchecked: [enum, default], x-empty: absent}
       - ReportOrigin
       - ReportDestination
       - name: sort
@@ -365,6 +374,7 @@ schemas:
       name_en: {type: string}
 
   ReportFigures:
+    x-rendered: true  # each report chooses its fields and their order at run time
     type: object
     description: Each report has some of these fields. A refund or change counts on the day on which it was made.
     properties:
@@ -465,12 +475,12 @@ schemas:
     additionalProperties: false
     required: [name, report, frequency, format, lang, recipients]
     properties:
-      name: {type: string, minLength: 1, maxLength: 80}
+      name: {type: string, minLength: 1, maxLength: 80, x-max-bytes: 320}
       report: {$ref: ReportName}
       frequency: {type: string, enum: [daily, weekly, monthly]}
       format: {type: string, enum: [csv, xlsx, pdf]}
       lang: {type: string, enum: [zh, en]}
-      recipients: {type: array, items: {type: string}, minItems: 1, maxItems: 20, description: Email addresses.}
+      recipients: {type: array, items: {type: string, x-empty: allowed}, minItems: 1, maxItems: 20, description: Email addresses.}
 
   ReportSchedule:
     type: object

@@ -28,4 +28,13 @@ void replace_headers(http::response& response, header_fields const& headers) {
   response.headers.insert(response.headers.end(), headers.begin(), headers.end());
 }
 
+http::response file_response(std::string bytes,
+                             std::string_view content_type,
+                             std::string const& name) {
+  auto out = private_json(200, std::move(bytes));
+  out.content_type = content_type;
+  out.headers.emplace_back("Content-Disposition", "attachment; filename=\"" + name + "\"");
+  return out;
+}
+
 }  // namespace chepiao::api

@@ -2,6 +2,7 @@
 
 #include <expected>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -45,6 +46,11 @@ struct with_headers {
 };
 
 void replace_headers(http::response&, header_fields const&);
+
+// A download. `content_type` must outlive the response.
+http::response file_response(std::string bytes,
+                             std::string_view content_type,
+                             std::string const& name);
 
 // For an operation that also answers with other media types, and so returns an http::response.
 template <typename Body>

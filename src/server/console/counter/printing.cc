@@ -1,4 +1,3 @@
-#include <algorithm>
 #include <ranges>
 #include <utility>
 
@@ -6,19 +5,20 @@
 
 #include "back_office/counter/counter_services.h"
 #include "back_office/counter/refusals.h"
+#include "contract/counter.h"
 #include "platform/base/order_reference.h"
 #include "platform/text/amount_text.h"
 #include "platform/text/scan.h"
 #include "retail/documents/counter_pdf.h"
 #include "retail/documents/shift_report_pdf.h"
-#include "server/common/caller.h"
-#include "server/console/counter/handlers.h"
 #include "server/console/counter/shift_view.h"
 #include "server/console/counter/staff_order.h"
+#include "server/console/endpoints.h"
+#include "server/endpoint/order_access.h"
 
 // The counter's PDFs: tickets with their receipt, and shift reports.
 
-namespace chepiao::api::counter {
+namespace chepiao::api::console {
 namespace {
 
 constexpr auto kPrintedMovementsMax = std::size_t{2'000};
@@ -28,13 +28,9 @@ struct print_options {
   paper_size paper{};
 };
 
-result<print_options> read_print_options(http::request const& request) {
-  auto const language = request.query_value("lang").value_or("zh");
-  if (language != "zh" && language != "en") return refuse(refusal_code::invalid_field, "lang");
-  auto const paper = request.query_value("paper").value_or("a4");
-  if (paper != "a4" && paper != "roll") return refuse(refusal_code::invalid_field, "paper");
-  return print_options{.language = language == "zh" ? paper_language::zh : paper_language::en,
-                       .paper = paper == "a4" ? paper_size::a4 : paper_size::roll};
+print_options print_options_of(auto const& query) {
+  return {.language = query.lang == "zh" ? paper_language::zh : paper_language::en,
+          .paper = query.paper == "a4" ? paper_size::a4 : paper_size::roll};
 }
 
 std::string printed_amount(minor_units amount, currency const& money) {
@@ -42,8 +38,8 @@ std::string printed_amount(minor_units amount, currency const& money) {
 }
 
 // "2026-11-23 07:00"
-std::string printed_time(dependencies const& deps, instant at) {
-  auto const text = to_rfc3339(at, deps.schedule.operator_offset(at));
+std::string printed_time(request_context const& c, instant at) {
+  auto const text = to_rfc3339(at, c.schedule.operator_offset(at));
   return fmt::format("{} {}", text.substr(0, 10), text.substr(11, 5));
 }
 
@@ -54,20 +50,20 @@ http::response pdf_response(std::string pdf, std::string_view name) {
   return out;
 }
 
-result<cash_receipt> receipt_of(dependencies const& deps,
-                                http::request const& request,
-                                order_view const& order) {
+result<cash_receipt> receipt_of(request_context const& c,
+                                order_view const& order,
+                                std::optional<std::string_view> tendered_text) {
   auto out = cash_receipt{};
   // The passenger gets the tickets even while the store is behind.
-  if (!deps.services.reporting.catch_up()) {
+  if (!c.reporting.catch_up()) {
     out.is_unavailable = true;
     return out;
   }
   auto paid = std::optional<minor_units>{};
-  for (auto const& each : deps.services.reporting.read(
-           [&](sql::connection& db) { return cash_movements_of(db, order.order); })) {
+  for (auto const& each :
+       c.reporting.read([&](sql::connection& db) { return cash_movements_of(db, order.order); })) {
     auto const is_payout = each.amount < minor_units{};
-    out.lines.push_back({.time = printed_time(deps, each.at),
+    out.lines.push_back({.time = printed_time(c, each.at),
                          .is_payout = is_payout,
                          .amount = printed_amount(
                              is_payout ? minor_units{} - each.amount : each.amount, each.money)});
@@ -75,8 +71,8 @@ result<cash_receipt> receipt_of(dependencies const& deps,
       paid = each.amount;
     }
   }
-  if (auto const text = request.query_value("tendered")) {
-    auto const tendered = parse_integer<std::int64_t>(*text);
+  if (tendered_text) {
+    auto const tendered = parse_integer<std::int64_t>(*tendered_text);
     if (!tendered || *tendered < count(paid.value_or(minor_units{}))) {
       return refuse(refusal_code::invalid_field, "tendered");
     }
@@ -105,20 +101,20 @@ std::string_view kind_title(cash_kind kind, paper_language language) {
   std::unreachable();
 }
 
-shift_report report_of(dependencies const& deps, shift_view const& view) {
+shift_report shift_report_of(request_context const& c, shift_view const& view) {
   auto const& s = view.shift;
-  auto const name = [&](account_id id) { return deps.accounts.username_of(id).value_or("–"); };
-  auto out = shift_report{.operator_name = deps.documents.operator_name,
+  auto const name = [&](account_id id) { return c.accounts.username_of(id).value_or("–"); };
+  auto out = shift_report{.operator_name = c.version.facts.operator_name,
                           .number = s.id,
                           .clerk = name(s.clerk),
-                          .opened_at = printed_time(deps, s.opened_at),
+                          .opened_at = printed_time(c, s.opened_at),
                           .opening_float = printed_amount(s.opening_float, s.money),
                           .taken = printed_amount(view.totals.taken, s.money),
                           .paid_out = printed_amount(view.totals.paid_out, s.money),
                           .expected = printed_amount(view.expected(), s.money),
                           .movement_count = view.totals.movements};
   if (s.closed) {
-    out.closed_at = printed_time(deps, s.closed->at);
+    out.closed_at = printed_time(c, s.closed->at);
     out.closed_by = name(s.closed->by);
     out.counted = printed_amount(s.closed->counted, s.money);
     out.difference = printed_amount(s.closed->counted - view.expected(), s.money);
@@ -127,14 +123,14 @@ shift_report report_of(dependencies const& deps, shift_view const& view) {
   return out;
 }
 
-}  // namespace
-
-handler_result print_tickets(dependencies const& deps, http::request const& request) {
-  auto const target = TRY(any_order_in(deps, request));
-  auto const options = TRY(read_print_options(request));
-  auto const form = TRY(barcode_form_in(request));
-  auto const tickets = deps.documents.printed(target.order, options.language, form);
-  auto const receipt = TRY(receipt_of(deps, request, target.order));
+result<http::response> print_tickets(request_context const& c,
+                                     result<contract::PrintTicketsQuery> const& input) {
+  auto const target = TRY(any_order_in(c));
+  auto const query = TRY(input);
+  auto const options = print_options_of(query);
+  auto const form = barcode_form_named(query.format);
+  auto const tickets = ticket_documents(c).printed(target.order, options.language, form);
+  auto const receipt = TRY(receipt_of(c, target.order, query.tendered));
   if (tickets.tickets.empty() && receipt.lines.empty()) {
     return refuse(receipt.is_unavailable ? refusal_code::cash_not_up_to_date
                                          : refusal_code::unknown_ticket);
@@ -143,23 +139,24 @@ handler_result print_tickets(dependencies const& deps, http::request const& requ
                       tickets.reference);
 }
 
-handler_result print_shift_report(dependencies const& deps, http::request const& request) {
-  auto const view = with_totals(deps, TRY(visible_shift_in(deps, request)));
-  auto const options = TRY(read_print_options(request));
+result<http::response> print_shift_report(request_context const& c,
+                                          result<contract::PrintShiftReportQuery> const& input) {
+  auto const view = with_totals(c, TRY(visible_shift_in(c)));
+  auto const options = print_options_of(TRY(input));
   if (!view.is_current) return refuse(refusal_code::cash_not_up_to_date);
-  auto report = report_of(deps, view);
+  auto report = shift_report_of(c, view);
   auto const& shift = view.shift;
-  auto const shows_amounts = may_see_totals(deps, shift, TRY(account_of(deps.accounts, request)));
+  auto const shows_amounts = may_see_totals(c, shift);
   if (!shows_amounts) {
     report.taken = report.paid_out = report.expected = "–";
   }
   if (shows_amounts && options.paper == paper_size::a4) {
-    auto const movements = deps.services.reporting.read([&](sql::connection& db) {
+    auto const movements = c.reporting.read([&](sql::connection& db) {
       return cash_movements_of(db, shift.clerk, shift.money, shift.range(), kPrintedMovementsMax);
     });
     for (auto const& each : movements | std::views::reverse) {
       report.movements.push_back(
-          {.description = fmt::format("{}   {}   {}", printed_time(deps, each.at),
+          {.description = fmt::format("{}   {}   {}", printed_time(c, each.at),
                                       kind_title(each.kind, options.language),
                                       each.order ? to_text(reference_of(*each.order)) : ""),
            .amount = printed_amount(each.amount, each.money)});
@@ -169,4 +166,11 @@ handler_result print_shift_report(dependencies const& deps, http::request const&
                       fmt::format("shift-{}", shift.id));
 }
 
-}  // namespace chepiao::api::counter
+}  // namespace
+
+void add_counter_printing_endpoints(endpoint_table& table) {
+  table.add<op::printTickets>(print_tickets);
+  table.add<op::printShiftReport>(print_shift_report);
+}
+
+}  // namespace chepiao::api::console

@@ -1,148 +1,131 @@
 #include <shared_mutex>
 #include <utility>
 
+#include "back_office/counter/counter_services.h"
 #include "back_office/counter/refusals.h"
+#include "contract/counter.h"
+#include "contract/finance.h"
 #include "identity/accounts/customer_directory.h"
 #include "identity/accounts/guest_accounts.h"
 #include "identity/accounts/personal_text.h"
 #include "platform/base/await_result.h"
 #include "server/common/caller.h"
+#include "server/common/json_body.h"
 #include "server/common/payment_id.h"
-#include "server/common/payment_names.h"
-#include "server/console/counter/handlers.h"
 #include "server/console/counter/staff_order.h"
-#include "server/v1/order_wish.h"
-#include "server/v1/told_order.h"
+#include "server/console/endpoints.h"
+#include "server/console/orders/order_json.h"
+#include "server/v1/new_order.h"
 
 // Holds for walk-ins. Each sale has a guest account of its own, so the limits per account do not
 // add up over a clerk's day, and the clerk never owns the order whose cash they take.
 
-namespace chepiao::api::counter {
+namespace chepiao::api::console {
 namespace {
 
-result<guest_contact> read_contact(json_fields const& fields) {
-  constexpr auto kLanguageBytesMax = std::size_t{8};
-  auto out = guest_contact{};
-  if (fields.has("email")) {
-    out.email = TRY(personal_text(fields, "email"));
-  }
-  if (fields.has("phone")) {
-    out.phone = TRY(personal_text(fields, "phone"));
-  }
-  if (fields.has("language")) {
-    auto const language = TRY(fields.text("language", kLanguageBytesMax));
-    if (language != "zh" && language != "en") {
-      return refuse(refusal_code::invalid_field, "language");
-    }
-    out.language = language == "en" ? outbound::language::en : outbound::language::zh;
-  }
-  return out;
-}
-
-bool is_guest(identity const& accounts, account_id account) {
+bool is_walk_in(identity const& accounts, account_id account) {
   auto const found = accounts.customers().find(account);
   return found && found->kind == account_kind::guest;
 }
 
 // Keeps a refused sale from storing a guest and passengers that no order refers to. A repeated
 // request is not checked, since the seats of its first attempt would be in its way.
-result<void> check_before_storing(dependencies const& deps, sales::order_request hold) {
+result<void> check_before_storing(request_context const& c, sales::order_request hold) {
   hold.is_dry_run = true;
-  auto const cost = await_result<quote_view>(
-      [&](auto done) { counter_orders(deps).quote(hold, std::move(done)); });
-  if (!cost && !is_guest(deps.accounts, hold.account)) return std::unexpected{cost.error()};
+  auto const cost =
+      await_result<quote_view>([&](auto done) { counter_orders(c).quote(hold, std::move(done)); });
+  if (!cost && !is_walk_in(c.accounts, hold.account)) return std::unexpected{cost.error()};
   return {};
 }
 
-http::response order_response(dependencies const& deps, int status, reply const& decided) {
-  return v1::told_order(v1::how_told(status, decided, deps.sales), deps.renderer(decided.order));
+order_response counter_order_response(request_context const& c, reply const& decided) {
+  return {masked_order_json(c, decided.order), decision_headers(c, decided)};
 }
 
-}  // namespace
-
-handler_result create_sale(dependencies const& deps, http::request const& request) {
-  auto const clerk = TRY(account_of(deps.accounts, request));
-  auto const key = TRY(idempotency_key(request));
+// Legs and passengers have the buyers' handwritten reader, whose refusals come first.
+result<v1::new_order> read_counter_order(request_context const& c) {
   auto memory = json_memory{};
-  auto const body = TRY(parse_body(request, memory));
+  auto const body = TRY(parse_body(c.request, memory));
   auto const fields = json_fields{body, ""};
   TRY(fields.only({"legs", "passengers", "email", "phone", "language"}));
-  auto order = TRY(v1::read_new_order(deps.schedule, deps.limits, deps.accounts, fields));
-  auto const contact = TRY(read_contact(fields));
-  auto departures = std::vector<departure_id>{};
-  departures.reserve(order.legs.size());
-  for (auto const& leg : order.legs) {
-    departures.push_back(leg.departure);
-  }
-  auto const admitted = deps.admission.check(clerk, request, departures);
+  return v1::read_new_order(c, fields);
+}
 
-  auto const guest = deps.accounts.guests().id_for(clerk, key);
-  auto const known = TRY(deps.accounts.ids_of(guest, order.travellers));
+result<order_response> create_counter_order(request_context const& c,
+                                            result<contract::NewCounterOrder> const& input) {
+  auto const key = TRY(idempotency_key(c.request));
+  auto order = TRY(read_counter_order(c));
+  auto const body = TRY(input);
+  auto contact = guest_contact{};
+  if (body.email) contact.email = TRY(personal_text(body.email, "email"));
+  if (body.phone) contact.phone = TRY(personal_text(body.phone, "phone"));
+  if (body.language == "en") contact.language = outbound::language::en;
+  auto const admitted =
+      waiting_room_check(c).check(c.caller, c.request, v1::departures_of(order.legs));
+
+  auto const guest = c.accounts.guests().id_for(c.caller, key);
+  auto const known = TRY(c.accounts.ids_of(guest, order.travellers));
   auto const meaning = v1::meaning_of(order, known);
   auto travellers = order.travellers;
-  auto hold = v1::order_request_of({.account = guest, .order = std::move(order)}, known,
-                                   deps.random.next_order_id(deps.time.now()));
+  auto hold = v1::order_request_of(c, guest, std::move(order), known);
   if (admitted) {
     hold.admitted = *admitted;
-    TRY(check_before_storing(deps, hold));
+    TRY(check_before_storing(c, hold));
     TRY(await_result<account_id>(
-        [&](auto done) { deps.accounts.guests().create(clerk, key, contact, std::move(done)); }));
+        [&](auto done) { c.accounts.guests().create(c.caller, key, contact, std::move(done)); }));
     TRY(await_result<std::vector<known_traveller>>(
-        [&](auto done) { deps.accounts.remember(guest, std::move(travellers), std::move(done)); }));
+        [&](auto done) { c.accounts.remember(guest, std::move(travellers), std::move(done)); }));
   } else {
     hold.quoted = kRepeatOnly;
   }
   auto placed = await_result<reply>([&](auto done) {
-    counter_orders(deps).place(std::move(hold), request_key_of(key, request, meaning),
-                               std::move(done));
+    counter_orders(c).place(std::move(hold), request_key_of(key, c.request, meaning),
+                            std::move(done));
   });
   auto const held = TRY(unless_turned_away(std::move(placed), admitted));
-  record_clerk(deps, held, clerk);
-  auto response = order_response(deps, 201, held);
+  record_clerk(c, held);
+  auto response = counter_order_response(c, held);
   response.headers.emplace_back("Location", "/api/v1/admin/orders/" + to_text(held.order.order));
   return response;
 }
 
-handler_result take_cash(dependencies const& deps, http::request const& request) {
-  constexpr auto kMethodBytesMax = std::size_t{64};
-  auto const key = TRY(idempotency_key(request));
-  auto memory = json_memory{};
-  auto const body = TRY(parse_body(request, memory));
-  auto const fields = json_fields{body, ""};
-  TRY(fields.only({"method"}));
-  if (method_named(TRY(fields.text("method", kMethodBytesMax))) != payment_method::counter) {
+result<order_response> take_cash(request_context const& c,
+                                 result<contract::TakeCashBody> const& input) {
+  constexpr auto kCanonicalBody = R"({"method":"counter"})";
+  auto const key = TRY(idempotency_key(c.request));
+  if (TRY(input).method != "counter") {
     return refuse(refusal_code::unsupported_payment_method, "method");
   }
-  auto const target = TRY(others_order_in(deps, request));
-  auto const clerk = target.staff;
-  auto const& order = target.order;
+  auto const order = TRY(others_order_in(c)).order;
+  auto const clerk = c.caller;
 
-  auto const shift_stays = std::shared_lock{deps.services.drawers};
+  auto const shift_stays = std::shared_lock{c.counter.drawers};
   if (order.status == order_status::reserved || order.status == order_status::init) {
-    deps.services.shifts.ensure_open({.clerk = clerk,
-                                      .money = order.money,
-                                      .opened_at = deps.time.now(),
-                                      .opened_seq = deps.sales.figures().durable_seq,
-                                      .closed = {}});
+    c.counter.shifts.ensure_open({.clerk = clerk,
+                                  .money = order.money,
+                                  .opened_at = c.time.now(),
+                                  .opened_seq = c.sales.figures().durable_seq,
+                                  .closed = {}});
   }
   auto payment =
       command{.identity = sales::identify(sales::order_source::api, clerk,
-                                          request_key_of(key, request, canonical_text(body))),
+                                          request_key_of(key, c.request, kCanonicalBody)),
               .body = pay_order{.order = order.order,
                                 .account = {},
                                 .method = payment_method::counter,
                                 .payment = payment_named(clerk, order.order, key),
                                 .staff = clerk}};
-  return order_response(deps, 200, TRY(await_result<reply>([&](auto done) {
-                          deps.sales.submit(std::move(payment), std::move(done));
-                        })));
+  auto const decided = TRY(
+      await_result<reply>([&](auto done) { c.sales.submit(std::move(payment), std::move(done)); }));
+  return counter_order_response(c, decided);
 }
 
-handler_result cancel_hold(dependencies const& deps, http::request const& request) {
-  auto const [staff, order, is_past] = TRY(others_order_in(deps, request));
-  TRY(check_empty_body(request));
+result<order_response> cancel_counter_order(request_context const& c,
+                                            result<contract::Empty> const& input) {
+  auto const [order, is_past] = TRY(others_order_in(c));
+  TRY(input);
   // A buyer's own hold is theirs to cancel: it counts against their daily limit.
-  if (!order.replaces && !is_guest(deps.accounts, order.account)) {
+  if (!order.replaces && !is_walk_in(c.accounts, order.account)) {
     return refuse(refusal_code::not_counter_order);
   }
   if (is_past) {
@@ -150,7 +133,15 @@ handler_result cancel_hold(dependencies const& deps, http::request const& reques
                                                         : refusal_code::not_cancellable);
   }
   auto const command = cancel_order{.order = order.order, .account = order.account};
-  return order_response(deps, 200, TRY(submit_for_owner(deps, request, staff, command, "")));
+  return counter_order_response(c, TRY(submit_for_owner(c, command, "")));
 }
 
-}  // namespace chepiao::api::counter
+}  // namespace
+
+void add_counter_sale_endpoints(endpoint_table& table) {
+  table.add<op::createCounterOrder>(create_counter_order, {.summary = counter_audit_summary});
+  table.add<op::cancelCounterOrder>(cancel_counter_order, kCounterOrderAudit);
+  table.add<op::takeCash>(take_cash, kCounterOrderAudit);
+}
+
+}  // namespace chepiao::api::console

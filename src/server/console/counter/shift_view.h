@@ -1,13 +1,15 @@
 #pragma once
 
-#include <string>
+#include <vector>
 
+#include "back_office/counter/cash_movements.h"
 #include "back_office/counter/cash_shifts.h"
-#include "server/console/counter/counter_routes.h"
+#include "contract/schemas/CashMovement.h"
+#include "server/endpoint/context.h"
 
-// A cash shift with its totals from the journal. Every function blocks.
+// A cash shift with its totals and movements from the journal. Every function may block.
 
-namespace chepiao::api::counter {
+namespace chepiao::api::console {
 
 struct shift_view {
   cash_shift shift;
@@ -18,18 +20,19 @@ struct shift_view {
 };
 
 // Waits a moment for the reporting store if it is behind any of them.
-std::vector<shift_view> with_totals(dependencies const&, std::vector<cash_shift>);
-shift_view with_totals(dependencies const&, cash_shift);
+std::vector<shift_view> with_totals(request_context const&, std::vector<cash_shift>);
+shift_view with_totals(request_context const&, cash_shift);
 
 // A clerk counts the drawer before learning what should be in it.
-bool may_see_totals(dependencies const&, cash_shift const&, account_id reader);
+bool may_see_totals(request_context const&, cash_shift const&);
 
-// Schema Shift.
-std::string shift_json(dependencies const&, shift_view const&, account_id reader);
+contract::CashMovement cash_movement_json(request_context const&,
+                                          cash_movement const&,
+                                          bool shows_amount);
 
 // The shift in the path, whoever's it is. Refusal: unknown_shift.
-result<cash_shift> any_shift_in(dependencies const&, http::request const&);
+result<cash_shift> any_shift_in(request_context const&);
 // The same, but another clerk's shift exists only for those who may list all shifts.
-result<cash_shift> visible_shift_in(dependencies const&, http::request const&);
+result<cash_shift> visible_shift_in(request_context const&);
 
-}  // namespace chepiao::api::counter
+}  // namespace chepiao::api::console

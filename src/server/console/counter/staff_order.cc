@@ -1,76 +1,70 @@
 #include "server/console/counter/staff_order.h"
 
+#include <array>
 #include <utility>
 
-#include "back_office/counter/counter_services.h"
+#include <boost/json.hpp>
+
 #include "back_office/order_notes/staff_commands.h"
 #include "platform/base/await_result.h"
 #include "server/common/caller.h"
-#include "server/common/json_body.h"
+#include "server/endpoint/order_access.h"
 
-namespace chepiao::api::counter {
+namespace chepiao::api::console {
 namespace {
 
-result<staff_order> load_order(dependencies const& deps, order_id id) {
-  auto live =
-      await_result<order_view>([&](auto done) { deps.sales.find_order(id, std::move(done)); });
+result<staff_order> load_staff_order(request_context const& c, order_id id) {
+  auto live = await_result<order_view>([&](auto done) { c.sales.find_order(id, std::move(done)); });
   if (live) {
     return staff_order{.order = *std::move(live)};
   }
   if (live.error().code != refusal_code::unknown_order) return std::unexpected{live.error()};
-  TRY(deps.history.catch_up());
-  auto stored = deps.history.kept.find(id);
+  TRY(order_history(c).catch_up());
+  auto stored = c.orders.find(id);
   if (!stored) return refuse(refusal_code::unknown_order);
   return staff_order{.order = view_of(*std::move(stored)), .is_past = true};
 }
 
 }  // namespace
 
-result<staff_order> any_order_in(dependencies const& deps, http::request const& request) {
-  auto const staff = TRY(account_of(deps.accounts, request));
-  auto const id = parse_order_id(request.captures.at(0));
-  if (!id) return refuse(refusal_code::unknown_order);
-  auto found = TRY(load_order(deps, *id));
-  found.staff = staff;
+result<staff_order> any_order_in(request_context const& c) {
+  return load_staff_order(c, TRY(order_id_in_path(c)));
+}
+
+result<staff_order> others_order_in(request_context const& c) {
+  auto found = TRY(any_order_in(c));
+  if (found.order.account == c.caller) return refuse(refusal_code::own_order);
   return found;
 }
 
-result<staff_order> others_order_in(dependencies const& deps, http::request const& request) {
-  auto found = TRY(any_order_in(deps, request));
-  if (found.order.account == found.staff) return refuse(refusal_code::own_order);
-  return found;
-}
-
-result<std::vector<order_id>> order_lineage(dependencies const& deps, order_view const& order) {
+result<std::vector<order_id>> order_lineage(request_context const& c, order_view const& order) {
   constexpr auto kChangesMax = std::size_t{64};
   auto out = std::vector{order.order};
   for (auto replaced = order.replaces; replaced && out.size() <= kChangesMax;) {
     out.push_back(replaced->order);
-    auto const earlier = TRY(load_order(deps, replaced->order));
+    auto const earlier = TRY(load_staff_order(c, replaced->order));
     replaced = earlier.order.replaces;
   }
   return out;
 }
 
-void record_clerk(dependencies const& deps, reply const& decided, account_id staff) {
+void record_clerk(request_context const& c, reply const& decided) {
   if (!decided.replayed) {
-    record_staff_command(deps.services.records, decided.order.order, decided.seq, staff);
+    record_staff_command(c.records, decided.order.order, decided.seq, c.caller);
   }
 }
 
-result<reply> submit_for_owner(dependencies const& deps,
-                               http::request const& request,
-                               account_id staff,
+result<reply> submit_for_owner(request_context const& c,
                                sales::order_command command,
                                std::string_view meaning) {
-  auto key = request_key_of(TRY(idempotency_key(request)), request, meaning);
+  auto key = request_key_of(TRY(idempotency_key(c.request)), c.request, meaning);
   // The order service scopes a key to the owner, whom several clerks may serve.
   auto clerk = std::string{};
-  append_hex(clerk, std::to_underlying(staff));
+  append_hex(clerk, std::to_underlying(c.caller));
   key.action = clerk;
   auto decided = TRY(await_result<reply>(
-      [&](auto done) { counter_orders(deps).submit(std::move(command), key, std::move(done)); }));
-  record_clerk(deps, decided, staff);
+      [&](auto done) { counter_orders(c).submit(std::move(command), key, std::move(done)); }));
+  record_clerk(c, decided);
   return decided;
 }
 
@@ -83,10 +77,19 @@ result<reply> unless_turned_away(result<reply> decided,
   return decided;
 }
 
-result<void> check_empty_body(http::request const& request) {
-  auto memory = json_memory{};
-  auto const body = TRY(parse_optional_body(request, memory));
-  return json_fields{body, ""}.only({});
+std::string counter_audit_summary(http::response const& response) {
+  constexpr auto kPointers = std::to_array<std::string_view>(
+      {"/order_id", "/status", "/total", "/order/order_id", "/order/status", "/order/refunded",
+       "/cash_paid_out", "/shift_id", "/opening_float", "/expected", "/counted", "/difference"});
+  auto error = boost::json::error_code{};
+  auto const body = boost::json::parse(response.content(), error);
+  auto out = boost::json::object{};
+  for (auto const pointer : kPointers) {
+    if (auto const* const found = body.find_pointer(pointer, error); found && !found->is_null()) {
+      out[pointer.substr(pointer.rfind('/') + 1)] = *found;
+    }
+  }
+  return boost::json::serialize(out);
 }
 
-}  // namespace chepiao::api::counter
+}  // namespace chepiao::api::console

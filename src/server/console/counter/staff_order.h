@@ -6,37 +6,35 @@
 #include <vector>
 
 #include "sales/orders/order_service.h"
-#include "server/console/counter/counter_routes.h"
+#include "server/console/audit_snapshots.h"
+#include "server/endpoint/endpoint_table.h"
 
 // The order that a staff request names, and commands on it. Every function blocks.
 
-namespace chepiao::api::counter {
+namespace chepiao::api::console {
 
 struct staff_order {
-  account_id staff{};
   order_view order;
   bool is_past = false;  // it has left the engine, so no command applies to it
 };
 
-// Refusals: unauthenticated, unknown_order, overloaded.
-result<staff_order> any_order_in(dependencies const&, http::request const&);
+// Refusals: unknown_order, overloaded.
+result<staff_order> any_order_in(request_context const&);
 // For what moves seats or money. Also refuses the caller's own order: own_order.
-result<staff_order> others_order_in(dependencies const&, http::request const&);
+result<staff_order> others_order_in(request_context const&);
 
 // The order, then those that it replaces through changes.
-result<std::vector<order_id>> order_lineage(dependencies const&, order_view const&);
+result<std::vector<order_id>> order_lineage(request_context const&, order_view const&);
 
-inline sales::order_service counter_orders(dependencies const& deps) {
-  return {deps.sales, sales::order_source::counter};
+inline sales::order_service counter_orders(request_context const& c) {
+  return {c.sales, sales::order_source::counter};
 }
 
 // Lets the order's timeline name the staff member: the journal has the command as the owner's.
-void record_clerk(dependencies const&, reply const& decided, account_id staff);
+void record_clerk(request_context const&, reply const& decided);
 
 // Decides a command for the order's owner, once for this staff member and Idempotency-Key.
-result<reply> submit_for_owner(dependencies const&,
-                               http::request const&,
-                               account_id staff,
+result<reply> submit_for_owner(request_context const&,
                                sales::order_command,
                                std::string_view meaning);
 
@@ -47,7 +45,8 @@ constexpr auto kRepeatOnly = quoted_cost{};
 // The waiting room's refusal in place of the one that kRepeatOnly caused.
 result<reply> unless_turned_away(result<reply>, result<std::optional<hall_admission>> const&);
 
-// Refuses any body but none or {}.
-result<void> check_empty_body(http::request const&);
+// The parts of a response that the audit log keeps: ids and money, and no name or note.
+std::string counter_audit_summary(http::response const&);
+inline constexpr auto kCounterOrderAudit = audit_hooks{order_snapshot, counter_audit_summary};
 
-}  // namespace chepiao::api::counter
+}  // namespace chepiao::api::console

@@ -1,0 +1,223 @@
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <ranges>
+#include <span>
+#include <string>
+#include <tuple>
+#include <utility>
+#include <vector>
+
+#include <fmt/format.h>
+#include <boost/json.hpp>
+
+#include "back_office/order_index/order_list.h"
+#include "back_office/reporting/reporting_store.h"
+#include "catalog/timetable/english_name.h"
+#include "catalog/timetable/position.h"
+#include "contract/staff_orders.h"
+#include "identity/accounts/customer_search.h"
+#include "platform/text/ascii.h"
+#include "platform/text/base64url.h"
+#include "platform/text/scan.h"
+#include "platform/text/typed_text.h"
+#include "server/console/endpoints.h"
+#include "server/console/orders/order_json.h"
+#include "server/console/parameters.h"
+#include "server/endpoint/endpoint_table.h"
+
+// The staff's list of orders, and their searches for orders and trains.
+
+namespace chepiao::api::console {
+namespace {
+
+constexpr auto kFoundOrdersMax = 50;
+constexpr auto kFoundPeopleMax = std::size_t{200};
+constexpr auto kTrainsMax = std::size_t{5};
+constexpr auto kIdDigits = std::size_t{32};
+
+// Waits until both read models have what was acknowledged before. False if one is still behind.
+bool catch_up_order_index(request_context const& c) {
+  auto const is_indexed = c.reporting.catch_up();
+  return order_history(c).catch_up() && is_indexed;
+}
+
+// Each with its `channel` and `customer`.
+auto indexed_orders_json(request_context const& c, std::span<indexed_order const> orders) {
+  auto out = std::vector<contract::rendered_json>{};
+  auto customers = std::map<account_id, std::optional<contract::OrderCustomer>>{};
+  for (auto const& each : orders) {
+    auto stored = c.orders.find(each.order);
+    if (!stored) continue;  // sold while this request was being answered
+    auto view = view_of(*std::move(stored));
+    view.checked_in = each.checked_in;
+    auto const [owner, is_new] = customers.try_emplace(view.account);
+    if (is_new) owner->second = order_customer_json(c, view.account);
+    auto& text = out.emplace_back(masked_order_json(c, view)).json;
+    text.pop_back();  // reopens the object
+    auto fields = contract::writer{text};
+    fields.required("channel", contract::text{kOrderChannels.at(position(each.channel))});
+    fields.required("customer", owner->second);
+    text += '}';
+  }
+  return out;
+}
+
+// "RESERVED,INIT"
+result<std::vector<order_status>> order_statuses_named(std::string_view names) {
+  auto out = std::vector<order_status>{};
+  for (auto const name : std::views::split(names, ',')) {
+    auto const found = std::ranges::find_if(kEveryOrderStatus, [&](order_status status) {
+      return equals_ignoring_case(trim({name.begin(), name.end()}, " "), status_name(status));
+    });
+    if (found == kEveryOrderStatus.end()) return refuse(refusal_code::invalid_field, "status");
+    out.push_back(*found);
+  }
+  return out;
+}
+
+// "NUMBER.TOTAL"
+std::optional<order_position> parse_order_cursor(std::string_view cursor) {
+  auto const number = parse_integer<std::int64_t>(take_field(cursor, '.'));
+  auto const total = parse_integer<std::int64_t>(cursor);
+  if (!number || !total) return std::nullopt;
+  return order_position{.total = *total, .number = *number};
+}
+
+result<contract::StaffOrdersPage> list_any_orders(request_context const& c,
+                                                  contract::ListAnyOrdersQuery const& given) {
+  auto query = order_list_query{};
+  if (given.status) query.statuses = TRY(order_statuses_named(*given.status));
+  if (given.channel) {
+    query.channel = TRY(enum_named<sales_channel>(kOrderChannels, *given.channel, "channel"));
+  }
+  query.departure = TRY(parse_parameter(given.departure, "departure", parse_departure_id));
+  query.account = TRY(parse_parameter(given.customer, "customer", parse_customer_id));
+  query.after = TRY(parse_parameter(given.cursor, "cursor", parse_order_cursor));
+  query.limit = given.limit.as<std::size_t>();
+  query.descending = given.sort.starts_with('-');
+  query.sort = given.sort.ends_with("total") ? order_sort::total : order_sort::created_at;
+  if (given.until && given.until < given.from) return refuse(refusal_code::invalid_field, "until");
+  if (given.from) query.from = c.schedule.day_start(*given.from);
+  if (given.until) query.before = c.schedule.day_start(*given.until + 1);
+
+  auto const is_current = catch_up_order_index(c);
+  auto const page = c.reporting.read([&](sql::connection& db) { return list_orders(db, query); });
+  auto const cursor = [](order_position at) { return fmt::format("{}.{}", at.number, at.total); };
+  return contract::StaffOrdersPage{.orders = indexed_orders_json(c, page.orders),
+                                   .next_cursor = page.next.transform(cursor),
+                                   .up_to_date = is_current};
+}
+
+std::optional<order_id> order_of_barcode(request_context const& c, std::string_view text) {
+  auto claims = open_seal(c.ticket_signer.public_key(), text);
+  if (auto const bytes = claims ? std::nullopt : from_base64url(text)) {
+    claims = c.rail_signer.open(*bytes);
+  }
+  return claims ? std::optional{claims->ticket.order} : std::nullopt;
+}
+
+// A ticket number has lost its hyphen here: it is an order id and up to two digits.
+std::optional<order_id> order_of_number(std::string_view compact) {
+  if (compact.size() < kIdDigits || compact.size() > kIdDigits + 2 ||
+      !std::ranges::all_of(compact.substr(kIdDigits), is_digit)) {
+    return std::nullopt;
+  }
+  return parse_order_id(compact.substr(0, kIdDigits));
+}
+
+// Every reading of the text is tried: eight letters may be a reference and a username.
+order_keys order_keys_of(request_context const& c,
+                         std::string_view text,
+                         customer_matches const& people) {
+  auto const compact = lower_case(compact_number(text));
+  auto const number = std::string_view{compact}.substr(compact.starts_with('#') ? 1 : 0);
+  auto keys = order_keys{.reference = parse_order_reference(number),
+                         .order = order_of_number(number),
+                         .payment = parse_payment_id(number)};
+  if (!keys.order) keys.order = order_of_barcode(c, text);
+  for (auto const& match : people.found) {
+    if (match.passenger) {
+      keys.passengers.push_back(*match.passenger);
+    } else {
+      keys.accounts.push_back(match.account);
+    }
+  }
+  return keys;
+}
+
+result<contract::OrderSearchResult> search_orders(request_context const& c,
+                                                  contract::OrderSearch const& body) {
+  auto const text = visible_text(body.q);
+  if (text.empty()) return refuse(refusal_code::invalid_field, "q");
+  auto const limit = body.limit.value_or(kFoundOrdersMax).as<std::size_t>();
+  auto const is_current = catch_up_order_index(c);
+  auto const people = c.accounts.search().find(text, kFoundPeopleMax);
+  auto const keys = order_keys_of(c, text, people);
+  auto const found =
+      c.reporting.read([&](sql::connection& db) { return find_orders(db, keys, limit + 1); });
+  return contract::OrderSearchResult{
+      .orders = indexed_orders_json(c, std::span{found}.first(std::min(found.size(), limit))),
+      .truncated = found.size() > limit || people.is_truncated,
+      .up_to_date = is_current && people.is_index_complete};
+}
+
+struct train_match {
+  std::string_view number;
+  service const* train = nullptr;
+};
+
+// One for each number that begins with the text, shortest first.
+std::vector<train_match> trains_starting_with(timetable const& schedule, std::string_view typed) {
+  auto const wanted = upper_case(compact_number(typed));
+  auto out = std::vector<train_match>{};
+  for (auto const& train : schedule.services) {
+    for (auto const& number : train.numbers) {
+      if (!wanted.empty() && !train.calls.empty() &&
+          upper_case(compact_number(number)).starts_with(wanted)) {
+        out.push_back({.number = number, .train = &train});
+      }
+    }
+  }
+  std::ranges::stable_sort(
+      out, {}, [](train_match const& m) { return std::tuple{m.number.size(), m.number}; });
+  auto const repeated = std::ranges::unique(out, {}, &train_match::number);
+  out.erase(repeated.begin(), repeated.end());
+  out.resize(std::min(out.size(), kTrainsMax));
+  return out;
+}
+
+result<contract::TrainSearchResult> search_trains(request_context const& c,
+                                                  contract::TrainSearch const& body) {
+  auto const station_of = [&](call const& stop) {
+    auto const& at = c.schedule.stations.at(position(stop.at));
+    return contract::StationRef{.code = at.code, .name = at.name, .name_en = english_name(at)};
+  };
+  auto out = contract::TrainSearchResult{};
+  for (auto const& [number, train] : trains_starting_with(c.schedule, body.q)) {
+    out.trains.push_back({.number = number,
+                          .from = station_of(train->calls.front()),
+                          .to = station_of(train->calls.back())});
+  }
+  return out;
+}
+
+// For the audit log: the references of a response's `orders`.
+std::string references_shown(http::response const& response) {
+  auto const body = boost::json::parse(response.content());
+  auto references = boost::json::array{};
+  for (auto const& order : body.at("orders").as_array()) {
+    references.push_back(order.at("reference"));
+  }
+  return boost::json::serialize(boost::json::object{{"orders", std::move(references)}});
+}
+
+}  // namespace
+
+void add_order_search_endpoints(endpoint_table& table) {
+  table.add<op::searchOrders>(search_orders, {.summary = references_shown});
+  table.add<op::searchTrains>(search_trains);
+  table.add<op::listAnyOrders>(list_any_orders, {.summary = references_shown});
+}
+
+}  // namespace chepiao::api::console

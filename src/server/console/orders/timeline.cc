@@ -1,0 +1,179 @@
+#include <algorithm>
+#include <bit>
+#include <memory>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "back_office/order_index/order_lookup.h"
+#include "back_office/order_index/timeline.h"
+#include "back_office/order_notes/order_notes.h"
+#include "back_office/order_notes/refusals.h"
+#include "back_office/order_notes/resend_log.h"
+#include "back_office/order_notes/staff_commands.h"
+#include "back_office/reporting/reporting_store.h"
+#include "contract/staff_orders.h"
+#include "notify/outbox/outbox.h"
+#include "platform/base/await_result.h"
+#include "platform/text/scan.h"
+#include "platform/text/typed_text.h"
+#include "retail/documents/ticket_pdf.h"
+#include "retail/order_notices/confirmation_email.h"
+#include "retail/order_notices/guest_link.h"
+#include "server/common/caller.h"
+#include "server/common/payment_names.h"
+#include "server/common/waiver_names.h"
+#include "server/console/endpoints.h"
+#include "server/console/orders/order_json.h"
+#include "server/contract/money.h"
+#include "server/endpoint/endpoint_table.h"
+
+// An order's timeline, and what staff add to it: notes and resent confirmations.
+
+namespace chepiao::api::console {
+namespace {
+
+constexpr auto kTimelineEntriesMax = std::size_t{500};
+
+result<stored_order> stored_order_in(request_context const& c) {
+  auto const id = TRY(order_id_in_path(c));
+  TRY(order_history(c).catch_up_to_show());
+  auto found = c.orders.find(id);
+  if (!found) return refuse(refusal_code::unknown_order);
+  return *std::move(found);
+}
+
+contract::StaffMember staff_member_json(request_context const& c, account_id id) {
+  return {.account_id = customer_id_text(id), .username = c.accounts.username_of(id).value_or("")};
+}
+
+// The staff member who did for the customer what the customer could have done alone.
+account_id acting_staff(back_office_db& records, order_id order, timeline_entry const& e) {
+  using enum timeline_kind;
+  if (e.kind != held && e.kind != cancelled && e.kind != refunded && e.kind != changed &&
+      e.kind != change_completed) {
+    return {};
+  }
+  auto const commanded = e.kind == changed ? e.other.value_or(order) : order;
+  return staff_of_command(records, commanded, e.seq).value_or(account_id{});
+}
+
+contract::OrderTimelineEntry timeline_entry_json(request_context const& c,
+                                                 stored_order const& order,
+                                                 timeline_entry const& e) {
+  auto out = contract::OrderTimelineEntry{.at = c.local(e.at), .kind = name_of(e.kind)};
+  auto const staff = e.staff != account_id{} ? e.staff : acting_staff(c.records, order.order, e);
+  if (staff != account_id{}) out.staff = staff_member_json(c, staff);
+  if (e.amount != minor_units{}) out.amount = contract::money(e.amount, order.money);
+  if (e.fee != minor_units{}) out.fee = contract::money(e.fee, order.money);
+  if (e.method) out.method = name_of(*e.method);
+  if (e.other) out.other_order.emplace() = {to_text(*e.other), to_text(reference_of(*e.other))};
+  for (auto left = e.tickets; left != 0; left &= left - 1) {
+    if (!out.ticket_ids) out.ticket_ids.emplace();
+    auto const index = static_cast<std::uint8_t>(std::countr_zero(left));
+    out.ticket_ids->emplace_back(to_text(ticket_id{.order = order.order, .index = index}));
+  }
+  if (e.cause != refund_cause::asked) {
+    out.cause = e.cause == refund_cause::waived ? "waived" : "disruption";
+  }
+  if (e.reason != waiver_reason::none) out.reason = name_of(e.reason);
+  if (e.delay != seconds{0}) out.delay_seconds = e.delay.count();
+  return out;
+}
+
+result<contract::OrderTimeline> get_order_timeline(request_context const& c) {
+  auto const order = TRY(stored_order_in(c));
+  auto out = contract::OrderTimeline{.entries = {}, .up_to_date = c.reporting.catch_up()};
+  auto entries = std::vector<timeline_entry>{};
+  c.reporting.read([&](sql::connection& db) {
+    if (auto const found = find_indexed_order(db, order.order)) {
+      out.channel = kOrderChannels.at(std::to_underlying(found->channel));
+      entries = timeline_of(db, found->number, kTimelineEntriesMax);
+    }
+  });
+  for (auto const& each : resend_log{c.records}.of_order(order.order)) {
+    entries.push_back(
+        {.at = each.at, .kind = timeline_kind::confirmation_resent, .staff = each.staff});
+  }
+  std::ranges::stable_sort(entries, {}, &timeline_entry::at);
+  out.customer = order_customer_json(c, order.account);
+  out.entries = contract::list_of(
+      entries, [&](auto const& each) { return timeline_entry_json(c, order, each); });
+  return out;
+}
+
+order_notes order_note_store(request_context const& c) {
+  return {c.records, c.accounts, c.random};
+}
+
+contract::OrderNote order_note_json(request_context const& c, order_note const& note) {
+  return {.note_id = note.id,
+          .at = c.local(note.at),
+          .staff = staff_member_json(c, note.staff),
+          .text = note.text};
+}
+
+result<contract::OrderNotes> list_order_notes(request_context const& c) {
+  auto const order = TRY(stored_order_in(c));
+  auto const notes = order_note_store(c).of_order(order.order);
+  return contract::OrderNotes{
+      contract::list_of(notes, [&](auto const& each) { return order_note_json(c, each); })};
+}
+
+result<contract::OrderNote> add_order_note(request_context const& c,
+                                           result<contract::NewOrderNote> const& input) {
+  auto const order = TRY(stored_order_in(c));
+  auto const key = TRY(idempotency_key(c.request));
+  auto text = visible_text(TRY(input).text);
+  if (text.empty() || character_count(text) > order_notes::kCharactersMax) {
+    return refuse(refusal_code::invalid_field, "text");
+  }
+  auto note = order_note{
+      .order = order.order, .staff = c.caller, .at = c.time.now(), .text = std::move(text)};
+  return order_note_json(c, TRY(order_note_store(c).add(std::move(note), order.account, key)));
+}
+
+result<void> delete_order_note(request_context const& c) {
+  auto const order = TRY(stored_order_in(c));
+  auto const id = parse_integer<std::int64_t>(c.path(1));
+  if (!id) return refuse(refusal_code::unknown_note);
+  return order_note_store(c).remove(order.order, *id);
+}
+
+// Only ever to the customer's own address: a ticket's barcode opens a gate for whoever has it.
+result<void> send_confirmation(request_context const& c,
+                               stored_order const& order,
+                               recipient_lookup const& recipients_of) {
+  if (order.status != order_status::ticketed) return refuse(refusal_code::no_valid_tickets);
+  if (c.mail == nullptr) return refuse(refusal_code::email_not_configured);
+  auto const recipients = recipients_of(order.account, outbound::letter_kind::order_ticketed);
+  if (recipients.empty()) return refuse(refusal_code::no_email_address);
+  auto const& to = recipients.back();
+  auto const language =
+      to.speaks == outbound::language::zh ? paper_language::zh : paper_language::en;
+  auto const printed = ticket_documents(c).printed(view_of(order), language, barcode_form::compact);
+  if (printed.tickets.empty()) return refuse(refusal_code::no_valid_tickets);
+  auto email = confirmation_email(order, to, pdf_of(printed, language));
+  add_guest_link(c.accounts, order, email);
+  return await_result<void>([&](auto done) { c.mail->post(std::move(email), std::move(done)); });
+}
+
+}  // namespace
+
+void add_order_timeline_endpoints(endpoint_table& table, recipient_lookup const& recipients) {
+  table.add<op::getOrderTimeline>(get_order_timeline);
+  table.add<op::listOrderNotes>(list_order_notes);
+  table.add<op::addOrderNote>(add_order_note);
+  table.add<op::deleteOrderNote>(delete_order_note);
+  // Shared, so that two requests with one key cannot both send.
+  auto const resends = std::make_shared<resend_log>(table.environment->leader.value().records);
+  table.add<op::resendConfirmation>(
+      [resends, recipients](request_context const& c) -> result<void> {
+        auto const order = TRY(stored_order_in(c));
+        auto const key = TRY(idempotency_key(c.request));
+        return resends->once({.order = order.order, .staff = c.caller, .at = c.time.now()}, key,
+                             [&] { return send_confirmation(c, order, recipients); });
+      });
+}
+
+}  // namespace chepiao::api::console
