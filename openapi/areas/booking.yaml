@@ -91,8 +91,9 @@ operations:
     summary: List my orders, newest first
     permission: {zh: 查看自己的订单列表, en: List own orders, roles: [customer]}
     priority: order_read
+    pool: readers
     parameters:
-      - {name: cursor, in: query, required: false, description: From the page before., schema: {type: string}}
+      - {name: cursor, in: query, required: false, description: From the page before., schema: {type: string, x-max-bytes: 256}}
       - name: limit
         in: query
         required: false
@@ -111,6 +112,7 @@ operations:
       by their next departure, up to 2,000 of them. Past orders come latest booking first.
     permission: {zh: 查看自己的行程, en: List own trips, roles: [customer]}
     priority: order_read
+    pool: readers
     parameters:
       - name: when
         in: query
@@ -183,8 +185,8 @@ schemas:
     type: object
     required: [coach, seat]
     properties:
-      coach: {type: string, description: Coach number as printed., examples: ["05"], maxLength: 16}
-      seat: {type: string, description: Seat label as printed., examples: [12F], maxLength: 16}
+      coach: {type: string, x-max-bytes: 64, description: Coach number as printed., examples: ["05"], maxLength: 16}
+      seat: {type: string, x-max-bytes: 64, description: Seat label as printed., examples: [12F], maxLength: 16}
     additionalProperties: false
 
   NewLeg:
@@ -268,10 +270,10 @@ schemas:
     type: object
     required: [departure_id, from, to, class]
     properties:
-      departure_id: {type: string}
-      from: {type: string, description: "Station code, name or city."}
-      to: {type: string, description: "Station code, name or city."}
-      class: {type: string}
+      departure_id: {type: string, x-max-bytes: 64}
+      from: {type: string, x-max-bytes: 256, description: "Station code, name or city."}
+      to: {type: string, x-max-bytes: 256, description: "Station code, name or city."}
+      class: {type: string, x-max-bytes: 64}
       standing: {type: boolean, default: false, description: Accept a standing ticket if no seat is left.}
     additionalProperties: false
 
@@ -283,21 +285,24 @@ schemas:
         type: array
         items: {$ref: NewWish}
         minItems: 1
+        maxItems: 256
         description: The acceptable choices, in order of preference.
       passengers:
         type: array
-        items: {$ref: NewPassenger}
+        items: {$ref: NewPassenger, x-unchecked: [type]}
         minItems: 1
+        maxItems: 256
         description: "Lap children are not allowed here: declare them when ordering."
+      ends_at:
+        type: string
+        x-max-bytes: 64
+        format: date-time
+        description: When the request ends, instead of `cut_off`; never later than the shortest cut-off.
       cut_off:
         type: string
         enum: [20min, 1h, 2h, 3h, 6h, 12h, 1d, 2d, 3d, 4d, 5d, 6d, 7d]
         default: 6h
         description: How long before getting on the request ends.
-      ends_at:
-        type: string
-        format: date-time
-        description: When the request ends, instead of `cut_off`; never later than the shortest cut-off.
       added_trains:
         type: boolean
         default: false
@@ -317,7 +322,7 @@ schemas:
     required: [email]
     additionalProperties: false
     properties:
-      email: {type: string, maxLength: 254}
+      email: {type: string, x-unchecked: [required, type], maxLength: 254}
       language: {type: string, enum: [zh, en], description: Of the emails; `zh` if absent.}
 
   GuestSession:
@@ -333,7 +338,7 @@ schemas:
     required: [token]
     additionalProperties: false
     properties:
-      token: {type: string, maxLength: 512}
+      token: {type: string, x-max-bytes: 512, maxLength: 512}
 
   GuestOrders:
     type: object
@@ -347,5 +352,5 @@ schemas:
     required: [reference, email]
     additionalProperties: false
     properties:
-      reference: {type: string, description: "The order's short reference. Case, spaces and dashes do not matter."}
-      email: {type: string, maxLength: 254}
+      reference: {type: string, x-unchecked: [required, type], description: "The order's short reference. Case, spaces and dashes do not matter."}
+      email: {type: string, x-unchecked: [required, type], maxLength: 254}

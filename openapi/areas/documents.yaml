@@ -7,6 +7,7 @@ operations:
     tag: sale
     summary: Get the public keys that verify ticket barcodes
     access: public
+    cache: shared
     parameters: []
     responses:
       200:
@@ -22,6 +23,7 @@ operations:
     access: guest
     permission: {zh: 查看车票二维码, en: View a ticket's QR code, roles: [customer]}
     priority: order_read
+    queryName: TicketCodeQuery
     parameters:
       - OrderId
       - name: n
@@ -42,6 +44,7 @@ operations:
     access: guest
     permission: {zh: 查看车票条码, en: View a ticket's barcode, roles: [customer]}
     priority: order_read
+    queryName: TicketCodeQuery
     parameters:
       - OrderId
       - name: n
@@ -68,6 +71,7 @@ operations:
     access: guest
     permission: {zh: 下载车票, en: Print tickets, roles: [customer]}
     priority: order_read
+    queryName: TicketFileQuery
     parameters:
       - OrderId
       - name: lang
@@ -94,6 +98,7 @@ operations:
     access: guest
     permission: {zh: 下载行程日历, en: Download a calendar file, roles: [customer]}
     priority: order_read
+    queryName: TicketFileQuery
     parameters:
       - OrderId
       - name: lang
@@ -159,7 +164,7 @@ operations:
         in: query
         required: false
         description: Which one; without it the last invoice.
-        schema: {type: string}
+        schema: {type: string, x-empty: absent}
     responses:
       200:
         description: "EN 16931 in UBL 2.1: an Invoice or a CreditNote."
@@ -191,13 +196,14 @@ schemas:
     type: object
     required: [name]
     properties:
-      name: {type: string, description: As printed on the invoice., minLength: 1, maxLength: 200}
+      name: {type: string, x-unchecked: [required, type], description: As printed on the invoice., minLength: 1, maxLength: 200}
       tax_number:
         type: string
+        x-unchecked: [type]
         description: Letters, digits, hyphens and dots. Spaces, full-width forms and case do not matter.
         maxLength: 32
-      address: {type: string, maxLength: 200}
-      country: {type: string, description: "ISO 3166-1, two letters.", default: CN, pattern: "^[A-Za-z]{2}$"}
+      address: {type: string, x-unchecked: [type], maxLength: 200}
+      country: {type: string, x-unchecked: [type], description: "ISO 3166-1, two letters.", default: CN, pattern: "^[A-Za-z]{2}$"}
 
   Invoices:
     type: object
@@ -211,7 +217,7 @@ schemas:
           properties:
             number: {type: string, description: "Year, then one after the other.", examples: [2026-000012]}
             kind: {type: string, enum: [invoice, credit_note]}
-            date: {type: string, format: date}
+            date: {type: string, format: date, x-unchecked: [format]}
             corrects: {type: [string, "null"], description: "Of a credit note: number of its invoice."}
             buyer: {type: string}
             tax_number: {type: string, description: Empty where none was given.}

@@ -26,6 +26,10 @@ schemas:
       quote: {type: string, description: To be sent with the same body to orders.}
       valid_until: {type: string, format: date-time}
       total: {$ref: Money}
+      promo_code: {type: string, description: The promo code that was used; absent without one.}
+      discount:
+        $ref: Money
+        description: What the promo code took off. `total` and the tickets' prices are after the discount.
       tickets:
         type: array
         minItems: 1
@@ -39,7 +43,3 @@ schemas:
             to: {$ref: StationRef}
             place: {type: string, enum: [seat, standing, lap, none]}
             price: {$ref: Money}
-      promo_code: {type: string, description: The promo code that was used; absent without one.}
-      discount:
-        $ref: Money
-        description: What the promo code took off. `total` and the tickets' prices are after the discount.

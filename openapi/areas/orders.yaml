@@ -23,12 +23,13 @@ operations:
     description: Changes that I did not make, such as a cancelled departure or a fulfilled waitlist request. Each is listed once.
     permission: {zh: 查看通知, en: Read own notifications, roles: [customer]}
     priority: order_read
+    pool: readers
     parameters:
       - name: cursor
         in: query
         required: false
         description: From the page before.
-        schema: {type: integer, minimum: 1}
+        schema: {type: integer, minimum: 1, maximum: 2147483647}
       - name: limit
         in: query
         required: false
@@ -57,6 +58,7 @@ operations:
     description: A fee is part of what was paid that did not come back. Months are those of the operator's calendar.
     permission: {zh: 查看自己的账单, en: View own statement, roles: [customer]}
     priority: order_read
+    pool: readers
     parameters:
       - name: month
         in: query
@@ -327,11 +329,12 @@ schemas:
     properties:
       ticket_ids:
         type: array
-        items: {type: string}
+        items: {type: string, x-empty: allowed}
         maxItems: 64
         description: "Tickets of this order; left out or empty: all that are left."
       quote:
         type: string
+        x-max-bytes: 256
         description: "What the quote for the same body answered: it is done at that cost, or refused."
         maxLength: 256
     additionalProperties: false
@@ -342,19 +345,21 @@ schemas:
     properties:
       ticket_ids:
         type: array
-        items: {type: string}
+        items: {type: string, x-empty: allowed}
         maxItems: 64
         description: "Tickets of one leg of this order; left out or empty: all that are left."
-      departure_id: {type: string, description: From a search., examples: [1042-20261122]}
-      from: {type: string, description: "Station code (a name is understood, too)."}
-      to: {type: string, description: "Station code (a name is understood, too)."}
-      class: {type: string, description: "Class code, e.g. second."}
+      departure_id: {type: string, x-max-bytes: 64, description: From a search., examples: [1042-20261122]}
+      from: {type: string, x-max-bytes: 256, description: "Station code (a name is understood, too)."}
+      to: {type: string, x-max-bytes: 256, description: "Station code (a name is understood, too)."}
+      class: {type: string, x-max-bytes: 64, description: "Class code, e.g. second."}
       seats:
         type: array
+        maxItems: 64
         items: {$ref: SeatChoice}
         description: "Named seats, one for each passenger in the order of their tickets; left out: any seats, together when possible."
       quote:
         type: string
+        x-max-bytes: 256
         description: "What the quote for the same body answered: it is done at that cost, or refused."
         maxLength: 256
     additionalProperties: false

@@ -19,13 +19,15 @@ operations:
     description: Whole pages after the given one, as many as fit; empty at the end. `chepiao verify fairness` checks them.
     access: public
     priority: hold
+    pool: readers
+    queuePriority: browse
     parameters:
       - SaleId
       - name: after
         in: query
         required: false
         description: the `X-Last-Page` of the answer before
-        schema: {type: integer, minimum: 0, default: 0}
+        schema: {type: integer, minimum: 0, maximum: 4294967295, default: 0}
     responses:
       200:
         description: Lines of text (docs/guide/waiting-room.md).

@@ -12,7 +12,6 @@
 #include "sales/live_catalog/offset_at.h"
 #include "server/common/document_json.h"
 #include "server/common/leg_facts_text.h"
-#include "server/common/promo_use_json.h"
 #include "server/common/order_legs_text.h"
 #include "server/common/place_class_text.h"
 #include "server/common/waiting_text.h"
@@ -176,7 +175,12 @@ void order_text::append(std::string& out, order_view const& order) const {
   }
   out += ",\"total\":";
   append_money(out, order.total, order.money);
-  append_promo_use(out, order.promo, order.money);
+  if (order.promo) {
+    out += ",\"promo_code\":";
+    append_quoted(out, order.promo->code);
+    out += ",\"discount\":";
+    append_money(out, order.promo->discount, order.money);
+  }
   out += ",\"due\":";
   if (order.status == order_status::reserved || order.status == order_status::init) {
     append_money(out, order.due, order.money);

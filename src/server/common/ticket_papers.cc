@@ -93,14 +93,6 @@ std::vector<std::string> change_notes(ticket_route const& route, paper_language 
 
 }  // namespace
 
-result<barcode_form> barcode_form_in(http::request const& request) {
-  auto const format = request.query_value("format").value_or("CP1");
-  if (format != "CP1" && format != "U2") {
-    return refuse(refusal_code::invalid_field, "format");
-  }
-  return format == "CP1" ? barcode_form::compact : barcode_form::rail;
-}
-
 bool ticket_papers::is_usable(order_view const& order, std::size_t ticket) {
   return ticket < order.tickets.size() && order.status == order_status::ticketed &&
          (order.refunded >> ticket & 1U) == 0;

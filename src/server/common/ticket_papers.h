@@ -3,11 +3,10 @@
 #include <cstddef>
 #include <cstdint>
 #include <string>
+#include <string_view>
 
 #include "catalog/timetable/timetable.h"
 #include "identity/accounts/identity.h"
-#include "platform/base/result.h"
-#include "platform/http_server/server.h"
 #include "retail/documents/paper_ticket.h"
 #include "retail/documents/rail_seal.h"
 #include "retail/documents/ticket_claims.h"
@@ -18,8 +17,10 @@ namespace chepiao::api {
 
 // What a barcode is written in: ours, a short text, or that of European railways.
 enum class barcode_form : std::uint8_t { compact, rail };
-// CP1 or U2, as GET /ticket-keys names them; the first without a word. Refusal: invalid_field.
-result<barcode_form> barcode_form_in(http::request const&);
+// CP1 or U2, as GET /ticket-keys names them.
+constexpr barcode_form barcode_form_named(std::string_view name) {
+  return name == "U2" ? barcode_form::rail : barcode_form::compact;
+}
 
 // What of an order is printed and sealed.
 struct ticket_papers {

@@ -56,4 +56,13 @@ async_state::pointer async_state::then(step next) {
   return out;
 }
 
+async_state::pointer async_state::if_refused(refusal_id code, step instead) {
+  auto out = make();
+  when_settled([out, code, run = std::move(instead)](outcome done) mutable {
+    if (!done.refused || done.refused->why.code != code) return out->settle(std::move(done));
+    settle_by(out, run, nullptr);
+  });
+  return out;
+}
+
 }  // namespace chepiao::api

@@ -33,6 +33,7 @@ class async_state {
   static void settle_by(pointer const&, step&, void* value);
   void when_settled(std::move_only_function<void(outcome)>);
   pointer then(step);
+  pointer if_refused(refusal_id, step);
 
  private:
   std::mutex mutex_;
@@ -59,7 +60,7 @@ class [[nodiscard]] async_result {
   async_result(std::expected<Value, Error> known)
       : state_{async_state::settled(outcome_of(std::move(known)))} {}
 
-  // Calls start(callback) now. The callback takes a result<Value>.
+  // Calls start(callback) now. The callback takes a result<Value>; its fail() takes an api_error.
   template <typename Start>
   static async_result from(Start&& start) {
     auto const state = async_state::make();
@@ -76,12 +77,20 @@ class [[nodiscard]] async_result {
         [run = std::move(step)](void* value) mutable { return next{invoke(run, value)}.state(); })};
   }
 
+  // Continues with step() in place of that refusal. Otherwise like then().
+  template <typename Step>
+  async_result if_refused(refusal_id code, Step step) && {
+    return async_result{state_->if_refused(
+        code, [run = std::move(step)](void*) mutable { return async_result{run()}.state(); })};
+  }
+
   async_state::pointer state() && { return std::move(state_); }
 
  private:
   struct callback {
     async_state::pointer state;
     void operator()(result<Value> done) const { state->settle(outcome_of(std::move(done))); }
+    void fail(api_error error) const { state->settle({.refused = std::move(error)}); }
   };
 
   template <typename Error>

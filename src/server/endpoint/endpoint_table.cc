@@ -35,6 +35,16 @@ http::response final_response(public_context const& c,
 
 }  // namespace
 
+void respond_when_done(public_context const& c,
+                       async_result<http::response> response,
+                       reply_to reply) {
+  std::move(response).state()->when_settled(
+      [&c, to = std::move(reply)](async_state::outcome const& done) {
+        to->respond(
+            final_response(c, done, typed_call::response_of<http::response, http::response>));
+      });
+}
+
 endpoint_table::endpoint_table(endpoint_environment given)
     : environment{std::make_shared<endpoint_environment const>(std::move(given))} {}
 

@@ -114,4 +114,7 @@ class endpoint_table {
                         audit_hooks);
 };
 
+// Lets a handler of add_callback() leave its hot path. The responder is the one that it was given.
+void respond_when_done(public_context const&, async_result<http::response>, reply_to);
+
 }  // namespace chepiao::api

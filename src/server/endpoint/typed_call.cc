@@ -17,6 +17,12 @@ result<boost::json::value> request_input(public_context const& c, contract::read
   return out;
 }
 
+result<std::string> body_meaning(public_context const& c, std::string_view without) {
+  auto body = TRY(request_input(c, contract::reader::source::body));
+  if (!without.empty()) body.as_object().erase(without);
+  return canonical_text(body);
+}
+
 http::response success_response(public_context const& c, std::string json) {
   if (c.operation.cache == contract::cache_rule::shared) {
     return shared_answer(c.request, "application/json", std::move(json));

@@ -2,6 +2,7 @@
 
 #include <concepts>
 #include <string>
+#include <string_view>
 #include <type_traits>
 #include <utility>
 
@@ -14,6 +15,8 @@ namespace chepiao::api {
 
 // The body or the query as an object. Refusals: those of parse_body().
 result<boost::json::value> request_input(public_context const&, contract::reader::source);
+// The body's canonical text, perhaps without one field: for idempotency digests and quotes.
+result<std::string> body_meaning(public_context const&, std::string_view without = {});
 // A success with the operation's status and cache rule.
 http::response success_response(public_context const&, std::string json);
 

@@ -1,22 +1,67 @@
 #include <algorithm>
-#include <future>
+#include <functional>
+#include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
-#include <fmt/format.h>
-
+#include "contract/documents.h"
+#include "identity/accounts/form.h"
 #include "identity/accounts/invoice_book.h"
-#include "platform/text/json_text.h"
+#include "identity/accounts/personal_text.h"
+#include "platform/base/await_result.h"
+#include "platform/text/ascii.h"
+#include "platform/text/half_width.h"
+#include "platform/text/typed_text.h"
 #include "retail/documents/invoice_pdf.h"
+#include "retail/documents/invoice_rules.h"
 #include "retail/documents/invoice_ubl.h"
-#include "server/common/answers.h"
-#include "server/v1/document_routes.h"
-#include "server/v1/invoice_buyer.h"
+#include "server/contract/money.h"
+#include "server/endpoint/endpoint_table.h"
+#include "server/endpoint/order_access.h"
+#include "server/v1/endpoints.h"
 #include "server/v1/invoice_maker.h"
-#include "server/v1/order_answer.h"
 
 namespace chepiao::api::v1 {
 namespace {
+
+constexpr auto kTaxNumberMax = std::size_t{32};
+
+// Hyphens and dots stay: they are part of the official form of some tax numbers.
+std::string normal_buyer_code(std::string_view typed) {
+  auto code = upper_case(visible_text(half_width(typed)));
+  std::erase(code, ' ');
+  return code;
+}
+
+bool is_tax_number(std::string_view code) {
+  return !code.empty() && code.size() <= kTaxNumberMax &&
+         std::ranges::all_of(code, [](char c) { return is_alnum(c) || c == '-' || c == '.'; });
+}
+
+result<invoice_party> invoice_buyer_of(contract::InvoiceBuyer const& body) {
+  auto out = invoice_party{};
+  auto const name = TRY(personal_text(body.name, "name"));
+  out.name = TRY(normal_line(name, "name"));
+  if (body.tax_number) {
+    out.tax_number = normal_buyer_code(TRY(personal_text(body.tax_number, "tax_number")));
+    if (!is_tax_number(out.tax_number)) {
+      return refuse_field(field_reason::tax_number_shape, "tax_number");
+    }
+  }
+  if (body.address) {
+    auto const address = TRY(personal_text(body.address, "address"));
+    out.address = TRY(normal_line(address, "address"));
+  }
+  if (body.country) {
+    out.country = normal_buyer_code(TRY(personal_text(body.country, "country")));
+    if (out.country.size() != 2 || !std::ranges::all_of(out.country, is_upper) ||
+        !en16931_country(out.country)) {
+      return refuse_field(field_reason::country_unknown, "country");
+    }
+  }
+  return out;
+}
 
 using invoices = std::vector<paper_invoice>;
 
@@ -37,27 +82,20 @@ std::string content_of(paper_invoice const& i) {
   return out;
 }
 
-// Waits for the disk: on a thread that may.
-result<std::vector<kept_invoice>> keep(invoice_book& book, invoice_book::entry entry) {
-  auto done = std::promise<result<std::vector<kept_invoice>>>{};
-  book.keep(std::move(entry), [&](auto kept) { done.set_value(std::move(kept)); });
-  return done.get_future().get();
-}
-
 // All of the order, after what is missing was written. Without a buyer only what there is already
 // is put right. Refusals: unknown_ticket where there is nothing to invoice or no invoice, those of
 // identity's writes.
-result<invoices> settled(order_invoices const& with,
-                         order_view const& order,
-                         std::optional<invoice_party> const& buyer) {
-  auto const date = to_text(with.schedule.today(with.time.now()));
+result<invoices> settled_invoices(request_context const& c,
+                                  order_view const& order,
+                                  std::optional<invoice_party> const& buyer) {
+  auto const date = to_text(c.schedule.today(c.time.now()));
   auto const is_sold = order.status == order_status::ticketed ||
                        order.status == order_status::refunded ||
                        order.status == order_status::changed;
-  auto kept = with.people.invoices().of(order.order);
+  auto kept = c.accounts.invoices().of(order.order);
   auto const lines = is_sold ? lines_of(order) : std::vector<invoice_line>{};
   if (kept.empty() && (!buyer || lines.empty())) return refuse(refusal_code::unknown_ticket);
-  auto const missing = invoice_maker{with.terms, read_kept(kept), date}.next(
+  auto const missing = invoice_maker{c.version.invoicing, read_kept(kept), date}.next(
       to_text(order.order), order.money, lines, buyer);
   if (!missing.empty()) {
     auto entry = invoice_book::entry{.order = order.order,
@@ -66,93 +104,76 @@ result<invoices> settled(order_invoices const& with,
                                      .known = kept.size(),
                                      .contents = {}};
     std::ranges::transform(missing, std::back_inserter(entry.contents), content_of);
-    kept = TRY(keep(with.people.invoices(), std::move(entry)));
+    kept = TRY(await_result<std::vector<kept_invoice>>(
+        [&](auto done) { c.accounts.invoices().keep(std::move(entry), std::move(done)); }));
   }
   return read_kept(kept);
 }
 
-void append(std::string& out, paper_invoice const& i) {
-  auto const is_invoice = i.what == paper_invoice::kind::invoice;
-  out += "{\"number\":";
-  append_quoted(out, i.number);
-  out += is_invoice ? R"(,"kind":"invoice","date":)" : R"(,"kind":"credit_note","date":)";
-  append_quoted(out, i.date);
-  out += ",\"corrects\":";
-  if (i.corrects.empty()) {
-    out += "null";
-  } else {
-    append_quoted(out, i.corrects);
-  }
-  out += ",\"buyer\":";
-  append_quoted(out, i.buyer.name);
-  out += ",\"tax_number\":";
-  append_quoted(out, i.buyer.tax_number);
-  out += ",\"total\":";
-  append_money(out, i.gross(), i.money);
-  out += ",\"tax\":";
-  append_money(out, i.gross() - i.net(), i.money);
-  out += '}';
+// show(the invoices of the order in the path), on a thread that may block.
+template <typename Body>
+async_result<Body> with_invoices(request_context const& c,
+                                 std::function<result<Body>(invoices const&)> const& show,
+                                 std::optional<invoice_party> const& buyer = {}) {
+  auto const id = TRY(order_id_in_path(c));
+  return with_own_order(c, id, pool_name::printers,
+                        [&c, show, buyer](order_view const& order) -> result<Body> {
+                          return show(TRY(settled_invoices(c, order, buyer)));
+                        });
 }
 
-http::response listed(invoices const& all) {
-  auto out = std::string{"{\"invoices\":["};
-  for (auto const& each : all) {
-    out += out.back() == '[' ? "" : ",";
-    append(out, each);
-  }
-  return private_json(200, out + "]}");
+contract::Invoices invoices_json(invoices const& all) {
+  return {contract::list_of(all, [](paper_invoice const& each) {
+    return contract::InvoicesInvoicesItem{
+        .number = each.number,
+        .kind = each.what == paper_invoice::kind::invoice ? "invoice" : "credit_note",
+        .date = each.date,
+        .corrects = contract::unless_empty(each.corrects),
+        .buyer = each.buyer.name,
+        .tax_number = each.buyer.tax_number,
+        .total = contract::money(each.gross(), each.money),
+        .tax = contract::money(each.gross() - each.net(), each.money)};
+  })};
 }
 
-http::response file(std::string body, std::string_view type, std::string const& name) {
-  auto out = private_json(200, std::move(body));
-  out.content_type = type;
-  out.headers.emplace_back("Content-Disposition", fmt::format("attachment; filename=\"{}\"", name));
-  return out;
+async_result<contract::Invoices> issue_invoice(request_context const& c,
+                                               result<contract::InvoiceBuyer> const& input) {
+  TRY(order_id_in_path(c));
+  auto const body = TRY(input);
+  auto const buyer = TRY(invoice_buyer_of(body));
+  return with_invoices<contract::Invoices>(c, invoices_json, buyer);
 }
 
-// Without a number the last invoice.
-outcome data_of(invoices const& all, std::string_view number) {
-  auto const found = std::find_if(all.rbegin(), all.rend(), [&](paper_invoice const& i) {
-    return number.empty() ? i.what == paper_invoice::kind::invoice : i.number == number;
+async_result<contract::Invoices> list_invoices(request_context const& c) {
+  return with_invoices<contract::Invoices>(c, invoices_json);
+}
+
+async_result<http::response> get_invoice_pdf(request_context const& c) {
+  return with_invoices<http::response>(c, [](invoices const& all) {
+    return file_response(pdf_of(all), "application/pdf", all.front().number + ".pdf");
   });
-  if (found == all.rend()) return refuse(refusal_code::not_found, "number");
-  return file(ubl_of(*found), "application/xml", found->number + ".xml");
+}
+
+// Without a number, the last invoice.
+async_result<http::response> get_invoice_xml(request_context const& c,
+                                             contract::GetInvoiceDataQuery const& query) {
+  return with_invoices<http::response>(c, [query](invoices const& all) -> result<http::response> {
+    auto const found = std::find_if(all.rbegin(), all.rend(), [&](paper_invoice const& each) {
+      return query.number ? each.number == *query.number
+                          : each.what == paper_invoice::kind::invoice;
+    });
+    if (found == all.rend()) return refuse(refusal_code::not_found, "number");
+    return file_response(ubl_of(*found), "application/xml", found->number + ".xml");
+  });
 }
 
 }  // namespace
 
-void order_invoices::operator()(http::request const& request, reply_to reply) const {
-  auto const of = order_named_in(people, request);
-  if (!of) {
-    return reply->respond(refused(of.error()));
-  }
-  auto buyer = std::optional<invoice_party>{};
-  if (shown == form::made_out) {
-    auto read = read_invoice_buyer(request);
-    if (!read) {
-      return reply->respond(refused(read.error()));
-    }
-    buyer = *std::move(read);
-  }
-  answer_from_order(
-      sales, past, of->order, of->account, std::move(reply),
-      [with = *this, buyer = std::move(buyer),
-       number = std::string{request.query_value("number").value_or("")}](order_view const& order) {
-        auto const all = settled(with, order, buyer);
-        if (!all) {
-          return refused(all.error());
-        }
-        switch (with.shown) {
-          case form::pdf:
-            return file(pdf_of(*all), "application/pdf", all->front().number + ".pdf");
-          case form::data:
-            return answer_of(data_of(*all, number));
-          case form::made_out:
-          case form::list:
-            return listed(*all);
-        }
-        std::unreachable();
-      });
+void add_invoice_endpoints(endpoint_table& table) {
+  table.add<op::makeOutInvoice>(issue_invoice);
+  table.add<op::getInvoices>(list_invoices);
+  table.add<op::getInvoicePdf>(get_invoice_pdf);
+  table.add<op::getInvoiceData>(get_invoice_xml);
 }
 
 }  // namespace chepiao::api::v1

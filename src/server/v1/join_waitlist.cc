@@ -1,77 +1,85 @@
-#include <optional>
+#include <chrono>
+#include <string>
 #include <utility>
 #include <vector>
 
-#include "server/common/answers.h"
+#include "contract/booking.h"
+#include "platform/base/rng.h"
+#include "sales/command/refusals.h"
 #include "server/common/caller.h"
-#include "server/v1/new_party.h"
-#include "server/v1/order_routes.h"
-#include "server/v1/waitlist_body.h"
+#include "server/endpoint/endpoint_table.h"
+#include "server/endpoint/order_access.h"
+#include "server/v1/endpoints.h"
+#include "server/v1/new_order.h"
 
 namespace chepiao::api::v1 {
 namespace {
 
-struct waiting_request {
-  account_id account{};
-  std::string key;
-  http::request asked;  // method and path
-  waitlist_body body;
-  std::optional<hall_admission> admitted{};
-};
-
-result<waiting_request> read(join_waitlist_endpoint const& with, http::request request) {
-  auto const account = TRY(account_of(with.people, request));
-  auto key = std::string{TRY(idempotency_key(request))};
-  auto body = TRY(read_waitlist_body(with.schedule, with.limits, with.people, request));
-  auto wanted = std::vector<departure_id>{};
-  for (auto const& wish : body.wishes) {
-    wanted.push_back(wish.departure);
-  }
-  auto const admitted = TRY(with.doors.check(account, request, wanted));
-  return waiting_request{.account = account,
-                         .key = std::move(key),
-                         .asked = std::move(request),
-                         .body = std::move(body),
-                         .admitted = admitted};
+// One of the contract's choices, such as "20min", "6h" or "2d".
+seconds waitlist_cut_off(std::string const& choice) {
+  auto const number = std::stoi(choice);
+  if (choice.ends_with('d')) return std::chrono::days{number};
+  if (choice.ends_with('h')) return std::chrono::hours{number};
+  return std::chrono::minutes{number};
 }
 
-join_waitlist command_of(waiting_request& w,
-                         std::vector<known_traveller> const& known,
-                         order_id id) {
-  return join_waitlist{.order = id,
-                       .account = w.account,
-                       .wishes = std::move(w.body.wishes),
-                       .passengers = party_of(known, w.body.travellers),
-                       .until = w.body.until,
-                       .added_trains = w.body.added_trains,
-                       .admitted = w.admitted};
+// Either so long before boarding, or a moment.
+result<waiting_limit> waitlist_deadline(contract::NewWaiting const& body) {
+  auto out = waiting_limit{};
+  if (body.ends_at) {
+    if (body.ends_at->at == instant{} || body.cut_off) {
+      return refuse(refusal_code::invalid_field, "ends_at");
+    }
+    out.moment = body.ends_at->at;
+  }
+  if (body.cut_off) out.before = waitlist_cut_off(*body.cut_off);
+  return out;
+}
+
+async_result<order_response> create_waitlist_order(request_context const& c,
+                                                   result<contract::NewWaiting> const& input) {
+  auto const key = TRY(idempotency_key(c.request));
+  auto const body = TRY(input);
+  auto const& limits = c.catalog.limits.waitlist;
+  if (std::cmp_greater(body.wishes.size(), limits.wishes_per_request_max)) {
+    return refuse(refusal_code::too_many_wishes, "wishes");
+  }
+  if (std::cmp_greater(body.passengers.size(), limits.passengers_max)) {
+    return refuse(refusal_code::too_many_passengers, "passengers");
+  }
+  auto order = join_waitlist{};
+  auto legs = std::vector<leg_request>{};
+  for (auto const& each : body.wishes) {
+    auto const leg =
+        TRY(resolve_leg(c.schedule, {each.departure_id, each.from, each.to, each.class_},
+                        path_in("wishes", legs.size()) + '.'));
+    legs.push_back(leg);
+    order.wishes.push_back({.departure = leg.departure,
+                            .from = leg.from,
+                            .to = leg.to,
+                            .place_class = leg.place_class,
+                            .standing = each.standing.value_or(false),
+                            .stations = leg.stations});
+  }
+  order.account = c.caller;
+  order.until = TRY(waitlist_deadline(body));
+  order.added_trains = body.added_trains.value_or(false);
+  auto const travellers = TRY(read_travellers(c, legs, body.passengers));
+  order.admitted = TRY(waiting_room_check(c).check(c.caller, c.request, departures_of(legs)));
+  auto const meaning = TRY(body_meaning(c, "passengers"));  // the digest has only their ids
+  return store_travellers(c, travellers)
+      .then([&c, order, key, meaning](std::vector<passenger_ref> const& party) mutable {
+        order.order = c.random.next_order_id(c.time.now());
+        order.passengers = party;
+        return submit_order_command(c, std::move(order), key, meaning + meaning_of(party));
+      })
+      .then([&c](reply decided) { return decided_order(c, std::move(decided)); });
 }
 
 }  // namespace
 
-void join_waitlist_endpoint::operator()(http::request request, reply_to reply) const {
-  auto wanted = read(*this, std::move(request));
-  if (!wanted) {
-    return reply->respond(refused(wanted.error()));
-  }
-  auto travellers = wanted->body.travellers;
-  people.remember(wanted->account, std::move(travellers),
-                  [with = *this, w = std::move(*wanted),
-                   reply = std::move(reply)](result<std::vector<known_traveller>> known) mutable {
-                    if (!known) {
-                      return reply->respond(refused(known.error()));
-                    }
-                    auto command =
-                        command_of(w, *known, with.chance.next_order_id(with.time.now()));
-                    auto const key = request_key_of(
-                        w.key, w.asked, w.body.meaning + meaning_of(command.passengers));
-                    api_orders(with.sales)
-                        .submit(std::move(command), key,
-                                [orders = with.orders, &sales = with.sales,
-                                 reply = std::move(reply)](result<chepiao::reply> made) mutable {
-                                  tell_new(orders, sales, std::move(reply), std::move(made));
-                                });
-                  });
+void add_waitlist_endpoints(endpoint_table& table) {
+  table.add<op::joinWaitlist>(create_waitlist_order);
 }
 
 }  // namespace chepiao::api::v1

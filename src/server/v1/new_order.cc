@@ -3,16 +3,17 @@
 #include <algorithm>
 #include <array>
 #include <chrono>
-#include <optional>
+#include <span>
 #include <utility>
 
 #include "identity/accounts/document.h"
+#include "platform/base/rng.h"
+#include "platform/text/json_text.h"
 #include "sales/command/refusals.h"
 #include "sales/inventory/relay.h"
 #include "sales/live_catalog/ride.h"
 #include "server/common/json_body.h"
 #include "server/common/stretch.h"
-#include "server/v1/promo_claim.h"
 #include "server/v1/traveller_body.h"
 
 namespace chepiao::api::v1 {
@@ -23,6 +24,7 @@ namespace json = boost::json;
 constexpr std::size_t kShortBytesMax = 64;
 constexpr std::size_t kPlaceBytesMax = 256;
 constexpr std::size_t kPassengersReadMax = 64;  // beyond: not even counted as too many
+constexpr std::size_t kPassengerTextSize = 36;
 
 template <typename Enum>
 struct word {
@@ -123,44 +125,155 @@ result<void> check_age(traveller const& who,
   return {};
 }
 
-result<void> read_passengers(new_order& order,
-                             timetable const& schedule,
-                             sale_limits const& limits,
-                             identity const& people,
-                             json::array const& list) {
-  auto const day = last_day(schedule, order.legs);
+result<void> read_passengers(request_context const& c,
+                             new_order& order,
+                             std::span<json::value const> list) {
+  auto const day = last_day(c.schedule, order.legs);
   for (auto i = std::size_t{0}; i < list.size(); ++i) {
     auto const path = path_in("passengers", i);
     order.travellers.push_back(
-        TRY(read_traveller(people, limits.identity_documents, list[i], path)));
+        TRY(read_traveller(c.accounts, c.catalog.limits.identity_documents, list[i], path)));
     order.on_lap.push_back(TRY(read_on_lap(list[i], path)));
     TRY(check_age(order.travellers.back(), order.on_lap.back(), day, path));
   }
   return {};
 }
 
-}  // namespace
-
 result<leg_request> read_leg(timetable const& schedule,
-                             json_fields const& fields,
-                             std::string const& prefix,
+                             json::value const& value,
+                             std::string const& path,
                              std::size_t passengers) {
+  auto const fields = TRY(json_fields::of(value, path));
+  TRY(fields.only({"departure_id", "from", "to", "class", "seats", "wish", "standing", "relay"}));
   auto const id = TRY(fields.text("departure_id", kShortBytesMax));
   auto const from = TRY(fields.text("from", kPlaceBytesMax));
   auto const to = TRY(fields.text("to", kPlaceBytesMax));
   auto const code = TRY(fields.text("class", kShortBytesMax));
   auto seats = TRY(read_seats(fields, passengers));
-  auto const departure = TRY(departure_of(schedule, id, fields.path_of("departure_id")));
-  auto const stretch = TRY(stretch_between(schedule, *departure.run, from, to, prefix));
-  auto const place_class = TRY(class_called(schedule, code, fields.path_of("class")));
-  auto leg = leg_request{.departure = departure.id,
-                         .from = stretch.from,
-                         .to = stretch.to,
-                         .place_class = place_class,
-                         .seats = std::move(seats),
-                         .stations = stations_of(*departure.run, stretch.from, stretch.to)};
+  auto leg = TRY(resolve_leg(schedule, {id, from, to, code}, path + '.'));
+  leg.seats = std::move(seats);
   TRY(read_places(fields, leg));
   return leg;
+}
+
+passenger_ref passenger_of(known_traveller const& known, traveller const& who, bool on_lap) {
+  return {.passenger = known.passenger,
+          .document = known.document_key,
+          .type = who.type,
+          .on_lap = on_lap};
+}
+
+void append_digest_line(std::string& text, passenger_ref const& who) {
+  text += '\n';
+  append_hex(text, std::to_underlying(who.passenger));
+  text += ' ';
+  append_hex(text, std::to_underlying(who.document));
+  text += ' ';
+  append_number(text, std::to_underlying(who.type));
+  text += who.on_lap ? " lap" : "";
+}
+
+}  // namespace
+
+result<new_order> read_new_order(request_context const& c, json_fields const& fields) {
+  auto const& limits = c.catalog.limits;
+  auto const* legs =
+      TRY(fields.list("legs", 1, static_cast<std::size_t>(limits.legs_per_order_max)));
+  auto const* passengers = TRY(fields.list("passengers", 1, kPassengersReadMax));
+  if (passengers->size() > static_cast<std::size_t>(limits.passengers_per_order_max)) {
+    return refuse(refusal_code::too_many_passengers, "passengers");
+  }
+  auto order = new_order{};
+  for (auto i = std::size_t{0}; i < legs->size(); ++i) {
+    order.legs.push_back(
+        TRY(read_leg(c.schedule, (*legs)[i], path_in("legs", i), passengers->size())));
+  }
+  TRY(read_passengers(c, order, *passengers));
+  if (fields.has("accompanies")) {
+    order.accompanies = parse_order_id(TRY(fields.text("accompanies", kShortBytesMax)));
+    if (!order.accompanies) return refuse(refusal_code::unknown_order, "accompanies");
+  }
+  if (fields.has("quote")) {
+    order.quote = std::string{TRY(fields.text("quote", kPlaceBytesMax))};
+  }
+  order.legs_meaning = canonical_text(*legs);
+  return order;
+}
+
+std::string meaning_of(new_order const& order, std::vector<known_traveller> const& known) {
+  auto text = std::string{};
+  text.reserve(order.legs_meaning.size() + known.size() * kPassengerTextSize);
+  text += order.legs_meaning;
+  for (auto i = std::size_t{0}; i < known.size(); ++i) {
+    append_digest_line(text, passenger_of(known[i], order.travellers[i], order.on_lap[i]));
+  }
+  if (order.accompanies) {
+    text += "\nalong ";
+    append_text(text, *order.accompanies);
+  }
+  if (order.promo) {
+    text += "\npromo ";
+    text += order.promo->code;
+  }
+  return text;
+}
+
+std::string meaning_of(std::vector<passenger_ref> const& party) {
+  auto text = std::string{};
+  text.reserve(party.size() * kPassengerTextSize);
+  for (auto const& who : party) {
+    append_digest_line(text, who);
+  }
+  return text;
+}
+
+sales::order_request order_request_of(request_context const& c,
+                                      account_id buyer,
+                                      new_order order,
+                                      std::vector<known_traveller> const& known) {
+  auto request = sales::order_request{.order = c.random.next_order_id(c.time.now()),
+                                      .account = buyer,
+                                      .legs = std::move(order.legs),
+                                      .passengers = {},
+                                      .accompanies = order.accompanies,
+                                      .promo = std::move(order.promo)};
+  request.passengers.reserve(known.size());
+  for (auto i = std::size_t{0}; i < known.size(); ++i) {
+    request.passengers.push_back(passenger_of(known[i], order.travellers[i], order.on_lap[i]));
+  }
+  return request;
+}
+
+result<leg_request> resolve_leg(timetable const& schedule,
+                                leg_names const& names,
+                                std::string const& prefix) {
+  auto const departure = TRY(departure_of(schedule, names.departure, prefix + "departure_id"));
+  auto const stops = TRY(stretch_between(schedule, *departure.run, names.from, names.to, prefix));
+  auto const class_id = TRY(class_called(schedule, names.place_class, prefix + "class"));
+  return leg_request{.departure = departure.id,
+                     .from = stops.from,
+                     .to = stops.to,
+                     .place_class = class_id,
+                     .seats = {},
+                     .stations = stations_of(*departure.run, stops.from, stops.to)};
+}
+
+std::vector<departure_id> departures_of(std::vector<leg_request> const& legs) {
+  return contract::list_of(legs, &leg_request::departure);
+}
+
+result<std::vector<traveller>> read_travellers(request_context const& c,
+                                               std::vector<leg_request> legs,
+                                               std::vector<json::value> const& list) {
+  auto all = new_order{};
+  all.legs = std::move(legs);
+  TRY(read_passengers(c, all, list));
+  for (auto i = std::size_t{0}; i < all.on_lap.size(); ++i) {
+    if (all.on_lap[i]) {
+      return refuse(refusal_code::invalid_field, path_in("passengers", i) + ".on_lap");
+    }
+  }
+  return std::move(all.travellers);
 }
 
 result<void> check_ages(std::vector<traveller> const& travellers, service_day day) {
@@ -171,62 +284,19 @@ result<void> check_ages(std::vector<traveller> const& travellers, service_day da
   return {};
 }
 
-result<std::vector<traveller>> read_travellers(timetable const& schedule,
-                                               sale_limits const& limits,
-                                               identity const& people,
-                                               std::vector<leg_request> journeys,
-                                               json::array const& list) {
-  auto all = new_order{};
-  all.legs = std::move(journeys);
-  TRY(read_passengers(all, schedule, limits, people, list));
-  for (auto i = std::size_t{0}; i < all.on_lap.size(); ++i) {
-    if (all.on_lap[i]) {
-      return refuse(refusal_code::invalid_field, path_in("passengers", i) + ".on_lap");
-    }
-  }
-  return std::move(all.travellers);
-}
-
-result<new_order> read_new_order(timetable const& schedule,
-                                 sale_limits const& limits,
-                                 identity const& people,
-                                 http::request const& request) {
-  auto memory = json_memory{};
-  auto const body = TRY(parse_body(request, memory));
-  auto const fields = json_fields{body, ""};
-  TRY(fields.only({"legs", "passengers", "accompanies", "quote", "promo_code"}));
-  auto order = TRY(read_new_order(schedule, limits, people, fields));
-  order.promo_code = TRY(read_promo_code(body));
-  return order;
-}
-
-result<new_order> read_new_order(timetable const& schedule,
-                                 sale_limits const& limits,
-                                 identity const& people,
-                                 json_fields const& fields) {
-  auto const* legs =
-      TRY(fields.list("legs", 1, static_cast<std::size_t>(limits.legs_per_order_max)));
-  auto const* passengers = TRY(fields.list("passengers", 1, kPassengersReadMax));
-  if (passengers->size() > static_cast<std::size_t>(limits.passengers_per_order_max)) {
-    return refuse(refusal_code::too_many_passengers, "passengers");
-  }
-  auto order = new_order{};
-  for (auto i = std::size_t{0}; i < legs->size(); ++i) {
-    auto const path = path_in("legs", i);
-    auto const leg = TRY(json_fields::of((*legs)[i], path));
-    TRY(leg.only({"departure_id", "from", "to", "class", "seats", "wish", "standing", "relay"}));
-    order.legs.push_back(TRY(read_leg(schedule, leg, path + ".", passengers->size())));
-  }
-  TRY(read_passengers(order, schedule, limits, people, *passengers));
-  if (fields.has("accompanies")) {
-    order.accompanies = parse_order_id(TRY(fields.text("accompanies", kShortBytesMax)));
-    if (!order.accompanies) return refuse(refusal_code::unknown_order, "accompanies");
-  }
-  if (fields.has("quote")) {
-    order.quote = std::string{TRY(fields.text("quote", kPlaceBytesMax))};
-  }
-  order.legs_meaning = canonical_text(*legs);
-  return order;
+async_result<std::vector<passenger_ref>> store_travellers(
+    request_context const& c, std::vector<traveller> const& travellers) {
+  auto stored = async_result<std::vector<known_traveller>>::from(
+      [&](auto done) { c.accounts.remember(c.caller, travellers, std::move(done)); });
+  return std::move(stored).then(
+      [travellers](auto const& known) -> result<std::vector<passenger_ref>> {
+        auto party = std::vector<passenger_ref>{};
+        party.reserve(known.size());
+        for (auto i = std::size_t{0}; i < known.size(); ++i) {
+          party.push_back(passenger_of(known[i], travellers[i], false));
+        }
+        return party;
+      });
 }
 
 }  // namespace chepiao::api::v1

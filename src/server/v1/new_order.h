@@ -1,61 +1,70 @@
 #pragma once
 
-#include <cstddef>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
-#include <boost/json.hpp>
+#include <boost/json/value.hpp>
 
-#include "catalog/timetable/timetable.h"
 #include "identity/accounts/identity.h"
-#include "platform/base/result.h"
-#include "platform/http_server/server.h"
-#include "sales/command/command.h"
-#include "sales/command/sale_limits.h"
-#include "server/common/json_body.h"
+#include "platform/text/json_fields.h"
+#include "sales/orders/order_service.h"
+#include "server/endpoint/context.h"
+
+// The legs and passengers of new orders. They are read by hand, because holds are a hot path.
 
 namespace chepiao::api::v1 {
 
-// The body of POST /orders, understood against the timetable.
+// The body of an order or its quote, resolved against the timetable.
 struct new_order {
   std::vector<leg_request> legs;
   std::vector<traveller> travellers;
   std::vector<bool> on_lap;  // one for each traveller
   std::optional<order_id> accompanies{};
   std::optional<std::string> quote{};
-  std::optional<std::string> promo_code{};  // normalized
-  std::string legs_meaning;  // canonical text, for the digest
+  std::optional<promo_claim> promo{};  // set by the caller
+  std::string legs_meaning;            // canonical text, for the digest
 };
 
-// One leg with at most so many named seats. The fields that it may have are the caller's to check.
-result<leg_request> read_leg(timetable const&,
-                             json_fields const&,
-                             std::string const& prefix,
-                             std::size_t passengers);
+// Refuses all that can be refused without knowing what is sold: invalid_field, too_many_passengers,
+// age_does_not_fit, and as resolve_leg() does. The caller checks which fields the body may have.
+result<new_order> read_new_order(request_context const&, json_fields const&);
 
-// Everything that can be refused without knowing what is sold. Refusals: those of a body,
-// invalid_field, unknown_departure, unknown_station, unknown_class, not_served,
-// too_many_passengers, age_does_not_fit.
-result<new_order> read_new_order(timetable const&,
-                                 sale_limits const&,
-                                 identity const&,
-                                 http::request const&);
-// The same from a parsed body. The caller checks which fields it may have.
-result<new_order> read_new_order(timetable const&,
-                                 sale_limits const&,
-                                 identity const&,
-                                 json_fields const&);
+// The text behind the idempotency digest. Passengers stand in it by their ids, so that the journal
+// learns nothing about people.
+std::string meaning_of(new_order const&, std::vector<known_traveller> const&);
+std::string meaning_of(std::vector<passenger_ref> const&);
+
+// With a new order id, but without the quoted cost and the waiting-room admission.
+sales::order_request order_request_of(request_context const&,
+                                      account_id buyer,
+                                      new_order,
+                                      std::vector<known_traveller> const&);
+
+struct leg_names {
+  std::string_view departure;
+  std::string_view from;
+  std::string_view to;
+  std::string_view place_class;
+};
+// A leg with any seats. Refusals, with `prefix` before the field: unknown_departure,
+// unknown_station, not_served, unknown_class.
+result<leg_request> resolve_leg(timetable const&, leg_names const&, std::string const& prefix);
+
+std::vector<departure_id> departures_of(std::vector<leg_request> const&);
+
+// The field `passengers`, where each needs a place of their own on these legs. Refusals:
+// invalid_field, age_does_not_fit, and those of identity for a document.
+result<std::vector<traveller>> read_travellers(request_context const&,
+                                               std::vector<leg_request>,
+                                               std::vector<boost::json::value> const&);
 
 // Whether the children among them may have a child's ticket on that day. Refusal: age_does_not_fit.
 result<void> check_ages(std::vector<traveller> const&, service_day);
 
-// The people of a body who may all make these journeys, with places of their own. Refusals:
-// invalid_field, age_does_not_fit, and those of identity for a document.
-result<std::vector<traveller>> read_travellers(timetable const&,
-                                               sale_limits const&,
-                                               identity const&,
-                                               std::vector<leg_request> journeys,
-                                               boost::json::array const&);
+// Stores the travellers for the caller's account, which gives them their ids.
+async_result<std::vector<passenger_ref>> store_travellers(request_context const&,
+                                                          std::vector<traveller> const&);
 
 }  // namespace chepiao::api::v1

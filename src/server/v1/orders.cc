@@ -1,90 +1,170 @@
+#include <chrono>
+#include <exception>
+#include <limits>
+#include <memory>
 #include <stdexcept>
 #include <utility>
 
-#include "platform/text/json_text.h"
-#include "server/common/answers.h"
+#include "contract/booking.h"
+#include "contract/orders.h"
+#include "retail/trips/trip_feed.h"
+#include "retail/trips/trip_list.h"
 #include "server/common/caller.h"
-#include "server/common/query.h"
-#include "server/v1/order_answer.h"
-#include "server/v1/order_routes.h"
+#include "server/contract/money.h"
+#include "server/endpoint/endpoint_table.h"
+#include "server/endpoint/order_access.h"
+#include "server/v1/endpoints.h"
+
+// An account's orders and trips, and the notices and the stream of their changes.
 
 namespace chepiao::api::v1 {
 namespace {
 
-constexpr std::size_t kCursorBytesMax = 256;
-
-struct page_wish {
-  account_id account{};
-  std::string cursor;
-  std::size_t limit = 0;
-};
-
-result<page_wish> read_page(identity const& people, http::request const& request) {
-  auto const account = TRY(account_of(people, request));
-  auto const cursor = request.query_value("cursor").value_or("");
-  if (cursor.size() > kCursorBytesMax) {
-    return refuse(refusal_code::invalid_field, "cursor");
-  }
-  auto const limit =
-      TRY(query_number(request, "limit", {.least = 1, .most = 100, .otherwise = 20}));
-  return page_wish{.account = account, .cursor = std::string{cursor}, .limit = limit};
+async_result<contract::rendered_json> get_own_order(request_context const& c) {
+  auto const id = TRY(order_id_in_path(c));
+  return find_order(c, id, c.caller).then([&c](order_view order) {
+    return render_order(c, std::move(order));
+  });
 }
 
-outcome page(list_orders const& with, page_wish const& wish) {
-  TRY(with.past.catch_up_to_show());
-  auto found = order_page{};
+// fetch() throws std::invalid_argument for a cursor that it cannot read.
+result<contract::Orders> order_page_json(request_context const& c, auto const& fetch) {
+  TRY(order_history(c).catch_up_to_show());
+  auto page = order_page{};
   try {
-    found = with.past.kept.orders_of(wish.account, wish.cursor, wish.limit);
+    page = fetch();
   } catch (std::invalid_argument const&) {
     return refuse(refusal_code::invalid_field, "cursor");
   }
-  auto out = std::string{"{\"orders\":["};
-  for (auto& each : found.orders) {
-    out += out.back() == '[' ? "" : ",";
-    with.text.append(out, view_of(std::move(each)));
+  return contract::Orders{.orders = render_orders(c, std::move(page.orders)),
+                          .next_cursor = page.next};
+}
+
+result<contract::Orders> list_own_orders(request_context const& c,
+                                         contract::ListOrdersQuery const& query) {
+  return order_page_json(c, [&] {
+    return c.orders.orders_of(c.caller, query.cursor.value_or(""), query.limit.as<std::size_t>());
+  });
+}
+
+result<contract::Orders> list_trips(request_context const& c,
+                                    contract::ListTripsQuery const& query,
+                                    trips::trip_list& list) {
+  auto const cursor = query.cursor.value_or("");
+  auto const limit = query.limit.as<std::size_t>();
+  return order_page_json(c, [&] {
+    return query.when == "past" ? list.past(c.caller, c.time.now(), cursor, limit)
+                                : list.upcoming(c.caller, c.time.now(), cursor, limit);
+  });
+}
+
+class trip_event_stream final : public trips::trip_subscriber {
+ public:
+  explicit trip_event_stream(std::shared_ptr<http::event_stream> stream)
+      : stream_{std::move(stream)} {}
+
+  void notify() override { stream_->send("changed", "{}", ""); }
+  bool is_open() const override { return stream_->open(); }
+  void close() override { stream_->close(); }
+
+ private:
+  std::shared_ptr<http::event_stream> stream_;
+};
+
+// A stream that could miss changes is closed, so that its client reconnects.
+void watch_trips(request_context const& c,
+                 http::responder& client,
+                 trips::trip_list& list,
+                 trips::trip_feed& feed) {
+  if (!feed.has_room(c.caller)) return client.respond(refused(refusal_code::too_many_streams));
+  auto const stream = open_private_stream(c.accounts, c.request, client);
+  if (!stream) return;
+  auto subscribed = feed.subscribe(c.caller, std::make_shared<trip_event_stream>(stream));
+  // This outlives the context.
+  auto follow_existing_orders = [&list, &feed, &time = c.time, history = order_history(c),
+                                 account = c.caller, subscription = std::move(subscribed), stream] {
+    if (!history.catch_up()) return stream->close();
+    try {
+      feed.follow(*subscription, list.current(account, time.now()));
+    } catch (std::exception const&) {
+      stream->close();
+      throw;  // the pool counts it
+    }
+  };
+  if (!c.readers.run(urgency::browse, std::move(follow_existing_orders))) stream->close();
+}
+
+std::string_view notice_kind_name(notice_kind kind) {
+  switch (kind) {
+    case notice_kind::moved:
+      return "moved";
+    case notice_kind::refunded:
+      return "refunded";
+    case notice_kind::hold_ended:
+      return "hold_ended";
+    case notice_kind::waitlist_granted:
+      return "waitlist_granted";
+    case notice_kind::waitlist_ended:
+      return "waitlist_ended";
+    case notice_kind::reseated:
+      return "reseated";
+    case notice_kind::waived:
+      return "waived";
+    case notice_kind::schedule_changed:
+      return "schedule_changed";
+    case notice_kind::delayed:
+      return "delayed";
+    case notice_kind::platform_changed:
+      return "platform_changed";
+    case notice_kind::connection_missed:
+      return "connection_missed";
+    case notice_kind::not_running:
+      return "not_running";
+    case notice_kind::running_again:
+      return "running_again";
   }
-  out += "],\"next_cursor\":";
-  if (found.next) {
-    append_quoted(out, *found.next);
-  } else {
-    out += "null";
-  }
-  out += '}';
-  return private_json(200, std::move(out));
+  std::unreachable();
+}
+
+contract::Notice order_notice_json(notice const& n) {
+  auto const has_delay = n.kind == notice_kind::delayed || n.kind == notice_kind::connection_missed;
+  auto const delay = std::chrono::ceil<std::chrono::minutes>(n.delay);
+  return {.number = n.number,
+          .at = {n.at, seconds{0}},
+          .kind = notice_kind_name(n.kind),
+          .order_id = to_text(n.order),
+          .new_order_id = n.other.transform([](order_id id) { return to_text(id); }),
+          .returned = contract::money(n.amount, n.money),
+          .delay_minutes = contract::only_if(has_delay, delay.count()),
+          .fee_free = contract::only_if(n.fee_free, true)};
+}
+
+// A cursor is the number of the last notice that was seen.
+result<contract::Notices> list_order_notices(request_context const& c,
+                                             contract::ListNoticesQuery const& query) {
+  TRY(order_history(c).catch_up_to_show());
+  auto const before = query.cursor.value_or(std::numeric_limits<std::int32_t>::max());
+  auto const limit = query.limit.as<std::size_t>();
+  auto const found = c.orders.notices_of(c.caller, before, limit);
+  auto page = contract::Notices{.notices = contract::list_of(found, order_notice_json)};
+  if (found.size() == limit) page.next_cursor = found.back().number;
+  return page;
 }
 
 }  // namespace
 
-void list_orders::operator()(http::request request, reply_to reply) const {
-  auto wish = read_page(people, request);
-  if (!wish) {
-    return reply->respond(refused(wish.error()));
-  }
-  respond_from(past.readers, urgency::order_read, std::move(reply),
-               [with = *this, wish = std::move(*wish)] { return answer_of(page(with, wish)); });
-}
-
-void get_order::operator()(http::request request, reply_to reply) const {
-  auto const wanted = order_named_in(people, request);
-  if (!wanted) {
-    return reply->respond(refused(wanted.error()));
-  }
-  sales.find_order(wanted->order, wanted->account,
-                   [orders = orders, past = past, wanted = *wanted,
-                    reply = std::move(reply)](result<order_view> found) mutable {
-                     if (!found && found.error().code == refusal_code::unknown_order) {
-                       return past.answer(std::move(reply), wanted.order, wanted.account,
-                                          [orders](order_view const& o) {
-                                            return private_json(200, orders.text(o));
-                                          });
-                     }
-                     if (!found) {
-                       return reply->respond(refused(found.error()));
-                     }
-                     orders.tell(std::move(reply), std::move(*found), [](std::string body) {
-                       return private_json(200, std::move(body));
-                     });
-                   });
+void add_order_endpoints(endpoint_table& table, trips::trip_list& list, trips::trip_feed& feed) {
+  table.add<op::getOrder>(get_own_order);
+  table.add<op::listOrders>(list_own_orders);
+  table.add<op::listNotices>(list_order_notices);
+  table.add<op::listTrips>(
+      [&list](request_context const& c, contract::ListTripsQuery const& query) {
+        return list_trips(c, query, list);
+      });
+  table.add_callback<op::watchTrips>(
+      [&list, &feed](request_context const& c, reply_to const& client) {
+        watch_trips(c, *client, list, feed);
+      });
 }
 
 }  // namespace chepiao::api::v1

@@ -1,16 +1,189 @@
+#include <string_view>
 #include <utility>
 
-#include "platform/text/json_text.h"
+#include "contract/orders.h"
+#include "retail/payment/payment_counter.h"
 #include "retail/payment/pipeline_till.h"
-#include "server/common/answers.h"
 #include "server/common/caller.h"
-#include "server/common/payment_text.h"
-#include "server/v1/payment_routes.h"
+#include "server/common/json_body.h"
+#include "server/common/payment_id.h"
+#include "server/common/payment_names.h"
+#include "server/contract/money.h"
+#include "server/endpoint/endpoint_table.h"
+#include "server/endpoint/order_access.h"
+#include "server/v1/endpoints.h"
+#include "server/v1/payment_json.h"
 
-// What became of a payment, what the providers say of it, and what somebody has paid in.
+// Payments, their providers' notifications, and balances.
 
 namespace chepiao::api::v1 {
 namespace {
+
+std::string_view payment_status(payment_outcome outcome) {
+  switch (outcome) {
+    case payment_outcome::open:
+      return "open";
+    case payment_outcome::paid:
+      return "paid";
+    case payment_outcome::returned:
+      return "returned";
+    case payment_outcome::ended:
+      return "ended";
+  }
+  std::unreachable();
+}
+
+contract::Payment payment_json(request_context const& c, payment_view const& p) {
+  auto out = contract::Payment{.payment_id = to_text(p.payment),
+                               .order_id = to_text(p.order),
+                               .method = name_of(p.method),
+                               .status = payment_status(p.outcome),
+                               .total = contract::money(p.amount, p.money),
+                               .due_back = contract::money(p.due_back, p.money)};
+  if (p.outcome == payment_outcome::open && p.payable_until != instant{}) {
+    out.payable_until = c.local(p.payable_until);
+  }
+  return out;
+}
+
+async_result<payment_view> find_own_payment(request_context const& c, payment_id id) {
+  return async_result<payment_view>::from(
+      [&](auto done) { c.sales.find_payment(id, c.caller, std::move(done)); });
+}
+
+struct payment_input {
+  order_id order;
+  payment_id id;
+  payment_method method;
+  payment::buyer::device device;
+  sales::request_key key;
+};
+
+result<payment_input> read_payment(request_context const& c) {
+  constexpr auto kWordBytesMax = std::size_t{64};
+  auto const order = TRY(order_id_in_path(c));
+  auto const key = TRY(idempotency_key(c.request));
+  auto memory = json_memory{};
+  auto const body = TRY(parse_body(c.request, memory));
+  auto const fields = json_fields{body, ""};
+  TRY(fields.only({"method", "device"}));
+  auto const method = method_named(TRY(fields.text("method", kWordBytesMax)));
+  if (!method || !c.payments.takes(*method, c.schedule.money)) {
+    return refuse(refusal_code::unsupported_payment_method, "method");
+  }
+  auto const device = fields.has("device") ? TRY(fields.text("device", kWordBytesMax)) : "computer";
+  if (device != "computer" && device != "phone") {
+    return refuse(refusal_code::invalid_field, "device");
+  }
+  return payment_input{.order = order,
+                       .id = payment_named(c.caller, order, key),
+                       .method = *method,
+                       .device = device == "phone" ? payment::buyer::device::phone
+                                                   : payment::buyer::device::computer,
+                       .key = request_key_of(key, c.request, canonical_text(body))};
+}
+
+// Signing the request and drawing the QR code are slow, so both run on a pool.
+async_result<contract::Payment> open_with_provider(request_context const& c,
+                                                   open_payment_view const& p,
+                                                   payment::buyer::device device) {
+  auto const create = [&c, p, device](auto const& done) {
+    auto& provider = *c.payments.find(*brand_of(p.method));
+    provider.create(
+        charge_of(p), {.on = device, .address = c.request.peer},
+        [done](auto const& way) { way ? done(*way) : done.fail(payment_failure(way.error())); });
+  };
+  auto const view = payment_view{.payment = p.payment,
+                                 .method = p.method,
+                                 .money = p.money,
+                                 .amount = p.amount,
+                                 .outcome = payment_outcome::open,
+                                 .order = p.order,
+                                 .due_back = {},
+                                 .payable_until = p.payable_until};
+  auto const render = [&c, view](payment::way_to_pay const& way) {
+    return c.run_on(pool_name::signers, [&c, view, way]() -> result<contract::Payment> {
+      auto out = payment_json(c, view);
+      out.way = payment_way_json(way);
+      return out;
+    });
+  };
+  auto const start = [create] { return async_result<payment::way_to_pay>::from(create); };
+  return c.run_on(pool_name::signers, start).then(render);
+}
+
+// A repeated request may find the payment over by now: then there is no way to pay it any more.
+async_result<http::response> begun_payment_response(request_context const& c,
+                                                    payment_input const& input,
+                                                    reply const& decided) {
+  auto const find = [&](auto done) { c.sales.find_money(input.id, 1, std::move(done)); };
+  auto const headers = decision_headers(c, decided);
+  return async_result<money_under_way>::from(find)
+      .then([&c, input](money_under_way const& found) {
+        if (!found.open.empty() && found.open[0].payment == input.id) {
+          return open_with_provider(c, found.open[0], input.device);
+        }
+        return find_own_payment(c, input.id).then([&c](payment_view const& over) {
+          return result<contract::Payment>{payment_json(c, over)};
+        });
+      })
+      .then([headers](contract::Payment const& body) -> result<http::response> {
+        auto out = json_response(body, 201);
+        replace_headers(out, headers);
+        return out;
+      });
+}
+
+// An order that the engine does not know may have left it.
+async_result<http::response> refuse_late_payment(request_context const& c, order_id id) {
+  auto const explain = [&c, id]() -> result<http::response> {
+    auto const order = TRY(find_stored_order(c, id, c.caller));
+    return refuse(order.status == order_status::expired ? refusal_code::hold_expired
+                                                        : refusal_code::not_payable);
+  };
+  return c.run_on(pool_name::readers, explain, urgency::order_read);
+}
+
+// The sandbox and the balance pay an order at once. With a provider, the payment only begins here.
+void pay_own_order(request_context const& c, reply_to client) {
+  auto const parsed = read_payment(c);
+  if (!parsed) return client->respond(refused(parsed.error()));
+  auto const& input = *parsed;
+  auto request = sales::order_command{pay_order{
+      .order = input.order, .account = c.caller, .method = input.method, .payment = input.id}};
+  if (brand_of(input.method)) {
+    request = begin_payment{
+        .order = input.order, .account = c.caller, .method = input.method, .payment = input.id};
+  }
+  auto respond = [&c, input, to = std::move(client)](result<reply> decided) mutable {
+    if (!decided && decided.error().code == refusal_code::unknown_order) {
+      return respond_when_done(c, refuse_late_payment(c, input.order), std::move(to));
+    }
+    if (!decided) return to->respond(refused(decided.error()));
+    if (!brand_of(input.method)) return respond_with_order(c, *std::move(decided), std::move(to));
+    respond_when_done(c, begun_payment_response(c, input, *decided), std::move(to));
+  };
+  api_orders(c.sales).submit(std::move(request), input.key, std::move(respond));
+}
+
+async_result<contract::Payment> get_payment(request_context const& c) {
+  auto const id = parse_payment_id(c.path());
+  if (!id) return refuse(refusal_code::unknown_payment);
+  return find_own_payment(c, *id).then(
+      [&c](payment_view const& found) -> result<contract::Payment> {
+        // Somebody waits: a notification may have been lost.
+        if (found.outcome == payment_outcome::open) c.payments.hurry(found.payment);
+        return payment_json(c, found);
+      });
+}
+
+async_result<contract::Balance> get_balance(request_context const& c) {
+  auto const find = [&](auto done) { c.sales.find_balance(c.caller, std::move(done)); };
+  return async_result<minor_units>::from(find).then(
+      [&c](minor_units found) -> result<contract::Balance> {
+        return contract::Balance{contract::money(found, c.schedule.money)};
+      });
+}
 
 constexpr auto kTakeTries = 5;
 
@@ -27,38 +200,13 @@ void take(pipeline& sales, take_payment what, int tries, pipeline::on_done tell)
   });
 }
 
-}  // namespace
-
-void get_payment::operator()(http::request const& request, reply_to reply) const {
-  auto const account = account_of(people, request);
-  if (!account) {
-    return reply->respond(refused(account.error()));
-  }
-  auto const payment = parse_payment_id(request.captures.at(0));
-  if (!payment) {
-    return reply->respond(refused(refusal_code::unknown_payment));
-  }
-  sales.find_payment(
-      *payment, *account, [with = *this, reply = std::move(reply)](result<payment_view> found) {
-        if (!found) {
-          return reply->respond(refused(found.error()));
-        }
-        // Somebody waits: a notice may have been lost.
-        if (found->outcome == payment_outcome::open) {
-          with.counter.hurry(found->payment);
-        }
-        reply->respond(
-            or_failure([&] { return private_json(200, payment_text(with.schedule, *found)); }));
-      });
-}
-
-void take_notice::operator()(http::request const& request, reply_to reply) const {
-  auto const by = payment::brand_named(request.captures.at(0));
-  auto* const provider = by ? counter.find(*by) : nullptr;
+void take_payment_notice(request_context const& c, reply_to reply) {
+  auto const by = payment::brand_named(c.path());
+  auto* const provider = by ? c.payments.find(*by) : nullptr;
   if (provider == nullptr) {
     return reply->respond(refused(refusal_code::not_found));
   }
-  auto said = provider->read({request.headers, request.body});
+  auto said = provider->read({c.request.headers, c.request.body});
   if (!said) {
     return reply->respond(refused(said.error()));
   }
@@ -70,13 +218,13 @@ void take_notice::operator()(http::request const& request, reply_to reply) const
                     .body = std::move(text.body)});
   };
   if (!*said) {
-    auto const report = provider->read_reversal({request.headers, request.body});
+    auto const report = provider->read_reversal({c.request.headers, c.request.body});
     if (!report) {  // genuine, and of something else
       return answer({});
     }
     // The account may take payments for others too. If the payment is ours and merely not recorded
     // yet, polling finds the reversal.
-    return sales.submit_operation(
+    return c.sales.submit_operation(
         reversal_command(*by, *report), [answer = std::move(answer)](result<void> done) mutable {
           auto const is_foreign = !done && done.error().code == refusal_code::unknown_payment;
           answer(is_foreign ? result<void>{} : std::move(done));
@@ -84,8 +232,8 @@ void take_notice::operator()(http::request const& request, reply_to reply) const
   }
   auto& seen = (*said)->seen;
   auto done =
-      payment::or_credit_top_up(counter.top_ups(), (*said)->payment, seen, std::move(answer));
-  take(sales,
+      payment::or_credit_top_up(c.payments.top_ups(), (*said)->payment, seen, std::move(answer));
+  take(c.sales,
        take_payment{.payment = (*said)->payment,
                     .amount = seen.amount,
                     .money = seen.money,
@@ -94,21 +242,13 @@ void take_notice::operator()(http::request const& request, reply_to reply) const
        kTakeTries, std::move(done));
 }
 
-void get_balance::operator()(http::request const& request, reply_to reply) const {
-  auto const account = account_of(people, request);
-  if (!account) {
-    return reply->respond(refused(account.error()));
-  }
-  sales.find_balance(*account,
-                     [money = schedule.money, reply = std::move(reply)](result<minor_units> found) {
-                       if (!found) {
-                         return reply->respond(refused(found.error()));
-                       }
-                       auto out = std::string{"{\"balance\":"};
-                       append_money(out, *found, money);
-                       out += '}';
-                       reply->respond(private_json(200, std::move(out)));
-                     });
+}  // namespace
+
+void add_payment_endpoints(endpoint_table& table) {
+  table.add_callback<op::payOrder>(pay_own_order);
+  table.add_callback<op::takePaymentNotice>(take_payment_notice);
+  table.add<op::getPayment>(get_payment);
+  table.add<op::getBalance>(get_balance);
 }
 
 }  // namespace chepiao::api::v1

@@ -8,7 +8,6 @@
 #include "identity/abuse/refusals.h"
 #include "platform/ip/ip_address.h"
 #include "sales/command/promo_refusals.h"
-#include "server/common/answers.h"
 
 namespace chepiao::api::v1 {
 namespace {
@@ -35,17 +34,16 @@ asker promo_guesses::guesser_of(account_id account, http::request const& request
   return {.account = account, .device = 0, .network = subscriber_of(request.peer)};
 }
 
-std::optional<http::response> promo_guesses::check(asker const& who) {
+api_result<void> promo_guesses::check(asker const& who) {
   auto const now = time_.now();
   auto const reached = limits_.look(who, kGuessRow, now);
   if (!reached) {
-    return std::nullopt;
+    return {};
   }
-  auto response = refused({refusal_code::rate_limited, "promo_code"});
   auto const wait = std::max(std::chrono::ceil<seconds>(reached->until - now), seconds{1});
-  std::erase_if(response.headers, [](auto const& header) { return header.first == "Retry-After"; });
-  response.headers.emplace_back("Retry-After", std::to_string(wait.count()));
-  return response;
+  return std::unexpected{api_error{{refusal_code::rate_limited, "promo_code"},
+                                   {},
+                                   {{"Retry-After", std::to_string(wait.count())}}}};
 }
 
 void promo_guesses::note(asker const& who, refusal const& why) {

@@ -1,12 +1,11 @@
 #pragma once
 
-#include <optional>
-
 #include "identity/abuse/rate_limits.h"
 #include "platform/base/clock.h"
 #include "platform/base/refusal.h"
 #include "platform/base/rng.h"
 #include "platform/http_server/server.h"
+#include "server/endpoint/api_result.h"
 
 namespace chepiao::api::v1 {
 
@@ -18,8 +17,8 @@ class promo_guesses {
 
   static asker guesser_of(account_id, http::request const&);
 
-  // The response `rate_limited`, if they may not try a code now.
-  std::optional<http::response> check(asker const&);
+  // Refusal: rate_limited, if they may not try a code now.
+  api_result<void> check(asker const&);
   // To be told each refusal of a request with a code.
   void note(asker const&, refusal const&);
 

@@ -1,25 +1,102 @@
-#include "server/v1/watch_jobs.h"
-
+#include <algorithm>
 #include <cstring>
+#include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
+#include <vector>
 
+#include "contract/watch.h"
+#include "platform/text/ascii.h"
 #include "platform/text/json_text.h"
 #include "retail/watch/trip_search.h"
-#include "server/common/answers.h"
+#include "retail/watch/watchman.h"
+#include "sales/command/refusals.h"
+#include "sales/inventory/seat_wish.h"
 #include "server/common/caller.h"
-#include "server/common/json_body.h"
 #include "server/common/place_lookup.h"
-#include "server/v1/new_party.h"
-#include "server/v1/watch_body.h"
-#include "server/v1/watch_text.h"
+#include "server/common/stretch.h"
+#include "server/endpoint/endpoint_table.h"
+#include "server/endpoint/order_access.h"
+#include "server/endpoint/place_suggestions.h"
+#include "server/v1/endpoints.h"
+#include "server/v1/new_order.h"
+#include "server/v1/watch_json.h"
+
+// Watch jobs: a journey that is described once, and bought as soon as there are seats.
 
 namespace chepiao::api::v1 {
 namespace {
 
+// "08:30" as minutes of the day; "24:00" is its end.
+result<std::int32_t> watch_minute(std::string_view text, std::string const& field) {
+  auto const fits = std::ranges::equal(text, std::string_view{"dd:dd"}, [](char c, char wanted) {
+    return wanted == 'd' ? is_digit(c) : c == wanted;
+  });
+  if (!fits || text[3] > '5' || text > "24:00") return refuse(refusal_code::invalid_field, field);
+  auto const number_at = [&](std::size_t i) { return (text[i] - '0') * 10 + (text[i + 1] - '0'); };
+  return number_at(0) * 60 + number_at(3);
+}
+
+api_result<void> check_watched_place(timetable const& schedule,
+                                     std::string_view text,
+                                     std::string field) {
+  auto const found = stations_named(schedule, text, std::move(field));
+  if (!found) return std::unexpected{with_suggestions(schedule, found.error(), text)};
+  return {};
+}
+
+// The code of a class that is given by code or by Chinese name.
+result<std::string> watched_class(timetable const& schedule,
+                                  std::string const& text,
+                                  std::string field) {
+  auto const named = std::ranges::find(schedule.place_classes, text, &place_class::name_zh);
+  auto const is_name = named != schedule.place_classes.end() && !schedule.class_by_code(text);
+  auto code = is_name ? named->code : text;
+  TRY(class_called(schedule, code, std::move(field)));
+  return code;
+}
+
+// Without the passengers, who have no ids yet.
+api_result<watch_wish> watch_criteria_of(timetable const& schedule,
+                                         contract::NewWatchJob const& body) {
+  auto out = watch_wish{};
+  out.days = body.dates;
+  for (auto const& way : body.ways) {
+    auto const path = path_in("ways", out.ways.size());
+    TRY(check_watched_place(schedule, way.from, path + ".from"));
+    TRY(check_watched_place(schedule, way.to, path + ".to"));
+    out.ways.push_back({.from = way.from, .to = way.to});
+  }
+  for (auto const& text : body.classes) {
+    out.classes.push_back(
+        TRY(watched_class(schedule, text, path_in("classes", out.classes.size()))));
+  }
+  if (auto const& list = body.services) out.services.assign(list->begin(), list->end());
+  if (auto const& list = body.not_services) out.not_services.assign(list->begin(), list->end());
+  out.standing = body.standing.value_or(false);
+  out.only_tell = body.only_tell.value_or(false);
+  out.relay = body.relay.value_or(false);
+  out.longer = body.longer.value_or(false);
+  out.changes = body.changes.value_or(false);
+  out.waitlist = body.waitlist.value_or(false);
+  out.dry = body.dry.value_or(false);
+  out.group = body.group.value_or("");
+  out.seats = body.seats.value_or("");
+  if (body.seats && !parse_seat_wish(out.seats)) {
+    return refuse(refusal_code::invalid_field, "seats");
+  }
+  out.begins = body.begins_at ? body.begins_at->at : instant{};
+  out.leaves_from_minute = TRY(watch_minute(body.leaves_from.value_or("00:00"), "leaves_from"));
+  out.leaves_until_minute = TRY(watch_minute(body.leaves_until.value_or("24:00"), "leaves_until"));
+  out.minutes_max = body.duration_max_minutes.value_or(0).as<std::int32_t>();
+  out.price_max = minor_units{std::int64_t{body.price_max.value_or(0)}};
+  return out;
+}
+
 // The same request sent again is the same job; and an order's id shows half of it, so that nobody
 // may guess it.
-watch_id id_of(keyed_hash const& secret, account_id account, std::string_view key) {
+watch_id watch_id_of(keyed_hash const& secret, account_id account, std::string_view key) {
   auto text = std::string{"watch job "};
   append_hex(text, std::to_underlying(account));
   text += ' ';
@@ -30,117 +107,72 @@ watch_id id_of(keyed_hash const& secret, account_id account, std::string_view ke
   return watch_id{value};
 }
 
-http::response created(add_watch_job const& with,
-                       account_id account,
-                       watch_id id,
-                       watch_wish wish) {
-  if (wish.changes) {
-    wish.trips = trips_of(with.plan, with.schedule, wish, with.time.now());
+using new_watch_job = with_headers<contract::WatchJob>;
+
+result<new_watch_job> start_watch_job(request_context const& c, watch_id id, watch_wish criteria) {
+  if (criteria.changes) {
+    criteria.trips = trips_of(c.version.plan, c.schedule, criteria, c.time.now());
   }
-  auto const job = with.watch.add(account, id, std::move(wish));
-  if (!job) {
-    return refused(job.error());
+  auto const job = TRY(c.watch.add(c.caller, id, std::move(criteria)));
+  if (!c.accounts.username_of(c.caller)) {  // erased while this waited
+    c.watch.forget(c.caller);
+    return refuse(refusal_code::unauthenticated);
   }
-  if (!with.people.username_of(account)) {  // erased while this waited
-    with.watch.forget(account);
-    return refused(refusal_code::unauthenticated);
+  return new_watch_job{watch_job_json(c.schedule, job), {{"Location", "/api/v1/watch-jobs"}}};
+}
+
+async_result<new_watch_job> add_watch_job(request_context const& c,
+                                          result<contract::NewWatchJob> const& input) {
+  auto const key = TRY(idempotency_key(c.request));
+  auto const body = TRY(input);
+  auto criteria = TRY(watch_criteria_of(c.schedule, body));
+  if (std::cmp_greater(body.passengers.size(), c.catalog.limits.passengers_per_order_max)) {
+    return refuse(refusal_code::too_many_passengers, "passengers");
   }
-  auto out = std::string{};
-  append_watch_job(out, with.schedule, *job);
-  auto answer = private_json(201, std::move(out));
-  answer.headers.emplace_back("Location", "/api/v1/watch-jobs");
-  return answer;
+  auto const travellers = TRY(read_travellers(c, {}, body.passengers));
+  if (!criteria.only_tell) {
+    // The job orders without the dates of birth, so the ticket type must be right on every day.
+    TRY(check_ages(travellers, std::ranges::max(criteria.boarding_days())));
+  }
+  auto const fewest = body.fewest.value_or(0);
+  if (fewest > std::ssize(travellers)) return refuse(refusal_code::invalid_field, "fewest");
+  criteria.fewest = fewest.as<std::uint8_t>();
+  auto const id = watch_id_of(c.accounts.signature(), c.caller, key);
+  return store_travellers(c, travellers).then([&c, id, criteria](auto const& party) mutable {
+    criteria.passengers = party;
+    return c.run_on(criteria.changes ? pool_name::planners : pool_name::readers,
+                    [&c, id, criteria] { return start_watch_job(c, id, criteria); });
+  });
 }
 
 // The jobs are read first, so that the order store has every order that they name.
-http::response job_list(list_watch_jobs const& with, account_id account) {
-  auto const jobs = with.watch.jobs_of(account);
-  auto const is_current = with.history.catch_up();
-  auto const status_of = [&](std::optional<order_id> id) -> std::optional<order_status> {
-    auto const order = id && is_current ? with.history.kept.find(*id) : std::nullopt;
-    return order ? std::optional{order->status} : std::nullopt;
+result<contract::WatchJobs> list_watch_jobs(request_context const& c) {
+  auto const jobs = c.watch.jobs_of(c.caller);
+  auto const is_current = order_history(c).catch_up();
+  auto const status_of = [&](std::optional<order_id> id) {
+    auto const order = id && is_current ? c.orders.find(*id) : std::nullopt;
+    return order ? std::optional<contract::text>{status_name(order->status)} : std::nullopt;
   };
-  auto out = std::string{"{\"watch_jobs\":["};
-  for (auto const& each : jobs) {
-    out += out.back() == '[' ? "" : ",";
-    append_watch_job(out, with.schedule, each,
-                     {.order = status_of(each.order), .waitlist = status_of(each.waits.order)});
-  }
-  return private_json(200, out + "]}");
+  return contract::WatchJobs{contract::list_of(jobs, [&](watch_job const& job) {
+    auto out = watch_job_json(c.schedule, job);
+    out.order_status = status_of(job.order);
+    out.waitlist_order_status = status_of(job.waits.order);
+    return out;
+  })};
+}
+
+result<void> stop_watch_job(request_context const& c) {
+  auto const id = parse_watch_id(c.path());
+  if (!id) return refuse(refusal_code::not_found);
+  return c.watch.stop(c.caller, *id);
 }
 
 }  // namespace
 
-void add_watch_job::operator()(http::request request,
-                               std::unique_ptr<http::responder> reply) const {
-  auto const account = account_of(people, request);
-  auto const key = account ? idempotency_key(request) : std::unexpected{account.error()};
-  auto refused_place = std::string{};
-  auto body = key ? read_watch_body(schedule, limits, people, request, refused_place)
-                  : std::unexpected{key.error()};
-  if (!body) {
-    return reply->respond(refused_with_suggestions(schedule, body.error(), refused_place));
-  }
-  auto const id = id_of(people.signature(), *account, *key);
-  auto travellers = body->travellers;
-  people.remember(*account, std::move(travellers),
-                  [with = *this, account = *account, id, body = *std::move(body),
-                   reply = std::move(reply)](result<std::vector<known_traveller>> known) mutable {
-                    if (!known) {
-                      return reply->respond(refused(known.error()));
-                    }
-                    body.wish.passengers = party_of(*known, body.travellers);
-                    auto& workers = body.wish.changes ? with.planners : with.readers;
-                    respond_from(workers, urgency::hold, std::move(reply),
-                                 [with, account, id, wish = std::move(body.wish)] {
-                                   return created(with, account, id, wish);
-                                 });
-                  });
-}
-
-void list_watch_jobs::operator()(http::request const& request,
-                                 std::unique_ptr<http::responder> reply) const {
-  auto const account = account_of(people, request);
-  if (!account) {
-    return reply->respond(refused(account.error()));
-  }
-  respond_from(history.readers, urgency::browse, std::move(reply),
-               [with = *this, account = *account] { return job_list(with, account); });
-}
-
-void stop_watch_job::operator()(http::request const& request,
-                                std::unique_ptr<http::responder> reply) const {
-  auto const account = account_of(people, request);
-  if (!account) {
-    return reply->respond(refused(account.error()));
-  }
-  auto const id = parse_watch_id(request.captures.at(0));
-  if (!id) {
-    return reply->respond(refused(refusal{refusal_code::not_found}));
-  }
-  respond_from(readers, urgency::hold, std::move(reply), [with = *this, account = *account, id] {
-    auto const done = with.watch.stop(account, *id);
-    return done ? no_content() : refused(done.error());
-  });
-}
-
-route_table watch_routes(watch_dependencies const& deps) {
-  return {
-      {"POST",
-       "/api/v1/watch-jobs",
-       {.access = needs("addWatchJob"), .priority = urgency::hold, .rate_limit = errand::hold},
-       add_watch_job{deps.schedule, deps.limits, deps.accounts, deps.watch, deps.readers, deps.plan,
-                     deps.planners, deps.time},
-       kBodyBytesMax},
-      {"GET",
-       "/api/v1/watch-jobs",
-       {.access = needs("listWatchJobs"), .priority = urgency::hold},
-       list_watch_jobs{deps.schedule, deps.accounts, deps.watch, deps.history}},
-      {"DELETE",
-       "/api/v1/watch-jobs/{id}",
-       {.access = needs("stopWatchJob"), .priority = urgency::hold},
-       stop_watch_job{deps.accounts, deps.watch, deps.readers}},
-  };
+void add_watch_job_endpoints(endpoint_table& table) {
+  table.add<op::addWatchJob>(add_watch_job);
+  table.add<op::listWatchJobs>(list_watch_jobs);
+  table.add<op::stopWatchJob>(stop_watch_job);
 }
 
 }  // namespace chepiao::api::v1

@@ -1,12 +1,10 @@
-#include "server/v1/payment_failure.h"
+#include "server/v1/payment_json.h"
 
 #include <string_view>
 
-#include <fmt/format.h>
-
+#include "platform/render/qr_code.h"
 #include "retail/payment/failure_reasons.h"
 #include "retail/payment/refusals.h"
-#include "server/common/answers.h"
 
 namespace chepiao::api::v1 {
 namespace {
@@ -41,14 +39,19 @@ buyer_advice advice_for_buyer(payment::trouble const& failed) {
 
 }  // namespace
 
-http::response payment_failure(payment::trouble const& failed) {
+contract::PaymentWay payment_way_json(payment::way_to_pay const& way) {
+  constexpr auto kCodeSide = 240;
+  if (way.is == payment::way_to_pay::form::page) return {.kind = "page", .text = way.text};
+  return {.kind = "qr", .text = way.text, .svg = qr_svg(way.text, kCodeSide)};
+}
+
+api_error payment_failure(payment::trouble const& failed) {
   auto const advice = advice_for_buyer(failed);
-  auto row = row_of(refusal_code::payment_provider_failed);
-  row.text_zh = advice.text_zh;
-  row.text_en = advice.text_en;
-  auto out = refused(refusal_id{row});
-  out.body.insert(out.body.size() - 1, fmt::format(R"(,"reason":"{}")", advice.reason));
-  return out;
+  return {refusal_code::payment_provider_failed,
+          {{"title", advice.text_en},
+           {"detail", advice.text_en},
+           {"detail_zh", advice.text_zh},
+           {"reason", advice.reason}}};
 }
 
 }  // namespace chepiao::api::v1

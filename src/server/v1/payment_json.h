@@ -1,0 +1,18 @@
+#pragma once
+
+#include "contract/schemas/PaymentWay.h"
+#include "retail/payment/provider.h"
+#include "server/endpoint/api_result.h"
+
+// A provider's answer to a new payment, as buyers and agencies see it.
+
+namespace chepiao::api::v1 {
+
+// Where to pay: a page to open, or a QR code, which is slow to draw.
+contract::PaymentWay payment_way_json(payment::way_to_pay const&);
+
+// The code is always payment_provider_failed; `reason` and the texts say what to do. The provider's
+// own message is for staff, and is left out.
+api_error payment_failure(payment::trouble const&);
+
+}  // namespace chepiao::api::v1

@@ -1,0 +1,141 @@
+#include "server/v1/watch_json.h"
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "catalog/timetable/place_index.h"
+#include "server/common/all_refusals.h"
+
+namespace chepiao::api::v1 {
+namespace {
+
+std::string_view word_for(watch_state state) {
+  switch (state) {
+    case watch_state::watching:
+      return "WATCHING";
+    case watch_state::ordered:
+      return "ORDERED";
+    case watch_state::told:
+      return "TOLD";
+    case watch_state::stopped:
+      return "STOPPED";
+    case watch_state::over:
+      return "OVER";
+  }
+  std::unreachable();
+}
+
+std::string_view word_for(watch_news::step what) {
+  switch (what) {
+    case watch_news::step::begun:
+      return "begun";
+    case watch_news::step::refused:
+      return "refused";
+    case watch_news::step::ordered:
+      return "ordered";
+    case watch_news::step::told:
+      return "told";
+    case watch_news::step::stopped:
+      return "stopped";
+    case watch_news::step::over:
+      return "over";
+    case watch_news::step::superseded:
+      return "superseded";
+    case watch_news::step::joined:
+      return "joined";
+    case watch_news::step::waited:
+      return "waited";
+    case watch_news::step::left_waiting:
+      return "left_waiting";
+    case watch_news::step::tried:
+      return "tried";
+  }
+  std::unreachable();
+}
+
+// By the operator's clock.
+contract::timestamp watch_time(timetable const& schedule, instant at) {
+  return {at, schedule.utc_offset(station_id{}, at)};
+}
+
+// A place that the timetable no longer has keeps the text that was typed.
+contract::WatchJobWishWaysItem watch_route_json(timetable const& schedule, watched_way const& way) {
+  auto const from = place_index_of(schedule).resolve(way.from);
+  auto const to = place_index_of(schedule).resolve(way.to);
+  return {.from = way.from,
+          .to = way.to,
+          .from_name = from ? from->name : way.from,
+          .from_name_en = from ? from->name_en : way.from,
+          .to_name = to ? to->name : way.to,
+          .to_name_en = to ? to->name_en : way.to};
+}
+
+contract::WatchJobWish watch_criteria_json(timetable const& schedule, watch_wish const& wish) {
+  auto const time_of_day = [](std::int32_t minute) {
+    return fmt::format("{:02}:{:02}", minute / 60, minute % 60);
+  };
+  auto const route = [&](watched_way const& way) { return watch_route_json(schedule, way); };
+  return {.dates = wish.days,
+          .ways = contract::list_of(wish.ways, route),
+          .classes = contract::list_of(wish.classes),
+          .services = contract::list_of(wish.services),
+          .not_services = contract::list_of(wish.not_services),
+          .standing = wish.standing,
+          .only_tell = wish.only_tell,
+          .relay = wish.relay,
+          .longer = wish.longer,
+          .changes = wish.changes,
+          .waitlist = wish.waitlist,
+          .dry = wish.dry,
+          .seats = wish.seats,
+          .group = wish.group,
+          .begins_at = wish.begins == instant{} ? std::nullopt
+                                                : std::optional{watch_time(schedule, wish.begins)},
+          .leaves_from = time_of_day(wish.leaves_from_minute),
+          .leaves_until = time_of_day(wish.leaves_until_minute),
+          .duration_max_minutes = wish.minutes_max,
+          .price_max = count(wish.price_max),
+          .passengers = wish.passengers.size(),
+          .fewest = wish.fewest};
+}
+
+// In the words of the table of refusals, as it is now; nothing for no refusal, or none of today's.
+std::optional<contract::WatchJobNewsItemWhy> watch_refusal_json(std::string_view code) {
+  for (auto const known : all_refusals()) {
+    if (auto const& row = row_of(known); row.wire_code == code) {
+      return contract::WatchJobNewsItemWhy{.code = code, .zh = row.text_zh, .en = row.text_en};
+    }
+  }
+  return std::nullopt;
+}
+
+contract::WatchJobNewsItem watch_event_json(timetable const& schedule, watch_news const& each) {
+  auto const* const run = each.departure ? schedule.find(each.departure->service) : nullptr;
+  return {.at = watch_time(schedule, each.at),
+          .what = word_for(each.what),
+          .why = watch_refusal_json(each.why),
+          .service = run != nullptr ? run->numbers.front() : "",
+          .date = each.departure ? to_text(each.departure->day) : "",
+          .class_ = each.place_class};
+}
+
+}  // namespace
+
+contract::WatchJob watch_job_json(timetable const& schedule, watch_job const& job) {
+  auto const id_text = [](order_id id) { return to_text(id); };
+  auto const event_json = [&](watch_news const& each) { return watch_event_json(schedule, each); };
+  return {.watch_id = to_text(job.id),
+          .status = word_for(job.state),
+          .created_at = watch_time(schedule, job.created_at),
+          .order_id = job.order.transform(id_text),
+          .waitlist_order_id = job.waits.order.transform(id_text),
+          .unmatched_services = contract::list_of(job.wish.unmatched_services),
+          .wish = watch_criteria_json(schedule, job.wish),
+          .news = contract::list_of(job.news, event_json)};
+}
+
+}  // namespace chepiao::api::v1
