@@ -151,8 +151,7 @@ chepiao_library(back_office/shop PUBLIC platform/text PRIVATE back_office/record
 chepiao_library(back_office/counter
   PUBLIC platform/crypto platform/runtime back_office/records sales/pipeline back_office/reporting)
 chepiao_library(back_office/settings
-  PUBLIC back_office/records planning/catalog_versions
-  PRIVATE planning/catalog_drafts
+  PUBLIC back_office/records planning/catalog_drafts
   EXTERNAL Boost::json)
 chepiao_library(back_office/order_notes
   PUBLIC back_office/records identity/accounts

@@ -96,16 +96,14 @@ json::object description_of(selling_setting const& row) {
   return out;
 }
 
-json::array read_tax_rates(field_reader const& in) {
+draft_result<json::array> read_tax_rates(field_reader const& in) {
   auto by_day = std::map<service_day, std::int64_t>{};
-  for (auto const& rate : in.objects("tax-rates", 0, kTaxRatesMax)) {
-    rate.only({"from", "permille"});
-    auto const from = rate.day("from");
-    if (!from) {
-      rate.fail("from", "is required", "不能为空");
-    }
-    if (!by_day.emplace(*from, rate.number("permille", 0, kTaxPermilleMax)).second) {
-      rate.fail("from", "is the date of an earlier rate", "与前面的税率日期重复");
+  for (auto const& rate : TRY(in.objects("tax-rates", 0, kTaxRatesMax))) {
+    TRY(rate.only({"from", "permille"}));
+    auto const from = TRY(rate.day("from"));
+    if (!from) return rate.fail("from", "is required", "不能为空");
+    if (!by_day.emplace(*from, TRY(rate.number("permille", 0, kTaxPermilleMax))).second) {
+      return rate.fail("from", "is the date of an earlier rate", "与前面的税率日期重复");
     }
   }
   auto out = json::array{};
@@ -116,50 +114,52 @@ json::array read_tax_rates(field_reader const& in) {
 }
 
 // The document `invoice-terms`; empty if everything has its default.
-json::object invoice_document(field_reader const& in, std::string const& operator_name) {
+draft_result<json::object> invoice_document(field_reader const& in) {
+  auto const operator_name = TRY(in.text("name"));
   auto const usual_country = invoice_party{}.country;
   auto const country = in.has("seller-country")
-                           ? en16931_country(plain_code(in.text("seller-country")))
+                           ? en16931_country(plain_code(TRY(in.text("seller-country"))))
                            : usual_country;
   if (!country) {
-    in.fail("seller-country", "must be an ISO 3166-1 code such as DE",
-            "应为 ISO 3166-1 国家或地区代码，如 CN");
+    return in.fail("seller-country", "must be an ISO 3166-1 code such as DE",
+                   "应为 ISO 3166-1 国家或地区代码，如 CN");
   }
-  auto const name = in.text("seller-name");
-  auto const tax_number = plain_code(in.text("seller-tax-number"));
-  auto const address = in.text("seller-address", 1000);
-  auto rates = read_tax_rates(in);
+  auto const name = TRY(in.text("seller-name"));
+  auto const tax_number = plain_code(TRY(in.text("seller-tax-number")));
+  auto const address = TRY(in.text("seller-address", 1000));
+  auto rates = TRY(read_tax_rates(in));
   if (name.empty() && tax_number.empty() && address.empty() && rates.empty() &&
       *country == usual_country) {
     return {};
   }
-  return {{"seller", json::object{{"name", name.empty() ? operator_name : name},
-                                  {"tax_number", text_or_null(tax_number)},
-                                  {"address", text_or_null(address)},
-                                  {"country", *country}}},
-          {"tax", rates.empty() ? json::value{} : json::value(std::move(rates))}};
+  return json::object{{"seller", json::object{{"name", name.empty() ? operator_name : name},
+                                              {"tax_number", text_or_null(tax_number)},
+                                              {"address", text_or_null(address)},
+                                              {"country", *country}}},
+                      {"tax", rates.empty() ? json::value{} : json::value(std::move(rates))}};
 }
 
-json::value read_selling_value(field_reader const& in, selling_setting const& row) {
+draft_result<json::value> read_selling_value(field_reader const& in, selling_setting const& row) {
   if (!row.is_choice()) {
     return in.number(row.name, row.min, row.max);
   }
-  auto const choice = in.text(row.name);
+  auto const choice = TRY(in.text(row.name));
   if (std::ranges::count(row.choices, choice, &setting_choice::value) == 0) {
-    in.fail(row.name, fmt::format("must be {} or {}", row.choices[0].value, row.choices[1].value),
-            fmt::format("应为 {} 或 {}", row.choices[0].value, row.choices[1].value));
+    return in.fail(row.name,
+                   fmt::format("must be {} or {}", row.choices[0].value, row.choices[1].value),
+                   fmt::format("应为 {} 或 {}", row.choices[0].value, row.choices[1].value));
   }
   return json::value(choice);
 }
 
-[[noreturn]] void reject_unknown(std::string_view name, json::object const& known) {
+draft_refusal reject_unknown(std::string_view name, json::object const& known) {
   auto names = std::vector<std::string_view>{};
   for (auto const& each : known) {
     names.push_back(each.key());
   }
   auto const field = std::string{utf8_prefix(name, 64)};
-  reject_field(field, field + " is not a setting" + did_you_mean(field, names),
-               field + " 不是已知的设置");
+  return reject_field(field, field + " is not a setting" + did_you_mean(field, names),
+                      field + " 不是已知的设置");
 }
 
 }  // namespace
@@ -202,14 +202,12 @@ json::array describe_settings(catalog_bundle const& stored,
   return out;
 }
 
-catalog_bundle with_settings(catalog_bundle const& content,
-                             json::object const& changes,
-                             instant now) {
+draft_result<catalog_bundle> with_settings(catalog_bundle const& content,
+                                           json::object const& changes,
+                                           instant now) {
   auto values = setting_values(content);
   for (auto const& change : changes) {
-    if (!values.contains(change.key())) {
-      reject_unknown(change.key(), values);
-    }
+    if (!values.contains(change.key())) return reject_unknown(change.key(), values);
     values[change.key()] = change.value();
   }
   auto const in = field_reader{values};
@@ -222,10 +220,11 @@ catalog_bundle with_settings(catalog_bundle const& content,
   // The edits of a draft that is never stored, so the checks are those of the catalog's editors.
   auto edits = draft_edits{};
   auto const view = draft_view{content, edits, now};
-  auto const put = [&](char const* name, json::object document) {
-    if (auto edit = view.edit(collection_named(name), {}, std::move(document))) {
+  auto const put = [&](char const* name, json::object document) -> draft_result<void> {
+    if (auto edit = TRY(view.edit(collection_named(name), {}, std::move(document)))) {
       edits[{name, {}}] = *std::move(edit);
     }
+    return {};
   };
   if (changes_group(kOperatorGroup)) {
     auto network = json::object{};
@@ -234,20 +233,21 @@ catalog_bundle with_settings(catalog_bundle const& content,
         network[row.name] = values.at(row.name);
       }
     }
-    put("network", std::move(network));
+    TRY(put("network", std::move(network)));
   }
   if (changes_group(kInvoiceGroup)) {
-    put("invoice-terms", invoice_document(in, in.text("name")));
+    auto terms = TRY(invoice_document(in));
+    TRY(put("invoice-terms", std::move(terms)));
   }
   auto selling = view.find("selling-settings", {}).value_or(json::object{});
   for (auto const& row : selling_setting_table()) {
     if (!in.has(row.name)) {
       selling.erase(row.name);
     } else if (changes.contains(row.name)) {
-      selling[row.name] = read_selling_value(in, row);
+      selling[row.name] = TRY(read_selling_value(in, row));
     }
   }
-  put("selling-settings", std::move(selling));
+  TRY(put("selling-settings", std::move(selling)));
   return view.build();
 }
 

@@ -6,6 +6,7 @@
 #include <boost/json.hpp>
 
 #include "catalog/bundle/catalog_bundle.h"
+#include "planning/catalog_drafts/draft_error.h"
 #include "platform/base/instant.h"
 #include "sales/live_catalog/catalog_snapshot.h"
 
@@ -23,11 +24,11 @@ boost::json::array describe_settings(catalog_bundle const& stored,
                                      catalog_snapshot const& live,
                                      std::vector<std::string> const& overridden);
 
-// The catalog with these values; null restores a default. Throws draft_error invalid_field, whose
+// The catalog with these values; null restores a default. Refusal: invalid_field, whose
 // field is the setting's name.
-catalog_bundle with_settings(catalog_bundle const&,
-                             boost::json::object const& changes,
-                             instant now);
+draft_result<catalog_bundle> with_settings(catalog_bundle const&,
+                                           boost::json::object const& changes,
+                                           instant now);
 
 // `name`, `before` and `after` of each setting that differs between two setting_values().
 boost::json::array setting_changes(boost::json::object const& before,

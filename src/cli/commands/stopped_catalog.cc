@@ -5,6 +5,7 @@
 #include <iterator>
 #include <optional>
 #include <utility>
+#include <stdexcept>
 #include <vector>
 
 #include "planning/catalog_drafts/draft_store.h"
@@ -138,7 +139,9 @@ class stopped_catalog final : public catalog_target {
 
   std::string schedule(import_request const& request, draft_schedule const& when) override {
     auto random = system_rng{};
-    return draft_store{files_, folder_.path(), random}.add_import(request, when);
+    auto const id = draft_store{files_, folder_.path(), random}.add_import(request, when);
+    if (!id) throw std::runtime_error{id.error().cause_en};
+    return *id;
   }
 
  private:

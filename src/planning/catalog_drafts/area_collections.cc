@@ -33,27 +33,28 @@ class area_collection final : public tariff_list_collection<fare_area> {
       : tariff_list_collection{
             {.name = "areas", .key_fields = {"name"}, .references = {{"stations", "stations"}}}} {}
 
-  boost::json::object check(draft_view const&,
-                            entity_key const&,
-                            field_reader const& in) const override {
-    in.only({"stations"});
-    auto codes = in.texts("stations", 1, 100'000);
+  draft_result<boost::json::object> check(draft_view const&,
+                                          entity_key const&,
+                                          field_reader const& in) const override {
+    TRY(in.only({"stations"}));
+    auto codes = TRY(in.texts("stations", 1, 100'000));
     std::ranges::sort(codes);
     codes.erase(std::ranges::unique(codes).begin(), codes.end());
-    return {{"stations", texts_json(codes)}};
+    return boost::json::object{{"stations", texts_json(codes)}};
   }
 
-  void check_removal(draft_view const& view, entity_key const& key) const override {
+  draft_result<void> check_removal(draft_view const& view, entity_key const& key) const override {
     auto const& prices = view.base().prices();
     auto const area = index_of_area(prices, key[0]);
     for (auto const& f : prices.areas.fares) {
       if (!is_plain(f) &&
           (f.from == area || f.to == area || std::ranges::count(f.through, area) > 0)) {
-        throw draft_error{refusal_code::entity_in_use,
-                          "areas/" + key[0] + " is used by fares of the imported feed",
-                          "areas/" + key[0] + " 仍被导入的票价使用"};
+        return reject(refusal_code::entity_in_use,
+                      "areas/" + key[0] + " is used by fares of the imported feed",
+                      "areas/" + key[0] + " 仍被导入的票价使用");
       }
     }
+    return {};
   }
 
   void remove(catalog_editor& out, entity_key const& key) const override {
@@ -84,9 +85,9 @@ class area_collection final : public tariff_list_collection<fare_area> {
     return {{"stations", texts_json({codes.begin(), codes.end()})}};
   }
 
-  fare_area row_of(catalog_editor& out,
-                   entity_key const& key,
-                   boost::json::object const& value) const override {
+  draft_result<fare_area> row_of(catalog_editor& out,
+                                 entity_key const& key,
+                                 boost::json::object const& value) const override {
     auto made = fare_area{key[0], {}};
     for (auto const& code : texts_in(value, "stations")) {
       made.stations.push_back(out.id_of_station(code));
@@ -105,11 +106,11 @@ class area_fare_collection final : public tariff_list_collection<area_fare> {
              .optional_keys = 4,
              .references = {{"areas", "from"}, {"areas", "to"}, {"classes", "class"}}}} {}
 
-  boost::json::object check(draft_view const&,
-                            entity_key const& key,
-                            field_reader const& in) const override {
+  draft_result<boost::json::object> check(draft_view const&,
+                                          entity_key const& key,
+                                          field_reader const& in) const override {
     if (!key[3].empty()) {
-      check_passenger_name(key[3]);
+      TRY(check_passenger_name(key[3]));
     }
     return checked_amount(in);
   }
@@ -133,9 +134,9 @@ class area_fare_collection final : public tariff_list_collection<area_fare> {
     return {{"amount", count(row.amount)}};
   }
 
-  area_fare row_of(catalog_editor& out,
-                   entity_key const& key,
-                   boost::json::object const& value) const override {
+  draft_result<area_fare> row_of(catalog_editor& out,
+                                 entity_key const& key,
+                                 boost::json::object const& value) const override {
     auto const& all = out.prices().areas.fares;
     auto const old = std::ranges::find_if(all, [&](area_fare const& row) {
       return key_of(out.edited_schedule(), out.prices(), row) == key;
@@ -143,7 +144,7 @@ class area_fare_collection final : public tariff_list_collection<area_fare> {
     auto made = old == all.end() ? area_fare{} : *old;  // with a feed's priority and leg group
     made.from = index_of_area(out.prices(), key[0]);
     made.to = index_of_area(out.prices(), key[1]);
-    made.place_class = key[2].empty() ? std::nullopt : std::optional{out.id_of_class(key[2])};
+    made.place_class = key[2].empty() ? std::nullopt : std::optional{TRY(out.id_of_class(key[2]))};
     made.passenger = passenger_by_name(key[3]);
     made.amount = fare_amount_in(value, "amount");
     return made;

@@ -94,13 +94,13 @@ station& catalog_editor::station_with_code(std::string const& code) {
 
 formation_catalog const& catalog_editor::parsed_formations() {
   if (!parsed_formations_) {
-    auto const source = toml_writer{formations_ ? *formations_ : base_.formations()};
+    auto const source = toml_writer::of(formations_ ? *formations_ : base_.formations()).value();
     parsed_formations_ = formation_catalog::parse(source.text(), "formations.toml");
   }
   return *parsed_formations_;
 }
 
-place_class_id catalog_editor::id_of_class(std::string_view code) {
+draft_result<place_class_id> catalog_editor::id_of_class(std::string_view code) {
   auto const& known = made_.schedule->place_classes;
   auto const index =
       static_cast<std::size_t>(std::ranges::find(known, code, &place_class::code) - known.begin());
@@ -108,33 +108,34 @@ place_class_id catalog_editor::id_of_class(std::string_view code) {
     auto const& defined = parsed_formations().classes();
     auto const found = std::ranges::find(defined, code, &place_class::code);
     if (found == defined.end() || index >= kPlaceClassesMax) {
-      reject_field("class", "a network can use at most 255 classes, all of which must be defined",
-                   "一个路网最多使用 255 种席别，且都必须已定义");
+      return reject_field("class",
+                          "a network can use at most 255 classes, all of which must be defined",
+                          "一个路网最多使用 255 种席别，且都必须已定义");
     }
     schedule().place_classes.push_back(*found);
   }
   return place_class_id{static_cast<std::uint8_t>(index)};
 }
 
-formation catalog_editor::build_formation(std::string const& name) {
+draft_result<formation> catalog_editor::build_formation(std::string const& name) {
   if (!parsed_formations().has(name)) {
-    reject_field("formation", "formation " + name + " is not defined", "没有编组 " + name);
+    return reject_field("formation", "formation " + name + " is not defined", "没有编组 " + name);
   }
   // In the order of their definitions, as an import numbers them.
   for (auto const& code : parsed_formations().classes_of(name)) {
-    id_of_class(code);
+    TRY(id_of_class(code));
   }
-  return parsed_formations().build(name,
-                                   [this](std::string_view code) { return id_of_class(code); });
+  return parsed_formations().build(
+      name, [this](std::string_view code) { return id_of_class(code).value(); });
 }
 
-std::uint32_t catalog_editor::index_of_formation(std::string const& name) {
+draft_result<std::uint32_t> catalog_editor::index_of_formation(std::string const& name) {
   auto& all = schedule().formations;
   auto const found =
       std::ranges::find_if(all, [&](formation const& f) { return f.name == name && !f.assumed; });
   auto const index = static_cast<std::uint32_t>(found - all.begin());
   if (found == all.end()) {
-    all.push_back(build_formation(name));
+    all.push_back(TRY(build_formation(name)));
   }
   return index;
 }
@@ -230,8 +231,8 @@ void catalog_editor::set_row(std::string catalog_bundle::* table,
   }
 }
 
-void catalog_editor::finish_formations() {
-  made_.formations = toml_writer{*formations_}.text();
+draft_result<void> catalog_editor::finish_formations() {
+  made_.formations = TRY(toml_writer::of(*formations_)).text();
   auto const& defined = parsed_formations();
   auto& t = schedule();
   for (auto& known : t.place_classes) {
@@ -241,7 +242,7 @@ void catalog_editor::finish_formations() {
   for (auto& f : t.formations) {
     if (redrawn_.contains(f.name) && defined.has(f.name)) {
       auto const assumed = f.assumed;
-      f = build_formation(f.name);
+      f = TRY(build_formation(f.name));
       f.assumed = assumed;
     }
   }
@@ -258,9 +259,10 @@ void catalog_editor::finish_formations() {
   }
   for (auto const& name : defined.spares(t.place_classes)) {
     if (!t.formation_called(name)) {
-      index_of_formation(name);
+      TRY(index_of_formation(name));
     }
   }
+  return {};
 }
 
 // Tickets keep their times when a train that left at 23:55 leaves at 00:05 (call_times.h).
@@ -323,9 +325,9 @@ void catalog_editor::finish_prices() {
   prices_->build_index();
 }
 
-catalog_bundle catalog_editor::finish() {
+draft_result<catalog_bundle> catalog_editor::finish() {
   if (formations_) {
-    finish_formations();
+    TRY(finish_formations());
   }
   if (schedule_) {
     renumber_shifted_services();
@@ -337,7 +339,8 @@ catalog_bundle catalog_editor::finish() {
     finish_prices();
   }
   if (rules_ || schedule_) {
-    auto book = rules_ ? rulebook::parse(toml_writer{*rules_}.text(), "rules.toml") : *made_.rules;
+    auto book =
+        rules_ ? rulebook::parse(TRY(toml_writer::of(*rules_)).text(), "rules.toml") : *made_.rules;
     book.bind(*made_.schedule);
     made_.rules = std::make_shared<rulebook const>(std::move(book));
   }

@@ -13,6 +13,7 @@
 
 #include "catalog/timetable/formations.h"
 #include "planning/catalog_drafts/base_catalog.h"
+#include "planning/catalog_drafts/draft_error.h"
 
 namespace chepiao {
 
@@ -33,8 +34,8 @@ class catalog_editor {
   // These add what does not exist yet.
   station& station_with_code(std::string const&);
   station_id id_of_station(std::string const& code);
-  place_class_id id_of_class(std::string_view code);
-  std::uint32_t index_of_formation(std::string const& name);
+  draft_result<place_class_id> id_of_class(std::string_view code);
+  draft_result<std::uint32_t> index_of_formation(std::string const& name);
   std::uint32_t index_of_zone(std::string const& name);
   service_id id_of_service(std::string const& key);
 
@@ -49,13 +50,13 @@ class catalog_editor {
   // A null value removes the row.
   void set_row(std::string catalog_bundle::* table, entity_key, std::optional<std::string> value);
 
-  // Throws draft_error, and unusable_feed for a text that its reader refuses. Call once.
-  catalog_bundle finish();
+  // Throws unusable_feed for a text that its reader refuses. Call once.
+  draft_result<catalog_bundle> finish();
 
  private:
   formation_catalog const& parsed_formations();
-  formation build_formation(std::string const& name);
-  void finish_formations();
+  draft_result<formation> build_formation(std::string const& name);
+  draft_result<void> finish_formations();
   void renumber_shifted_services();
   void finish_calendars();
   void finish_transfers();

@@ -17,13 +17,17 @@ collection_list const& all_collections() {
   return kAll;
 }
 
-collection const& collection_named(std::string_view name) {
+draft_result<collection const*> find_collection(std::string_view name) {
   for (auto const& each : all_collections()) {
     if (each->is.name == name) {
-      return *each;
+      return each.get();
     }
   }
-  throw draft_error{refusal_code::not_found};
+  return refuse(refusal_code::not_found);
+}
+
+collection const& collection_named(std::string_view name) {
+  return *find_collection(name).value();
 }
 
 }  // namespace chepiao

@@ -10,6 +10,7 @@
 
 #include <boost/json.hpp>
 
+#include "planning/catalog_drafts/draft_error.h"
 #include "planning/catalog_drafts/entity_key.h"
 
 namespace chepiao {
@@ -50,13 +51,17 @@ class collection {
   // May visit a key twice.
   virtual void each(base_catalog const&, visitor const& visit) const { visit({}, {}); }
   virtual entity_value read(base_catalog const&, entity_key const&) const = 0;
-  // The body in normal form. The view checks the references afterwards. Throws draft_error.
-  virtual boost::json::object check(draft_view const&,
-                                    entity_key const&,
-                                    field_reader const& body) const = 0;
-  // Throws draft_error if something other than a reference prevents it.
-  virtual void check_removal(draft_view const&, entity_key const&) const {}
-  virtual void put(catalog_editor&, entity_key const&, boost::json::object const&) const = 0;
+  // The body in normal form. The view checks the references afterwards.
+  virtual draft_result<boost::json::object> check(draft_view const&,
+                                                  entity_key const&,
+                                                  field_reader const& body) const = 0;
+  // Refuses if something other than a reference prevents it.
+  virtual draft_result<void> check_removal(draft_view const&, entity_key const&) const {
+    return {};
+  }
+  virtual draft_result<void> put(catalog_editor&,
+                                 entity_key const&,
+                                 boost::json::object const&) const = 0;
   virtual void remove(catalog_editor&, entity_key const&) const {}
 
   // The usual form of a key that has several.
@@ -76,8 +81,9 @@ using collection_list = std::vector<std::unique_ptr<collection const>>;
 
 // Each refers only to those before it.
 collection_list const& all_collections();
-// Throws draft_error not_found.
-collection const& collection_named(std::string_view);
+// Refusal: not_found.
+draft_result<collection const*> find_collection(std::string_view name);
+collection const& collection_named(std::string_view);  // which must exist
 
 void add_network_collections(collection_list&);
 void add_formation_collections(collection_list&);

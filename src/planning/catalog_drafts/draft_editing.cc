@@ -21,53 +21,57 @@ void record_edit(draft_edits& edits,
 
 }  // namespace
 
-shared_draft draft_service::readable(std::string const& id) const {
-  return id == kInForce ? std::make_shared<draft const>(draft{.id = id, .name = {}}) : get(id);
+draft_result<shared_draft> draft_service::readable(std::string const& id) const {
+  if (id != kInForce) return get(id);
+  return std::make_shared<draft const>(draft{.id = id, .name = {}});
 }
 
-draft_view draft_service::view_of(draft const& d) {
+draft_result<draft_view> draft_service::view_of(draft const& d) {
   auto const in_force = versions_.in_force();
-  return {d.feed ? feeds_.bundle_of(*d.feed, in_force) : in_force.content, d.edits, time_.now()};
+  return draft_view{d.feed ? TRY(feeds_.bundle_of(*d.feed, in_force)) : in_force.content, d.edits,
+                    time_.now()};
 }
 
-draft_service::written_entity draft_service::edit(
-    std::string const& id,
-    collection const& of,
-    std::string_view key_segment,
-    precondition const& expected,
-    std::function<entity_value(entity_value)> const& change) {
+draft_result<draft_service::written_entity> draft_service::edit(std::string const& id,
+                                                                collection const& of,
+                                                                std::string_view key_segment,
+                                                                precondition const& expected,
+                                                                entity_change const& change) {
   auto const lock = std::lock_guard{edit_mutex_};
-  auto changed = editable(id);
-  auto const view = view_of(changed);
-  auto const key = view.key_of(of, key_segment);
+  auto changed = TRY(editable(id));
+  auto const view = TRY(view_of(changed));
+  auto const key = TRY(view.key_of(of, key_segment));
   auto const before = view.find(of, key);
-  expected.check(entity_tag(before));
-  auto value = change(before);
+  TRY(expected.check(entity_tag(before)));
+  auto value = TRY(change(before));
   auto const is_deletion = !value;
-  record_edit(changed.edits, {std::string{of.is.name}, key}, view.edit(of, key, std::move(value)));
-  auto out = written_entity{.shown = is_deletion ? boost::json::object{} : view.show(of, key),
+  record_edit(changed.edits, {std::string{of.is.name}, key},
+              TRY(view.edit(of, key, std::move(value))));
+  auto out = written_entity{.shown = is_deletion ? boost::json::object{} : TRY(view.show(of, key)),
                             .is_new = !before};
-  save_edits(std::move(changed));
+  TRY(save_edits(std::move(changed)));
   return out;
 }
 
-draft_service::written_batch draft_service::edit_all(std::string const& id,
-                                                     std::vector<entity_write> writes) {
+draft_result<draft_service::written_batch> draft_service::edit_all(
+    std::string const& id, std::vector<entity_write> writes) {
   auto const lock = std::lock_guard{edit_mutex_};
-  auto changed = editable(id);
-  auto const view = view_of(changed);
+  auto changed = TRY(editable(id));
+  auto const view = TRY(view_of(changed));
   auto names = std::vector<draft_view::entity_name>{};
+  auto const apply = [&](entity_write& write) -> draft_result<void> {
+    auto const& of = *write.of;
+    auto const key = TRY(view.key_of(of, write.key));
+    TRY(write.expected.check(entity_tag(view.find(of, key))));
+    auto name = draft_view::entity_name{of.is.name, key};
+    record_edit(changed.edits, name, TRY(view.batch_edit(of, key, std::move(write.value))));
+    names.push_back(std::move(name));
+    return {};
+  };
   for (auto& write : writes) {
-    try {
-      auto const& of = *write.of;
-      auto const key = view.key_of(of, write.key);
-      write.expected.check(entity_tag(view.find(of, key)));
-      auto name = draft_view::entity_name{of.is.name, key};
-      record_edit(changed.edits, name, view.batch_edit(of, key, std::move(write.value)));
-      names.push_back(std::move(name));
-    } catch (draft_error& error) {
-      error.details["index"] = names.size();
-      throw;
+    if (auto done = apply(write); !done) {
+      done.error().details["index"] = names.size();
+      return std::unexpected{std::move(done).error()};
     }
   }
   auto out = written_batch{};
@@ -75,35 +79,35 @@ draft_service::written_batch draft_service::edit_all(std::string const& id,
   for (auto const& name : names) {
     auto const& of = collection_named(name.first);
     if (view.find(of, name.second)) {
-      out.shown.emplace_back(view.show(of, name.second));
+      out.shown.emplace_back(TRY(view.show(of, name.second)));
     } else {
       out.shown.emplace_back(nullptr);
       removed.insert(name);
     }
   }
-  view.check_unused(removed);
-  out.revision = save_edits(std::move(changed));
+  TRY(view.check_unused(removed));
+  out.revision = TRY(save_edits(std::move(changed)));
   return out;
 }
 
 // Saving a form as it was must not outdate a review.
-std::int64_t draft_service::save_edits(draft changed) {
-  auto const is_same = changed.edits == store_.get(changed.id)->edits;
-  return is_same ? changed.revision : save_revision(std::move(changed))->revision;
+draft_result<std::int64_t> draft_service::save_edits(draft changed) {
+  auto const is_same = changed.edits == TRY(store_.get(changed.id))->edits;
+  return is_same ? changed.revision : TRY(save_revision(std::move(changed)))->revision;
 }
 
-void draft_service::discard(std::string const& id,
-                            collection const& of,
-                            std::string_view key,
-                            precondition const& expected) {
+draft_result<void> draft_service::discard(std::string const& id,
+                                          collection const& of,
+                                          std::string_view key,
+                                          precondition const& expected) {
   auto const lock = std::lock_guard{edit_mutex_};
-  auto changed = editable(id);
-  expected.check(draft_tag(changed));
-  auto const name = std::pair{std::string{of.is.name}, view_of(changed).key_of(of, key)};
-  if (changed.edits.erase(name) == 0) {
-    throw draft_error{refusal_code::unknown_entity};
-  }
-  save_revision(std::move(changed));
+  auto changed = TRY(editable(id));
+  TRY(expected.check(draft_tag(changed)));
+  auto const view = TRY(view_of(changed));
+  auto const name = draft_view::entity_name{of.is.name, TRY(view.key_of(of, key))};
+  if (changed.edits.erase(name) == 0) return refuse(refusal_code::unknown_entity);
+  TRY(save_revision(std::move(changed)));
+  return {};
 }
 
 }  // namespace chepiao

@@ -12,7 +12,7 @@ draft_error error_of(activation_outcome const& refused) {
   auto error = draft_error{refused.refusal()};
   auto const risk = std::ranges::find(refused.risks, false, &import_risk::is_accepted);
   if (risk != refused.risks.end() && !risk->listed.empty()) {
-    error = draft_error{error.why, fmt::format("{}. {}", risk->listed.front().en, error.what()),
+    error = draft_error{error.why, fmt::format("{}. {}", risk->listed.front().en, error.cause_en),
                         fmt::format("{}。{}", risk->listed.front().zh, error.cause_zh)};
   }
   error.details["problems"] = problems_json(refused.problems);

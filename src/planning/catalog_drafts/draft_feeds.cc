@@ -30,9 +30,9 @@ draft_error feed_error(std::string const& reason, std::string const& message) {
   return error;
 }
 
-imported_bundle draft_feeds::import(draft_feed const& feed,
-                                    stored_version const& onto,
-                                    import_progress const& progress) {
+draft_result<imported_bundle> draft_feeds::import(draft_feed const& feed,
+                                                  stored_version const& onto,
+                                                  import_progress const& progress) {
   auto request = store_.request_for(feed);
   request.now = time_.now();
   request.sold = versions_.sold();
@@ -45,10 +45,10 @@ imported_bundle draft_feeds::import(draft_feed const& feed,
         onto.info.number == catalog_version{} && onto.content.schedule->stations.empty();
     made = import_bundle(request, is_first ? nullptr : &onto.content, progress);
   } catch (unusable_feed const& wrong) {
-    throw feed_error(wrong.code(), wrong.what());
+    return std::unexpected{feed_error(wrong.code(), wrong.what())};
   }
   if (auto const problems = text_problems(made.bundle); !problems.empty()) {
-    throw feed_error(problems.front().code, problems.front().message);
+    return std::unexpected{feed_error(problems.front().code, problems.front().message)};
   }
   auto const lock = std::lock_guard{mutex_};
   std::erase_if(kept_, [&](kept_import const& each) { return each.folder == feed.folder; });
@@ -57,7 +57,8 @@ imported_bundle draft_feeds::import(draft_feed const& feed,
   return made;
 }
 
-catalog_bundle draft_feeds::bundle_of(draft_feed const& feed, stored_version const& onto) {
+draft_result<catalog_bundle> draft_feeds::bundle_of(draft_feed const& feed,
+                                                    stored_version const& onto) {
   {
     auto const lock = std::lock_guard{mutex_};
     auto const found = std::ranges::find(kept_, feed.folder, &kept_import::folder);
@@ -66,7 +67,7 @@ catalog_bundle draft_feeds::bundle_of(draft_feed const& feed, stored_version con
       return kept_.front().bundle;
     }
   }
-  return import(feed, onto, {}).bundle;
+  return TRY(import(feed, onto, {})).bundle;
 }
 
 void draft_feeds::drop_stale() {

@@ -23,9 +23,11 @@ class draft_feeds {
               std::filesystem::path scratch)
       : store_{store}, versions_{versions}, time_{time}, scratch_{std::move(scratch)} {}
 
-  // Both may take seconds, and throw draft_error feed_unusable.
-  imported_bundle import(draft_feed const&, stored_version const& onto, import_progress const&);
-  catalog_bundle bundle_of(draft_feed const&, stored_version const& onto);
+  // Both may take seconds. Refusal: feed_unusable.
+  draft_result<imported_bundle> import(draft_feed const&,
+                                       stored_version const& onto,
+                                       import_progress const&);
+  draft_result<catalog_bundle> bundle_of(draft_feed const&, stored_version const& onto);
 
   // Frees the results for other versions, and for feeds that no draft has.
   void drop_stale();

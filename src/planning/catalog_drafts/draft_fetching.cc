@@ -33,27 +33,28 @@ std::string content_digest(std::filesystem::path const& archive) {
 
 }  // namespace
 
-void draft_service::import_fetched(std::string const& name, std::string_view archive) {
+draft_result<void> draft_service::import_fetched(std::string const& name,
+                                                 std::string_view archive) {
   auto feed = store_.add_feed(archive);
   // Whoever publishes a timetable does not decide on fees, quotas or invoices.
   feed.keeps_terms = true;
-  auto source = shared_draft{};
+  auto added = draft_result<shared_draft>{};
   try {
     auto const digest = content_digest(store_.request_for(feed).source);
-    source = fetched_before(digest);
-    source = source ? source : add_fetched(name, feed, digest);
+    added = fetched_before(digest);
+    if (*added == nullptr) added = add_fetched(name, feed, digest);
   } catch (unusable_feed const& wrong) {
-    store_.drop_feed(feed);
-    throw feed_error(wrong.code(), wrong.what());
+    added = std::unexpected{feed_error(wrong.code(), wrong.what())};
+  } catch (import_cancelled const&) {
+    added = refuse(refusal_code::stopping);
   } catch (...) {
     store_.drop_feed(feed);
     throw;
   }
-  if (!source->feed || source->feed->folder != feed.folder) {
-    store_.drop_feed(feed);
-  }
+  if (!added || !(*added)->feed || (*added)->feed->folder != feed.folder) store_.drop_feed(feed);
+  auto source = TRY(added);
   auto lock = std::unique_lock{edit_mutex_};
-  source = store_.get(source->id);
+  source = TRY(store_.get(source->id));
   // Staff may have rolled back an activated one, or be preparing an open one.
   auto const is_left_alone = [this](draft const& d) {
     return d.is_activated() || d.revision > 1 || d.schedule || activity(d.id).is_activating;
@@ -64,19 +65,19 @@ void draft_service::import_fetched(std::string const& name, std::string_view arc
     }
   }
   if (is_left_alone(*source)) {
-    return;
+    return {};
   }
-  auto const outcome = activate_locked(source, {}, lock, std::nullopt);
+  auto const outcome = TRY(activate_locked(source, {}, lock, std::nullopt));
   if (outcome && outcome->version) {
     spdlog::info("the fetched timetable is catalog version {}",
                  std::to_underlying(outcome->version->number));
-    return;
+    return {};
   }
   auto const error = outcome ? error_of(*outcome) : draft_error{outcome.error()};
   auto changed = *source;
   changed.failure = failure_json(error, "activation", time_.now());
-  store_.save(std::move(changed));
-  throw draft_error{error};
+  TRY(store_.save(std::move(changed)));
+  return std::unexpected{error};
 }
 
 shared_draft draft_service::fetched_before(std::string const& digest) const {
@@ -91,16 +92,14 @@ shared_draft draft_service::fetched_before(std::string const& digest) const {
   return nullptr;
 }
 
-shared_draft draft_service::add_fetched(std::string const& name,
-                                        draft_feed feed,
-                                        std::string const& digest) {
+draft_result<shared_draft> draft_service::add_fetched(std::string const& name,
+                                                      draft_feed feed,
+                                                      std::string const& digest) {
   feed.format = detect_format(store_.request_for(feed).source);
   auto const onto = versions_.in_force();
-  auto const made = feeds_.import(feed, onto, [this](int, std::string const&) {
-    if (is_stopping_) {
-      throw draft_error{refusal_code::stopping};
-    }
-  });
+  auto const made = TRY(feeds_.import(feed, onto, [this](int, std::string const&) {
+    if (is_stopping_) throw import_cancelled{};
+  }));
   auto record = draft{.id = {},
                       .name = name,
                       .created_at = time_.now(),

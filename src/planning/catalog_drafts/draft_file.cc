@@ -136,7 +136,8 @@ draft decode_draft(std::string_view text) {
   for (auto const& stored : in.at("edits").as_array()) {
     auto const& edit = stored.as_object();
     auto name = std::pair{text_in(edit, "collection"), texts_in(edit, "key")};
-    if (collection_named(name.first).is.key_fields.size() != name.second.size()) {
+    auto const of = find_collection(name.first);
+    if (!of || (*of)->is.key_fields.size() != name.second.size()) {
       throw std::runtime_error{"an edit has a wrong key"};
     }
     out.edits[std::move(name)] = {text_in(edit, "value"), text_in(edit, "base_tag")};

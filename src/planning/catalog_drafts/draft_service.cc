@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <exception>
+#include <tuple>
 #include <utility>
 
 #include <fmt/format.h>
@@ -23,22 +24,21 @@ namespace {
 constexpr auto kActivationRetryWait = seconds{10};
 constexpr auto kActivationRetryTime = std::chrono::minutes{5};
 
-// Thrown from an import's progress to end it.
-struct import_cancelled : std::exception {};
-
 bool may_succeed_later(refusal_id code) {
   return row_of(code).http_status == 503 || code == refusal_code::catalog_outdated;
 }
 
-void check_parent(stored_version const& in_force, std::optional<catalog_version> reviewed) {
+draft_result<void> check_parent(stored_version const& in_force,
+                                std::optional<catalog_version> reviewed) {
   if (reviewed && *reviewed != in_force.info.number) {
     auto const now = std::to_underlying(in_force.info.number);
-    throw draft_error{
+    return reject(
         {refusal_code::catalog_outdated, "parent"},
         fmt::format("Version {} is in force now; review the difference, and send it as parent",
                     now),
-        fmt::format("现行版本已是 {}，请重新查看差异，并在 parent 中填写该版本号", now)};
+        fmt::format("现行版本已是 {}，请重新查看差异，并在 parent 中填写该版本号", now));
   }
+  return {};
 }
 
 // A feed replaces all services, so it would silently undo the versions since its upload.
@@ -53,9 +53,9 @@ draft_error unexpected_error(refusal_id code, std::exception const& cause) {
 
 }  // namespace
 
-void precondition::check(std::string_view tag) const {
+draft_result<void> precondition::check(std::string_view tag) const {
   if (!if_match && !must_be_new && !tag.empty()) {
-    throw draft_error{refusal_code::precondition_required};
+    return refuse(refusal_code::precondition_required);
   }
   // A proxy that compresses makes a tag weak, and a shell drops its quotes.
   auto const names_tag = [&](std::string_view given) {
@@ -64,9 +64,8 @@ void precondition::check(std::string_view tag) const {
   };
   auto const matches =
       !if_match || (!tag.empty() && std::ranges::any_of(split_list(*if_match), names_tag));
-  if (!matches || (must_be_new && !tag.empty())) {
-    throw draft_error{refusal_code::precondition_failed};
-  }
+  if (!matches || (must_be_new && !tag.empty())) return refuse(refusal_code::precondition_failed);
+  return {};
 }
 
 std::string draft_tag(draft const& d) {
@@ -124,36 +123,38 @@ void draft_service::set_activity(std::string const& id, std::optional<draft_acti
   }
 }
 
-draft draft_service::editable(std::string const& id) const {
-  auto const found = store_.get(id);
+draft_result<draft> draft_service::editable(std::string const& id) const {
+  auto const found = TRY(store_.get(id));
   if (found->is_activated()) {
     auto const version = std::to_underlying(found->activated_as);
-    throw draft_error{refusal_code::draft_locked,
-                      fmt::format("The draft has been activated as version {}", version),
-                      fmt::format("该草稿已作为版本 {} 生效", version)};
+    return reject(refusal_code::draft_locked,
+                  fmt::format("The draft has been activated as version {}", version),
+                  fmt::format("该草稿已作为版本 {} 生效", version));
   }
   if (activity(id).is_activating) {
-    throw draft_error{refusal_code::draft_locked, "The draft is being activated", "该草稿正在生效"};
+    return reject(refusal_code::draft_locked, "The draft is being activated", "该草稿正在生效");
   }
   if (found->schedule) {
-    throw draft_error{refusal_code::draft_locked,
-                      "The draft is scheduled; cancel its activation to change it",
-                      "该草稿已定时生效，请先取消定时再修改"};
+    return reject(refusal_code::draft_locked,
+                  "The draft is scheduled; cancel its activation to change it",
+                  "该草稿已定时生效，请先取消定时再修改");
   }
   if (found->upload) {
-    throw draft_error{refusal_code::draft_locked, "The draft's feed is being imported",
-                      "正在导入该草稿的文件"};
+    return reject(refusal_code::draft_locked, "The draft's feed is being imported",
+                  "正在导入该草稿的文件");
   }
   return *found;
 }
 
-shared_draft draft_service::save_revision(draft changed) {
+draft_result<shared_draft> draft_service::save_revision(draft changed) {
   ++changed.revision;
   changed.updated_at = time_.now();
   return store_.save(std::move(changed));
 }
 
-shared_draft draft_service::create(std::string name, std::string comment, account_id author) {
+draft_result<shared_draft> draft_service::create(std::string name,
+                                                 std::string comment,
+                                                 account_id author) {
   auto const lock = std::lock_guard{edit_mutex_};
   auto const now = time_.now();
   return store_.add({.id = {},
@@ -164,36 +165,38 @@ shared_draft draft_service::create(std::string name, std::string comment, accoun
                      .updated_at = now});
 }
 
-shared_draft draft_service::describe(std::string const& id,
-                                     precondition const& expected,
-                                     std::optional<std::string> const& name,
-                                     std::optional<std::string> const& comment) {
+draft_result<shared_draft> draft_service::describe(std::string const& id,
+                                                   precondition const& expected,
+                                                   std::optional<std::string> const& name,
+                                                   std::optional<std::string> const& comment) {
   auto const lock = std::lock_guard{edit_mutex_};
-  auto changed = editable(id);
-  expected.check(draft_tag(changed));
+  auto changed = TRY(editable(id));
+  TRY(expected.check(draft_tag(changed)));
   changed.name = name.value_or(changed.name);
   changed.comment = comment.value_or(changed.comment);
   return save_revision(std::move(changed));
 }
 
-void draft_service::remove(std::string const& id, precondition const& expected) {
+draft_result<void> draft_service::remove(std::string const& id, precondition const& expected) {
   auto const lock = std::lock_guard{edit_mutex_};
-  auto const found = store_.get(id);
+  auto const found = TRY(store_.get(id));
   auto const may_go = found->is_activated() || found->upload;
-  expected.check(draft_tag(may_go ? *found : editable(id)));
+  if (!may_go) TRY(editable(id));
+  TRY(expected.check(draft_tag(*found)));
   store_.remove(id);
+  return {};
 }
 
-shared_draft draft_service::upload(std::string const& id,
-                                   precondition const& expected,
-                                   std::string_view archive,
-                                   std::optional<feed_format> format,
-                                   std::string const& encoding,
-                                   bool replaces_all) {
+draft_result<shared_draft> draft_service::upload(std::string const& id,
+                                                 precondition const& expected,
+                                                 std::string_view archive,
+                                                 std::optional<feed_format> format,
+                                                 std::string const& encoding,
+                                                 bool replaces_all) {
   auto const lock = std::lock_guard{edit_mutex_};
-  auto changed = editable(id);
+  auto changed = TRY(editable(id));
   if (changed.feed || expected.if_match) {
-    expected.check(draft_tag(changed));
+    TRY(expected.check(draft_tag(changed)));
   }
   auto feed = store_.add_feed(archive);
   try {
@@ -202,13 +205,13 @@ shared_draft draft_service::upload(std::string const& id,
     feed.replaces_all = replaces_all;
     changed.upload = feed;
     changed.failure = {};
-    auto saved = store_.save(std::move(changed));
+    auto saved = TRY(store_.save(std::move(changed)));
     // The queue has room for many times the drafts, so it refuses only after stop().
     importer_.run(urgency::money, [this, id, feed] { import_upload(id, feed); });
     return saved;
   } catch (unusable_feed const& wrong) {
     store_.drop_feed(feed);
-    throw feed_error(wrong.code(), wrong.what());
+    return std::unexpected{feed_error(wrong.code(), wrong.what())};
   }
 }
 
@@ -226,9 +229,11 @@ void draft_service::import_upload(std::string const& id, draft_feed feed) {
     };
     auto const onto = versions_.in_force();
     feed.uploaded_onto = onto.info.number;
-    feed.report = import_report_json(feeds_.import(feed, onto, progress).report);
-  } catch (draft_error const& error) {
-    failure = error;
+    if (auto const made = feeds_.import(feed, onto, progress)) {
+      feed.report = import_report_json(made->report);
+    } else {
+      failure = made.error();
+    }
   } catch (std::exception const& error) {
     failure = feed_error("import_failed", error.what());
   }
@@ -242,64 +247,61 @@ void draft_service::import_upload(std::string const& id, draft_feed feed) {
 void draft_service::finish_upload(std::string const& id,
                                   draft_feed feed,
                                   std::optional<draft_error> const& failure) {
-  auto changed = *store_.get(id);
+  auto changed = *store_.get(id).value();
   changed.upload.reset();
   try {
     if (failure) {
-      spdlog::warn("the upload to draft {} was refused: {}", id, failure->what());
+      spdlog::warn("the upload to draft {} was refused: {}", id, failure->cause_en);
       changed.failure = failure_json(*failure, "upload", time_.now());
-      store_.save(std::move(changed));
     } else {
       changed.feed = std::move(feed);
-      save_revision(std::move(changed));
+    }
+    auto const saved =
+        failure ? store_.save(std::move(changed)) : save_revision(std::move(changed));
+    if (!saved) {
+      spdlog::error("the upload to draft {} cannot be saved: {}", id, saved.error().cause_en);
     }
   } catch (std::system_error const& error) {
     spdlog::error("the upload to draft {} cannot be saved: {}", id, error.what());
   }
 }
 
-boost::json::object draft_service::feed_report(std::string const& id) {
-  auto const found = store_.get(id);
-  if (!found->feed) {
-    throw draft_error{refusal_code::unknown_entity};
-  }
-  return import_report_json(feeds_.import(*found->feed, versions_.in_force(), {}).report,
+draft_result<boost::json::object> draft_service::feed_report(std::string const& id) {
+  auto const found = TRY(store_.get(id));
+  if (!found->feed) return refuse(refusal_code::unknown_entity);
+  return import_report_json(TRY(feeds_.import(*found->feed, versions_.in_force(), {})).report,
                             import_report::kListedMax);
 }
 
-void draft_service::remove_feed(std::string const& id, precondition const& expected) {
+draft_result<void> draft_service::remove_feed(std::string const& id, precondition const& expected) {
   auto const lock = std::lock_guard{edit_mutex_};
-  auto changed = editable(id);
-  if (!changed.feed) {
-    throw draft_error{refusal_code::unknown_entity};
-  }
-  expected.check(draft_tag(changed));
+  auto changed = TRY(editable(id));
+  if (!changed.feed) return refuse(refusal_code::unknown_entity);
+  TRY(expected.check(draft_tag(changed)));
   changed.feed.reset();
-  save_revision(std::move(changed));
+  TRY(save_revision(std::move(changed)));
+  return {};
 }
 
-draft_service::built_draft draft_service::build(std::string const& id) {
-  return build(readable(id));
+draft_result<draft_service::built_draft> draft_service::build(std::string const& id) {
+  return build(TRY(readable(id)));
 }
 
-draft_service::built_draft draft_service::build(shared_draft source) {
+draft_result<draft_service::built_draft> draft_service::build(shared_draft source) {
   auto parent = versions_.in_force();
-  auto base = source->feed ? feeds_.bundle_of(*source->feed, parent) : parent.content;
-  auto content = draft_view{std::move(base), source->edits, time_.now()}.build();
-  return {std::move(source), std::move(parent), std::move(content)};
+  auto base = source->feed ? TRY(feeds_.bundle_of(*source->feed, parent)) : parent.content;
+  auto content = TRY(draft_view(std::move(base), source->edits, time_.now()).build());
+  return built_draft{std::move(source), std::move(parent), std::move(content)};
 }
 
-draft draft_service::reviewed(reviewed_draft const& seen) const {
-  auto found = editable(seen.id);
+draft_result<draft> draft_service::reviewed(reviewed_draft const& seen) const {
+  auto found = TRY(editable(seen.id));
   if (found.revision != seen.revision) {
-    throw draft_error{
-        {refusal_code::precondition_failed, "revision"},
-        fmt::format("The draft is at revision {} now; review it again", found.revision),
-        fmt::format("草稿已修改为第 {} 版，请重新审核", found.revision)};
+    return reject({refusal_code::precondition_failed, "revision"},
+                  fmt::format("The draft is at revision {} now; review it again", found.revision),
+                  fmt::format("草稿已修改为第 {} 版，请重新审核", found.revision));
   }
-  if (!found.feed && found.edits.empty()) {
-    throw draft_error{refusal_code::draft_empty};
-  }
+  if (!found.feed && found.edits.empty()) return refuse(refusal_code::draft_empty);
   return found;
 }
 
@@ -311,15 +313,16 @@ bool draft_service::close_if_activated(draft const& d) {
     return d.is_activated();
   }
   try {
-    store_.save({.id = d.id,
-                 .name = d.name,
-                 .comment = d.comment,
-                 .author = d.author,
-                 .created_at = d.created_at,
-                 .updated_at = made->created_at,
-                 .revision = d.revision,
-                 .activated_as = made->number,
-                 .fetched_digest = d.fetched_digest});
+    // Only edits can make a draft too large.
+    std::ignore = store_.save({.id = d.id,
+                               .name = d.name,
+                               .comment = d.comment,
+                               .author = d.author,
+                               .created_at = d.created_at,
+                               .updated_at = made->created_at,
+                               .revision = d.revision,
+                               .activated_as = made->number,
+                               .fetched_digest = d.fetched_digest});
   } catch (std::system_error const& error) {
     spdlog::error("draft {} was activated, but cannot be marked so: {}", d.id, error.what());
   }
@@ -327,33 +330,34 @@ bool draft_service::close_if_activated(draft const& d) {
 }
 
 // Unlocks while it builds and activates, so that other drafts can be edited.
-result<activation_outcome> draft_service::activate_locked(shared_draft const& source,
-                                                          draft_schedule const& how,
-                                                          std::unique_lock<std::mutex>& lock,
-                                                          std::optional<catalog_version> parent) {
-  if (close_if_activated(*source)) {
-    throw draft_error{refusal_code::draft_locked};
-  }
+draft_result<result<activation_outcome>> draft_service::activate_locked(
+    shared_draft const& source,
+    draft_schedule const& how,
+    std::unique_lock<std::mutex>& lock,
+    std::optional<catalog_version> parent) {
+  if (close_if_activated(*source)) return refuse(refusal_code::draft_locked);
   set_activity(source->id, draft_activity{.is_activating = true});
   lock.unlock();
   auto const finish = [&] {
     lock.lock();
     set_activity(source->id, std::nullopt);
   };
-  auto outcome = result<activation_outcome>{};
-  try {
-    auto built = build(source);
-    check_parent(built.parent, parent);
+  auto const attempt = [&]() -> draft_result<result<activation_outcome>> {
+    auto built = TRY(build(source));
+    TRY(check_parent(built.parent, parent));
     auto const& fallback = source->comment.empty() ? source->name : source->comment;
-    outcome =
-        versions_.activate({.content = std::move(built.content),
-                            .parent = built.parent.info.number,
-                            .origin = {.source = version_source::draft,
-                                       .author = how.author,
-                                       .comment = how.comment.empty() ? fallback : how.comment,
-                                       .draft = source->id},
-                            .on_conflict = how.on_conflict,
-                            .guard = source->guard(how.accepted)});
+    return versions_.activate({.content = std::move(built.content),
+                               .parent = built.parent.info.number,
+                               .origin = {.source = version_source::draft,
+                                          .author = how.author,
+                                          .comment = how.comment.empty() ? fallback : how.comment,
+                                          .draft = source->id},
+                               .on_conflict = how.on_conflict,
+                               .guard = source->guard(how.accepted)});
+  };
+  auto outcome = draft_result<result<activation_outcome>>{};
+  try {
+    outcome = attempt();
   } catch (...) {
     finish();
     throw;
@@ -363,50 +367,52 @@ result<activation_outcome> draft_service::activate_locked(shared_draft const& so
   return outcome;
 }
 
-result<activation_outcome> draft_service::activate(reviewed_draft const& seen,
-                                                   draft_schedule const& how) {
+draft_result<result<activation_outcome>> draft_service::activate(reviewed_draft const& seen,
+                                                                 draft_schedule const& how) {
   auto lock = std::unique_lock{edit_mutex_};
-  auto const source = std::make_shared<draft const>(reviewed(seen));
+  auto const source = std::make_shared<draft const>(TRY(reviewed(seen)));
   return activate_locked(source, how, lock, parent_required(*source, seen));
 }
 
-shared_draft draft_service::schedule(reviewed_draft const& seen, draft_schedule const& how) {
+draft_result<shared_draft> draft_service::schedule(reviewed_draft const& seen,
+                                                   draft_schedule const& how) {
   if (how.at <= time_.now()) {
-    reject_field("at", "at must be in the future; leave it out to activate now",
-                 "at 应为将来的时间；立即生效请不要填写");
+    return reject_field("at", "at must be in the future; leave it out to activate now",
+                        "at 应为将来的时间；立即生效请不要填写");
   }
   auto lock = std::unique_lock{edit_mutex_};
-  auto source = std::make_shared<draft const>(reviewed(seen));
+  auto source = std::make_shared<draft const>(TRY(reviewed(seen)));
   lock.unlock();
-  auto const built = build(std::move(source));
-  check_parent(built.parent, parent_required(*built.source, seen));
+  auto const built = TRY(build(std::move(source)));
+  TRY(check_parent(built.parent, parent_required(*built.source, seen)));
   if (auto problems = versions_.check(built.content); !problems.empty()) {
-    throw error_of(
-        {.version = {}, .problems = std::move(problems), .impact = {}, .overridden = {}});
+    return std::unexpected{
+        error_of({.version = {}, .problems = std::move(problems), .impact = {}, .overridden = {}})};
   }
   lock.lock();
-  auto changed = reviewed(seen);
+  auto changed = TRY(reviewed(seen));
   changed.schedule = how;
   changed.failure = {};
-  auto saved = store_.save(std::move(changed));
+  auto saved = TRY(store_.save(std::move(changed)));
   timer_.ring();
   return saved;
 }
 
-void draft_service::cancel_schedule(std::string const& id) {
+draft_result<void> draft_service::cancel_schedule(std::string const& id) {
   auto const lock = std::lock_guard{edit_mutex_};
-  auto changed = *store_.get(id);
+  auto changed = *TRY(store_.get(id));
   if (changed.is_activated() || activity(id).is_activating) {
-    editable(id);  // throws the cause
+    TRY(editable(id));  // gives the cause
   }
   changed.schedule.reset();
-  store_.save(std::move(changed));
+  TRY(store_.save(std::move(changed)));
+  return {};
 }
 
-std::string draft_service::schedule_import(import_request const& request,
-                                           draft_schedule const& how) {
+draft_result<std::string> draft_service::schedule_import(import_request const& request,
+                                                         draft_schedule const& how) {
   auto const lock = std::lock_guard{edit_mutex_};
-  auto id = store_.add_import(request, how);
+  auto id = TRY(store_.add_import(request, how));
   timer_.ring();
   return id;
 }
@@ -422,23 +428,23 @@ shared_draft draft_service::next_scheduled() const {
   return next;
 }
 
-void draft_service::activate_due() {
+draft_result<void> draft_service::activate_due() {
   auto lock = std::unique_lock{edit_mutex_};
   auto const due = next_scheduled();
   if (!due || due->schedule->at > time_.now()) {
-    return;
+    return {};
   }
   auto failure = std::optional<draft_error>{};
   try {
-    auto const outcome = activate_locked(due, *due->schedule, lock, std::nullopt);
+    auto const tried = activate_locked(due, *due->schedule, lock, std::nullopt);
+    auto const outcome =
+        tried ? draft_result<activation_outcome>{*tried} : std::unexpected{tried.error()};
     if (outcome && outcome->version) {
       spdlog::info("the scheduled draft {} was activated as catalog version {}", due->id,
                    std::to_underlying(outcome->version->number));
-      return;
+      return {};
     }
-    failure = outcome ? error_of(*outcome) : draft_error{outcome.error()};
-  } catch (draft_error const& error) {
-    failure = error;
+    failure = outcome ? error_of(*outcome) : outcome.error();
   } catch (std::system_error const& error) {
     failure = unexpected_error(refusal_for(cause_of(error)), error);
   } catch (std::exception const& error) {
@@ -451,15 +457,16 @@ void draft_service::activate_due() {
   auto const may_pass =
       may_succeed_later(failure->why.code) && now - failing_.second < kActivationRetryTime;
   if (may_pass || is_stopping_ || close_if_activated(*due)) {
-    throw draft_error{*failure};
+    return std::unexpected{*failure};
   }
   spdlog::error("the scheduled draft {} was not activated ({}): {}", due->id,
-                row_of(failure->why.code).wire_code, failure->what());
+                row_of(failure->why.code).wire_code, failure->cause_en);
   auto changed = *due;
   changed.schedule.reset();
   changed.failure = failure_json(*failure, "activation", now);
-  store_.save(std::move(changed));
+  TRY(store_.save(std::move(changed)));
   failing_ = {};
+  return {};
 }
 
 milliseconds draft_service::on_timer() {
@@ -473,12 +480,14 @@ milliseconds draft_service::on_timer() {
     return wait > milliseconds{0} ? wait : milliseconds::max();
   }
   auto const is_queued = versions_.run([this] {
-    try {
-      activate_due();
-    } catch (std::exception const& error) {
-      spdlog::error("a scheduled draft could not be activated, and is tried again: {}",
-                    error.what());
+    auto const retry_later = [this](std::string_view cause) {
+      spdlog::error("a scheduled draft could not be activated, and is tried again: {}", cause);
       retry_at_ = time_.now() + kActivationRetryWait;
+    };
+    try {
+      if (auto const done = activate_due(); !done) retry_later(done.error().cause_en);
+    } catch (std::exception const& error) {
+      retry_later(error.what());
     }
     is_due_queued_ = false;
     timer_.ring();

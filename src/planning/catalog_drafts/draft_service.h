@@ -13,6 +13,7 @@
 
 #include <boost/json/object.hpp>
 
+#include "planning/catalog_drafts/draft_error.h"
 #include "planning/catalog_drafts/draft_feeds.h"
 #include "planning/catalog_drafts/draft_store.h"
 #include "planning/catalog_drafts/draft_view.h"
@@ -27,9 +28,9 @@ struct precondition {
   std::optional<std::string> if_match{};  // the header
   bool must_be_new = false;               // If-None-Match: *
 
-  // `tag` is empty when there is nothing yet. Throws draft_error precondition_required or
+  // `tag` is empty when there is nothing yet. Refusal: precondition_required or
   // precondition_failed.
-  void check(std::string_view tag) const;
+  draft_result<void> check(std::string_view tag) const;
 };
 
 std::string draft_tag(draft const&);  // its revision as an ETag
@@ -49,8 +50,7 @@ struct draft_activity {
 };
 
 // Edits, imports, schedules and activates the drafts of a running server. Thread-safe. Methods
-// block, and throw draft_error and std::system_error. Threads: one for edits, one for imports and a
-// timer.
+// block, and throw std::system_error. Threads: one for edits, one for imports and a timer.
 class draft_service {
  public:
   struct parts {
@@ -76,6 +76,7 @@ class draft_service {
     precondition expected;
     entity_value value;  // nothing: delete it
   };
+  using entity_change = std::function<draft_result<entity_value>(entity_value)>;
   struct written_batch {
     boost::json::array shown;  // null for what is gone
     std::int64_t revision = 0;
@@ -96,75 +97,84 @@ class draft_service {
   catalog_service& versions() const { return versions_; }
 
   std::vector<shared_draft> list() const { return store_.list(); }
-  shared_draft get(std::string const& id) const { return store_.get(id); }
-  shared_draft readable(std::string const& id) const;  // like get, but also kInForce
+  draft_result<shared_draft> get(std::string const& id) const { return store_.get(id); }
+  draft_result<shared_draft> readable(std::string const& id) const;  // like get, but also kInForce
   draft_activity activity(std::string const& id) const;
-  shared_draft create(std::string name, std::string comment, account_id author);
-  shared_draft describe(std::string const& id,
-                        precondition const&,
-                        std::optional<std::string> const& name,
-                        std::optional<std::string> const& comment);
-  void remove(std::string const& id, precondition const&);
+  draft_result<shared_draft> create(std::string name, std::string comment, account_id author);
+  draft_result<shared_draft> describe(std::string const& id,
+                                      precondition const&,
+                                      std::optional<std::string> const& name,
+                                      std::optional<std::string> const& comment);
+  draft_result<void> remove(std::string const& id, precondition const&);
 
   // The view refers to the draft.
-  draft_view view_of(draft const&);
+  draft_result<draft_view> view_of(draft const&);
   // `change` turns the entity's value into the new one; nothing means that there is none.
-  written_entity edit(std::string const& id,
-                      collection const&,
-                      std::string_view key,
-                      precondition const&,
-                      std::function<entity_value(entity_value)> const& change);
+  draft_result<written_entity> edit(std::string const& id,
+                                    collection const&,
+                                    std::string_view key,
+                                    precondition const&,
+                                    entity_change const& change);
   // Makes all of the writes, in order, or none. An error has the `index` of its write.
-  written_batch edit_all(std::string const& id, std::vector<entity_write>);
+  draft_result<written_batch> edit_all(std::string const& id, std::vector<entity_write>);
   // Takes back the edit of one entity. The precondition is about the draft.
-  void discard(std::string const& id, collection const&, std::string_view key, precondition const&);
+  draft_result<void> discard(std::string const& id,
+                             collection const&,
+                             std::string_view key,
+                             precondition const&);
 
   // Stores the archive and imports it in the background. Without a format, its files tell.
-  shared_draft upload(std::string const& id,
-                      precondition const&,
-                      std::string_view archive,
-                      std::optional<feed_format>,
-                      std::string const& encoding,
-                      bool replaces_all = false);
+  draft_result<shared_draft> upload(std::string const& id,
+                                    precondition const&,
+                                    std::string_view archive,
+                                    std::optional<feed_format>,
+                                    std::string const& encoding,
+                                    bool replaces_all = false);
   // The feed's report with all findings. A draft keeps only a sample, so it is imported again.
-  boost::json::object feed_report(std::string const& id);
-  void remove_feed(std::string const& id, precondition const&);
+  draft_result<boost::json::object> feed_report(std::string const& id);
+  draft_result<void> remove_feed(std::string const& id, precondition const&);
 
-  built_draft build(std::string const& id);
-  // `how.at` is ignored.
-  result<activation_outcome> activate(reviewed_draft const&, draft_schedule const& how);
+  draft_result<built_draft> build(std::string const& id);
+  // `how.at` is ignored. The inner result is the catalog service's.
+  draft_result<result<activation_outcome>> activate(reviewed_draft const&,
+                                                    draft_schedule const& how);
   // Refuses a draft that has errors now. Its impact on tickets is judged when it is due.
-  shared_draft schedule(reviewed_draft const&, draft_schedule const&);
-  void cancel_schedule(std::string const& id);
-  std::string schedule_import(import_request const&, draft_schedule const&);
+  draft_result<shared_draft> schedule(reviewed_draft const&, draft_schedule const&);
+  draft_result<void> cancel_schedule(std::string const& id);
+  draft_result<std::string> schedule_import(import_request const&, draft_schedule const&);
 
   // Slow. Imports a fetched archive and activates it under the guard, unless it changes nothing or
   // has been activated before. If it is refused, it stays as a draft for staff to review, in place
-  // of an earlier one that nobody has touched, and the cause is thrown.
-  void import_fetched(std::string const& name, std::string_view archive);
+  // of an earlier one that nobody has touched, and the cause is returned.
+  draft_result<void> import_fetched(std::string const& name, std::string_view archive);
 
  private:
-  built_draft build(shared_draft);
+  // Thrown from an import's progress, which is how import_bundle() is ended.
+  struct import_cancelled : std::exception {};
+
+  draft_result<built_draft> build(shared_draft);
   // The draft of that content, unless another fetched one has been activated since; or null.
   shared_draft fetched_before(std::string const& digest) const;
   // The draft counts as activated, and has no feed, if the feed changes nothing.
-  shared_draft add_fetched(std::string const& name, draft_feed, std::string const& digest);
+  draft_result<shared_draft> add_fetched(std::string const& name,
+                                         draft_feed,
+                                         std::string const& digest);
   // These require the edit mutex.
-  draft editable(std::string const& id) const;
-  draft reviewed(reviewed_draft const&) const;
-  shared_draft save_revision(draft);
-  std::int64_t save_edits(draft);  // returns its revision
+  draft_result<draft> editable(std::string const& id) const;
+  draft_result<draft> reviewed(reviewed_draft const&) const;
+  draft_result<shared_draft> save_revision(draft);
+  draft_result<std::int64_t> save_edits(draft);  // returns its revision
   bool close_if_activated(draft const&);
   void finish_upload(std::string const& id, draft_feed, std::optional<draft_error> const& failure);
 
   void set_activity(std::string const& id, std::optional<draft_activity>);
   void import_upload(std::string const& id, draft_feed feed);
-  result<activation_outcome> activate_locked(shared_draft const&,
-                                             draft_schedule const&,
-                                             std::unique_lock<std::mutex>&,
-                                             std::optional<catalog_version> parent);
+  draft_result<result<activation_outcome>> activate_locked(shared_draft const&,
+                                                           draft_schedule const&,
+                                                           std::unique_lock<std::mutex>&,
+                                                           std::optional<catalog_version> parent);
   shared_draft next_scheduled() const;
-  void activate_due();
+  draft_result<void> activate_due();
   milliseconds on_timer();
 
   catalog_service& versions_;

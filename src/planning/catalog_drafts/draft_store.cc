@@ -48,14 +48,15 @@ std::set<std::string> feed_folders_of(shared_draft const& d) {
   return out;
 }
 
-void check_draft_size(draft const& d) {
+draft_result<void> check_draft_size(draft const& d) {
   auto bytes = std::size_t{0};
   for (auto const& [name, edit] : d.edits) {
     bytes += edit.value.size() + key_text(name.second).size();
   }
   if (d.edits.size() > draft_store::kEditsMax || bytes > draft_store::kDraftBytesMax) {
-    throw draft_error{refusal_code::draft_too_large};
+    return refuse(refusal_code::draft_too_large);
   }
+  return {};
 }
 
 }  // namespace
@@ -104,29 +105,25 @@ std::vector<shared_draft> draft_store::list() const {
   return out;
 }
 
-shared_draft draft_store::get(std::string const& id) const {
+draft_result<shared_draft> draft_store::get(std::string const& id) const {
   auto const lock = std::lock_guard{mutex_};
   auto const found = drafts_.find(id);
-  if (found == drafts_.end()) {
-    throw draft_error{refusal_code::unknown_draft};
-  }
+  if (found == drafts_.end()) return refuse(refusal_code::unknown_draft);
   return found->second;
 }
 
-shared_draft draft_store::add(draft made) {
+draft_result<shared_draft> draft_store::add(draft made) {
   if (auto const all = list(); all.size() >= kDraftsMax) {
     auto const oldest = std::ranges::find_if(all.rbegin(), all.rend(), &draft::is_activated);
-    if (oldest == all.rend()) {
-      throw draft_error{refusal_code::too_many_drafts};
-    }
+    if (oldest == all.rend()) return refuse(refusal_code::too_many_drafts);
     remove((*oldest)->id);
   }
   made.id = new_id();
   return save(std::move(made));
 }
 
-shared_draft draft_store::save(draft changed) {
-  check_draft_size(changed);
+draft_result<shared_draft> draft_store::save(draft changed) {
+  TRY(check_draft_size(changed));
   auto const text = encode_draft(changed);
   files_.create_folders(root_);
   files_.write_atomic(file_of(changed.id), std::as_bytes(std::span{text}));
@@ -194,7 +191,8 @@ void draft_store::copy_request(import_request const& request,
   }
 }
 
-std::string draft_store::add_import(import_request const& request, draft_schedule const& schedule) {
+draft_result<std::string> draft_store::add_import(import_request const& request,
+                                                  draft_schedule const& schedule) {
   auto const feed = draft_feed{.folder = new_id(),
                                .format = request.format,
                                .encoding = request.encoding,
@@ -202,13 +200,14 @@ std::string draft_store::add_import(import_request const& request, draft_schedul
   auto const source = std::filesystem::weakly_canonical(request.source).filename().string();
   try {
     copy_request(request, root_ / feed.folder);
-    return add({.id = {},
-                .name = shortened(repaired_utf8("Import of " + source), 200),
-                .created_at = request.now,
-                .updated_at = request.now,
-                .feed = feed,
-                .schedule = schedule})
-        ->id;
+    auto const added = add({.id = {},
+                            .name = shortened(repaired_utf8("Import of " + source), 200),
+                            .created_at = request.now,
+                            .updated_at = request.now,
+                            .feed = feed,
+                            .schedule = schedule});
+    if (!added) drop_feed(feed);
+    return TRY(added)->id;
   } catch (...) {
     drop_feed(feed);
     throw;

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "planning/catalog_drafts/draft.h"
+#include "planning/catalog_drafts/draft_error.h"
 #include "platform/base/io.h"
 #include "platform/base/rng.h"
 
@@ -19,7 +20,7 @@ using shared_draft = std::shared_ptr<draft const>;
 
 // The drafts of a data folder: catalogue/drafts/ holds a file for each, and a folder for each feed.
 // Changes are durable when they return. Thread-safe, but callers serialize the changes of one
-// draft. Methods throw draft_error and std::system_error.
+// draft. Methods throw std::system_error.
 class draft_store {
  public:
   static constexpr auto kDraftsMax = std::size_t{32};
@@ -30,16 +31,16 @@ class draft_store {
   draft_store(io&, std::filesystem::path const& data_folder, rng&);
 
   std::vector<shared_draft> list() const;  // newest first
-  shared_draft get(std::string const& id) const;
+  draft_result<shared_draft> get(std::string const& id) const;
 
   // Gives it an id. The oldest activated draft makes room.
-  shared_draft add(draft);
+  draft_result<shared_draft> add(draft);
   // Removes the feeds that it no longer has.
-  shared_draft save(draft);
+  draft_result<shared_draft> save(draft);
   void remove(std::string const& id);
 
   // A scheduled draft with a copy of the request's files. Returns its id.
-  std::string add_import(import_request const&, draft_schedule const&);
+  draft_result<std::string> add_import(import_request const&, draft_schedule const&);
 
   // The folder is removed at the next start, or by drop_feed, unless a draft is saved with it.
   draft_feed add_feed(std::string_view archive);

@@ -39,18 +39,19 @@ std::string names_text(boost::json::array const& entities) {
   return fmt::format("{}{}", fmt::join(names, ", "), entities.size() > names.size() ? " ..." : "");
 }
 
-void check_new_key(collection const& of, entity_key const& key) {
+draft_result<void> check_new_key(collection const& of, entity_key const& key) {
   for (auto i = std::size_t{0}; i < key.size(); ++i) {
     auto const field = std::string{of.is.key_fields[i]};
     if (key[i].empty() && i + of.is.optional_keys < key.size()) {
-      reject_field(field, field + " is missing from the key in the path",
-                   "路径的键中缺少 " + field);
+      return reject_field(field, field + " is missing from the key in the path",
+                          "路径的键中缺少 " + field);
     }
     if (key[i].size() > field_reader::kTextBytesMax || !printable_length(key[i])) {
-      reject_field(field, field + " must be a printable text of at most 256 bytes",
-                   field + " 应为不超过 256 字节的可打印文本");
+      return reject_field(field, field + " must be a printable text of at most 256 bytes",
+                          field + " 应为不超过 256 字节的可打印文本");
     }
   }
+  return {};
 }
 
 }  // namespace
@@ -85,11 +86,9 @@ entity_value draft_view::find(std::string_view collection_name, entity_key const
   return find(collection_named(collection_name), key);
 }
 
-entity_key draft_view::key_of(collection const& of, std::string_view segment) const {
+draft_result<entity_key> draft_view::key_of(collection const& of, std::string_view segment) const {
   auto key = parse_key(segment, of.is.key_fields.size());
-  if (!key) {
-    throw draft_error{refusal_code::unknown_entity};
-  }
+  if (!key) return refuse(refusal_code::unknown_entity);
   // A feed's codes keep their spelling.
   auto const is_known = [&](std::size_t part) {
     return std::ranges::any_of(of.is.references, [&](collection::reference const& r) {
@@ -134,11 +133,10 @@ void draft_view::add_station_names(collection const& of,
   }
 }
 
-boost::json::object draft_view::show(collection const& of, entity_key const& key) const {
+draft_result<boost::json::object> draft_view::show(collection const& of,
+                                                   entity_key const& key) const {
   auto const value = find(of, key);
-  if (!value) {
-    throw draft_error{refusal_code::unknown_entity};
-  }
+  if (!value) return refuse(refusal_code::unknown_entity);
   auto out = with_key(of, key, *value);
   auto names = boost::json::object{};
   add_station_names(of, out, names);
@@ -214,9 +212,9 @@ boost::json::object draft_view::show_edit(draft_edits::value_type const& entry) 
   return out;
 }
 
-void draft_view::check_references(collection const& of,
-                                  entity_key const& key,
-                                  boost::json::object& value) const {
+draft_result<void> draft_view::check_references(collection const& of,
+                                                entity_key const& key,
+                                                boost::json::object& value) const {
   auto whole = boost::json::value(with_key(of, key, value));
   auto const old = of.read(base_, key);
   auto before = old ? boost::json::value(with_key(of, key, *old)) : boost::json::value{};
@@ -225,32 +223,35 @@ void draft_view::check_references(collection const& of,
     // Imported rules and quotas may name stations that the network lacks.
     auto kept = std::set<std::string, std::less<>>{};
     visit_references(before, path, {}, [&](auto& name, auto const&) { kept.emplace(name); });
+    auto known = draft_result<void>{};
     visit_references(whole, path, {}, [&](boost::json::string& name, std::string const& field) {
-      if (kept.contains(std::string_view{name}) || find(target, {std::string{name}})) {
+      if (!known || kept.contains(std::string_view{name}) || find(target, {std::string{name}})) {
         return;
       }
       auto const plain = plain_code(trimmed(name));
       if (!find(target, {plain})) {
         auto const all = keys(target, {});
         auto const codes = all | std::views::transform([](auto const& k) { return k.front(); });
-        reject_field(field,
-                     fmt::format("{}: there is no \"{}\" in {}{}", field, plain, target.is.name,
-                                 did_you_mean(plain, codes)),
-                     fmt::format("{}：{} 中没有“{}”", field, target.is.name, plain));
+        known = reject_field(field,
+                             fmt::format("{}: there is no \"{}\" in {}{}", field, plain,
+                                         target.is.name, did_you_mean(plain, codes)),
+                             fmt::format("{}：{} 中没有“{}”", field, target.is.name, plain));
       }
       name = plain;
     });
+    TRY(known);
   }
   for (auto& member : value) {
     member.value() = std::move(whole.at(member.key()));
   }
+  return {};
 }
 
-boost::json::object draft_view::checked(collection const& of,
-                                        entity_key const& key,
-                                        boost::json::object body) const {
+draft_result<boost::json::object> draft_view::checked(collection const& of,
+                                                      entity_key const& key,
+                                                      boost::json::object body) const {
   if (!of.read(base_, key)) {
-    check_new_key(of, key);
+    TRY(check_new_key(of, key));
   }
   for (auto const name : kShownFields) {
     body.erase(name);
@@ -258,18 +259,18 @@ boost::json::object draft_view::checked(collection const& of,
   for (auto i = std::size_t{0}; i < key.size(); ++i) {
     auto const name = of.is.key_fields[i];
     auto const in = field_reader{body};
-    if (in.has(name) && text_in(body, name) != key[i] && plain_code(in.text(name)) != key[i]) {
-      in.fail(name, "differs from the key in the path, which cannot be changed",
-              "与路径中的键不一致，键不能修改");
+    if (in.has(name) && text_in(body, name) != key[i] && plain_code(TRY(in.text(name))) != key[i]) {
+      return in.fail(name, "differs from the key in the path, which cannot be changed",
+                     "与路径中的键不一致，键不能修改");
     }
     body.erase(name);
   }
-  auto value = of.check(*this, key, field_reader{body});
-  check_references(of, key, value);
+  auto value = TRY(of.check(*this, key, field_reader{body}));
+  TRY(check_references(of, key, value));
   return value;
 }
 
-void draft_view::check_unused(std::set<entity_name> const& removed) const {
+draft_result<void> draft_view::check_unused(std::set<entity_name> const& removed) const {
   auto used = std::optional<entity_name>{};
   auto users = boost::json::array{};
   auto total = std::size_t{0};
@@ -305,33 +306,30 @@ void draft_view::check_unused(std::set<entity_name> const& removed) const {
     error.details = {{"entity", entity_name_json(used->first, used->second)},
                      {"users", std::move(users)},
                      {"users_total", total}};
-    throw error;
+    return std::unexpected{error};
   }
+  return {};
 }
 
-std::optional<draft_edit> draft_view::edit(collection const& of,
-                                           entity_key const& key,
-                                           entity_value body) const {
+draft_result<std::optional<draft_edit>> draft_view::edit(collection const& of,
+                                                         entity_key const& key,
+                                                         entity_value body) const {
   auto const is_deletion = !body && !of.deleted();
-  auto made = batch_edit(of, key, std::move(body));
+  auto made = TRY(batch_edit(of, key, std::move(body)));
   if (is_deletion) {
-    check_unused({{std::string{of.is.name}, key}});
+    TRY(check_unused({{std::string{of.is.name}, key}}));
   }
   return made;
 }
 
-std::optional<draft_edit> draft_view::batch_edit(collection const& of,
-                                                 entity_key const& key,
-                                                 entity_value body) const {
-  if (body ? is_void(of, key) : !find(of, key)) {
-    throw draft_error{refusal_code::unknown_entity};
-  }
-  auto value = body ? checked(of, key, *std::move(body)) : of.deleted();
+draft_result<std::optional<draft_edit>> draft_view::batch_edit(collection const& of,
+                                                               entity_key const& key,
+                                                               entity_value body) const {
+  if (body ? is_void(of, key) : !find(of, key)) return refuse(refusal_code::unknown_entity);
+  auto value = body ? TRY(checked(of, key, *std::move(body))) : of.deleted();
   if (!value) {
-    if (of.is_document()) {
-      throw draft_error{refusal_code::method_not_allowed};
-    }
-    of.check_removal(*this, key);
+    if (of.is_document()) return refuse(refusal_code::method_not_allowed);
+    TRY(of.check_removal(*this, key));
   }
   auto const text = value == of.implied(*this, key) ? std::string{} : json_text_of(value);
   auto const base_text = json_text_of(of.read(base_, key));
@@ -342,7 +340,7 @@ std::optional<draft_edit> draft_view::batch_edit(collection const& of,
   return draft_edit{text, earlier != nullptr ? earlier->base_tag : tag_of_json(base_text)};
 }
 
-void draft_view::check_edits() const {
+draft_result<void> draft_view::check_edits() const {
   auto conflicts = boost::json::array{};
   for (auto const& [name, edit] : edits_) {
     if (conflicts.size() < kEntitiesNamedMax &&
@@ -359,34 +357,35 @@ void draft_view::check_edits() const {
             names),
         fmt::format("{} 在草稿修改之后又有变动，请撤销草稿中的修改后重做", names)};
     error.details["conflicts"] = std::move(conflicts);
-    throw error;
+    return std::unexpected{error};
   }
   auto removed = std::set<entity_name>{};
   for (auto const& [name, edit] : edits_) {
     auto const& of = collection_named(name.first);
-    try {
-      if (edit.value.empty()) {
-        of.check_removal(*this, name.second);
-        removed.insert(name);
-      } else if (!is_void(of, name.second)) {
-        checked(of, name.second, value_of_edit(edit).value());
-      }
-    } catch (draft_error& error) {
-      error.details["entity"] = entity_name_json(name.first, name.second);
-      throw;
+    auto valid = draft_result<void>{};
+    if (edit.value.empty()) {
+      valid = of.check_removal(*this, name.second);
+      removed.insert(name);
+    } else if (!is_void(of, name.second)) {
+      auto const value = checked(of, name.second, value_of_edit(edit).value());
+      if (!value) valid = std::unexpected{value.error()};
+    }
+    if (!valid) {
+      valid.error().details["entity"] = entity_name_json(name.first, name.second);
+      return valid;
     }
   }
-  check_unused(removed);
+  return check_unused(removed);
 }
 
-catalog_bundle draft_view::build() const {
-  check_edits();
+draft_result<catalog_bundle> draft_view::build() const {
+  TRY(check_edits());
   auto editor = catalog_editor{base_};
   try {
     for (auto const& of : all_collections()) {
       for (auto const& [name, edit] : edits_) {
         if (name.first == of->is.name && !edit.value.empty() && !is_void(*of, name.second)) {
-          of->put(editor, name.second, value_of_edit(edit).value());
+          TRY(of->put(editor, name.second, value_of_edit(edit).value()));
         }
       }
     }
@@ -401,8 +400,8 @@ catalog_bundle draft_view::build() const {
     return editor.finish();
   } catch (unusable_feed const& wrong) {
     // A rule over several entities, such as "one set must be for all sales".
-    reject_field(wrong.code() == "bad_rules" ? "rule-sets" : "formations", wrong.what(),
-                 fmt::format("各项之间不一致（{}）", wrong.what()));
+    return reject_field(wrong.code() == "bad_rules" ? "rule-sets" : "formations", wrong.what(),
+                        fmt::format("各项之间不一致（{}）", wrong.what()));
   }
 }
 

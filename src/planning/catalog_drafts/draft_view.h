@@ -11,12 +11,13 @@
 #include "planning/catalog_drafts/base_catalog.h"
 #include "planning/catalog_drafts/collection.h"
 #include "planning/catalog_drafts/draft.h"
+#include "planning/catalog_drafts/draft_error.h"
 #include "platform/base/instant.h"
 
 namespace chepiao {
 
 // A catalog as it is with a draft's edits, entity by entity and without building it. For one
-// thread. The edits must outlive it. Methods throw draft_error.
+// thread. The edits must outlive it.
 class draft_view {
  public:
   using entity_name = std::pair<std::string, entity_key>;
@@ -28,36 +29,44 @@ class draft_view {
   service_day today() const { return today_; }
 
   // The key that a path segment means; a full-width code is its ASCII form.
-  entity_key key_of(collection const&, std::string_view segment) const;
+  draft_result<entity_key> key_of(collection const&, std::string_view segment) const;
   entity_value find(collection const&, entity_key const&) const;
   entity_value find(std::string_view collection_name, entity_key const&) const;
   // Sorted, except that those with `search` as a whole word come first.
   std::vector<entity_key> keys(collection const&, std::string_view search) const;
   // The value with its key's fields, `key`, `etag`, `edit` and the `station_names` of its codes.
-  boost::json::object show(collection const&, entity_key const&) const;
+  draft_result<boost::json::object> show(collection const&, entity_key const&) const;
   // "added", "changed" or "removed"; empty if the draft has not edited it.
   std::string_view change_of(collection const&, entity_key const&) const;
   // An edit as `collection`, `key`, `edit`, `conflict`, `before`, `after` and `station_names`.
   boost::json::object show_edit(draft_edits::value_type const&) const;
 
   // The edit that gives the entity this value, or deletes it. Nothing when the base is like that.
-  std::optional<draft_edit> edit(collection const&, entity_key const&, entity_value body) const;
+  draft_result<std::optional<draft_edit>> edit(collection const&,
+                                               entity_key const&,
+                                               entity_value body) const;
   // The same without check_unused, which reads the whole catalog and so is called once for a batch.
-  std::optional<draft_edit> batch_edit(collection const&, entity_key const&, entity_value) const;
-  // Throws entity_in_use if something refers to one of these.
-  void check_unused(std::set<entity_name> const&) const;
+  draft_result<std::optional<draft_edit>> batch_edit(collection const&,
+                                                     entity_key const&,
+                                                     entity_value) const;
+  // Refusal: entity_in_use if something refers to one of these.
+  draft_result<void> check_unused(std::set<entity_name> const&) const;
 
   // The base with the edits, which are checked again because the base may be a later one.
-  catalog_bundle build() const;
+  draft_result<catalog_bundle> build() const;
 
  private:
   draft_edit const* edit_of(collection const&, entity_key const&) const;
   bool is_void(collection const&, entity_key const&) const;
   void add_station_names(collection const&, boost::json::value, boost::json::object& names) const;
   bool is_conflict(collection const&, entity_key const&, draft_edit const&) const;
-  boost::json::object checked(collection const&, entity_key const&, boost::json::object) const;
-  void check_references(collection const&, entity_key const&, boost::json::object&) const;
-  void check_edits() const;
+  draft_result<boost::json::object> checked(collection const&,
+                                            entity_key const&,
+                                            boost::json::object) const;
+  draft_result<void> check_references(collection const&,
+                                      entity_key const&,
+                                      boost::json::object&) const;
+  draft_result<void> check_edits() const;
 
   base_catalog base_;
   draft_edits const& edits_;

@@ -90,11 +90,13 @@ struct entity_field {
            collect_service_field(view.base(), key, path, out);
   }
 
-  void check_known(char const* parameter) const {
+  draft_result<void> check_known(char const* parameter) const {
     if (!is_known) {
-      reject_field(parameter, fmt::format("{}: {} have no such field", parameter, of.is.name),
-                   fmt::format("{}：{} 没有这个字段", parameter, of.is.name));
+      return reject_field(parameter,
+                          fmt::format("{}: {} have no such field", parameter, of.is.name),
+                          fmt::format("{}：{} 没有这个字段", parameter, of.is.name));
     }
+    return {};
   }
 };
 
@@ -116,14 +118,14 @@ std::string natural_order_text(std::string_view text) {
   return out;
 }
 
-void keep_matching(std::vector<entity_key>& keys,
-                   draft_view const& view,
-                   collection const& of,
-                   std::string_view where) {
+draft_result<void> keep_matching(std::vector<entity_key>& keys,
+                                 draft_view const& view,
+                                 collection const& of,
+                                 std::string_view where) {
   auto const colon = where.find(':');
   if (colon == std::string_view::npos) {
-    reject_field("where", "where must be a field and a value, such as city:Lisboa",
-                 "where 应为字段和值，如 city:北京");
+    return reject_field("where", "where must be a field and a value, such as city:Lisboa",
+                        "where 应为字段和值，如 city:北京");
   }
   auto field = entity_field{view, of, where.substr(0, colon), keys.empty()};
   auto const is_wanted = [&](auto const& value) {
@@ -132,14 +134,14 @@ void keep_matching(std::vector<entity_key>& keys,
   std::erase_if(keys, [&](entity_key const& key) {
     return std::ranges::none_of(field.values_of(key), is_wanted);
   });
-  field.check_known("where");
+  return field.check_known("where");
 }
 
 // By the field's first value. Entities without one come last in either direction.
-void sort_by_field(std::vector<entity_key>& keys,
-                   draft_view const& view,
-                   collection const& of,
-                   std::string_view sort) {
+draft_result<void> sort_by_field(std::vector<entity_key>& keys,
+                                 draft_view const& view,
+                                 collection const& of,
+                                 std::string_view sort) {
   auto const is_descending = sort.starts_with('-');
   auto field = entity_field{view, of, sort.substr(is_descending ? 1 : 0), keys.empty()};
   using rank = std::optional<std::pair<double, std::string>>;
@@ -155,7 +157,7 @@ void sort_by_field(std::vector<entity_key>& keys,
     }
     ranked.emplace_back(std::move(made), std::move(key));
   }
-  field.check_known("sort");
+  TRY(field.check_known("sort"));
   std::ranges::stable_sort(ranked, [&](auto const& a, auto const& b) {
     if (!a.first || !b.first) {
       return a.first.has_value() && !b.first.has_value();
@@ -163,6 +165,7 @@ void sort_by_field(std::vector<entity_key>& keys,
     return is_descending ? b.first < a.first : a.first < b.first;
   });
   std::ranges::transform(ranked, keys.begin(), [](auto& each) { return std::move(each.second); });
+  return {};
 }
 
 template <typename Item, typename Show>
@@ -179,20 +182,20 @@ boost::json::object page_json(std::vector<Item> const& all, entity_page const& p
 
 }  // namespace
 
-boost::json::object list_entities(draft_view const& view,
-                                  collection const& of,
-                                  entity_page const& page) {
+draft_result<boost::json::object> list_entities(draft_view const& view,
+                                                collection const& of,
+                                                entity_page const& page) {
   auto keys = view.keys(of, page.search);
   if (page.only_edited) {
     std::erase_if(keys, [&](entity_key const& key) { return view.change_of(of, key).empty(); });
   }
   if (!page.where.empty()) {
-    keep_matching(keys, view, of, page.where);
+    TRY(keep_matching(keys, view, of, page.where));
   }
   if (!page.sort.empty()) {
-    sort_by_field(keys, view, of, page.sort);
+    TRY(sort_by_field(keys, view, of, page.sort));
   }
-  return page_json(keys, page, [&](entity_key const& key) { return view.show(of, key); });
+  return page_json(keys, page, [&](entity_key const& key) { return view.show(of, key).value(); });
 }
 
 boost::json::object list_edits(draft_view const& view, entity_page const& page) {

@@ -5,6 +5,7 @@
 
 #include <boost/json/object.hpp>
 
+#include "planning/catalog_drafts/draft_error.h"
 #include "planning/catalog_drafts/draft_view.h"
 
 // Pages of a draft's entities and edits, as `items`, `total` and `next_cursor`.
@@ -21,8 +22,10 @@ struct entity_page {
   std::size_t limit = 50;
 };
 
-// Throws draft_error invalid_field for a field that the collection does not have.
-boost::json::object list_entities(draft_view const&, collection const&, entity_page const&);
+// Refusal: invalid_field for a field that the collection does not have.
+draft_result<boost::json::object> list_entities(draft_view const&,
+                                                collection const&,
+                                                entity_page const&);
 // Uses only the page's search, offset and limit.
 boost::json::object list_edits(draft_view const&, entity_page const&);
 

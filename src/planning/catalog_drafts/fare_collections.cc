@@ -32,19 +32,21 @@ class fare_settings_document final : public collection {
                                {"rounding_step", base.prices().rounding_step}};
   }
 
-  boost::json::object check(draft_view const&,
-                            entity_key const&,
-                            field_reader const& in) const override {
-    in.only({"assumed", "rounding_step", "currency", "currency_exponent"});  // two are only shown
-    return {{"assumed", in.flag("assumed", false)},
-            {"rounding_step", in.number("rounding_step", 1, 1'000'000)}};
+  draft_result<boost::json::object> check(draft_view const&,
+                                          entity_key const&,
+                                          field_reader const& in) const override {
+    TRY(in.only(
+        {"assumed", "rounding_step", "currency", "currency_exponent"}));  // two are only shown
+    return boost::json::object{{"assumed", TRY(in.flag("assumed", false))},
+                               {"rounding_step", TRY(in.number("rounding_step", 1, 1'000'000))}};
   }
 
-  void put(catalog_editor& out,
-           entity_key const&,
-           boost::json::object const& value) const override {
+  draft_result<void> put(catalog_editor& out,
+                         entity_key const&,
+                         boost::json::object const& value) const override {
     out.prices().assumed = value.at("assumed").as_bool();
     out.prices().rounding_step = value.at("rounding_step").to_number<std::int32_t>();
+    return {};
   }
 
   void describe(draft_view const& view,
@@ -86,21 +88,23 @@ class pair_fare_collection final : public collection {
                : boost::json::object{{"amount", count(base.prices().pairs[found.front()].amount)}};
   }
 
-  boost::json::object check(draft_view const&,
-                            entity_key const&,
-                            field_reader const& in) const override {
+  draft_result<boost::json::object> check(draft_view const&,
+                                          entity_key const&,
+                                          field_reader const& in) const override {
     return checked_amount(in);
   }
 
-  void put(catalog_editor& out,
-           entity_key const& key,
-           boost::json::object const& value) const override {
+  draft_result<void> put(catalog_editor& out,
+                         entity_key const& key,
+                         boost::json::object const& value) const override {
     remove(out, key);
+    auto const class_id = TRY(out.id_of_class(key[2]));
     out.prices().pairs.push_back({.kind = key[3],
                                   .from = out.id_of_station(key[0]),
                                   .to = out.id_of_station(key[1]),
-                                  .place_class = out.id_of_class(key[2]),
+                                  .place_class = class_id,
                                   .amount = fare_amount_in(value, "amount")});
+    return {};
   }
 
   void remove(catalog_editor& out, entity_key const& key) const override {
@@ -134,12 +138,13 @@ class rate_collection final : public tariff_list_collection<distance_rate> {
                                 .optional_keys = 1,
                                 .references = {{"classes", "class"}}}} {}
 
-  boost::json::object check(draft_view const&,
-                            entity_key const&,
-                            field_reader const& in) const override {
-    in.only({"minor_per_1000_km", "minimum"});
-    return {{"minor_per_1000_km", in.number("minor_per_1000_km", 1, kFareAmountMax)},
-            {"minimum", in.number("minimum", 0, kFareAmountMax, 0)}};
+  draft_result<boost::json::object> check(draft_view const&,
+                                          entity_key const&,
+                                          field_reader const& in) const override {
+    TRY(in.only({"minor_per_1000_km", "minimum"}));
+    return boost::json::object{
+        {"minor_per_1000_km", TRY(in.number("minor_per_1000_km", 1, kFareAmountMax))},
+        {"minimum", TRY(in.number("minimum", 0, kFareAmountMax, 0))}};
   }
 
  private:
@@ -154,11 +159,12 @@ class rate_collection final : public tariff_list_collection<distance_rate> {
     return {{"minor_per_1000_km", row.minor_per_1000_km}, {"minimum", count(row.minimum)}};
   }
 
-  distance_rate row_of(catalog_editor& out,
-                       entity_key const& key,
-                       boost::json::object const& value) const override {
-    return {key[1], out.id_of_class(key[0]), value.at("minor_per_1000_km").as_int64(),
-            fare_amount_in(value, "minimum")};
+  draft_result<distance_rate> row_of(catalog_editor& out,
+                                     entity_key const& key,
+                                     boost::json::object const& value) const override {
+    auto const class_id = TRY(out.id_of_class(key[0]));
+    return distance_rate{key[1], class_id, value.at("minor_per_1000_km").as_int64(),
+                         fare_amount_in(value, "minimum")};
   }
 };
 
@@ -166,12 +172,12 @@ class discount_collection final : public tariff_list_collection<passenger_rate> 
  public:
   discount_collection() : tariff_list_collection{{.name = "discounts", .key_fields = {"type"}}} {}
 
-  boost::json::object check(draft_view const&,
-                            entity_key const& key,
-                            field_reader const& in) const override {
-    check_passenger_name(key[0]);
-    in.only({"percent"});
-    return {{"percent", in.number("percent", 0, 100)}};
+  draft_result<boost::json::object> check(draft_view const&,
+                                          entity_key const& key,
+                                          field_reader const& in) const override {
+    TRY(check_passenger_name(key[0]));
+    TRY(in.only({"percent"}));
+    return boost::json::object{{"percent", TRY(in.number("percent", 0, 100))}};
   }
 
  private:
@@ -186,10 +192,11 @@ class discount_collection final : public tariff_list_collection<passenger_rate> 
     return {{"percent", row.percent}};
   }
 
-  passenger_rate row_of(catalog_editor&,
-                        entity_key const& key,
-                        boost::json::object const& value) const override {
-    return {passenger_by_name(key[0]).value(), value.at("percent").to_number<std::int32_t>()};
+  draft_result<passenger_rate> row_of(catalog_editor&,
+                                      entity_key const& key,
+                                      boost::json::object const& value) const override {
+    return passenger_rate{passenger_by_name(key[0]).value(),
+                          value.at("percent").to_number<std::int32_t>()};
   }
 };
 
@@ -201,46 +208,46 @@ class band_collection final : public tariff_list_collection<band_table> {
                                 .optional_keys = 2,
                                 .references = {{"classes", "class"}}}} {}
 
-  boost::json::object check(draft_view const&,
-                            entity_key const& key,
-                            field_reader const& in) const override {
+  draft_result<boost::json::object> check(draft_view const&,
+                                          entity_key const& key,
+                                          field_reader const& in) const override {
     if (!key[2].empty() && !berth_by_name(key[2])) {
-      reject_field("berth", "berth must be lower, middle or upper",
-                   "berth 应为 lower、middle 或 upper");
+      return reject_field("berth", "berth must be lower, middle or upper",
+                          "berth 应为 lower、middle 或 upper");
     }
-    in.only({"rows"});
-    return json_of(read_bands(in));
+    TRY(in.only({"rows"}));
+    return json_of(TRY(read_bands(in)));
   }
 
  private:
-  static fare_parts read_parts(field_reader const& row) {
+  static draft_result<fare_parts> read_parts(field_reader const& row) {
     auto parts = fare_parts{};
     if (!row.has("parts")) {
-      parts[fare_part::seat] = minor_units{row.number("amount", 1, kFareAmountMax)};
+      parts[fare_part::seat] = minor_units{TRY(row.number("amount", 1, kFareAmountMax))};
       return parts;
     }
-    auto const in = row.nested("parts");
-    in.only({kPartNames[0], kPartNames[1], kPartNames[2], kPartNames[3], kPartNames[4]});
+    auto const in = TRY(row.nested("parts"));
+    TRY(in.only({kPartNames[0], kPartNames[1], kPartNames[2], kPartNames[3], kPartNames[4]}));
     for (auto i = std::size_t{0}; i < kFareParts; ++i) {
-      parts.amounts.at(i) = minor_units{in.number(kPartNames.at(i), 0, kFareAmountMax, 0)};
+      parts.amounts.at(i) = minor_units{TRY(in.number(kPartNames.at(i), 0, kFareAmountMax, 0))};
     }
     auto const total = count(parts.total());
     if (total == 0 || total > kFareAmountMax ||
-        row.number("amount", 1, kFareAmountMax, total) != total) {
-      row.fail("parts", "must add up to amount", "之和应等于 amount");
+        TRY(row.number("amount", 1, kFareAmountMax, total)) != total) {
+      return row.fail("parts", "must add up to amount", "之和应等于 amount");
     }
     return parts;
   }
 
-  static std::vector<fare_band> read_bands(field_reader const& in) {
+  static draft_result<std::vector<fare_band>> read_bands(field_reader const& in) {
     constexpr auto kKmMax = 1'000'000;
     auto out = std::vector<fare_band>{};
-    for (auto const& row : in.objects("rows", 1, 10'000)) {
-      row.only({"km_from", "km_to", "amount", "parts"});
-      auto const from = row.number("km_from", out.empty() ? 0 : out.back().km_to + 1, kKmMax);
+    for (auto const& row : TRY(in.objects("rows", 1, 10'000))) {
+      TRY(row.only({"km_from", "km_to", "amount", "parts"}));
+      auto const from = TRY(row.number("km_from", out.empty() ? 0 : out.back().km_to + 1, kKmMax));
       out.push_back({static_cast<std::int32_t>(from),
-                     static_cast<std::int32_t>(row.number("km_to", from, kKmMax)),
-                     read_parts(row)});
+                     static_cast<std::int32_t>(TRY(row.number("km_to", from, kKmMax))),
+                     TRY(read_parts(row))});
     }
     return out;
   }
@@ -278,11 +285,12 @@ class band_collection final : public tariff_list_collection<band_table> {
     return json_of(row.rows);
   }
 
-  band_table row_of(catalog_editor& out,
-                    entity_key const& key,
-                    boost::json::object const& value) const override {
-    return {key[1], out.id_of_class(key[0]), berth_by_name(key[2]),
-            read_bands(field_reader{value})};
+  draft_result<band_table> row_of(catalog_editor& out,
+                                  entity_key const& key,
+                                  boost::json::object const& value) const override {
+    auto bands = TRY(read_bands(field_reader{value}));
+    auto const class_id = TRY(out.id_of_class(key[0]));
+    return band_table{key[1], class_id, berth_by_name(key[2]), std::move(bands)};
   }
 };
 

@@ -31,16 +31,16 @@ boost::json::object fare_rules_json(tariff const& prices, timetable const& sched
 // The document as the file's own reader understands it, in a network that has whichever classes it
 // names. The view checks afterwards that they exist.
 struct parsed_fare_rules {
-  explicit parsed_fare_rules(field_reader const& in) {
-    in.only({"executed", "multiplier", "passenger_rule"});
+  draft_result<void> parse(field_reader const& in) {
+    TRY(in.only({"executed", "multiplier", "passenger_rule"}));
     auto codes = std::set<std::string>{};
     for (auto const* const list : {"multiplier", "passenger_rule"}) {
-      for (auto const& rule : in.objects(list, 0, kFareRulesMax)) {
-        for (auto& code : rule.texts("classes", 0, kNamedClassesMax)) {
+      for (auto const& rule : TRY(in.objects(list, 0, kFareRulesMax))) {
+        for (auto& code : TRY(rule.texts("classes", 0, kNamedClassesMax))) {
           codes.insert(std::move(code));
         }
         if (codes.size() > kNamedClassesMax) {
-          rule.fail("classes", "names too many classes", "包含的席别过多");
+          return rule.fail("classes", "names too many classes", "包含的席别过多");
         }
       }
     }
@@ -48,18 +48,19 @@ struct parsed_fare_rules {
       classes.place_classes.emplace_back().code = code;
     }
     classes.build_index();
-    auto const written = toml_writer{in.object()};
+    auto const written = TRY(toml_writer::of(in.object()));
     auto report = import_report{};
     try {
       parse_fare_rules(written.text(), classes, report, prices);
     } catch (unusable_feed const& wrong) {
-      written.reject(wrong.what(), {}, "multiplier");
+      return written.reject(wrong.what(), {}, "multiplier");
     }
     // The reader drops a rule whose class it cannot find, which would lose it silently.
     if (!report.findings.empty()) {
-      in.fail("classes", "must be class codes without spaces around them",
-              "应为席别代码，前后不能有空格");
+      return in.fail("classes", "must be class codes without spaces around them",
+                     "应为席别代码，前后不能有空格");
     }
+    return {};
   }
 
   timetable classes;
@@ -77,29 +78,33 @@ class fare_rules_document final : public collection {
     return fare_rules_json(base.prices(), base.schedule());
   }
 
-  boost::json::object check(draft_view const&,
-                            entity_key const&,
-                            field_reader const& in) const override {
-    auto const parsed = parsed_fare_rules{in};
+  draft_result<boost::json::object> check(draft_view const&,
+                                          entity_key const&,
+                                          field_reader const& in) const override {
+    auto parsed = parsed_fare_rules{};
+    TRY(parsed.parse(in));
     return fare_rules_json(parsed.prices, parsed.classes);
   }
 
-  void put(catalog_editor& out,
-           entity_key const&,
-           boost::json::object const& value) const override {
-    auto parsed = parsed_fare_rules{field_reader{value}};
-    auto const renumber_classes = [&](auto& rules) {
+  draft_result<void> put(catalog_editor& out,
+                         entity_key const&,
+                         boost::json::object const& value) const override {
+    auto parsed = parsed_fare_rules{};
+    TRY(parsed.parse(field_reader{value}));
+    auto const renumber_classes = [&](auto& rules) -> draft_result<void> {
       for (auto& rule : rules) {
         for (auto& id : rule.classes) {
-          id = out.id_of_class(parsed.classes.place_classes[position(id)].code);
+          id = TRY(out.id_of_class(parsed.classes.place_classes[position(id)].code));
         }
       }
+      return {};
     };
-    renumber_classes(parsed.prices.multipliers);
-    renumber_classes(parsed.prices.rules);
+    TRY(renumber_classes(parsed.prices.multipliers));
+    TRY(renumber_classes(parsed.prices.rules));
     out.prices().multipliers = std::move(parsed.prices.multipliers);
     out.prices().rules = std::move(parsed.prices.rules);
     out.prices().executed = parsed.prices.executed;
+    return {};
   }
 };
 

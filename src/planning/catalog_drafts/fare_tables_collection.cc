@@ -15,16 +15,17 @@ std::string passenger_name_of(passenger_type type) {
   return std::string{passenger_name(type)};
 }
 
-void check_passenger_name(std::string const& name) {
+draft_result<void> check_passenger_name(std::string const& name) {
   if (!passenger_by_name(name)) {
-    reject_field("type", "type must be adult, child, student or disabled",
-                 "type 应为 adult、child、student 或 disabled");
+    return reject_field("type", "type must be adult, child, student or disabled",
+                        "type 应为 adult、child、student 或 disabled");
   }
+  return {};
 }
 
-boost::json::object checked_amount(field_reader const& in) {
-  in.only({"amount"});
-  return {{"amount", in.number("amount", 1, kFareAmountMax)}};
+draft_result<boost::json::object> checked_amount(field_reader const& in) {
+  TRY(in.only({"amount"}));
+  return boost::json::object{{"amount", TRY(in.number("amount", 1, kFareAmountMax))}};
 }
 
 minor_units fare_amount_in(boost::json::object const& value, std::string_view name) {

@@ -9,6 +9,7 @@
 
 #include "planning/catalog_drafts/catalog_editor.h"
 #include "planning/catalog_drafts/collection.h"
+#include "planning/catalog_drafts/draft_error.h"
 
 // What the collections of a tariff's tables share. Amounts are in minor units.
 
@@ -18,10 +19,10 @@ inline constexpr auto kFareAmountMax = std::int64_t{1'000'000'000};
 
 std::string const& class_code_of(timetable const&, place_class_id);
 std::string passenger_name_of(passenger_type);
-void check_passenger_name(std::string const&);  // throws draft_error
+draft_result<void> check_passenger_name(std::string const&);
 
 // No journey is free: elsewhere an amount of 0 means that there is no price.
-boost::json::object checked_amount(field_reader const&);
+draft_result<boost::json::object> checked_amount(field_reader const&);
 minor_units fare_amount_in(boost::json::object const& value, std::string_view name);
 
 // A short list of the tariff, searched row by row.
@@ -47,10 +48,10 @@ class tariff_list_collection : public collection {
     return std::nullopt;
   }
 
-  void put(catalog_editor& out,
-           entity_key const& key,
-           boost::json::object const& value) const final {
-    auto made = row_of(out, key, value);
+  draft_result<void> put(catalog_editor& out,
+                         entity_key const& key,
+                         boost::json::object const& value) const final {
+    auto made = TRY(row_of(out, key, value));
     auto& all = rows(out.prices());
     auto const first = std::ranges::find_if(all, has_key(out, key));
     if (first == all.end()) {
@@ -59,6 +60,7 @@ class tariff_list_collection : public collection {
       *first = std::move(made);
       all.erase(std::remove_if(first + 1, all.end(), has_key(out, key)), all.end());
     }
+    return {};
   }
 
   void remove(catalog_editor& out, entity_key const& key) const override {
@@ -77,7 +79,9 @@ class tariff_list_collection : public collection {
   // Empty for a row that the API does not show.
   virtual entity_key key_of(timetable const&, tariff const&, Row const&) const = 0;
   virtual boost::json::object value_of(timetable const&, Row const&) const = 0;
-  virtual Row row_of(catalog_editor&, entity_key const&, boost::json::object const&) const = 0;
+  virtual draft_result<Row> row_of(catalog_editor&,
+                                   entity_key const&,
+                                   boost::json::object const&) const = 0;
 };
 
 }  // namespace chepiao

@@ -20,18 +20,21 @@ std::string field_reader::path_of(std::string_view name) const {
   return path_.empty() ? std::string{name} : fmt::format("{}.{}", path_, name);
 }
 
-void field_reader::fail(std::string_view name, std::string_view en, std::string_view zh) const {
+draft_refusal field_reader::fail(std::string_view name,
+                                 std::string_view en,
+                                 std::string_view zh) const {
   auto const path = path_of(name);
-  reject_field(path, fmt::format("{} {}", path, en), fmt::format("{} {}", path, zh));
+  return reject_field(path, fmt::format("{} {}", path, en), fmt::format("{} {}", path, zh));
 }
 
-void field_reader::only(std::initializer_list<std::string_view> known) const {
+draft_result<void> field_reader::only(std::initializer_list<std::string_view> known) const {
   for (auto const& member : *object_) {
     if (std::ranges::find(known, std::string_view{member.key()}) == known.end()) {
       auto const name = utf8_prefix(member.key(), 64);
-      fail(name, "is not a known field" + did_you_mean(name, known), "不是已知的字段");
+      return fail(name, "is not a known field" + did_you_mean(name, known), "不是已知的字段");
     }
   }
+  return {};
 }
 
 boost::json::value const* field_reader::find(std::string_view name) const {
@@ -41,7 +44,7 @@ boost::json::value const* field_reader::find(std::string_view name) const {
   return is_absent ? nullptr : value;
 }
 
-std::string field_reader::text(std::string_view name, std::size_t bytes_max) const {
+draft_result<std::string> field_reader::text(std::string_view name, std::size_t bytes_max) const {
   auto const* const value = find(name);
   if (value == nullptr) {
     return {};
@@ -50,24 +53,23 @@ std::string field_reader::text(std::string_view name, std::size_t bytes_max) con
     return std::to_string(value->get_int64());
   }
   if (!value->is_string() || value->get_string().size() > bytes_max) {
-    fail(name, fmt::format("must be text of at most {} bytes", bytes_max),
-         fmt::format("应为不超过 {} 字节的文本", bytes_max));
+    return fail(name, fmt::format("must be text of at most {} bytes", bytes_max),
+                fmt::format("应为不超过 {} 字节的文本", bytes_max));
   }
   return display_name(value->get_string());
 }
 
-std::string field_reader::required_text(std::string_view name, std::size_t bytes_max) const {
-  auto out = text(name, bytes_max);
-  if (out.empty()) {
-    fail(name, "is required", "不能为空");
-  }
+draft_result<std::string> field_reader::required_text(std::string_view name,
+                                                      std::size_t bytes_max) const {
+  auto out = TRY(text(name, bytes_max));
+  if (out.empty()) return fail(name, "is required", "不能为空");
   return out;
 }
 
-std::int64_t field_reader::number(std::string_view name,
-                                  std::int64_t min,
-                                  std::int64_t max,
-                                  std::optional<std::int64_t> otherwise) const {
+draft_result<std::int64_t> field_reader::number(std::string_view name,
+                                                std::int64_t min,
+                                                std::int64_t max,
+                                                std::optional<std::int64_t> otherwise) const {
   auto const* const value = find(name);
   if (value == nullptr && otherwise) {
     return *otherwise;
@@ -81,13 +83,15 @@ std::int64_t field_reader::number(std::string_view name,
     out = typed.find_first_of(".,") == std::string::npos ? parse_whole(typed) : out;
   }
   if (!out || *out < min || *out > max) {
-    fail(name, fmt::format("must be a whole number from {} to {}", min, max),
-         fmt::format("应为 {} 到 {} 的整数", min, max));
+    return fail(name, fmt::format("must be a whole number from {} to {}", min, max),
+                fmt::format("应为 {} 到 {} 的整数", min, max));
   }
   return *out;
 }
 
-std::optional<double> field_reader::decimal(std::string_view name, double min, double max) const {
+draft_result<std::optional<double>> field_reader::decimal(std::string_view name,
+                                                          double min,
+                                                          double max) const {
   auto const* const value = find(name);
   if (value == nullptr) {
     return std::nullopt;
@@ -95,129 +99,127 @@ std::optional<double> field_reader::decimal(std::string_view name, double min, d
   auto out = std::optional<double>{};
   if (value->is_number()) {
     out = value->to_number<double>();
-  } else if (auto const typed = parse_decimal(value->is_string() ? text(name) : "")) {
+  } else if (auto const typed = parse_decimal(value->is_string() ? TRY(text(name)) : "")) {
     out = typed->to_double();
   }
   if (!out || !(min <= *out && *out <= max)) {
-    fail(name, fmt::format("must be a number from {} to {}", min, max),
-         fmt::format("应为 {} 到 {} 的数字", min, max));
+    return fail(name, fmt::format("must be a number from {} to {}", min, max),
+                fmt::format("应为 {} 到 {} 的数字", min, max));
   }
   return out;
 }
 
-bool field_reader::flag(std::string_view name, bool otherwise) const {
+draft_result<bool> field_reader::flag(std::string_view name, bool otherwise) const {
   auto const* const value = find(name);
   if (value == nullptr || value->is_bool()) {
     return value == nullptr ? otherwise : value->get_bool();
   }
-  auto const typed = parse_flag(value->is_string() || value->is_int64() ? text(name) : "");
-  if (!typed) {
-    fail(name, "must be true or false", "应为 true 或 false");
-  }
+  auto const typed = parse_flag(value->is_string() || value->is_int64() ? TRY(text(name)) : "");
+  if (!typed) return fail(name, "must be true or false", "应为 true 或 false");
   return *typed;
 }
 
-std::optional<service_day> field_reader::day(std::string_view name) const {
+draft_result<std::optional<service_day>> field_reader::day(std::string_view name) const {
   if (!has(name)) {
     return std::nullopt;
   }
-  auto const typed = parse_date(text(name));
-  if (!typed) {
-    fail(name, typed.error(), "应为日期，如 2026-12-28");
-  }
+  auto const typed = parse_date(TRY(text(name)));
+  if (!typed) return fail(name, typed.error(), "应为日期，如 2026-12-28");
   return *typed;
 }
 
-std::optional<std::int32_t> field_reader::time_s(std::string_view name) const {
-  auto const written = half_width(text(name));
+draft_result<std::optional<std::int32_t>> field_reader::time_s(std::string_view name) const {
+  auto const written = half_width(TRY(text(name)));
   if (written.find_first_not_of('-') == std::string::npos) {  // as printed timetables have it
     return std::nullopt;
   }
   auto const typed = parse_time(written);
   if (!typed) {
-    fail(name, typed.error(), "应为时间，如 08:05；次日从 24:00 起算");
+    return fail(name, typed.error(), "应为时间，如 08:05；次日从 24:00 起算");
   }
   return *typed;
 }
 
-std::string field_reader::zone(std::string_view name) const {
-  auto out = half_width(text(name));
+draft_result<std::string> field_reader::zone(std::string_view name) const {
+  auto out = half_width(TRY(text(name)));
   if (!out.empty() && !timetable_builder::zone_known(out)) {
-    fail(name, "must be an IANA time zone such as Asia/Shanghai",
-         "应为 IANA 时区名称，如 Asia/Shanghai");
+    return fail(name, "must be an IANA time zone such as Asia/Shanghai",
+                "应为 IANA 时区名称，如 Asia/Shanghai");
   }
   return out;
 }
 
-boost::json::array const& field_reader::list(std::string_view name,
-                                             std::size_t min,
-                                             std::size_t max) const {
+draft_result<boost::json::array const*> field_reader::list(std::string_view name,
+                                                           std::size_t min,
+                                                           std::size_t max) const {
   static auto const kNone = boost::json::array{};
   auto const* const value = find(name);
   auto const* const out = value == nullptr ? &kNone : value->if_array();
   if (out == nullptr || out->size() < min || out->size() > max) {
-    fail(name, fmt::format("must be a list of {} to {} items", min, max),
-         fmt::format("应为包含 {} 到 {} 项的列表", min, max));
-  }
-  return *out;
-}
-
-// Reads each item as a field called "name[index]".
-template <typename Read>
-auto field_reader::items(std::string_view name, std::size_t min, std::size_t max, Read read) const {
-  auto out = std::vector<decltype(read(*this, name))>{};
-  for (auto const& item : list(name, min, max)) {
-    auto const item_name = api::path_in(std::string{name}, out.size());
-    auto wrapper = boost::json::object{};
-    wrapper[item_name] = item;
-    auto const reader = field_reader{wrapper, path_};
-    if (!reader.has(item_name)) {
-      fail(item_name, "is required", "不能为空");
-    }
-    out.push_back(read(reader, item_name));
+    return fail(name, fmt::format("must be a list of {} to {} items", min, max),
+                fmt::format("应为包含 {} 到 {} 项的列表", min, max));
   }
   return out;
 }
 
-std::vector<std::string> field_reader::texts(std::string_view name,
-                                             std::size_t min,
-                                             std::size_t max) const {
-  return items(name, min, max, [](field_reader const& in, std::string_view item) {
+// Reads each item as a field called "name[index]".
+template <typename Item, typename Read>
+draft_result<std::vector<Item>> field_reader::items(std::string_view name,
+                                                    std::size_t min,
+                                                    std::size_t max,
+                                                    Read read) const {
+  auto out = std::vector<Item>{};
+  for (auto const& item : *TRY(list(name, min, max))) {
+    auto const item_name = api::path_in(std::string{name}, out.size());
+    auto wrapper = boost::json::object{};
+    wrapper[item_name] = item;
+    auto const reader = field_reader{wrapper, path_};
+    if (!reader.has(item_name)) return fail(item_name, "is required", "不能为空");
+    out.push_back(TRY(read(reader, item_name)));
+  }
+  return out;
+}
+
+draft_result<std::vector<std::string>> field_reader::texts(std::string_view name,
+                                                           std::size_t min,
+                                                           std::size_t max) const {
+  return items<std::string>(name, min, max, [](field_reader const& in, std::string_view item) {
     return in.required_text(item);
   });
 }
 
-std::vector<service_day> field_reader::days(std::string_view name, std::size_t max) const {
-  return items(name, 0, max,
-               [](field_reader const& in, std::string_view item) { return in.day(item).value(); });
+draft_result<std::vector<service_day>> field_reader::days(std::string_view name,
+                                                          std::size_t max) const {
+  return items<service_day>(
+      name, 0, max, [](field_reader const& in, std::string_view item) -> draft_result<service_day> {
+        return TRY(in.day(item)).value();
+      });
 }
 
-std::vector<std::int64_t> field_reader::numbers(std::string_view name,
-                                                std::int64_t min,
-                                                std::int64_t max) const {
-  return items(
+draft_result<std::vector<std::int64_t>> field_reader::numbers(std::string_view name,
+                                                              std::int64_t min,
+                                                              std::int64_t max) const {
+  return items<std::int64_t>(
       name, 0, static_cast<std::size_t>(max - min + 1),
       [&](field_reader const& in, std::string_view item) { return in.number(item, min, max); });
 }
 
-std::vector<field_reader> field_reader::objects(std::string_view name,
-                                                std::size_t min,
-                                                std::size_t max) const {
+draft_result<std::vector<field_reader>> field_reader::objects(std::string_view name,
+                                                              std::size_t min,
+                                                              std::size_t max) const {
   auto out = std::vector<field_reader>{};
-  for (auto const& item : list(name, min, max)) {
+  for (auto const& item : *TRY(list(name, min, max))) {
     auto const item_name = api::path_in(std::string{name}, out.size());
-    if (!item.is_object()) {
-      fail(item_name, "must be an object", "应为对象");
-    }
+    if (!item.is_object()) return fail(item_name, "must be an object", "应为对象");
     out.emplace_back(item.get_object(), path_of(item_name));
   }
   return out;
 }
 
-field_reader field_reader::nested(std::string_view name) const {
+draft_result<field_reader> field_reader::nested(std::string_view name) const {
   auto const* const value = find(name);
   if (value == nullptr || !value->is_object()) {
-    fail(name, "must be an object", "应为对象");
+    return fail(name, "must be an object", "应为对象");
   }
   return field_reader{value->get_object(), path_of(name)};
 }

@@ -50,22 +50,23 @@ class class_collection final : public formation_file_collection {
   class_collection()
       : formation_file_collection{{.name = "classes", .key_fields = {"code"}}, kClassTables} {}
 
-  boost::json::object check(draft_view const&,
-                            entity_key const&,
-                            field_reader const& in) const override {
-    in.only({"name_zh", "name_en", "standing_percent"});
-    return {{"name_zh", in.required_text("name_zh")},
-            {"name_en", in.required_text("name_en")},
-            {"standing_percent", in.number("standing_percent", 0, 100, 0)}};
+  draft_result<boost::json::object> check(draft_view const&,
+                                          entity_key const&,
+                                          field_reader const& in) const override {
+    TRY(in.only({"name_zh", "name_en", "standing_percent"}));
+    return boost::json::object{{"name_zh", TRY(in.required_text("name_zh"))},
+                               {"name_en", TRY(in.required_text("name_en"))},
+                               {"standing_percent", TRY(in.number("standing_percent", 0, 100, 0))}};
   }
 
-  void put(catalog_editor& out,
-           entity_key const& key,
-           boost::json::object const& value) const override {
+  draft_result<void> put(catalog_editor& out,
+                         entity_key const& key,
+                         boost::json::object const& value) const override {
     kClassTables.put(out.formations(), {{"code", key[0]},
                                         {"zh", value.at("name_zh")},
                                         {"en", value.at("name_en")},
                                         {"standing_percent", value.at("standing_percent")}});
+    return {};
   }
 
  private:
@@ -92,49 +93,50 @@ class coach_layout_collection final : public formation_file_collection {
                                   kCoachTables} {}
 
   // The file's own reader draws the coach, in a file that defines whichever classes it names.
-  boost::json::object check(draft_view const& view,
-                            entity_key const& key,
-                            field_reader const& in) const override {
-    in.only({"blocks"});
+  draft_result<boost::json::object> check(draft_view const& view,
+                                          entity_key const& key,
+                                          field_reader const& in) const override {
+    TRY(in.only({"blocks"}));
     auto blocks = boost::json::array{};
     auto classes = boost::json::array{};
-    for (auto const& block : in.objects("blocks", 0, 100)) {
-      block.only({"class", "letters", "rows", "first_row", "missing", "labels", "berths", "sides",
-                  "compartments", "numbering", "seats"});
-      auto const code = block.required_text("class");
+    for (auto const& block : TRY(in.objects("blocks", 0, 100))) {
+      TRY(block.only({"class", "letters", "rows", "first_row", "missing", "labels", "berths",
+                      "sides", "compartments", "numbering", "seats"}));
+      auto const code = TRY(block.required_text("class"));
       classes.emplace_back(boost::json::object{{"code", code}, {"zh", code}, {"en", code}});
       blocks.emplace_back(block.object()).as_object()["class"] = code;
     }
     if (blocks.empty()) {
-      check_others_have_places(view, key[0], in);
+      TRY(check_others_have_places(view, key[0], in));
     }
     auto file = boost::json::object{{"extends", "built-in"}, {"class", std::move(classes)}};
     file["coach"].emplace_array().emplace_back(
         boost::json::object{{"type", key[0]}, {"blocks", std::move(blocks)}});
-    auto const written = toml_writer{file};
+    auto const written = TRY(toml_writer::of(file));
     try {
       formation_catalog::parse(written.text(), "formations.toml");
     } catch (unusable_feed const& wrong) {
-      written.reject(wrong.what(), "coach[0]", "blocks");
+      return written.reject(wrong.what(), "coach[0]", "blocks");
     }
     return value_of(toml_to_json(written.text()).at("coach").at(0).as_object());
   }
 
-  void put(catalog_editor& out,
-           entity_key const& key,
-           boost::json::object const& value) const override {
+  draft_result<void> put(catalog_editor& out,
+                         entity_key const& key,
+                         boost::json::object const& value) const override {
     kCoachTables.put(out.formations(), {{"type", key[0]}, {"blocks", value.at("blocks")}});
     for (auto const& each : out.formations().at("formation").as_array()) {
       if (std::ranges::count(texts_in(each.as_object(), "coaches"), key[0]) > 0) {
         out.redraw_formation(kFormationTables.name_of(each));
       }
     }
+    return {};
   }
 
  private:
-  static void check_others_have_places(draft_view const& view,
-                                       std::string const& type,
-                                       field_reader const& in) {
+  static draft_result<void> check_others_have_places(draft_view const& view,
+                                                     std::string const& type,
+                                                     field_reader const& in) {
     auto const has_places = [&](boost::json::value const& coach) {
       auto const other = text_in(coach.as_object(), "type");
       return other != type && may_have_places(view, other);
@@ -142,11 +144,12 @@ class coach_layout_collection final : public formation_file_collection {
     auto const& formations = collection_named("formations");
     for (auto const& name : view.keys(formations, {})) {
       if (std::ranges::none_of(view.find(formations, name)->at("coaches").as_array(), has_places)) {
-        in.fail("blocks",
-                fmt::format("must not be empty: formation {} would have no places", name[0]),
-                fmt::format("不能为空，否则编组 {} 将没有席位", name[0]));
+        return in.fail("blocks",
+                       fmt::format("must not be empty: formation {} would have no places", name[0]),
+                       fmt::format("不能为空，否则编组 {} 将没有席位", name[0]));
       }
     }
+    return {};
   }
 
   boost::json::object value_of(boost::json::object const& table) const override {
@@ -162,33 +165,34 @@ class formation_collection final : public formation_file_collection {
                                    .references = {{"coach-layouts", "coaches.type"}}},
                                   kFormationTables} {}
 
-  boost::json::object check(draft_view const& view,
-                            entity_key const&,
-                            field_reader const& in) const override {
-    in.only({"coaches"});
+  draft_result<boost::json::object> check(draft_view const& view,
+                                          entity_key const&,
+                                          field_reader const& in) const override {
+    TRY(in.only({"coaches"}));
     auto coaches = boost::json::array{};
     auto numbers = std::set<std::string>{};
     auto has_places = false;
-    for (auto const& coach : in.objects("coaches", 1, 99)) {
-      coach.only({"number", "type"});
-      auto number = plain_code(coach.text("number", 16));
+    for (auto const& coach : TRY(in.objects("coaches", 1, 99))) {
+      TRY(coach.only({"number", "type"}));
+      auto number = plain_code(TRY(coach.text("number", 16)));
       number = number.empty() ? default_number(coaches.size()) : number;
       if (!numbers.insert(number).second) {
-        coach.fail("number", "is that of an earlier coach", "与前面的车厢重复");
+        return coach.fail("number", "is that of an earlier coach", "与前面的车厢重复");
       }
-      auto const type = coach.required_text("type");
+      auto const type = TRY(coach.required_text("type"));
       has_places = has_places || may_have_places(view, type);
       coaches.emplace_back(boost::json::object{{"number", number}, {"type", type}});
     }
     if (!has_places) {
-      in.fail("coaches", "must include a coach with seats or berths", "至少应有一节车厢设有席位");
+      return in.fail("coaches", "must include a coach with seats or berths",
+                     "至少应有一节车厢设有席位");
     }
-    return {{"coaches", std::move(coaches)}};
+    return boost::json::object{{"coaches", std::move(coaches)}};
   }
 
-  void put(catalog_editor& out,
-           entity_key const& key,
-           boost::json::object const& value) const override {
+  draft_result<void> put(catalog_editor& out,
+                         entity_key const& key,
+                         boost::json::object const& value) const override {
     auto types = boost::json::array{};
     auto numbers = boost::json::array{};
     for (auto const& coach : value.at("coaches").as_array()) {
@@ -199,6 +203,7 @@ class formation_collection final : public formation_file_collection {
         out.formations(),
         {{"name", key[0]}, {"coaches", std::move(types)}, {"numbers", std::move(numbers)}});
     out.redraw_formation(key[0]);
+    return {};
   }
 
  private:
@@ -227,36 +232,38 @@ class formation_rules_document final : public collection {
   entity_value read(base_catalog const& base, entity_key const&) const override {
     auto rules = boost::json::array{};
     for (auto const& rule : base.formations().at("rule").as_array()) {
-      rules.emplace_back(rule_of(field_reader{rule.as_object()}));
+      rules.emplace_back(rule_of(field_reader{rule.as_object()}).value_or(rule.as_object()));
     }
     return boost::json::object{{"default", base.formations().at("default")},
                                {"rules", std::move(rules)}};
   }
 
-  boost::json::object check(draft_view const&,
-                            entity_key const&,
-                            field_reader const& in) const override {
-    in.only({"default", "rules"});
+  draft_result<boost::json::object> check(draft_view const&,
+                                          entity_key const&,
+                                          field_reader const& in) const override {
+    TRY(in.only({"default", "rules"}));
     auto rules = boost::json::array{};
-    for (auto const& rule : in.objects("rules", 0, 1000)) {
-      rule.only({"kind", "number", "formation"});
-      rules.emplace_back(rule_of(rule));
+    for (auto const& rule : TRY(in.objects("rules", 0, 1000))) {
+      TRY(rule.only({"kind", "number", "formation"}));
+      rules.emplace_back(TRY(rule_of(rule)));
     }
-    return {{"default", in.required_text("default")}, {"rules", std::move(rules)}};
+    return boost::json::object{{"default", TRY(in.required_text("default"))},
+                               {"rules", std::move(rules)}};
   }
 
-  void put(catalog_editor& out,
-           entity_key const&,
-           boost::json::object const& value) const override {
+  draft_result<void> put(catalog_editor& out,
+                         entity_key const&,
+                         boost::json::object const& value) const override {
     out.formations()["default"] = value.at("default");
     out.formations()["rule"] = value.at("rules");
+    return {};
   }
 
  private:
-  static boost::json::object rule_of(field_reader const& in) {
-    return {{"kind", text_or_null(plain_code(in.text("kind")))},
-            {"number", text_or_null(plain_code(in.text("number")))},
-            {"formation", in.required_text("formation")}};
+  static draft_result<boost::json::object> rule_of(field_reader const& in) {
+    return boost::json::object{{"kind", text_or_null(plain_code(TRY(in.text("kind"))))},
+                               {"number", text_or_null(plain_code(TRY(in.text("number"))))},
+                               {"formation", TRY(in.required_text("formation"))}};
   }
 };
 

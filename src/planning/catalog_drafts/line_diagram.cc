@@ -63,29 +63,31 @@ std::vector<line_section> sections_between(timetable const& t, station_id from, 
   return out;
 }
 
-station_id diagram_end(timetable const& t, std::string const& field, std::string const& code) {
+draft_result<station_id> diagram_end(timetable const& t,
+                                     std::string const& field,
+                                     std::string const& code) {
   auto const id = t.station_by_code(code);
   if (!id) {
-    reject_field(field, field + " must be the code of a station, unless service is given",
-                 "未填写 service 时，" + field + " 应为车站代码");
+    return reject_field(field, field + " must be the code of a station, unless service is given",
+                        "未填写 service 时，" + field + " 应为车站代码");
   }
   return *id;
 }
 
 // The service that gives the line its stations.
-line_section reference_section(timetable const& t, diagram_line const& line) {
+draft_result<line_section> reference_section(timetable const& t, diagram_line const& line) {
   if (!line.service.empty()) {
     auto const key = parse_key(line.service, 1).value_or(entity_key(1));
     auto const run = std::ranges::find(t.services, key[0], &service::key);
     if (run == t.services.end() || run->calls.empty()) {
-      reject_field("service", "Service not found", "没有这个车次");
+      return reject_field("service", "Service not found", "没有这个车次");
     }
-    return {&*run, run->calls};
+    return line_section{&*run, run->calls};
   }
-  auto const from = diagram_end(t, "from", line.from);
-  auto const all = sections_between(t, from, diagram_end(t, "to", line.to));
+  auto const from = TRY(diagram_end(t, "from", line.from));
+  auto const all = sections_between(t, from, TRY(diagram_end(t, "to", line.to)));
   if (all.empty()) {
-    reject_field("to", "No service calls at both stations", "没有同时经停这两个车站的车次");
+    return reject_field("to", "No service calls at both stations", "没有同时经停这两个车站的车次");
   }
   auto shortest = std::numeric_limits<std::int64_t>::max();
   for (auto const& each : all) {
@@ -166,8 +168,10 @@ std::vector<std::vector<stop_index>> paths_on_line(service const& run, line_layo
 
 }  // namespace
 
-boost::json::object line_diagram(timetable const& t, diagram_line const& wanted, service_day day) {
-  auto const line = layout_of_line(t, reference_section(t, wanted));
+draft_result<boost::json::object> line_diagram(timetable const& t,
+                                               diagram_line const& wanted,
+                                               service_day day) {
+  auto const line = layout_of_line(t, TRY(reference_section(t, wanted)));
   auto ordered =
       std::vector<std::pair<station_id, std::int64_t>>{line.offsets.begin(), line.offsets.end()};
   std::ranges::stable_sort(ordered, {}, [](auto const& each) { return each.second; });
@@ -215,11 +219,11 @@ boost::json::object line_diagram(timetable const& t, diagram_line const& wanted,
       }
     }
   }
-  return {{"date", to_text(day)},
-          {"scale", line.is_by_distance ? "metres" : "seconds"},
-          {"stations", std::move(stations)},
-          {"trains", std::move(trains)},
-          {"total", total}};
+  return boost::json::object{{"date", to_text(day)},
+                             {"scale", line.is_by_distance ? "metres" : "seconds"},
+                             {"stations", std::move(stations)},
+                             {"trains", std::move(trains)},
+                             {"total", total}};
 }
 
 }  // namespace chepiao

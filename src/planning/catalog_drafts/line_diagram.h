@@ -5,6 +5,7 @@
 #include <boost/json/object.hpp>
 
 #include "catalog/timetable/timetable.h"
+#include "planning/catalog_drafts/draft_error.h"
 
 namespace chepiao {
 
@@ -16,7 +17,7 @@ struct diagram_line {
 };
 
 // The line's `stations` with their positions, and the `trains` that call at two of them during the
-// day, with times in seconds from its start. Throws draft_error invalid_field.
-boost::json::object line_diagram(timetable const&, diagram_line const&, service_day);
+// day, with times in seconds from its start. Refusal: invalid_field.
+draft_result<boost::json::object> line_diagram(timetable const&, diagram_line const&, service_day);
 
 }  // namespace chepiao

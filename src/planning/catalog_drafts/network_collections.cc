@@ -31,32 +31,35 @@ class network_document final : public collection {
                                {"url", text_or_null(t.operator_url)}};
   }
 
-  boost::json::object check(draft_view const& view,
-                            entity_key const&,
-                            field_reader const& in) const override {
-    in.only({"name", "currency", "zone", "url"});
-    auto const name = in.required_text("name");
-    auto const code = upper_case(plain_code(in.required_text("currency")));
+  draft_result<boost::json::object> check(draft_view const& view,
+                                          entity_key const&,
+                                          field_reader const& in) const override {
+    TRY(in.only({"name", "currency", "zone", "url"}));
+    auto const name = TRY(in.required_text("name"));
+    auto const code = upper_case(plain_code(TRY(in.required_text("currency"))));
     auto money = currency{};
     std::ranges::copy(code.substr(0, money.code.size()), money.code.begin());
     if (code.size() != money.code.size() ||
         (!is_iso_currency(money) && money != view.base().schedule().money)) {
-      in.fail("currency", "must be an ISO 4217 code such as CNY", "应为 ISO 4217 货币代码，如 CNY");
+      return in.fail("currency", "must be an ISO 4217 code such as CNY",
+                     "应为 ISO 4217 货币代码，如 CNY");
     }
-    in.required_text("zone");
-    auto const url = in.text("url", 2048);
+    TRY(in.required_text("zone"));
+    auto const url = TRY(in.text("url", 2048));
     if (!url.empty() &&
         ((!url.starts_with("https://") && !url.starts_with("http://")) || url.contains(' '))) {
-      in.fail("url", "must be an address that starts with https:// or http://",
-              "应为以 https:// 或 http:// 开头的网址");
+      return in.fail("url", "must be an address that starts with https:// or http://",
+                     "应为以 https:// 或 http:// 开头的网址");
     }
-    return {
-        {"name", name}, {"currency", code}, {"zone", in.zone("zone")}, {"url", text_or_null(url)}};
+    return boost::json::object{{"name", name},
+                               {"currency", code},
+                               {"zone", TRY(in.zone("zone"))},
+                               {"url", text_or_null(url)}};
   }
 
-  void put(catalog_editor& out,
-           entity_key const&,
-           boost::json::object const& value) const override {
+  draft_result<void> put(catalog_editor& out,
+                         entity_key const&,
+                         boost::json::object const& value) const override {
     auto& t = out.schedule();
     auto const zone = text_in(value, "zone");
     // Services without a zone of their own keep their local times.
@@ -65,6 +68,7 @@ class network_document final : public collection {
     t.name = text_in(value, "name");
     t.operator_url = text_in(value, "url");
     std::ranges::copy(text_in(value, "currency"), t.money.code.begin());
+    return {};
   }
 };
 
@@ -92,20 +96,21 @@ class station_collection final : public collection {
     return found == nullptr || found->is_deleted ? entity_value{} : json_of(*found);
   }
 
-  boost::json::object check(draft_view const&,
-                            entity_key const&,
-                            field_reader const& in) const override {
-    in.only({"name", "name_en", "pinyin", "initials", "city", "zone", "other_names", "latitude",
-             "longitude"});
+  draft_result<boost::json::object> check(draft_view const&,
+                                          entity_key const&,
+                                          field_reader const& in) const override {
+    TRY(in.only({"name", "name_en", "pinyin", "initials", "city", "zone", "other_names", "latitude",
+                 "longitude"}));
     auto made = station{};
-    fill(made, in);
+    TRY(fill(made, in));
     return json_of(made);
   }
 
-  void put(catalog_editor& out,
-           entity_key const& key,
-           boost::json::object const& value) const override {
-    fill(out.station_with_code(key[0]), field_reader{value});
+  draft_result<void> put(catalog_editor& out,
+                         entity_key const& key,
+                         boost::json::object const& value) const override {
+    TRY(fill(out.station_with_code(key[0]), field_reader{value}));
+    return {};
   }
 
   void remove(catalog_editor& out, entity_key const& key) const override {
@@ -113,26 +118,27 @@ class station_collection final : public collection {
   }
 
  private:
-  static void fill(station& s, field_reader const& in) {
+  static draft_result<void> fill(station& s, field_reader const& in) {
     s.is_deleted = false;
-    s.name = in.required_text("name");
-    s.name_en = in.text("name_en");
-    s.pinyin = plain_code(in.text("pinyin"));
+    s.name = TRY(in.required_text("name"));
+    s.name_en = TRY(in.text("name_en"));
+    s.pinyin = plain_code(TRY(in.text("pinyin")));
     s.pinyin = s.pinyin.empty() ? folded(s.name) : s.pinyin;
-    s.initials = plain_code(in.text("initials"));
+    s.initials = plain_code(TRY(in.text("initials")));
     s.initials = s.initials.empty() ? initials_of(s.pinyin) : s.initials;
-    s.city = in.text("city");
-    s.zone = in.zone("zone");
-    s.other_names = in.texts("other_names", 0, 100);
-    auto const latitude = in.decimal("latitude", -90, 90);
-    auto const longitude = in.decimal("longitude", -180, 180);
+    s.city = TRY(in.text("city"));
+    s.zone = TRY(in.zone("zone"));
+    s.other_names = TRY(in.texts("other_names", 0, 100));
+    auto const latitude = TRY(in.decimal("latitude", -90, 90));
+    auto const longitude = TRY(in.decimal("longitude", -180, 180));
     s.location.reset();
     if (latitude && longitude) {
       s.location = {rounded_degrees(*latitude), rounded_degrees(*longitude)};
     } else if (latitude || longitude) {
-      in.fail(latitude ? "longitude" : "latitude", "is required for a position",
-              "不能为空：经度和纬度须同时填写");
+      return in.fail(latitude ? "longitude" : "latitude", "is required for a position",
+                     "不能为空：经度和纬度须同时填写");
     }
+    return {};
   }
 
   static boost::json::object json_of(station const& s) {
@@ -175,20 +181,21 @@ class transfer_time_collection final : public collection {
     return json_of(minutes ? std::optional{*minutes} : std::nullopt);
   }
 
-  boost::json::object check(draft_view const&,
-                            entity_key const&,
-                            field_reader const& in) const override {
-    in.only({"allowed", "minutes"});
-    return json_of(in.flag("allowed", true) ? std::optional{in.number("minutes", 0, 1440)}
-                                            : std::nullopt);
+  draft_result<boost::json::object> check(draft_view const&,
+                                          entity_key const&,
+                                          field_reader const& in) const override {
+    TRY(in.only({"allowed", "minutes"}));
+    return json_of(TRY(in.flag("allowed", true)) ? std::optional{TRY(in.number("minutes", 0, 1440))}
+                                                 : std::nullopt);
   }
 
-  void put(catalog_editor& out,
-           entity_key const& key,
-           boost::json::object const& value) const override {
+  draft_result<void> put(catalog_editor& out,
+                         entity_key const& key,
+                         boost::json::object const& value) const override {
     auto const& minutes = value.at("minutes");
     out.set_row(&catalog_bundle::transfer_times, key,
                 minutes.is_null() ? "-" : std::to_string(minutes.as_int64()));
+    return {};
   }
 
   void remove(catalog_editor& out, entity_key const& key) const override {
@@ -223,21 +230,22 @@ class sale_time_collection final : public collection {
     return boost::json::object{{"time", clock_time_text(parse_time(row->second).value_or(0))}};
   }
 
-  boost::json::object check(draft_view const&,
-                            entity_key const&,
-                            field_reader const& in) const override {
-    in.only({"time"});
-    auto const time = in.time_s("time");
+  draft_result<boost::json::object> check(draft_view const&,
+                                          entity_key const&,
+                                          field_reader const& in) const override {
+    TRY(in.only({"time"}));
+    auto const time = TRY(in.time_s("time"));
     if (!time || *time >= 86'400 || *time % 60 != 0) {
-      in.fail("time", "must be a time from 00:00 to 23:59", "应为 00:00 到 23:59 的时间");
+      return in.fail("time", "must be a time from 00:00 to 23:59", "应为 00:00 到 23:59 的时间");
     }
-    return {{"time", clock_time_text(*time)}};
+    return boost::json::object{{"time", clock_time_text(*time)}};
   }
 
-  void put(catalog_editor& out,
-           entity_key const& key,
-           boost::json::object const& value) const override {
+  draft_result<void> put(catalog_editor& out,
+                         entity_key const& key,
+                         boost::json::object const& value) const override {
     out.set_row(&catalog_bundle::sale_times, key, text_in(value, "time"));
+    return {};
   }
 
   void remove(catalog_editor& out, entity_key const& key) const override {

@@ -34,7 +34,7 @@ class rule_file_collection : public collection {
 
   entity_value read(base_catalog const& base, entity_key const& key) const final {
     auto const* const table = tables_.find(base.rules(), key[0]);
-    return table == nullptr ? entity_value{} : value_of(toml_writer{*table});
+    return table == nullptr ? entity_value{} : value_of(toml_writer::of(*table).value());
   }
 
   void remove(catalog_editor& out, entity_key const& key) const final {
@@ -63,29 +63,30 @@ class festival_collection final : public rule_file_collection {
   festival_collection()
       : rule_file_collection{{.name = "festivals", .key_fields = {"name"}}, kFestivalTables} {}
 
-  boost::json::object check(draft_view const&,
-                            entity_key const&,
-                            field_reader const& in) const override {
-    in.only({"periods"});
+  draft_result<boost::json::object> check(draft_view const&,
+                                          entity_key const&,
+                                          field_reader const& in) const override {
+    TRY(in.only({"periods"}));
     auto periods = boost::json::array{};
-    for (auto const& period : in.objects("periods", 0, 1000)) {
-      period.only({"from", "until"});
-      auto const from = period.day("from");
-      auto const until = period.day("until");
+    for (auto const& period : TRY(in.objects("periods", 0, 1000))) {
+      TRY(period.only({"from", "until"}));
+      auto const from = TRY(period.day("from"));
+      auto const until = TRY(period.day("until"));
       if (!from || !until || *until < *from) {
-        period.fail(from ? "until" : "from", "must be a date, with from not after until",
-                    "应为日期，且 from 不能晚于 until");
+        return period.fail(from ? "until" : "from", "must be a date, with from not after until",
+                           "应为日期，且 from 不能晚于 until");
       }
       periods.emplace_back(
           boost::json::object{{"from", to_text(*from)}, {"until", to_text(*until)}});
     }
-    return {{"periods", std::move(periods)}};
+    return boost::json::object{{"periods", std::move(periods)}};
   }
 
-  void put(catalog_editor& out,
-           entity_key const& key,
-           boost::json::object const& value) const override {
+  draft_result<void> put(catalog_editor& out,
+                         entity_key const& key,
+                         boost::json::object const& value) const override {
     kFestivalTables.put(out.rules(), {{"name", key[0]}, {"periods", value.at("periods")}});
+    return {};
   }
 };
 
@@ -101,33 +102,35 @@ class rule_set_collection final : public rule_file_collection {
                                              {"festivals", "change.festival"}}},
                              kRuleSetTables} {}
 
-  boost::json::object check(draft_view const& view,
-                            entity_key const& key,
-                            field_reader const& in) const override {
+  draft_result<boost::json::object> check(draft_view const& view,
+                                          entity_key const& key,
+                                          field_reader const& in) const override {
+    TRY(check_id(key));
     auto body = in.object();
     body.erase("position");  // these two are only shown
     body.erase("locked");
-    auto const written = toml_writer{with_id(key, std::move(body))};
+    auto const written = TRY(toml_writer::of(with_id(key, std::move(body))));
     auto const file = catalog_toml("rules.toml", "bad_rules");
     auto next = rulebook{};
     try {
       auto const table = file.parse(written.text());
       next.sets.push_back(read_after_sale_rules({file, table, "set"}));
     } catch (unusable_feed const& wrong) {
-      written.reject(wrong.what());
+      return written.reject(wrong.what());
     }
-    check_follows(view, key, next);
+    TRY(check_follows(view, key, next));
     return value_of(written);
   }
 
-  void check_removal(draft_view const& view, entity_key const& key) const override {
-    check_follows(view, key, {});
+  draft_result<void> check_removal(draft_view const& view, entity_key const& key) const override {
+    return check_follows(view, key, {});
   }
 
-  void put(catalog_editor& out,
-           entity_key const& key,
-           boost::json::object const& value) const override {
+  draft_result<void> put(catalog_editor& out,
+                         entity_key const& key,
+                         boost::json::object const& value) const override {
     put_set(out.rules(), key, value);
+    return {};
   }
 
   void describe(draft_view const& view,
@@ -162,12 +165,17 @@ class rule_set_collection final : public rule_file_collection {
     sets.insert(before, with_id(key, value));
   }
 
-  static std::uint16_t id_of(entity_key const& key) {
+  static draft_result<void> check_id(entity_key const& key) {
     auto const id = parse_non_negative(key[0]).value_or(0);
     if (id < 1 || id > std::numeric_limits<std::uint16_t>::max() || std::to_string(id) != key[0]) {
-      reject_field("id", "id must be a whole number from 1 to 65535", "id 应为 1 到 65535 的整数");
+      return reject_field("id", "id must be a whole number from 1 to 65535",
+                          "id 应为 1 到 65535 的整数");
     }
-    return static_cast<std::uint16_t>(id);
+    return {};
+  }
+
+  static std::uint16_t id_of(entity_key const& key) {
+    return static_cast<std::uint16_t>(parse_non_negative(key[0]).value_or(0));
   }
 
   static boost::json::object with_id(entity_key const& key, boost::json::object value) {
@@ -190,17 +198,21 @@ class rule_set_collection final : public rule_file_collection {
                : view.base().bundle.rules->find(rule_set_id{id_of(key)});
   }
 
-  static void check_follows(draft_view const& view, entity_key const& key, rulebook const& next) {
+  static draft_result<void> check_follows(draft_view const& view,
+                                          entity_key const& key,
+                                          rulebook const& next) {
     auto previous = rulebook{};
     if (auto const* const old = sold_under(view, key)) {
       previous.sets.push_back(*old);
     }
     for (auto const& conflict : rulebook_conflicts(previous, next, view.today())) {
-      reject_field("id", conflict,
-                   fmt::format("规则 {} 已生效，车票按它售出，不能修改或删除；请用 valid_until "
-                               "在今后的某天结束它，并用新的编号添加规则",
-                               key[0]));
+      return reject_field(
+          "id", conflict,
+          fmt::format("规则 {} 已生效，车票按它售出，不能修改或删除；请用 valid_until "
+                      "在今后的某天结束它，并用新的编号添加规则",
+                      key[0]));
     }
+    return {};
   }
 };
 
@@ -214,23 +226,24 @@ class toml_document final : public collection {
     return toml_to_json(base.bundle.*text_);
   }
 
-  boost::json::object check(draft_view const& view,
-                            entity_key const&,
-                            field_reader const& in) const override {
-    auto const written = toml_writer{in.object()};
+  draft_result<boost::json::object> check(draft_view const& view,
+                                          entity_key const&,
+                                          field_reader const& in) const override {
+    auto const written = TRY(toml_writer::of(in.object()));
     auto const& base = view.base().bundle;
     auto alone = catalog_bundle{base.schedule, base.prices, base.rules};
     alone.*text_ = in.object().empty() ? "" : written.text();
     for (auto const& problem : text_problems(alone)) {
-      written.reject(problem.message);
+      return written.reject(problem.message);
     }
     return toml_to_json(written.text());
   }
 
-  void put(catalog_editor& out,
-           entity_key const&,
-           boost::json::object const& value) const override {
-    out.text(text_) = value.empty() ? "" : toml_writer{value}.text();
+  draft_result<void> put(catalog_editor& out,
+                         entity_key const&,
+                         boost::json::object const& value) const override {
+    out.text(text_) = value.empty() ? "" : TRY(toml_writer::of(value)).text();
+    return {};
   }
 
  private:

@@ -51,36 +51,38 @@ boost::json::object days_json(calendar const& days) {
           {"removed", dates(days.removed)}};
 }
 
-calendar read_days(field_reader const& in) {
-  in.only({"weekdays", "from", "until", "added", "removed"});
-  auto days = calendar{.from = in.day("from").value_or(kOpenStart),
-                       .until = in.day("until").value_or(kOpenEnd),
-                       .added = in.days("added", kListedDaysMax),
-                       .removed = in.days("removed", kListedDaysMax)};
-  for (auto const weekday : in.numbers("weekdays", 1, 7)) {
+draft_result<calendar> read_days(field_reader const& in) {
+  TRY(in.only({"weekdays", "from", "until", "added", "removed"}));
+  auto days = calendar{.from = TRY(in.day("from")).value_or(kOpenStart),
+                       .until = TRY(in.day("until")).value_or(kOpenEnd),
+                       .added = TRY(in.days("added", kListedDaysMax)),
+                       .removed = {}};
+  days.removed = TRY(in.days("removed", kListedDaysMax));
+  for (auto const weekday : TRY(in.numbers("weekdays", 1, 7))) {
     days.weekdays |= static_cast<std::uint8_t>(1U << (weekday - 1));
   }
   if (days.until < days.from) {
-    in.fail("until", "must not be before from", "不能早于 from");
+    return in.fail("until", "must not be before from", "不能早于 from");
   }
   if (days.weekdays == 0 && days.added.empty()) {
-    in.fail("weekdays", "must name a day (1 is Monday), unless added lists dates",
-            "至少应选一天（1 为周一），或在 added 中列出日期");
+    return in.fail("weekdays", "must name a day (1 is Monday), unless added lists dates",
+                   "至少应选一天（1 为周一），或在 added 中列出日期");
   }
   return normalized(std::move(days));
 }
 
 // An object, or a text as in services.csv: "Mon-Fri 2027-01-01..2027-06-30".
-calendar read_days_field(field_reader const& in) {
+draft_result<calendar> read_days_field(field_reader const& in) {
   if (!in.has("days") || !in.find("days")->is_string()) {
-    return read_days(in.nested("days"));
+    return read_days(TRY(in.nested("days")));
   }
-  auto const days = parse_days(in.text("days", std::size_t{64} * 1024));
+  auto const days = parse_days(TRY(in.text("days", std::size_t{64} * 1024)));
   if (!days) {
-    in.fail("days", "cannot be read: " + days.error(), "无法识别，写法如“每天”或“周一至周五”");
+    return in.fail("days", "cannot be read: " + days.error(),
+                   "无法识别，写法如“每天”或“周一至周五”");
   }
   if (std::max(days->added.size(), days->removed.size()) > kListedDaysMax) {
-    in.fail("days", "adds or removes more than 10000 dates", "增减的日期不能超过 10000 个");
+    return in.fail("days", "adds or removes more than 10000 dates", "增减的日期不能超过 10000 个");
   }
   return normalized(*days);
 }
@@ -107,51 +109,51 @@ boost::json::array stops_json(timetable const& schedule, service const& run) {
 }
 
 // Without its station.
-call read_call(field_reader const& stop) {
-  stop.only({"station", "arrive", "depart", "distance_m", "km", "boards", "alights"});
-  auto out = call{.arrives_s = stop.time_s("arrive").value_or(kNoTime),
-                  .departs_s = stop.time_s("depart").value_or(kNoTime),
+draft_result<call> read_call(field_reader const& stop) {
+  TRY(stop.only({"station", "arrive", "depart", "distance_m", "km", "boards", "alights"}));
+  auto out = call{.arrives_s = TRY(stop.time_s("arrive")).value_or(kNoTime),
+                  .departs_s = TRY(stop.time_s("depart")).value_or(kNoTime),
                   .distance_m = static_cast<std::int32_t>(
-                      stop.number("distance_m", 0, kDistanceMaxM, kNoDistance)),
-                  .boards = stop.flag("boards", true),
-                  .alights = stop.flag("alights", true)};
-  if (auto const km = stop.decimal("km", 0, static_cast<double>(kDistanceMaxM) / 1000)) {
+                      TRY(stop.number("distance_m", 0, kDistanceMaxM, kNoDistance))),
+                  .boards = TRY(stop.flag("boards", true)),
+                  .alights = TRY(stop.flag("alights", true))};
+  if (auto const km = TRY(stop.decimal("km", 0, static_cast<double>(kDistanceMaxM) / 1000))) {
     out.distance_m = static_cast<std::int32_t>(std::lround(*km * 1000));
   }
   if (out.arrives_s == kNoTime && out.departs_s == kNoTime) {
-    stop.fail("depart", "or arrive is required", "和 arrive 至少应填一个");
+    return stop.fail("depart", "or arrive is required", "和 arrive 至少应填一个");
   }
   return out;
 }
 
-std::vector<field_reader> stop_readers(field_reader const& in) {
+draft_result<std::vector<field_reader>> stop_readers(field_reader const& in) {
   return in.objects("stops", 2, timetable_builder::kCallsMax);
 }
 
 // `imported` may have falling distances, which importers accept.
-boost::json::array checked_stops(field_reader const& in, service const* imported) {
+draft_result<boost::json::array> checked_stops(field_reader const& in, service const* imported) {
   auto const checks_distances = imported == nullptr || imported->distance_usable;
   auto out = boost::json::array{};
   auto latest = std::int32_t{0};
   auto reached = std::int32_t{0};
-  for (auto const& stop : stop_readers(in)) {
-    auto const station = stop.required_text("station");
-    auto const c = read_call(stop);
+  for (auto const& stop : TRY(stop_readers(in))) {
+    auto const station = TRY(stop.required_text("station"));
+    auto const c = TRY(read_call(stop));
     for (auto const& [name, time] : {std::pair{"arrive", c.arrives_s}, {"depart", c.departs_s}}) {
       if (time > timetable_builder::kLatestTimeS) {
-        stop.fail(name, "must be within 14 days of the start", "应在始发日起 14 天之内");
+        return stop.fail(name, "must be within 14 days of the start", "应在始发日起 14 天之内");
       }
       if (time != kNoTime && time < latest) {
         auto const before = clock_time_text(latest);
-        stop.fail(name,
-                  fmt::format("must not be before {}; the second day starts at 24:00", before),
-                  fmt::format("不能早于 {}；次日从 24:00 起算", before));
+        return stop.fail(
+            name, fmt::format("must not be before {}; the second day starts at 24:00", before),
+            fmt::format("不能早于 {}；次日从 24:00 起算", before));
       }
       latest = std::max(latest, time);
     }
     if (checks_distances && c.distance_m != kNoDistance && c.distance_m < reached) {
-      stop.fail(stop.has("km") ? "km" : "distance_m", "must not be less than at an earlier stop",
-                "不能小于前面车站的里程");
+      return stop.fail(stop.has("km") ? "km" : "distance_m",
+                       "must not be less than at an earlier stop", "不能小于前面车站的里程");
     }
     reached = std::max(reached, c.distance_m);
     out.emplace_back(stop_json(station, c));
@@ -159,19 +161,22 @@ boost::json::array checked_stops(field_reader const& in, service const* imported
   return out;
 }
 
-void put_formation_and_stops(catalog_editor& out, service_id id, boost::json::object const& value) {
+draft_result<void> put_formation_and_stops(catalog_editor& out,
+                                           service_id id,
+                                           boost::json::object const& value) {
   auto calls = std::vector<call>{};
-  for (auto const& stop : stop_readers(field_reader{value})) {
-    calls.push_back(read_call(stop));
+  for (auto const& stop : TRY(stop_readers(field_reader{value}))) {
+    calls.push_back(TRY(read_call(stop)));
     calls.back().at = out.id_of_station(text_in(stop.object(), "station"));
   }
   auto& run = out.schedule().services[position(id)];
   auto const name = text_in(value, "formation");
   // An unchanged formation stays marked as assumed.
   if (run.calls.empty() || out.schedule().formation_of(run).name != name) {
-    run.formation = out.index_of_formation(name);
+    run.formation = TRY(out.index_of_formation(name));
   }
   out.set_calls(id, std::move(calls));
+  return {};
 }
 
 service const* running_in(base_catalog const& base, std::string_view key) {
@@ -191,10 +196,11 @@ service const* parent_of(base_catalog const& base, service const& run) {
   return parent != nullptr && has_exception(base, *parent, named->second) ? parent : nullptr;
 }
 
-void check_no_mark(std::string const& field, std::string_view name) {
+draft_result<void> check_no_mark(std::string const& field, std::string_view name) {
   if (name.contains(kExceptionMark)) {
-    reject_field(field, field + " must not contain @", field + " 不能包含 @");
+    return reject_field(field, field + " must not contain @", field + " 不能包含 @");
   }
+  return {};
 }
 
 class calendar_collection final : public collection {
@@ -215,17 +221,17 @@ class calendar_collection final : public collection {
     return index && is_shared(all[*index]) ? days_json(all[*index]) : entity_value{};
   }
 
-  boost::json::object check(draft_view const&,
-                            entity_key const& key,
-                            field_reader const& in) const override {
-    check_no_mark("name", key[0]);
-    return days_json(read_days(in));
+  draft_result<boost::json::object> check(draft_view const&,
+                                          entity_key const& key,
+                                          field_reader const& in) const override {
+    TRY(check_no_mark("name", key[0]));
+    return days_json(TRY(read_days(in)));
   }
 
-  void put(catalog_editor& out,
-           entity_key const& key,
-           boost::json::object const& value) const override {
-    auto days = read_days(field_reader{value});
+  draft_result<void> put(catalog_editor& out,
+                         entity_key const& key,
+                         boost::json::object const& value) const override {
+    auto days = TRY(read_days(field_reader{value}));
     days.name = key[0];
     auto& t = out.schedule();
     // Exceptions are told from the old definition, so they are collected before it is replaced.
@@ -240,6 +246,7 @@ class calendar_collection final : public collection {
     for (auto& [id, exceptions] : users) {
       out.set_days(id, days, std::move(exceptions));
     }
+    return {};
   }
 
   void remove(catalog_editor& out, entity_key const& key) const override {
@@ -290,37 +297,39 @@ class service_collection final : public collection {
         {"stops", stops_json(t, *run)}};
   }
 
-  boost::json::object check(draft_view const& view,
-                            entity_key const& key,
-                            field_reader const& in) const override {
-    in.only({"numbers", "kind", "route", "zone", "formation", "calendar", "days", "stops"});
+  draft_result<boost::json::object> check(draft_view const& view,
+                                          entity_key const& key,
+                                          field_reader const& in) const override {
+    TRY(in.only({"numbers", "kind", "route", "zone", "formation", "calendar", "days", "stops"}));
     if (!read(view.base(), key)) {
-      check_no_mark("key", key[0]);
+      TRY(check_no_mark("key", key[0]));
     }
-    auto numbers = in.texts("numbers", 1, 100);
+    auto numbers = TRY(in.texts("numbers", 1, 100));
     std::ranges::transform(numbers, numbers.begin(), plain_code);
     if (std::set(numbers.begin(), numbers.end()).size() != numbers.size()) {
-      in.fail("numbers", "has a number twice", "中有重复的车次");
+      return in.fail("numbers", "has a number twice", "中有重复的车次");
     }
     if (in.has("calendar") == in.has("days")) {
-      in.fail("days", "or calendar is required, but not both", "和 calendar 应填且只能填一个");
+      return in.fail("days", "or calendar is required, but not both",
+                     "和 calendar 应填且只能填一个");
     }
-    auto const zone = in.zone("zone");
+    auto const zone = TRY(in.zone("zone"));
     auto const is_usual_zone = zone == text_in(view.find("network", {}).value(), "zone");
-    return {{"numbers", texts_json(numbers)},
-            {"kind", text_or_null(plain_code(in.text("kind")))},
-            {"route", text_or_null(in.text("route"))},
-            {"zone", text_or_null(is_usual_zone ? "" : zone)},
-            {"formation", in.required_text("formation")},
-            {"calendar", text_or_null(in.has("calendar") ? in.required_text("calendar") : "")},
-            {"days", in.has("days") ? boost::json::value(days_json(read_days_field(in)))
-                                    : boost::json::value{}},
-            {"stops", checked_stops(in, running_in(view.base(), key[0]))}};
+    return boost::json::object{
+        {"numbers", texts_json(numbers)},
+        {"kind", text_or_null(plain_code(TRY(in.text("kind"))))},
+        {"route", text_or_null(TRY(in.text("route")))},
+        {"zone", text_or_null(is_usual_zone ? "" : zone)},
+        {"formation", TRY(in.required_text("formation"))},
+        {"calendar", text_or_null(in.has("calendar") ? TRY(in.required_text("calendar")) : "")},
+        {"days", in.has("days") ? boost::json::value(days_json(TRY(read_days_field(in))))
+                                : boost::json::value{}},
+        {"stops", TRY(checked_stops(in, running_in(view.base(), key[0])))}};
   }
 
-  void put(catalog_editor& out,
-           entity_key const& key,
-           boost::json::object const& value) const override {
+  draft_result<void> put(catalog_editor& out,
+                         entity_key const& key,
+                         boost::json::object const& value) const override {
     auto const id = out.id_of_service(key[0]);
     auto& t = out.schedule();
     auto& run = t.services[position(id)];
@@ -332,15 +341,16 @@ class service_collection final : public collection {
     run.kind = text_in(value, "kind");
     run.route = text_in(value, "route");
     run.zone = out.index_of_zone(zone.empty() ? t.operator_zone : zone);
-    put_formation_and_stops(out, id, value);
+    TRY(put_formation_and_stops(out, id, value));
     auto const shared = calendar_named(t, text_in(value, "calendar"));
-    out.set_days(id, shared ? t.calendars[*shared] : read_days_field(field_reader{value}),
-                 exceptions);
+    auto days = shared ? t.calendars[*shared] : TRY(read_days_field(field_reader{value}));
+    out.set_days(id, std::move(days), exceptions);
     for (auto const day : exceptions) {
       if (auto* const changed = out.running_service(day_service_key(key[0], day))) {
         copy_train_identity(run, *changed);
       }
     }
+    return {};
   }
 
   void remove(catalog_editor& out, entity_key const& key) const override { out.withdraw(key[0]); }
@@ -431,11 +441,9 @@ class departure_collection final : public collection {
     auto const& own = run->at("days");
     auto const days =
         own.is_object() ? own.get_object() : view.find("calendars", {text_in(*run, "calendar")});
-    auto const has_days =
-        days && !(days->at("weekdays").as_array().empty() && days->at("added").as_array().empty());
-    if (!has_days || !read_days(field_reader{*days}).runs_on(*day)) {
-      return std::nullopt;
-    }
+    if (!days) return std::nullopt;
+    auto const defined = read_days(field_reader{*days});  // refuses a calendar without days
+    if (!defined || !defined->runs_on(*day)) return std::nullopt;
     return running(run->at("formation"), run->at("stops").as_array());
   }
 
@@ -444,31 +452,32 @@ class departure_collection final : public collection {
   }
 
   // What the body leaves out is as in the service.
-  boost::json::object check(draft_view const& view,
-                            entity_key const& key,
-                            field_reader const& in) const override {
-    in.only({"runs", "formation", "stops"});
-    if (!in.flag("runs", true)) {
+  draft_result<boost::json::object> check(draft_view const& view,
+                                          entity_key const& key,
+                                          field_reader const& in) const override {
+    TRY(in.only({"runs", "formation", "stops"}));
+    if (!TRY(in.flag("runs", true))) {
       return deleted().value();
     }
     auto out = implied(view, key).value();
     if (in.has("formation")) {
-      out["formation"] = in.required_text("formation");
+      out["formation"] = TRY(in.required_text("formation"));
     }
     if (in.has("stops")) {
-      out["stops"] = checked_stops(in, running_in(view.base(), key[0]));
+      out["stops"] = TRY(checked_stops(in, running_in(view.base(), key[0])));
     }
     return out;
   }
 
-  void put(catalog_editor& out,
-           entity_key const& key,
-           boost::json::object const& value) const override {
+  draft_result<void> put(catalog_editor& out,
+                         entity_key const& key,
+                         boost::json::object const& value) const override {
     auto const day = parse_service_day(key[1]).value();
     auto const parent = out.id_of_service(key[0]);
     set_exception(out, parent, day, true);
     if (!value.at("runs").as_bool()) {
-      return out.withdraw(day_service_key(key[0], day));
+      out.withdraw(day_service_key(key[0], day));
+      return {};
     }
     auto const id = out.id_of_service(day_service_key(key[0], day));
     auto& services = out.schedule().services;
@@ -479,8 +488,9 @@ class departure_collection final : public collection {
       changed.distance_usable = services[position(parent)].distance_usable;
     }
     copy_train_identity(services[position(parent)], changed);
-    put_formation_and_stops(out, id, value);
+    TRY(put_formation_and_stops(out, id, value));
     out.set_days(id, {.from = {}, .until = {}, .added = {day}, .removed = {}}, {});
+    return {};
   }
 
   void remove(catalog_editor& out, entity_key const& key) const override {

@@ -49,12 +49,12 @@ struct station_candidates {
 
 }  // namespace
 
-boost::json::array station_matches(draft_view const& view, std::string_view names) {
+draft_result<boost::json::array> station_matches(draft_view const& view, std::string_view names) {
   auto all = std::vector<station_candidates>{};
   auto by_name = std::multimap<std::string, std::size_t>{};
   while (!names.empty()) {
     if (all.size() == kMatchedNamesMax) {
-      reject_field("names", "names must have at most 200 lines", "names 不能超过 200 行");
+      return reject_field("names", "names must have at most 200 lines", "names 不能超过 200 行");
     }
     auto const line = names.substr(0, names.find('\n'));
     by_name.emplace(comparable_station_name(line), all.size());

@@ -113,10 +113,9 @@ void timetable_fetcher::take(std::expected<outbound::answer, outbound::no_answer
                 fmt::format("HTTP status {}", answer->status));
   }
   try {
-    with_.drafts.import_fetched("Timetable from " + host(), answer->body);
-  } catch (draft_error const& error) {
-    if (error.why.code != refusal_code::stopping) {
-      fail("import", failure_reason::refused, error.what());
+    auto const done = with_.drafts.import_fetched("Timetable from " + host(), answer->body);
+    if (!done && done.error().why.code != refusal_code::stopping) {
+      fail("import", failure_reason::refused, done.error().cause_en);
     }
   } catch (std::exception const& error) {
     fail("import", failure_reason::unavailable, error.what());

@@ -70,9 +70,9 @@ std::string toml_key(std::string_view key) {
   return is_bare ? std::string{key} : toml_string(key);
 }
 
-std::string toml_value(std::string_view key,
-                       boost::json::value const& value,
-                       std::string const& path) {
+draft_result<std::string> toml_value(std::string_view key,
+                                     boost::json::value const& value,
+                                     std::string const& path) {
   if (auto const* const text = value.if_string()) {
     auto const is_date =
         (key.ends_with("from") || key.ends_with("until")) && parse_service_day(*text);
@@ -81,7 +81,7 @@ std::string toml_value(std::string_view key,
   if (auto const* const list = value.if_array()) {
     auto items = std::vector<std::string>{};
     for (auto const& item : *list) {
-      items.push_back(toml_value({}, item, api::path_in(path, items.size())));
+      items.push_back(TRY(toml_value({}, item, api::path_in(path, items.size()))));
     }
     return fmt::format("[{}]", fmt::join(items, ", "));
   }
@@ -89,7 +89,8 @@ std::string toml_value(std::string_view key,
     return fmt::format("{:#}", value.get_double());
   }
   if (!value.is_int64() && !value.is_bool()) {
-    reject_field(path, path + " is not a value that is allowed here", path + " 的取值在此处无效");
+    return reject_field(path, path + " is not a value that is allowed here",
+                        path + " 的取值在此处无效");
   }
   return boost::json::serialize(value);
 }
@@ -143,14 +144,17 @@ boost::json::object toml_to_json(std::string_view toml) {
 }
 
 // The first line is empty, because readers give it as the line of the whole document.
-toml_writer::toml_writer(boost::json::object const& document) : text_{"\n"} {
-  add_table(document, {}, {});
+draft_result<toml_writer> toml_writer::of(boost::json::object const& document) {
+  auto out = toml_writer{};
+  out.text_ = "\n";
+  TRY(out.add_table(document, {}, {}));
+  return out;
 }
 
 // Requires that the table's header has been written.
-void toml_writer::add_table(boost::json::object const& table,
-                            std::string const& name,
-                            std::string const& path) {
+draft_result<void> toml_writer::add_table(boost::json::object const& table,
+                                          std::string const& name,
+                                          std::string const& path) {
   lines_.push_back({.path = path, .is_header = true});
   for (auto const& [key, value] : table) {
     lines_.back().keys.emplace_back(key);
@@ -158,7 +162,8 @@ void toml_writer::add_table(boost::json::object const& table,
   for (auto const& [key, value] : table) {
     if (!value.is_null() && !value.is_object() && !is_table_list(value)) {
       lines_.push_back({.path = dotted(path, utf8_prefix(key, 64))});
-      text_ += fmt::format("{} = {}\n", toml_key(key), toml_value(key, value, lines_.back().path));
+      text_ +=
+          fmt::format("{} = {}\n", toml_key(key), TRY(toml_value(key, value, lines_.back().path)));
     }
   }
   for (auto const& [key, value] : table) {
@@ -166,19 +171,20 @@ void toml_writer::add_table(boost::json::object const& table,
     auto const inner_path = dotted(path, utf8_prefix(key, 64));
     if (value.is_object()) {
       text_ += fmt::format("[{}]\n", inner);
-      add_table(value.get_object(), inner, inner_path);
+      TRY(add_table(value.get_object(), inner, inner_path));
     } else if (is_table_list(value)) {
       for (auto i = std::size_t{0}; i < value.get_array().size(); ++i) {
         text_ += fmt::format("[[{}]]\n", inner);
-        add_table(value.get_array()[i].get_object(), inner, api::path_in(inner_path, i));
+        TRY(add_table(value.get_array()[i].get_object(), inner, api::path_in(inner_path, i)));
       }
     }
   }
+  return {};
 }
 
-void toml_writer::reject(std::string_view message,
-                         std::string_view root,
-                         std::string_view whole) const {
+draft_refusal toml_writer::reject(std::string_view message,
+                                  std::string_view root,
+                                  std::string_view whole) const {
   auto number = std::size_t{0};
   auto cause = message.find(": ");
   if (auto const at = message.find("line "); cause != message.npos && at <= cause + 2) {
@@ -202,8 +208,8 @@ void toml_writer::reject(std::string_view message,
   if (!root.empty()) {
     path.erase(0, path.starts_with(root) ? root.size() + 1 : path.size());
   }
-  reject_field(path.empty() ? std::string{whole} : path, std::string{reason},
-               reason_in_chinese(reason));
+  return reject_field(path.empty() ? std::string{whole} : path, std::string{reason},
+                      reason_in_chinese(reason));
 }
 
 }  // namespace chepiao

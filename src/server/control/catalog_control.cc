@@ -155,22 +155,21 @@ std::filesystem::path handed_over(server const& s, json::object const& asked) {
 
 json::object schedule_json(server& s, json::object const& asked) {
   auto const handed = draft_store{s.env.files, handed_over(s, asked), s.env.random};
-  auto const source = handed.get(text_at(asked, "draft"));
+  auto const source = handed.get(text_at(asked, "draft")).value();
   auto request = handed.request_for(source->feed.value());
   request.now = s.env.time.now();
   auto const& when = source->schedule.value();
   auto const what = fmt::format("catalog import --at {} --on-conflict {}", to_rfc3339_utc(when.at),
                                 name_of(when.on_conflict));
   audit_catalog(s, what, 0, "");
-  try {
-    auto id = s.drafts.service.schedule_import(request, when);
-    audit_result(s, what, 200, "draft " + id);
-    return {{"draft", id}};
-  } catch (draft_error const& e) {
-    audit_result(s, what, row_of(e.why.code).http_status,
-                 std::string{row_of(e.why.code).wire_code});
-    return refusal_json(e.why);
+  auto const id = s.drafts.service.schedule_import(request, when);
+  if (!id) {
+    auto const& row = row_of(id.error().why.code);
+    audit_result(s, what, row.http_status, std::string{row.wire_code});
+    return refusal_json(id.error().why);
   }
+  audit_result(s, what, 200, "draft " + *id);
+  return {{"draft", *id}};
 }
 
 json::object activation_json(server& s, json::object const& asked) {
@@ -238,7 +237,7 @@ std::string ask_scheduled_import(std::filesystem::path const& data_folder,
   auto files = system_io{};
   auto random = system_rng{};
   auto const folder = removed_folder{handover_folder(data_folder, ::getpid())};
-  auto const id = draft_store{files, folder.path, random}.add_import(request, when);
+  auto const id = draft_store{files, folder.path, random}.add_import(request, when).value();
   return text_at(
       ask_running(data_folder, {{"do", "schedule"}, {"process", ::getpid()}, {"draft", id}}),
       "draft");

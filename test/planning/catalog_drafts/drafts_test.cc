@@ -87,14 +87,18 @@ class catalog_drafts : public testing::Test {
 
   draft_view view() const { return {base, edits, now}; }
 
-  void write(std::string_view name, std::string_view segment, entity_value body) {
+  draft_result<void> try_write(std::string_view name, std::string_view segment, entity_value body) {
     auto const& of = collection_named(name);
-    auto const key = view().key_of(of, segment);
-    if (auto const edit = view().edit(of, key, std::move(body))) {
+    auto const key = TRY(view().key_of(of, segment));
+    if (auto const edit = TRY(view().edit(of, key, std::move(body)))) {
       edits[{std::string{name}, key}] = *edit;
     } else {
       edits.erase({std::string{name}, key});
     }
+    return {};
+  }
+  void write(std::string_view name, std::string_view segment, entity_value body) {
+    EXPECT_EQ(code_of(try_write(name, segment, std::move(body))), "accepted") << name << segment;
   }
   void put(std::string_view name, std::string_view key, std::string_view body) {
     write(name, key, json::parse(body).as_object());
@@ -102,12 +106,14 @@ class catalog_drafts : public testing::Test {
   void remove(std::string_view name, std::string_view key) { write(name, key, std::nullopt); }
 
   json::object show(std::string_view name, std::string_view key) const {
-    return view().show(collection_named(name), view().key_of(collection_named(name), key));
+    return view()
+        .show(collection_named(name), view().key_of(collection_named(name), key).value())
+        .value();
   }
 
   // Through the files, whose reader checks that the lists fit together.
   void activate() {
-    save_bundle(files, folder.path(), view().build());
+    save_bundle(files, folder.path(), view().build().value());
     base = load_bundle(files, folder.path());
     edits.clear();
     EXPECT_TRUE(text_problems(base).empty());
@@ -118,13 +124,8 @@ class catalog_drafts : public testing::Test {
     return run != nullptr && base.schedule->runs({run->id, parse_service_day(date).value()});
   }
 
-  static std::string_view code_of(std::function<void()> const& attempt) {
-    try {
-      attempt();
-    } catch (draft_error const& error) {
-      return row_of(error.why.code).wire_code;
-    }
-    return "accepted";
+  static std::string_view code_of(auto const& outcome) {
+    return outcome ? "accepted" : row_of(outcome.error().why.code).wire_code;
   }
 
   instant now = parse_rfc3339("2026-12-01T12:00:00+01:00").value();
@@ -151,7 +152,7 @@ TEST_F(catalog_drafts, read_each_entity_after_activation_as_it_was_written) {
 TEST_F(catalog_drafts, share_the_parts_that_they_do_not_change) {
   activate();
   put("fares", "A,C,deck", R"({"amount":1300})");
-  auto const built = view().build();
+  auto const built = view().build().value();
   EXPECT_EQ(built.schedule, base.schedule);
   EXPECT_EQ(built.rules, base.rules);
   ASSERT_EQ(built.prices->pairs.size(), 1U);
@@ -162,13 +163,13 @@ TEST_F(catalog_drafts, keep_the_ids_of_what_they_delete) {
   activate();
   auto const id = show("services", "F2").at("service_id");
   auto const service = show("services", "F2");
-  EXPECT_EQ(code_of([&] { remove("stations", "B~2F\"1~2C"); }), "entity_in_use");
+  EXPECT_EQ(code_of(try_write("stations", "B~2F\"1~2C", std::nullopt)), "entity_in_use");
   remove("services", "F2");
   remove("transfer-times", "A,B~2F\"1~2C");
   remove("stations", "B~2F\"1~2C");
   remove("areas", "inner");
   activate();
-  EXPECT_EQ(list_entities(view(), collection_named("stations"), {}).at("total"), 2);
+  EXPECT_EQ(list_entities(view(), collection_named("stations"), {}).value().at("total"), 2);
   EXPECT_EQ(show("area-fares", "outer,,,student").at("amount"), 300);
   put("stations", "B~2F\"1~2C", R"({"name":"Bton again"})");
   write("services", "F2", service);
@@ -217,12 +218,12 @@ TEST_F(catalog_drafts, try_a_new_rule_set_before_the_one_that_it_replaces) {
 
 TEST_F(catalog_drafts, only_end_a_rule_set_that_has_been_in_force) {
   activate();
-  EXPECT_EQ(code_of([&] { remove("rule-sets", "2"); }), "invalid_field");
+  EXPECT_EQ(code_of(try_write("rule-sets", "2", std::nullopt)), "invalid_field");
   auto set = show("rule-sets", "2");
   set["valid_until"] = "2026-12-31";
   write("rule-sets", "2", set);
   set.at("refund").at("minimum") = 1;
-  EXPECT_EQ(code_of([&] { write("rule-sets", "2", set); }), "invalid_field");
+  EXPECT_EQ(code_of(try_write("rule-sets", "2", set)), "invalid_field");
   activate();
   EXPECT_EQ(to_text(base.rules->find(rule_set_id{2})->sold.until), "2026-12-31");
 }
@@ -254,11 +255,11 @@ TEST_F(catalog_drafts, are_checked_again_on_a_later_version) {
   auto const before = base;
   activate();
   edits = adds_a_use;
-  EXPECT_EQ(code_of([&] { view().build(); }), "invalid_field");
+  EXPECT_EQ(code_of(view().build()), "invalid_field");
   base = before;
   activate();
   edits = removes;
-  EXPECT_EQ(code_of([&] { view().build(); }), "entity_in_use");
+  EXPECT_EQ(code_of(view().build()), "entity_in_use");
 }
 
 void each_value(json::value& value, std::function<void(json::value&)> const& visit) {
@@ -285,10 +286,10 @@ TEST_F(catalog_drafts, refuse_or_build_whatever_a_field_holds) {
       for (auto const& value : odd.as_array()) {
         field = value;
         edits.clear();
-        if (code_of([&] { write(each.collection, each.key, body.as_object()); }) != "accepted") {
+        if (code_of(try_write(each.collection, each.key, body.as_object())) != "accepted") {
           ++refused;
         } else {
-          EXPECT_TRUE(text_problems(view().build()).empty()) << each.collection << body;
+          EXPECT_TRUE(text_problems(view().build().value()).empty()) << each.collection << body;
         }
       }
       field = usual;
@@ -302,21 +303,21 @@ TEST_F(catalog_drafts, are_stored_with_their_feeds_and_within_limits) {
   auto store = draft_store{files, folder.path(), random};
   auto const feed = store.add_feed("kept");
   auto const orphan = store.request_for(store.add_feed("never saved")).source;
-  auto const saved = store.add({.id = {}, .name = "夏季", .feed = feed, .edits = edits});
+  auto const saved = store.add({.id = {}, .name = "夏季", .feed = feed, .edits = edits}).value();
 
   auto again = draft_store{files, folder.path(), random};
   EXPECT_FALSE(exists(orphan));
   EXPECT_TRUE(exists(again.request_for(feed).source));
-  edits = again.get(saved->id)->edits;
+  edits = again.get(saved->id).value()->edits;
   EXPECT_EQ(show("fares", "A,C,deck").at("amount"), 1200);
 
   auto large = *saved;
   large.edits.begin()->second.value.resize(draft_store::kDraftBytesMax);
-  EXPECT_EQ(code_of([&] { again.save(large); }), "draft_too_large");
+  EXPECT_EQ(code_of(again.save(large)), "draft_too_large");
   while (again.list().size() < draft_store::kDraftsMax) {
-    again.add({.id = {}, .name = "more"});
+    ASSERT_TRUE(again.add({.id = {}, .name = "more"}));
   }
-  EXPECT_EQ(code_of([&] { again.add({.id = {}, .name = "too many"}); }), "too_many_drafts");
+  EXPECT_EQ(code_of(again.add({.id = {}, .name = "too many"})), "too_many_drafts");
 
   std::ofstream{folder.path() / "catalogue" / "drafts" / (saved->id + ".json")} << "{";
   EXPECT_EQ((draft_store{files, folder.path(), random}.list().size()), draft_store::kDraftsMax - 1);
