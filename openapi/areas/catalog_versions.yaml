@@ -1,5 +1,5 @@
 defaults:
-  pool: none
+  pool: catalog
 
 operations:
   getGtfsFeed:
@@ -10,7 +10,8 @@ operations:
     access: public
     priority: browse
     rateLimit: browse
-    scoresRisk: false
+    scoresRisk: false # its readers are programs, which cannot answer a challenge
+    pool: none
     responses:
       200: {description: "A zip archive, with an ETag.", content: {application/zip: {schema: {type: string, format: binary}}}}
       304: {description: The feed is the one that If-None-Match names.}
@@ -71,6 +72,7 @@ operations:
                 stations: {type: integer}
                 services: {type: integer}
             texts:
+              x-unchecked: [properties]
               type: object
               description: Each in the format of its file; empty means the default.
               required: [formations, quotas, forecasts, transfer_times, sale_times, invoice_terms, settings]
@@ -101,7 +103,7 @@ operations:
         in: query
         required: false
         description: The version to compare with; by default the parent.
-        schema: {type: integer, minimum: 1}
+        schema: {type: integer, minimum: 1, maximum: 4294967295}
     responses:
       200:
         description: The changes that lead from one version to the other.
@@ -161,6 +163,7 @@ schemas:
     enum: [refuse, move, refund]
 
   CatalogVersion:
+    x-unchecked: [properties]
     type: object
     required: [number, parent, in_force, digest, created_at, source, author, comment, on_conflict, draft, restores]
     additionalProperties: false
@@ -182,6 +185,7 @@ schemas:
       restores: {type: [integer, "null"], description: The version that a rollback returned to.}
 
   CatalogActivation:
+    x-unchecked: [properties]
     type: object
     required: [version, impact, problems, overridden, risks, unsellable]
     additionalProperties: false
@@ -224,6 +228,7 @@ schemas:
             amount_after: {type: integer}
 
   CatalogDifference:
+    x-unchecked: [properties]
     type: object
     required: [network, stations, services, formations, fares, rules, texts]
     additionalProperties: false
@@ -247,7 +252,8 @@ schemas:
         type: integer
         description: The version that must be in force, else `catalog_outdated`. It makes a retry safe.
         minimum: 1
-      comment: {type: string, description: "At most 1,000 bytes.", maxLength: 1000}
+        maximum: 4294967295
+      comment: {type: string, description: "At most 1,000 bytes.", maxLength: 1000, x-max-bytes: 1000, x-empty: allowed}
       on_conflict: {$ref: ConflictPolicy}
       dry_run: {type: boolean, description: Only compute the impact.}
 

@@ -1,7 +1,7 @@
 defaults:
   tag: staff
   priority: money
-  pool: none
+  pool: catalog
 
 operations:
   editDraftEntities:
@@ -10,12 +10,14 @@ operations:
     description: Makes all of the edits, in order, or none. The refusal of an edit has its position in `index`.
     permission: {zh: 在草稿中批量修改, en: Edit several entities of a draft at once, roles: [dispatcher]}
     audit: with_response
+    pool: drafts
     bodyLimit: 4194304
     askedAgain: same
     parameters: [DraftId]
     body:
       required: true
       schema:
+        x-unchecked: [properties]
         type: object
         required: [edits]
         properties:
@@ -29,6 +31,7 @@ operations:
           properties:
             revision: {type: integer}
             items:
+              x-unchecked: [type]
               type: array
               description: The entity of each edit, or null if it is gone.
               items: {oneOf: [{$ref: DraftEntity}, {type: "null"}]}
@@ -64,6 +67,7 @@ operations:
     description: Matches whole codes and names, in any case and width.
     permission: {zh: 按名称查找草稿中的车站, en: Find the stations of a draft by name, roles: [dispatcher, finance, auditor]}
     audit: status_only
+    pool: drafts
     parameters:
       - DraftId
       - name: names
@@ -78,7 +82,7 @@ operations:
           type: object
           required: [matches]
           properties:
-            matches: {type: array, items: {$ref: StationMatch}}
+            matches: {x-unchecked: [type], type: array, items: {$ref: StationMatch}}
     errors: [BadRequest, Unauthenticated, Forbidden, NotFound, Unprocessable, Unavailable]
 
   getDraftDiagram:
@@ -203,6 +207,7 @@ schemas:
             city: {type: [string, "null"]}
 
   CatalogDiagram:
+    x-unchecked: [properties]
     type: object
     required: [date, scale, stations, trains, total]
     properties:
@@ -257,9 +262,9 @@ schemas:
       km_to: {type: integer}
       minor_per_1000_km: {type: integer}
       minimum: {type: integer}
-      rounding_step: {type: integer}
-      percent: {type: integer}
       base: {type: string, enum: [public, executed]}
+      percent: {type: integer}
+      rounding_step: {type: integer}
       multipliers:
         type: array
         items:
@@ -345,6 +350,7 @@ schemas:
         description: In the order of the first call at each.
       priced_stations: {type: integer, description: "How many of them, from the first, `fares` and `prices` cover."}
       fares:
+        x-unchecked: [type]
         type: array
         items:
           allOf:

@@ -1,7 +1,7 @@
 defaults:
   tag: staff
   priority: money
-  pool: none
+  pool: drafts
 
 operations:
   listDrafts:
@@ -27,6 +27,7 @@ operations:
     body:
       required: true
       schema:
+        x-unchecked: [properties]
         type: object
         required: [name]
         additionalProperties: false
@@ -55,6 +56,7 @@ operations:
     body:
       required: true
       schema:
+        x-unchecked: [properties]
         type: object
         additionalProperties: false
         properties:
@@ -102,7 +104,7 @@ operations:
         in: query
         required: false
         description: "Default: detected from the file names."
-        schema: {type: string, enum: [gtfs, native, cn]}
+        schema: {x-unchecked: [enum], type: string, enum: [gtfs, native, cn]}
       - name: encoding
         in: query
         required: false
@@ -112,7 +114,7 @@ operations:
         in: query
         required: false
         description: "`all` also replaces the fares, formations, name and days that the feed does not supply."
-        schema: {type: string, enum: [all]}
+        schema: {x-unchecked: [enum], type: string, enum: [all]}
     body: {required: true, content: {application/zip: {schema: {type: string, contentMediaType: application/zip}}}}
     responses:
       202: {description: "Accepted, and stored durably.", schema: Draft}
@@ -144,6 +146,7 @@ operations:
     route: GET /api/v1/admin/catalog/drafts/{draft}/changes
     summary: List the edits of a draft
     permission: {zh: 查看草稿的修改, en: List the edits of a draft, roles: [dispatcher, finance, auditor]}
+    queryName: DraftListQuery
     parameters:
       - DraftId
       - name: q
@@ -155,7 +158,7 @@ operations:
         in: query
         required: false
         description: Items to skip.
-        schema: {type: integer, minimum: 0, default: 0}
+        schema: {x-unchecked: [type], type: integer, minimum: 0, default: 0}
       - name: limit
         in: query
         required: false
@@ -170,6 +173,7 @@ operations:
       200:
         description: OK.
         schema:
+          x-unchecked: [properties]
           type: object
           required: [items, total]
           properties:
@@ -190,7 +194,7 @@ operations:
         in: query
         required: true
         description: The collection of the edit.
-        schema: {$ref: DraftCollection}
+        schema: {x-unchecked: [enum], $ref: DraftCollection}
       - {name: key, in: query, required: false, description: Its key; none for a document., schema: {type: string}}
     responses:
       204: {description: Done.}
@@ -200,6 +204,7 @@ operations:
     route: GET /api/v1/admin/catalog/drafts/{draft}/{collection}
     summary: Get a list or a document of a draft
     permission: {zh: 查看草稿中的列表或设置, en: Get a list or a document of a draft, roles: [dispatcher, finance, auditor]}
+    queryName: DraftListQuery
     parameters:
       - DraftId
       - DraftCollection
@@ -212,7 +217,7 @@ operations:
         in: query
         required: false
         description: Items to skip.
-        schema: {type: integer, minimum: 0, default: 0}
+        schema: {x-unchecked: [type], type: integer, minimum: 0, default: 0}
       - name: limit
         in: query
         required: false
@@ -238,7 +243,7 @@ operations:
         in: query
         required: false
         description: Only items that the draft has edited.
-        schema: {type: boolean}
+        schema: {x-unchecked: [type], type: boolean}
     responses:
       200:
         description: OK.
@@ -342,6 +347,7 @@ operations:
     body:
       required: true
       schema:
+        x-unchecked: [properties]
         type: object
         required: [stops]
         properties:
@@ -434,6 +440,7 @@ operations:
     route: GET /api/v1/admin/catalog/drafts/{draft}/difference
     summary: Compare a draft with the version in force
     permission: {zh: 比较草稿与现行版本, en: Compare a draft with the active version, roles: [dispatcher, finance, auditor]}
+    pool: catalog
     parameters: [DraftId]
     responses:
       200:
@@ -451,11 +458,13 @@ operations:
     route: GET /api/v1/admin/catalog/drafts/{draft}/impact
     summary: Get the impact of a draft on sold tickets
     permission: {zh: 查看草稿对已售车票的影响, en: Get the impact of a draft on sold tickets, roles: [dispatcher, finance, auditor]}
+    pool: catalog
     parameters: [DraftId]
     responses:
       200:
         description: OK.
         schema:
+          x-unchecked: [properties]
           type: object
           required: [impact, problems, overridden, revision, parent, risks, unsellable]
           properties:
@@ -473,11 +482,13 @@ operations:
     summary: Activate a draft, now or at a set time
     permission: {zh: 使草稿立即或定时生效, en: "Activate a draft, now or at a set time", roles: []}
     audit: with_response
+    pool: catalog
     askedAgain: same
     parameters: [DraftId]
     body:
       required: true
       schema:
+        x-unchecked: [properties]
         type: object
         required: [revision]
         additionalProperties: false
@@ -539,8 +550,8 @@ schemas:
             required: [format]
             properties:
               format: {type: string}
-              report: {$ref: ImportReport}
               replaces_all: {type: boolean}
+              report: {$ref: ImportReport}
           - {type: "null"}
       progress:
         oneOf:
@@ -561,6 +572,7 @@ schemas:
           - {type: "null"}
       version: {type: [integer, "null"], description: The version that it was activated as.}
       failure:
+        x-unchecked: [properties]
         oneOf:
           - type: object
             description: Why the last upload or scheduled activation failed.
@@ -643,6 +655,7 @@ schemas:
             additionalProperties: {type: string}
 
   DraftStop:
+    x-unchecked: [properties]
     type: object
     required: [station]
     properties:
@@ -658,7 +671,7 @@ schemas:
     type: object
     required: [stops, etag]
     properties:
-      stops: {type: array, items: {$ref: DraftStop}}
+      stops: {x-unchecked: [type], type: array, items: {$ref: DraftStop}}
       etag: {type: string, description: That of the service.}
 
   DraftNetwork:
@@ -941,6 +954,7 @@ schemas:
       meaning_zh: {type: string}
 
   ImportReport:
+    x-unchecked: [properties]
     type: object
     description: What an import read. In a draft, each list has its first 100 findings, and one of every further reason.
     required:

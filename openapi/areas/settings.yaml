@@ -1,7 +1,7 @@
 defaults:
   tag: staff
   priority: money
-  pool: none
+  pool: catalog
 
 operations:
   getOperatorSettings:
@@ -30,6 +30,7 @@ operations:
     body:
       required: true
       schema:
+        x-unchecked: [properties]
         type: object
         required: [values]
         properties:
@@ -146,7 +147,7 @@ schemas:
     properties:
       version: {type: integer, description: The catalog version in force.}
       etag: {type: string}
-      settings: {type: array, items: {$ref: OperatorSetting}}
+      settings: {x-unchecked: [type], type: array, items: {$ref: OperatorSetting}}
 
   SettingsHistoryEntry:
     type: object
@@ -160,6 +161,7 @@ schemas:
       author: {type: [string, "null"]}
       comment: {type: string}
       changes:
+        x-unchecked: [type]
         type: array
         items:
           type: object

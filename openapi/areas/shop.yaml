@@ -7,6 +7,7 @@ operations:
     tag: shop
     summary: Get the shop's name, appearance and list of pages
     access: public
+    cache: by_handler
     responses:
       200: {description: "OK, with an ETag.", schema: Shop}
       304: {description: Not changed since the ETag in If-None-Match.}
@@ -43,6 +44,7 @@ operations:
     summary: Get the terms, the privacy notice or a help page
     access: public
     priority: browse
+    cache: by_handler
     parameters: [ShopPageSlug]
     responses:
       200: {description: "OK, with an ETag.", schema: ShopPage}
@@ -76,6 +78,7 @@ operations:
     permission: {zh: 修改网站外观, en: Change the shop's appearance, roles: []}
     priority: money
     audit: without_bodies
+    pool: console
     bodyLimit: 1048576
     parameters: [IfMatch]
     body: ShopAppearanceChange
@@ -100,6 +103,7 @@ operations:
     summary: Get the colours that the shop would derive from one
     permission: {zh: 预览网站配色, en: Preview the shop's colours, roles: []}
     priority: money
+    pool: console
     parameters:
       - name: color
         in: query
@@ -118,6 +122,7 @@ operations:
     permission: {zh: 编辑网站页面, en: Write the shop's pages, roles: []}
     priority: money
     audit: without_bodies
+    pool: console
     bodyLimit: 1048576
     parameters: [ShopPageSlug, IfMatch]
     body: NewShopPage
@@ -143,6 +148,7 @@ operations:
     permission: {zh: 删除网站页面, en: Delete the shop's pages, roles: []}
     priority: money
     audit: without_bodies
+    pool: console
     parameters: [ShopPageSlug, IfMatch]
     responses:
       204: {description: It is deleted.}
@@ -166,10 +172,10 @@ schemas:
         type: object
         description: Those that are set.
         properties:
-          logo: {$ref: ShopImage}
           icon_192: {$ref: ShopImage}
           icon_512: {$ref: ShopImage}
           icon_maskable: {$ref: ShopImage}
+          logo: {$ref: ShopImage}
       etag: {type: string, description: For If-Match.}
 
   ShopImage:
@@ -181,6 +187,7 @@ schemas:
       height: {type: integer}
 
   ShopAppearanceChange:
+    x-unchecked: [properties]
     type: object
     properties:
       color: {type: [string, "null"], description: A hex value., examples: ["#0b5cad"]}
@@ -243,11 +250,12 @@ schemas:
       slug: {type: string}
       order: {type: integer, minimum: 0, maximum: 9999, description: "Help pages are listed by this number, then by slug."}
       title: {$ref: ShopText}
-      updated_at: {type: string, format: date-time}
       text: {$ref: ShopText}
+      updated_at: {type: string, format: date-time}
       etag: {type: string, description: For If-Match.}
 
   NewShopPage:
+    x-unchecked: [properties]
     type: object
     required: [title, text]
     properties:

@@ -20,8 +20,8 @@ class shop_store {
   std::shared_ptr<shop_content const> current() const;
 
   // Lets `edit` change a copy of the content, and returns that once it is durable. Changes run one
-  // at a time. If `edit` or the database throws, nothing has changed.
-  std::shared_ptr<shop_content const> change(std::function<void(shop_content&)> const& edit);
+  // at a time. If `edit` returns false or the database throws, nothing has changed.
+  std::shared_ptr<shop_content const> change(std::function<bool(shop_content&)> const& edit);
 
  private:
   back_office_db& records_;

@@ -1,19 +1,23 @@
-#include "server/console/pricing/fare_matrix.h"
-
 #include <algorithm>
+#include <cstddef>
+#include <string>
 #include <utility>
 #include <vector>
-
-#include <boost/json.hpp>
 
 #include "catalog/fare/base_fare.h"
 #include "catalog/timetable/known_names.h"
 #include "catalog/timetable/position.h"
-#include "planning/catalog_drafts/draft_error.h"
+#include "contract/draft_editors.h"
+#include "planning/catalog_drafts/draft_service.h"
+#include "planning/catalog_drafts/field_reader.h"
 #include "planning/catalog_drafts/refusals.h"
+#include "server/console/endpoints.h"
 #include "server/console/pricing/priced_service.h"
+#include "server/endpoint/endpoint_table.h"
 
-namespace chepiao::api::admin {
+// The fare matrix: the prices between the stations of a service, in one class.
+
+namespace chepiao::api::console {
 namespace {
 
 constexpr auto kMatrixStationsMax = std::size_t{60};
@@ -42,17 +46,17 @@ std::vector<stop_index> first_calls(service const& run) {
   return out;
 }
 
-place_class_id matrix_class(timetable const& schedule,
-                            service const& run,
-                            field_reader const& query) {
+draft_result<place_class_id> matrix_class(timetable const& schedule,
+                                          service const& run,
+                                          field_reader const& query) {
   auto const& classes = schedule.formation_of(run).classes;
   if (!query.has("class") && !classes.empty()) {
     auto const seats = [](class_seats const& each) { return each.seats.size(); };
     return std::ranges::max_element(classes, {}, seats)->place_class;
   }
-  auto const id = class_for_code(schedule, query.text("class"));
+  auto const id = class_for_code(schedule, TRY(query.text("class")));
   if (!id || schedule.seats_of(run, *id) == nullptr) {
-    query.fail("class", "must be a class of this service", "应为该车次设有的席别");
+    return query.fail("class", "must be a class of this service", "应为该车次设有的席别");
   }
   return *id;
 }
@@ -68,15 +72,15 @@ boost::json::array pair_fares_json(draft_view const& view,
       auto const key =
           entity_key{line.station_at(from).code, line.station_at(to).code, line.class_code(), kind};
       if (view.find(fares, key)) {
-        out.emplace_back(view.show(fares, key));
+        out.emplace_back(view.show(fares, key).value());
       }
     }
   }
   return out;
 }
 
-boost::json::array base_prices_json(tariff const& prices, matrix_line const& line, instant now) {
-  auto out = boost::json::array{};
+auto base_prices_json(tariff const& prices, matrix_line const& line, instant now) {
+  auto out = std::vector<contract::FareMatrixPricesItem>{};
   for (auto from = line.stops.begin(); from != line.stops.end(); ++from) {
     for (auto to = from + 1; to != line.stops.end(); ++to) {
       auto trace = fare_trace{};
@@ -89,52 +93,53 @@ boost::json::array base_prices_json(tariff const& prices, matrix_line const& lin
                                            .day = line.schedule.today(now),
                                            .trace = &trace});
       if (base) {
-        out.emplace_back(boost::json::object{
-            {"from", line.station_at(*from).code},
-            {"to", line.station_at(*to).code},
-            {"amount", count(base->total())},
-            {"source", fare_source_name(trace)},
-            {"kind", text_or_null(trace.pair != nullptr ? trace.pair->kind : "")}});
+        out.push_back(
+            {.from = line.station_at(*from).code,
+             .to = line.station_at(*to).code,
+             .amount = count(base->total()),
+             .source = fare_source_name(trace),
+             .kind = contract::unless_empty(trace.pair != nullptr ? trace.pair->kind : "")});
       }
     }
   }
   return out;
 }
 
-}  // namespace
-
-boost::json::object fare_matrix_json(draft_view const& view,
-                                     catalog_bundle const& built,
-                                     std::string_view service_key,
-                                     field_reader const& query,
-                                     instant now) {
-  auto const& schedule = *built.schedule;
-  auto const* const run =
-      service_to_price(schedule, view.key_of(collection_named("services"), service_key).front());
-  if (run == nullptr) {
-    throw draft_error{refusal_code::unknown_entity};
-  }
-  auto line = matrix_line{schedule, *run, matrix_class(schedule, *run, query), first_calls(*run)};
-
-  auto stations = boost::json::array{};
-  for (auto const stop : line.stops) {
+draft_result<contract::FareMatrix> get_fare_matrix(request_context const& c) {
+  auto const parameters = TRY(read_input<boost::json::object>(c, contract::reader::source::query));
+  auto const query = field_reader{parameters};
+  auto const built = TRY(c.drafts.build(c.path()));
+  auto const view = TRY(c.drafts.view_of(*built.source));
+  auto const& schedule = *built.content.schedule;
+  auto const key = TRY(view.key_of(collection_named("services"), c.path(1)));
+  auto const* const run = service_to_price(schedule, key.front());
+  if (run == nullptr) return refuse(refusal_code::unknown_entity);
+  auto const class_id = TRY(matrix_class(schedule, *run, query));
+  auto const kind = TRY(query.text("kind"));
+  auto line = matrix_line{schedule, *run, class_id, first_calls(*run)};
+  auto stations = contract::list_of(line.stops, [&](stop_index stop) {
     auto const& at = line.station_at(stop);
-    stations.emplace_back(boost::json::object{
-        {"code", at.code}, {"name", at.name}, {"name_en", text_or_null(at.name_en)}});
-  }
+    return contract::FareMatrixStationsItem{at.code, at.name, contract::unless_empty(at.name_en)};
+  });
   line.stops.resize(std::min(line.stops.size(), kMatrixStationsMax));
-  auto classes = boost::json::array{};
-  for (auto const& each : schedule.formation_of(*run).classes) {
-    classes.emplace_back(schedule.place_classes[position(each.place_class)].code);
-  }
-  return {{"service", run->key},
-          {"service_kind", text_or_null(run->kind)},
-          {"class", line.class_code()},
-          {"classes", std::move(classes)},
-          {"stations", std::move(stations)},
-          {"priced_stations", line.stops.size()},
-          {"fares", pair_fares_json(view, line, query.text("kind"))},
-          {"prices", base_prices_json(*built.prices, line, now)}};
+  auto const code_of = [&](class_seats const& each) {
+    return schedule.place_classes[position(each.place_class)].code;
+  };
+  return contract::FareMatrix{
+      .service = run->key,
+      .service_kind = contract::unless_empty(run->kind),
+      .class_ = line.class_code(),
+      .classes = contract::list_of(schedule.formation_of(*run).classes, code_of),
+      .stations = std::move(stations),
+      .priced_stations = line.stops.size(),
+      .fares = pair_fares_json(view, line, kind),
+      .prices = base_prices_json(*built.content.prices, line, c.time.now())};
 }
 
-}  // namespace chepiao::api::admin
+}  // namespace
+
+void add_fare_matrix_endpoints(endpoint_table& table) {
+  table.add<op::getFareMatrix>(get_fare_matrix);
+}
+
+}  // namespace chepiao::api::console

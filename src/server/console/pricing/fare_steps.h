@@ -1,12 +1,13 @@
 #pragma once
 
-#include <boost/json/array.hpp>
+#include <vector>
 
 #include "catalog/fare/fare_trace.h"
+#include "contract/schemas/PriceStep.h"
 
-namespace chepiao::api::admin {
+namespace chepiao::api::console {
 
-// The schema PriceStep, in the order of the calculation. The last has the price to pay.
-boost::json::array fare_steps_json(tariff const&, fare_trace const&);
+// The steps of a price, in the order of the calculation. The last has the price to pay.
+std::vector<contract::PriceStep> fare_steps_json(tariff const&, fare_trace const&);
 
-}  // namespace chepiao::api::admin
+}  // namespace chepiao::api::console

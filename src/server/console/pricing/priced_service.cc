@@ -5,7 +5,7 @@
 #include "catalog/timetable/known_names.h"
 #include "platform/text/ascii.h"
 
-namespace chepiao::api::admin {
+namespace chepiao::api::console {
 
 service const* service_to_price(timetable const& schedule, std::string_view key_or_number) {
   auto const number = upper_case(plain_code(key_or_number));
@@ -34,4 +34,4 @@ std::string_view fare_source_name(fare_trace const& trace) {
   return trace.band != nullptr ? "band" : "rate";
 }
 
-}  // namespace chepiao::api::admin
+}  // namespace chepiao::api::console

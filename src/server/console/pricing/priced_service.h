@@ -7,7 +7,7 @@
 
 // What the price tester and the fare matrix share.
 
-namespace chepiao::api::admin {
+namespace chepiao::api::console {
 
 // The running service with this key, else the first with this train number; null if there is none.
 service const* service_to_price(timetable const&, std::string_view key_or_number);
@@ -15,4 +15,4 @@ service const* service_to_price(timetable const&, std::string_view key_or_number
 // "fare", "area", "band" or "rate".
 std::string_view fare_source_name(fare_trace const&);
 
-}  // namespace chepiao::api::admin
+}  // namespace chepiao::api::console

@@ -1,9 +1,10 @@
-#include "server/console/catalog/export_routes.h"
-
+#include <cstddef>
 #include <exception>
 #include <memory>
 #include <mutex>
 #include <span>
+#include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -12,19 +13,22 @@
 #include "catalog/export/gtfs_export.h"
 #include "catalog/export/gtfs_export_trips.h"
 #include "catalog/export/native_export.h"
+#include "contract/catalog_versions.h"
 #include "platform/base/failure.h"
 #include "platform/crypto/hash.h"
 #include "platform/text/hex.h"
-#include "server/console/catalog/activation_answer.h"
-#include "server/console/catalog/version_number.h"
+#include "server/console/catalog/catalog_requests.h"
+#include "server/console/endpoints.h"
+#include "server/endpoint/endpoint_table.h"
 
-namespace chepiao::api::admin {
+namespace chepiao::api::console {
 namespace {
 
 constexpr auto kZipType = std::string_view{"application/zip"};
 
-result<http::response> native_export_of(catalog_service const& service, catalog_version number) {
-  auto const found = TRY(service.load(number));
+result<http::response> export_catalog_version(request_context const& c) {
+  auto const number = TRY(version_in_path(c));
+  auto const found = TRY(c.catalogs.load(number));
   auto answer = private_json(200, zip_archive(export_native(found.content)));
   answer.content_type = kZipType;
   answer.headers.emplace_back(
@@ -37,14 +41,13 @@ result<http::response> native_export_of(catalog_service const& service, catalog_
 // public cannot fill the catalog service's queue.
 class published_gtfs : public std::enable_shared_from_this<published_gtfs> {
  public:
-  published_gtfs(catalog_service& service,
-                 live_catalog const& live,
-                 std::string site,
-                 clock const& time)
-      : service_{service}, live_{live}, site_{std::move(site)}, time_{time} {}
+  published_gtfs(std::shared_ptr<endpoint_environment const> environment, std::string site)
+      : environment_{std::move(environment)},
+        service_{environment_->leader.value().catalogs},
+        site_{std::move(site)} {}
 
   void serve(http::request const& request, reply_to reply) {
-    auto const wanted = edition_of(*live_.current());
+    auto const wanted = edition_of(*environment_->current_version()->catalog);
     auto lock = std::unique_lock{mutex_};
     if (feed_.bytes != nullptr && feed_.edition == wanted) {
       auto const feed = feed_;
@@ -74,7 +77,8 @@ class published_gtfs : public std::enable_shared_from_this<published_gtfs> {
   };
 
   edition_key edition_of(catalog_snapshot const& catalog) const {
-    return {catalog.version, gtfs_edition_day(catalog.schedule().today(time_.now()))};
+    return {catalog.version,
+            gtfs_edition_day(catalog.schedule().today(environment_->node.time.now()))};
   }
 
   static http::response answer_with(built_feed const& feed, http::request const& request) {
@@ -87,7 +91,7 @@ class published_gtfs : public std::enable_shared_from_this<published_gtfs> {
   }
 
   built_feed build() const {
-    auto const catalog = live_.current();
+    auto const catalog = environment_->current_version()->catalog;
     auto const edition = edition_of(*catalog);
     auto bytes = zip_archive(
         export_gtfs(catalog->content, {.site_url = site_,
@@ -113,10 +117,9 @@ class published_gtfs : public std::enable_shared_from_this<published_gtfs> {
     }
   }
 
+  std::shared_ptr<endpoint_environment const> environment_;
   catalog_service& service_;
-  live_catalog const& live_;
   std::string site_;
-  clock const& time_;
   std::mutex mutex_;
   built_feed feed_;
   std::vector<std::pair<http::request, reply_to>> waiting_;  // not empty: a build is queued
@@ -124,33 +127,12 @@ class published_gtfs : public std::enable_shared_from_this<published_gtfs> {
 
 }  // namespace
 
-route_table export_routes(catalog_service& service,
-                          live_catalog const& live,
-                          std::string site,
-                          clock const& time) {
-  auto const gtfs = std::make_shared<published_gtfs>(service, live, std::move(site), time);
-  return {
-      // Its readers are programs, which cannot answer a challenge.
-      {"GET",
-       "/api/v1/gtfs.zip",
-       {.access = kPublic,
-        .priority = urgency::browse,
-        .rate_limit = errand::browse,
-        .scores_risk = false},
-       [gtfs](http::request const& request, reply_to reply) {
-         gtfs->serve(request, std::move(reply));
-       }},
-      {"GET",
-       "/api/v1/admin/catalog/versions/{n}/export",
-       {.access = needs("exportCatalogVersion"), .priority = urgency::browse},
-       [&service](http::request const& request, reply_to reply) {
-         respond_from(service, std::move(reply),
-                      [&service, number = version_in(request)]() -> result<http::response> {
-                        return number ? native_export_of(service, *number)
-                                      : std::unexpected{number.error()};
-                      });
-       }},
-  };
+void add_catalog_export_endpoints(endpoint_table& table, std::string site) {
+  table.add<op::exportCatalogVersion>(export_catalog_version);
+  auto const gtfs = std::make_shared<published_gtfs>(table.environment, std::move(site));
+  table.add_raw<op::getGtfsFeed>([gtfs](http::request const& request, reply_to reply) {
+    gtfs->serve(request, std::move(reply));
+  });
 }
 
-}  // namespace chepiao::api::admin
+}  // namespace chepiao::api::console
